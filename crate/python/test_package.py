@@ -109,11 +109,33 @@ class Settings(unittest.TestCase):
         self.assertEqual(generals.duration_ms.tolist(), [7])
 
     def test_edges_may_be_a_graph_of_networkx(self):
-        for nodes, edges in [([2, 0, 1], [(2, 0), (1, 2)]), ("xyz", [("x", "z"), ("z", "y")])]:
+        for nodes, edges in [
+            ([2, 0, 1], [(2, 0), (1, 2)]),
+            ("201", [("2", "0"), ("1", "2")]),
+            ("xyz", [("x", "z"), ("z", "y")]),
+        ]:
             graph = SimpleNamespace(nodes=nodes, edges=edges.copy)
-            self.assertIn("edges=0-2,1-2", bivouac.run("neighbours", n=3, edges=graph).scenario)
-        with self.assertRaisesRegex(ValueError, "no edges"):
-            bivouac.run("neighbours", n=1, edges=SimpleNamespace(nodes=[0], edges=list))
+            scenario = bivouac.run("neighbours", edges=graph).scenario
+            self.assertIn("&n=3&", scenario)
+            self.assertIn("edges=0-2,1-2", scenario)
+        pair = SimpleNamespace(nodes=[0, 1], edges=[(0, 1)].copy)
+        table = bivouac.sweep("neighbours", vary={"edges": [pair, graph]}, seeds=1)
+        self.assertEqual(table.n.tolist(), [2, 3])
+        with self.assertRaisesRegex(ValueError, "got 5, but the graph has 3 nodes"):
+            bivouac.run("neighbours", n=5, edges=graph)
+        for edges in [[], SimpleNamespace(nodes=[0], edges=list)]:
+            with self.assertRaisesRegex(ValueError, "no edges"):
+                bivouac.run("neighbours", n=1, edges=edges)
+
+    def test_a_float_keeps_its_meaning_or_is_refused(self):
+        with self.assertRaisesRegex(ValueError, "one node or all nodes"):
+            bivouac.sweep("om", n=6, vary={"t": numpy.linspace(0, 1, 3)})
+        losses = numpy.linspace(0, 0.5, 10)
+        table = bivouac.sweep("om", vary={"loss": losses}, seeds=1)
+        self.assertEqual(table.loss.tolist(), losses.tolist())
+        self.assertIn("loss=0.055556", table.scenario[1])
+        with self.assertRaisesRegex(bivouac.BivouacError, "in steps of 0.000001"):
+            bivouac.run("om", loss=1e-10)
 
     def test_a_program_may_be_a_path_and_decides_values_of_python(self):
         path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "n=2.py"

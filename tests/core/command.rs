@@ -194,6 +194,29 @@ fn each_name_of_the_list_is_a_scenario() {
 }
 
 #[test]
+fn a_wrong_word_gets_advice_that_fits_it() {
+    for (words, advice) in [
+        (&["run", "om", "los=5%"][..], "los: this key is unknown. The most similar key is loss."),
+        (&["run", "nakamoto"], "the most similar is lottery."),
+        (&["run", "zookeeper"], "“zookeeper” is no algorithm and no scenario. `bivouac list`"),
+        (&["run", "om", "--n", "7"], "--n is no option. Write the setting as n=VALUE."),
+        (&["list", "paxo"], "“paxo” is no algorithm; the most similar is paxos."),
+        (&["list", "om", "--program"], "om is no program of the library. Allowed: chang-roberts"),
+    ] {
+        let answer = call(words, "");
+        assert!(answer.code == 2 && answer.err.contains(advice), "{words:?}: {}", answer.err);
+    }
+}
+
+#[test]
+fn list_prints_the_keys_or_the_program_of_one_algorithm() {
+    let keys = call(&["list", "om"], "").out;
+    assert!(keys.contains("\ntie (default: retreat)\n") && !keys.contains("\nblocks"), "{keys}");
+    let program = include_str!("../../www/content/programs/paxos/program.py");
+    assert_eq!(call(&["list", "paxos", "--program"], "").out, program);
+}
+
+#[test]
 fn bash_completes_subcommands_and_names() {
     let script = call(&["completions", "bash"], "").out;
     for (words, expected) in [("swe", "sweep\n"), ("open phase-king-h", "phase-king-holds\n")] {

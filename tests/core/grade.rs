@@ -284,7 +284,7 @@ fn a_broken_or_hostile_submission_fails_alone() {
     let programs: [(&[u8], &str); 8] = [
         (b"", "a value is missing"),
         (b"def start(me:\n", "SyntaxError"),
-        (b"\xff\xfe", "UTF-8"),
+        (b"# Latin-1\n# Gr\xfc\xdfe\n", "line 2 is not in UTF-8"),
         (&vec![b'#'; 40_000], "40000 bytes are too long"),
         (b"def start(me):\n    start(me)\n", "RecursionError"),
         (storm.as_bytes(), "more than 1 million steps"),

@@ -248,8 +248,9 @@ fn a_notice_names_what_has_no_successor() {
         (
             "lottery&n=4&clients=0&topo=complete&gossip=flood&valid=any",
             "lottery&n=4&block_time=1.5s&until=60s",
-            &["bandwidth=50", "validate=on", "alg=lottery", "valid=any"],
+            &["alg=lottery", "valid=any"],
         ),
+        ("raft&n=5", "raft&n=5", &["alg=raft"]),
     ] {
         let reading = Scenario::read(&REGISTRY, &format!("v=1&alg={settings}"), Source::Link);
         let differences = differences.iter().map(ToString::to_string).collect();

@@ -16,6 +16,7 @@ import { lessonAddress, lessonIn } from '../../www/store/link.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { typeset } from '../../www/markdown/parse.js';
 import { LessonError, parseLesson } from '../../www/lessons/parse.js';
+import { answerTo, isAnswer } from '../../www/lessons/tasks.js';
 import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
@@ -245,6 +246,26 @@ What?
     (await problemsOfAnswers(lesson, core)).map(({ line }) => line),
     [11, 23],
   );
+});
+
+test('a computed number may differ from a choice, or from what is typed, by the tolerance', async () => {
+  // OM(1) with four generals sends 3 + 6 messages.
+  const asked = (/** @type {number} */ tolerance, choices = '- `2` Two\n- `7` Seven\n- `10` Ten') =>
+    parseLesson(
+      `${BEGIN}:::question{ask="greatest messages in 3 runs with m=1" tolerance="${tolerance}"}\n` +
+        `How many?\n\n${choices}\n\n---\n\nNine.\n:::`,
+    );
+  assert.equal((await problemsOfAnswers(asked(0.5), core)).length, 1);
+  for (const [lesson, right, wrong] of /** @type {const} */ ([
+    [asked(2), '10', '7'],
+    [asked(2, ''), '11', '12'],
+  ])) {
+    const [{ question, scenario }] = lesson.steps;
+    assert.ok(question);
+    assert.deepEqual(await problemsOfAnswers(lesson, core), []);
+    const { answer } = await answerTo(question, scenario, core);
+    assert.ok(isAnswer(question, right, answer) && !isAnswer(question, wrong, answer));
+  }
 });
 
 test('HTML in a lesson stays plain text', () => {

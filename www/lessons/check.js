@@ -7,7 +7,7 @@ import { isEditable, withoutMoment, paramsOf, withParams } from '../trace/scenar
 import { errorText } from '../i18n/core.js';
 import { LessonError, parseLesson } from './parse.js';
 import { worldScenario } from './show.js';
-import { isWithinReach, withSettings } from './tasks.js';
+import { answerTo, isWithinReach, numberIn, withSettings } from './tasks.js';
 
 /** @import { InputError, Preview, QuestionAnswer } from '../pkg/types.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
@@ -173,8 +173,12 @@ export function reasonOf(cause) {
  * @param {Core} core
  * @returns {Promise<string | null>}
  */
-async function problemOfQuestion({ ask, answers }, scenario, core) {
-  const { answer } = await core.ask(ask, scenario);
+async function problemOfQuestion(question, scenario, core) {
+  const { answers } = question;
+  const { answer } = await answerTo(question, scenario, core);
+  if (answers.length === 0 && numberIn(answer) === null)
+    return t('lesson-problem-number', { name: 'ask', got: answer });
+  if (answers.length === 0) return null;
   return answers.some(({ value }) => value === answer)
     ? null
     : t('lesson-problem-answer-missing', {

@@ -128,10 +128,11 @@ function numberField({ name, step, guess, phase }, control) {
 
 /**
  * @param {Question} question
+ * @param {string | null} answer
  * @returns {string}
  */
-function rightNumber({ right, tolerance }) {
-  const [number, margin] = [Number(right), tolerance].map((one) =>
+function rightNumber({ tolerance }, answer) {
+  const [number, margin] = [Number(answer), tolerance].map((one) =>
     formatNumber(one, { maximumFractionDigits: 15, useGrouping: false }),
   );
   return t('lesson-number.right', { number: tolerance > 0 ? `${number} ± ${margin}` : number });
@@ -145,7 +146,7 @@ function rightNumber({ right, tolerance }) {
 function verdictOn(question, { guess, answer }) {
   const chosen = question.answers.find(({ value }) => value === (guess ?? answer));
   const explanation = drawText([...(chosen?.explanation ?? []), ...question.explanation]);
-  const label = html`<p><b>${question.answers.length > 0 ? drawText(chosen?.label ?? []) : rightNumber(question)}</b></p>`;
+  const label = html`<p><b>${question.answers.length > 0 ? drawText(chosen?.label ?? []) : rightNumber(question, answer)}</b></p>`;
   if (guess === null) return outcome(true, t('lesson-answer-is'), [label, explanation]);
   const isRight = isAnswer(question, guess, answer);
   const body = chosen ? explanation : [label, explanation];

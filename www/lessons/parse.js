@@ -41,7 +41,7 @@ import { numberIn, stepsOf } from './tasks.js';
  * @typedef {object} Question
  * @property {string} ask in the core's grammar of questions; empty if the author gives the answer
  * @property {string} right the author's answer: a number, or the place of a choice, from 1
- * @property {number} tolerance by how much a number may differ from it
+ * @property {number} tolerance by how much a number may differ from the correct one
  * @property {number} line
  * @property {RootContent[]} text
  * @property {Choice[]} answers none if the reader types a number
@@ -201,19 +201,24 @@ function attribute(node, name, report) {
  */
 function questionOf(node, report) {
   const given = node.attributes ?? {};
-  const known = 'answer' in given ? ['answer', 'tolerance'] : ['ask'];
+  const known = 'answer' in given ? ['answer', 'tolerance'] : ['ask', 'tolerance'];
   for (const got of Object.keys(given).filter((name) => !known.includes(name))) {
-    const allowed = 'ask | answer | answer, tolerance';
+    const allowed = 'ask, answer, tolerance';
     report(node, t('lesson-problem-value', { name: ':::question', got, allowed }));
   }
   const { text, reached: explanation } = textsOf(node);
-  const question = { ask: '', right: '', tolerance: 0, line: lineOf(node), explanation };
-  if ('answer' in given) {
+  const tolerance = Math.abs(numberAttribute(node, 'tolerance', report));
+  const question = { ask: '', right: '', tolerance, line: lineOf(node), explanation };
+  if ('answer' in given || ('ask' in given && 'tolerance' in given && !listOf(node))) {
     if (explanation.length === 0) report(node, t('lesson-problem-number-explanation'));
-    const right = String(numberAttribute(node, 'answer', report));
-    const tolerance = Math.abs(numberAttribute(node, 'tolerance', report));
-    return { ...question, text, answers: [], right, tolerance };
+    const number =
+      'answer' in given
+        ? { right: String(numberAttribute(node, 'answer', report)) }
+        : { ask: attribute(node, 'ask', report) };
+    return { ...question, ...number, text, answers: [] };
   }
+  if ('tolerance' in given && !('ask' in given))
+    report(node, t('lesson-problem-attribute', { part: node.name, name: 'ask' }));
   const chosen =
     'ask' in given
       ? { ask: attribute(node, 'ask', report), answers: choicesIn(node, report) }

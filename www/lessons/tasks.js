@@ -93,24 +93,42 @@ export const numberIn = (text) =>
   new RegExp(`^${NUMBER}$`).test(text) ? Number(text.replace(',', '.').replace('−', '-')) : null;
 
 /**
- * The author's answer, or else the core's.
+ * @param {string} text
+ * @param {string | null} answer
+ * @param {number} tolerance
+ * @returns {boolean} whether both are numbers, and differ by at most `tolerance`
+ */
+function isNear(text, answer, tolerance) {
+  const number = numberIn(text);
+  // In binary, 0.4 - 0.3 is a little more than 0.1.
+  const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
+  return number !== null && Math.abs(number - Number(answer)) <= tolerance + rounding;
+}
+
+/**
+ * The author's answer, or else the core's. A computed number becomes the nearest choice, if that
+ * is within the tolerance.
  * @param {Question} question
  * @param {string} scenario
  * @param {Pick<Core, 'ask'>} core
  * @returns {Promise<QuestionAnswer>}
  */
-export const answerTo = async ({ ask, right }, scenario, core) =>
-  right ? { answer: right, scenario, runs: [] } : core.ask(ask, scenario);
+export async function answerTo({ ask, right, answers, tolerance }, scenario, core) {
+  if (right) return { answer: right, scenario, runs: [] };
+  const found = await core.ask(ask, scenario);
+  const distance = (/** @type {string} */ text) =>
+    Math.abs(Number(numberIn(text)) - Number(found.answer));
+  const [nearest = found.answer] = answers
+    .map(({ value }) => value)
+    .filter((value) => isNear(value, found.answer, tolerance))
+    .sort((a, b) => distance(a) - distance(b));
+  return { ...found, answer: nearest };
+}
 
 /**
  * @param {Question} question
  * @param {string | null} given
  * @param {string | null} answer
  */
-export function isAnswer({ answers, tolerance }, given, answer) {
-  if (answers.length > 0) return given === answer;
-  const number = numberIn(given ?? '');
-  // In binary, 0.4 - 0.3 is a little more than 0.1.
-  const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
-  return number !== null && Math.abs(number - Number(answer)) <= tolerance + rounding;
-}
+export const isAnswer = ({ answers, tolerance }, given, answer) =>
+  answers.length > 0 ? given === answer : isNear(given ?? '', answer, tolerance);

@@ -2,6 +2,7 @@
 
 mod formats;
 
+use crate::input::read_text;
 use crate::output::{EXIT_VIOLATED, Output, invalid_input};
 use crate::sentences::{self, filled, one_line, visible};
 use crate::threads::Threads;
@@ -114,7 +115,7 @@ pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
 
 fn read_assignment(name: &str) -> io::Result<Assignment> {
     let names = SHIPPED.map(|(name, _)| name);
-    let source = if names.contains(&name) { Ok(name.into()) } else { fs::read_to_string(name) };
+    let source = if names.contains(&name) { Ok(name.into()) } else { read_text(Path::new(name)) };
     let source = source.map_err(|error| {
         invalid_input(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
     })?;
@@ -133,7 +134,7 @@ fn read_submission(path: &Path) -> io::Result<String> {
     if found.len() > FILE_MAX {
         return Err(io::Error::other(format!("it has {} bytes, which is too long", found.len())));
     }
-    fs::read_to_string(path)
+    read_text(path)
 }
 
 fn grade_all<'a>(paths: &[PathBuf], cases: &[NumberedCase<'a>]) -> Vec<Submission<'a>> {

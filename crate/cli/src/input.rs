@@ -6,7 +6,7 @@ use crate::{list, sentences};
 use bivouac::check::complete;
 use bivouac::scenario::model::with_first_line;
 use bivouac::scenario::params::{Param, Role};
-use bivouac::scenario::{Allowed, ParamType, Reason, SCENARIO, escape, nearest};
+use bivouac::scenario::{Allowed, ParamType, Reason, SCENARIO, escape};
 use bivouac::{InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text};
 use std::borrow::Cow;
 use std::fs;
@@ -118,11 +118,7 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
         return combined(text, others.chain(programs));
     }
     if list::names().all(|name| name != scenario) {
-        let nearest = nearest(scenario, list::names());
-        return Err(invalid_input(format!(
-            "“{scenario}” is no algorithm and no scenario; the most similar is {nearest}. \
-             `bivouac list` has all names."
-        )));
+        return Err(list::unknown(scenario, "no algorithm and no scenario", list::names()));
     }
     let text = combined(&format!("alg={scenario}"), others.chain(programs))?;
     // A program of the library has a number of nodes in its first line.
@@ -151,9 +147,22 @@ fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> io::Res
     }
 }
 
+/// The text of a file.
+///
+/// # Errors
+/// It cannot be read, or is not in UTF-8. Then the error names the first such line.
+pub(crate) fn read_text(path: &Path) -> io::Result<String> {
+    String::from_utf8(fs::read(path)?).map_err(|error| {
+        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
+        let line = valid.split(|&byte| byte == b'\n').count();
+        let advice = format!("line {line} is not in UTF-8. Save the file in that encoding");
+        io::Error::new(io::ErrorKind::InvalidData, advice)
+    })
+}
+
 fn with_program(text: &str, file: &str) -> io::Result<String> {
     let named = |error| file_error(Path::new(file), &error);
-    let program = fs::read_to_string(file).map_err(named)?;
+    let program = read_text(Path::new(file)).map_err(named)?;
     let mut text =
         with_first_line(&with_settings(text, &format!("py={}", escape(&program))), &program);
     for default in ["alg=program", DEFAULT_N] {

@@ -1,12 +1,31 @@
-//! `bivouac list`: the algorithms and the examples.
+//! `bivouac list`: the algorithms and the examples, or the keys or the program of one algorithm.
 
+use crate::output::invalid_input;
 use crate::sentences;
 use crate::style::{self, BOLD, paint};
+use bivouac::REGISTRY;
+use bivouac::programs::LIBRARY;
+use bivouac::scenario::nearest;
+use bivouac::scenario::params::{Fallback, Role};
 use std::io::{self, Write};
 
 /// The examples: name, title and text.
 pub(crate) const EXAMPLES: &[(&str, &str, &str)] =
     include!(concat!(env!("OUT_DIR"), "/examples.rs"));
+
+/// Other names that people know an algorithm by. An error about one of them suggests ours.
+const SYNONYMS: &[(&str, &str)] =
+    &[("nakamoto", "lottery"), ("bitcoin", "lottery"), ("generals", "om")];
+
+/// What to list.
+#[derive(clap::Args)]
+pub(crate) struct ListArguments {
+    /// Print the keys of this algorithm, with their defaults.
+    algorithm: Option<String>,
+    /// Print its program in Python instead, to read or to change it.
+    #[arg(long, requires = "algorithm")]
+    program: bool,
+}
 
 /// The name and the title of each algorithm.
 pub(crate) fn algorithms() -> Vec<(&'static str, &'static str)> {
@@ -21,8 +40,56 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     algorithms().into_iter().map(|(name, _)| name).chain(EXAMPLES.iter().map(|(name, ..)| *name))
 }
 
-/// Prints both lists.
-pub(crate) fn list() -> io::Result<u8> {
+/// The error for a `name` that is none of `names`. `what` says what it is not.
+pub(crate) fn unknown(
+    name: &str,
+    what: &str,
+    names: impl Iterator<Item = &'static str>,
+) -> io::Error {
+    let synonym = SYNONYMS.iter().find(|(other, _)| name.eq_ignore_ascii_case(other));
+    let similar = synonym.map(|&(_, ours)| ours).or_else(|| nearest(name, names));
+    let advice = similar.map(|name| format!("; the most similar is {name}")).unwrap_or_default();
+    invalid_input(format!("“{name}” is {what}{advice}. `bivouac list` has all names."))
+}
+
+/// Prints what the arguments ask for.
+pub(crate) fn list(arguments: &ListArguments) -> io::Result<u8> {
+    let Some(name) = arguments.algorithm.as_deref() else { return print_names() };
+    let names = || algorithms().into_iter().map(|(name, _)| name);
+    if names().all(|known| known != name) {
+        return Err(unknown(name, "no algorithm", names()));
+    }
+    if arguments.program { print_program(name) } else { print_keys(name) }
+}
+
+fn print_program(name: &str) -> io::Result<u8> {
+    let program =
+        LIBRARY.iter().find(|program| program.algorithm.name == name).ok_or_else(|| {
+            let names: Vec<_> = LIBRARY.iter().map(|program| program.algorithm.name).collect();
+            invalid_input(format!(
+                "{name} is no program of the library. Allowed: {}.",
+                names.join(", ")
+            ))
+        })?;
+    write!(io::stdout(), "{}", program.text).map(|()| 0)
+}
+
+fn print_keys(name: &str) -> io::Result<u8> {
+    let mut out = anstream::stdout();
+    let params = REGISTRY.params.all().iter();
+    for param in params.filter(|param| param.belongs_to(name) && param.role != Role::Text) {
+        let default = match param.default {
+            Fallback::Value(text) | Fallback::Derived(text) if param.role != Role::Code => {
+                format!(" (default: {text})")
+            }
+            _ => String::new(),
+        };
+        writeln!(out, "{}{default}\n    {}", paint(BOLD, param.key), sentences::help(param))?;
+    }
+    Ok(0)
+}
+
+fn print_names() -> io::Result<u8> {
     let mut out = anstream::stdout();
     let examples = EXAMPLES.iter().map(|&(name, title, _)| (name, title)).collect();
     for (heading, entries) in [("Algorithms", algorithms()), ("Examples", examples)] {

@@ -20,6 +20,7 @@ mod table;
 mod threads;
 
 use clap::builder::PossibleValuesParser;
+use clap::error::ContextKind;
 use clap::{CommandFactory, Parser, Subcommand, ValueHint};
 use clap_complete::Shell;
 use std::ffi::OsString;
@@ -51,8 +52,8 @@ struct CommandLine {
 enum Command {
     /// Open the page in a browser: its first lesson, or the run of a scenario or a program.
     Open(open::OpenArguments),
-    /// Print the names of the algorithms, and of the examples.
-    List,
+    /// Print the names of the algorithms and examples, or the keys or the program of an algorithm.
+    List(list::ListArguments),
     /// Run one scenario, or with - in its place each line of standard input.
     #[command(after_help = EXIT_CODES)]
     Run(run::RunArguments),
@@ -83,6 +84,25 @@ fn words() -> io::Result<Vec<OsString>> {
     Ok(words)
 }
 
+/// Parses the command line, or prints its help or its error and exits.
+///
+/// # Errors
+/// A key of a scenario is written as an option, such as `--n 7`.
+fn parse(words: Vec<OsString>) -> io::Result<Command> {
+    let error = match CommandLine::try_parse_from(words) {
+        Ok(line) => return Ok(line.command),
+        Err(error) => error,
+    };
+    let option = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
+    let key = option.trim_start_matches('-');
+    if error.kind() != clap::error::ErrorKind::UnknownArgument
+        || bivouac::REGISTRY.params.role(key).is_none()
+    {
+        error.exit();
+    }
+    Err(output::invalid_input(format!("{option} is no option. Write the setting as {key}=VALUE.")))
+}
+
 /// Bash offers files if no name fits. The other shells would not, so there only files are offered.
 fn completions(shell: Shell) -> io::Result<u8> {
     let complete = |argument: clap::Arg| match argument.get_id().as_str() {
@@ -99,9 +119,9 @@ fn completions(shell: Shell) -> io::Result<u8> {
 }
 
 fn main() -> ExitCode {
-    let result = words().and_then(|words| match CommandLine::parse_from(words).command {
+    let result = words().and_then(|words| match parse(words)? {
         Command::Open(arguments) => open::open(&arguments),
-        Command::List => list::list(),
+        Command::List(arguments) => list::list(&arguments),
         Command::Run(arguments) => run::run(&arguments),
         Command::Check(arguments) => check::check(&arguments),
         Command::Grade(arguments) => grade::grade(&arguments),

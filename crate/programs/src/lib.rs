@@ -60,11 +60,12 @@ use serde::Serialize;
 
 /// An algorithm in Python.
 pub struct InPython {
-    algorithm: &'static Algorithm,
+    /// Its name and its title.
+    pub algorithm: &'static Algorithm,
     /// The keys whose defaults differ from those of a reader's program.
     defaults: &'static [(&'static str, &'static str)],
     /// The program that runs unless the scenario has one.
-    text: &'static str,
+    pub text: &'static str,
 }
 
 /// The algorithm that a reader writes.

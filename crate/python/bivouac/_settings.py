@@ -13,6 +13,9 @@ import numpy
 
 from ._command import describe
 
+# The digits of a share in a scenario.
+SHARE_DIGITS = 6
+
 
 class ScenarioText(str):
     """The text of a scenario. Its repr leaves out the program."""
@@ -42,12 +45,21 @@ def _types(key):
     return {param["kind"]["type"] for param in describe()["params"] if param["key"] == key}
 
 
+def _float(key, value):
+    """A float without an exponent. A share is rounded, unless that would make it 0."""
+    if "count" in _types(key) and value == 1:
+        raise ValueError(f"{key}: 1.0 may mean one node or all nodes; write 1 or '100%'")
+    if _types(key) & {"count", "share"}:
+        value = round(value, SHARE_DIGITS) or value
+    return numpy.format_float_positional(value, precision=15, trim="-")
+
+
 def _item(key, value):
     match value:
         case bool():
             return "on" if value else "off"
         case float():
-            return f"{value:.9f}".rstrip("0").rstrip(".")
+            return _float(key, value)
         case timedelta():
             return f"{value // timedelta(microseconds=1)}us"
         case list() | tuple():
@@ -60,16 +72,28 @@ def _item(key, value):
     raise TypeError(f"{key}: got {value!r}; allowed is {allowed}")
 
 
-def _edges(key, graph):
-    """Those of a graph of networkx. Unless its nodes are 0 to n - 1, they count in their order."""
-    nodes = list(graph.nodes)
-    if set(nodes) == set(range(len(nodes))):
-        nodes.sort()
-    ids = {node: id for id, node in enumerate(nodes)}
-    edges = {tuple(sorted((ids[one], ids[other]))) for one, other in graph.edges()}
-    if not edges:
-        raise ValueError(f"{key}: this graph has no edges; write graph='random', p=0")
-    return sorted(edges)
+def is_graph(key, value):
+    return "edges" in _types(key) and hasattr(value, "edges")
+
+
+def _edges(graph):
+    """The edges of a graph of networkx. Nodes 0 to n - 1 keep their ids, also if they are texts.
+    Any others count in their order."""
+    ids = {node: id for id, node in enumerate(graph.nodes)}
+    if set(map(str, ids)) == set(map(str, ids.values())):
+        ids = {node: int(str(node)) for node in ids}
+    return sorted({tuple(sorted((ids[one], ids[other]))) for one, other in graph.edges()})
+
+
+def with_n(settings):
+    """The settings with the number of nodes of their graph of networkx, if they have one."""
+    graph = settings.get("edges")
+    if not is_graph("edges", graph):
+        return settings
+    n = len(graph.nodes)
+    if settings.get("n") not in (None, n):
+        raise ValueError(f"n: got {settings['n']}, but the graph has {n} nodes; leave n out")
+    return {**settings, "n": n}
 
 
 def text(key, value):
@@ -78,9 +102,9 @@ def text(key, value):
     is_path = isinstance(value, os.PathLike) or re.fullmatch(r".*\.py", str(value))
     if "program" in types and is_path:
         value = Path(value).read_text(encoding="utf-8")
-    if "edges" in types and hasattr(value, "edges"):
-        value = _edges(key, value)
-    value = _plain(value)
+    value = _plain(_edges(value) if is_graph(key, value) else value)
+    if "edges" in types and is_list(value) and not value:
+        raise ValueError(f"{key}: this graph has no edges; write graph='random', p=0")
     if isinstance(value, dict) and "text" in types:
         return quote(repr(value), safe="")
     if not is_list(value):
@@ -95,7 +119,8 @@ def text(key, value):
 
 def pairs(settings):
     """`key=value` for each setting that is not None."""
-    return [f"{key}={text(key, value)}" for key, value in settings.items() if value is not None]
+    given = with_n(settings).items()
+    return [f"{key}={text(key, value)}" for key, value in given if value is not None]
 
 
 def options(**counts):

@@ -12,7 +12,7 @@ import pandas
 import pyarrow.json
 
 from ._command import call, describe, progress_bar, warn
-from ._settings import is_list, options, text, words
+from ._settings import is_graph, is_list, options, text, words
 
 
 def sweep(
@@ -52,7 +52,8 @@ def sweep(
     columns = {key: values for axis in axes for key, values in axis.items()}
     for key, values in columns.items():
         # Shares and paths are shown as they were given; as texts, if they have no common type.
-        labels = {text(key, value): value for value in values if not is_list(value)}
+        plain = [value for value in values if not is_list(value) and not is_graph(key, value)]
+        labels = {text(key, value): value for value in plain}
         if key in table and not all(label.isdecimal() for label in labels):
             column = table[key].astype(object).map(lambda it, by=labels: by.get(it, it))
             table[key] = column.astype(str) if column.dtype == object else column
@@ -72,7 +73,15 @@ def _axes(vary):
             axes.append(dict(zip(keys, zip(*values, strict=True), strict=True)))
         else:
             raise ValueError(f"vary: got {values} for {keys}; allowed are tuples of that length")
-    return axes
+    return [_with_n(axis) for axis in axes]
+
+
+def _with_n(axis):
+    """Graphs of networkx bring their numbers of nodes."""
+    graphs = axis.get("edges", [])
+    if "n" in axis or not graphs or not all(is_graph("edges", graph) for graph in graphs):
+        return axis
+    return {**axis, "n": [len(graph.nodes) for graph in graphs]}
 
 
 def _vary(axis):

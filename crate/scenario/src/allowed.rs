@@ -191,16 +191,18 @@ pub enum Allowed {
 }
 
 impl Allowed {
-    /// One of these names, of which the most similar is named if something was given.
+    /// One of these names. If one is similar to what was given, it is named.
     pub fn one_of(values: &'static [&'static str], got: &str) -> Self {
-        if got.is_empty() || values.len() == 1 {
-            return Self::Type(ParamType::Choice { values });
+        match nearest(got, values.iter().copied()) {
+            Some(nearest) if values.len() > 1 => Self::Nearest { values, nearest },
+            _ => Self::Type(ParamType::Choice { values }),
         }
-        Self::Nearest { values, nearest: nearest(got, values.iter().copied()) }
     }
 }
 
 /// The name that is most similar to what was given: the one with the fewest letters to change.
-pub fn nearest(got: &str, names: impl Iterator<Item = &'static str>) -> &'static str {
-    names.min_by_key(|name| strsim::osa_distance(got, name)).unwrap_or_default()
+/// `None` if more than half of the letters would have to change.
+pub fn nearest(got: &str, names: impl Iterator<Item = &'static str>) -> Option<&'static str> {
+    let distance = |name: &&str| strsim::osa_distance(got, name);
+    names.min_by_key(distance).filter(|name| 2 * distance(name) <= got.len().max(name.len()))
 }

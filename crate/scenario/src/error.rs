@@ -149,7 +149,7 @@ pub enum Notice {
     },
     /// The text is of version 1, and its run may differ now.
     Converted {
-        /// What has changed or is gone, such as `hello=on`. It may have been a default.
+        /// The settings of the text that have changed or are gone, such as `hello=on`.
         differences: Vec<String>,
     },
     /// A setting has no effect, because another setting has the wrong value.

@@ -138,7 +138,9 @@ impl Settings {
         if let Some(allowed) = refusal {
             return Err(InputError::escaped(key, raw, allowed));
         }
+        // The value may be a share such as `5%`, whose sign escapes nothing.
         let value = escaped_again(raw)
+            .or_else(|| escaped_again(&format!("{}%25", raw.strip_suffix('%')?)))
             .ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
         self.unknown.push((key.into(), value));
         let notice = || match self.nearest_key(key) {

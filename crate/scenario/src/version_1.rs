@@ -164,11 +164,25 @@ impl<'a> Old<'a> {
         value
     }
 
-    /// Removes a key. It is a difference unless it has one of these values.
+    /// Removes a key. It is a difference unless it has one of the values `same`. If the link does
+    /// not have the key, the difference is a default of its algorithm, so that is named.
     fn drop_unless(&mut self, key: &str, default: &str, same: &[&str]) {
+        let is_given = self.get(key).is_some();
         let value = self.take(key, default);
-        if !same.contains(&&*value) {
-            self.differences.push(format!("{key}={}", crate::labels::shown(&value, 20)));
+        if same.contains(&&*value) {
+            return;
+        }
+        if is_given {
+            self.differ(format!("{key}={}", crate::labels::shown(&value, 20)));
+        } else {
+            self.differ(format!("alg={}", self.get("alg").unwrap_or_default()));
+        }
+    }
+
+    /// Notes a difference once.
+    fn differ(&mut self, difference: String) {
+        if !self.differences.contains(&difference) {
+            self.differences.push(difference);
         }
     }
 
@@ -338,7 +352,7 @@ impl<'a> Old<'a> {
 
     fn lottery(&mut self, service: &str, has_client: bool) {
         // Miners stopped at `blocks`, and caught up in another way.
-        self.differences.push("alg=lottery".into());
+        self.differ("alg=lottery".into());
         self.keep("mine_mean", "1500000");
         if self.get("mine") == Some("normal") {
             let fifth = self.number("mine_mean").map(|mean| (mean / 5).to_string());
