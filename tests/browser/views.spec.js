@@ -59,6 +59,7 @@ test('Details begins with a general, whose tree grows with time and selects mess
 test('the space-time view has three time scales and zoom, and a click moves the playhead', async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 1280, height: 900 });
   await open(page);
   await openView(page, 'spacetime');
   const canvas = page.locator('.spacetime canvas');
@@ -130,12 +131,12 @@ test('in a wide frame, time runs from left to right, and the diagram scrolls tha
   expect(await canvas.boundingBox()).toEqual(before);
 });
 
-test('the reader of a program puts space-time on the stage, and a link keeps that', async ({
+test('the reader of a program puts space-time on the stage, and so does a link', async ({
   page,
 }) => {
   await page.goto('./#v=2&alg=pbft&n=4');
   await page.locator('[data-layout="spacetime"]').click();
-  await expect(page).toHaveURL(/layout=spacetime/);
-  await page.reload();
+  await expect(page.locator('[data-layout="nodes"]')).toHaveAttribute('aria-pressed', 'false');
+  await page.goto('./?layout=spacetime#v=2&alg=pbft&n=4');
   await expect(page.locator('[data-layout="spacetime"]')).toHaveAttribute('aria-pressed', 'true');
 });

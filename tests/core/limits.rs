@@ -3,6 +3,9 @@
 
 use bivouac_interpreter::{Budget, Error, Machine, Problem, Program};
 
+/// The limit that docs/programs.md states.
+const TOO_MANY_STEPS: Problem = Problem::TooManySteps { most: 100_000 };
+
 fn run(program: &str, calls: u32) -> Result<(), Error> {
     let mut machine =
         Machine::new(Program::parse(program)?.into(), &[], Budget::default(), &mut ())?;
@@ -40,7 +43,7 @@ fn endless_programs_are_stopped() {
         ("a = [3, 1, 2] * 100", "sorted(a)"),
         ("a = 3 ** 5000", "a * a"),
     ] {
-        ends_with(&endless(first, again), &Problem::TooManySteps);
+        ends_with(&endless(first, again), &TOO_MANY_STEPS);
     }
     for (first, again) in [
         ("a = 'ab'", "a += a"),
@@ -51,7 +54,7 @@ fn endless_programs_are_stopped() {
     }
     for value in ["[0] * 10 ** 12", "list(range(10 ** 15))", "'a' * 10 ** 9", "sum(range(10 ** 9))"]
     {
-        ends_with(&format!("def f():\n    return {value}\n"), &Problem::TooManySteps);
+        ends_with(&format!("def f():\n    return {value}\n"), &TOO_MANY_STEPS);
     }
     for value in ["10 ** 10 ** 6", "1 << 10 ** 9", "3 ** 10 ** 30", "f'{1:2000}'"] {
         let error = run(&format!("def f():\n    return {value}\n"), 1).expect_err(value);
@@ -68,6 +71,8 @@ fn programs_that_are_nested_too_deeply_are_refused() {
         "def g(x):\n    return g(x + 1)\ndef f():\n    g(1)\n".into(),
         "g = lambda x: [g(y) for y in [x]]\ndef f():\n    g(1)\n".into(),
         "def g(x):\n    return max([x], key=g)\ndef f():\n    g(1)\n".into(),
+        "from dataclasses import *\n@dataclass\nclass A:\n x: int = field(default_factory=lambda: A())\nA()\n"
+            .into(),
         format!("def f():\n    {nested}    return a == b\n"),
         format!("def f():\n    {nested}    return a < b\n"),
         format!("def f():\n    {nested}    return str(a)\n"),
@@ -114,7 +119,7 @@ fn limits_cannot_be_caught() {
         ("class A:\n def __getattr__(s, n): sum(range(10 ** 9))", "hasattr(A(), 'x')"),
         ("import random", "random.Random(1).sample(range(2 ** 40), 2 ** 33)"),
     ] {
-        ends_with(&guarded(setup, statement), &Problem::TooManySteps);
+        ends_with(&guarded(setup, statement), &TOO_MANY_STEPS);
     }
     ends_with(
         &guarded("class A: pass", "[setattr(A, str(i), 0) for i in range(2000)]"),
@@ -145,6 +150,7 @@ fn recursion_through_special_methods_is_stopped() {
         ("call", "A()()"),
         ("format", "format(A())"),
         ("contains", "1 in A()"),
+        ("eq", "A() in (1, 2)"),
     ] {
         let class = format!("class A:\n def __{method}__(*args): return {expression}");
         ends_with(&guarded(&class, expression), &Problem::TooDeep);

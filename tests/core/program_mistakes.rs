@@ -5,6 +5,7 @@ use bivouac::programs::Output;
 use bivouac::{REGISTRY, Run};
 use serde_json::{Value, json};
 
+use crate::support::command::call;
 use crate::support::program::{self, read, scenario};
 
 /// What a program prints, or the line and the problem of its error.
@@ -30,10 +31,46 @@ fn each_mistake_is_named_with_its_line() {
     }
 }
 
+/// All that the command prints about a program.
+fn told(subcommand: &str, program: &str, settings: &str) -> String {
+    let answer = call(&[subcommand, &scenario(program, settings)], "");
+    answer.out + &answer.err
+}
+
+#[test]
+fn an_assert_is_told_by_its_own_text() {
+    let with_text = told("run", "def start(me): assert me.id, 'no leader'", "n=1");
+    assert!(with_text.contains("AssertionError: no leader."), "{with_text}");
+    let bare = told("run", "def start(me): assert me.id", "n=1");
+    assert!(bare.contains("AssertionError: this is not true."), "{bare}");
+}
+
+#[test]
+fn the_limit_on_the_steps_of_a_call_names_itself() {
+    let text = told("run", "def start(me): sum(range(200_000))", "n=1");
+    assert!(text.contains("the limit of 100000 steps for one call"), "{text}");
+}
+
+#[test]
+fn a_tuple_of_one_item_is_told_with_its_comma() {
+    let program = "\
+def start(me):
+    me.role = None
+    me.send(1 - me.id, kind='m', chain=(1,))
+def receive(me, m): me.role = m.chain
+def invariant_x(nodes): return nodes[0].role is None
+";
+    let settings = "n=2&f=0&faults=crash&timing=sync&problem=custom";
+    let story = told("check", program, settings);
+    assert!(story.contains("m(chain=(1,))"), "{story}");
+    let states = told("run", program, settings);
+    assert!(states.contains("role=(1,)"), "{states}");
+}
+
 #[test]
 fn correct_programs_that_look_like_mistakes_run() {
     for program in [
-        "def take(me, x): pass\ndef start(me):\n pass  # take(me, 1)",
+        "def count(me, x): pass\ndef start(me):\n pass  # count(me, 1)",
         "def restart(me): pass\ndef wake(me, name, more=1): restart(me)",
         "def majority(votes): pass",
         "def start(me):\n start = wake = 1\n send = me.send\n if send: send(0, 'a')",
@@ -41,6 +78,13 @@ fn correct_programs_that_look_like_mistakes_run() {
     ] {
         assert_eq!(printed(&scenario(program, "n=4")), Ok(Vec::new()), "{program}");
     }
+}
+
+#[test]
+fn a_send_without_a_receiver_says_how_to_call_it() {
+    let text = scenario("def start(me): me.send(me.input)", "n=2");
+    let answer = crate::support::command::call(&["run", &text], "");
+    assert!(answer.err.contains("Write me.send(to, value), or me.broadcast(value)"), "{answer:?}");
 }
 
 #[test]

@@ -3,15 +3,19 @@
 //! Objects that are not reachable any more are removed between two calls, when no value is in use.
 //! So objects may contain themselves, and may be nested to any depth.
 
+mod attributes;
 mod dict;
 mod encoding;
 mod gauges;
+mod guard;
 
+pub(crate) use attributes::{Attributes, NameFilter, find_attribute, same_name};
 pub(crate) use dict::{Dict, Key};
+pub(crate) use encoding::Encoder;
 pub use encoding::{Distinctions, Revealed};
 pub use gauges::Gauge;
 
-use crate::ast::Comprehension;
+use crate::ast::{Comprehension, FunctionId};
 use crate::library::Module;
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
@@ -19,15 +23,16 @@ use std::ops::Range;
 use std::sync::Arc;
 
 /// The module that owns an object in the high bits, and its index there in the others.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Handle(u32);
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Handle(u64);
 
 impl Handle {
     /// The limit on memory allows far fewer objects.
     const INDEX_BITS: u32 = 26;
 
+    #[inline]
     pub(crate) fn new(module: Module, index: usize) -> Self {
-        Self(u32::from(module.0) << Self::INDEX_BITS | index as u32)
+        Self(u64::from(module.0) << Self::INDEX_BITS | index as u64)
     }
 
     pub(crate) fn module(self) -> Module {
@@ -39,15 +44,6 @@ impl Handle {
     }
 }
 
-/// Attributes in the order of their first assignment.
-pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
-
-/// Whether two names are equal. Names are short, so this is faster than a call of `memcmp`.
-#[inline]
-pub(crate) fn same_name(one: &str, other: &str) -> bool {
-    one.len() == other.len() && one.bytes().zip(other.bytes()).all(|(one, other)| one == other)
-}
-
 #[derive(Clone, Debug)]
 pub(crate) struct Class {
     pub(crate) name: Arc<str>,
@@ -55,7 +51,17 @@ pub(crate) struct Class {
     pub(crate) ancestors: Vec<Handle>,
     /// The built-in type that it extends.
     pub(crate) native: Builtin,
+    /// It has the names of `attributes`.
+    pub(crate) filter: NameFilter,
     pub(crate) attributes: Attributes,
+}
+
+impl Class {
+    /// An attribute of the class itself.
+    #[inline(always)]
+    pub(crate) fn attribute(&self, name: &str) -> Option<Value> {
+        if self.filter.may_contain(name) { find_attribute(&self.attributes, name) } else { None }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -68,6 +74,7 @@ pub(crate) struct Instance {
 }
 
 #[derive(Clone, Debug)]
+#[repr(u8)]
 pub(crate) enum Object {
     /// Nothing: its number can be used again.
     Free,
@@ -85,13 +92,15 @@ pub(crate) enum Object {
     Iterator(Iter),
     /// The variables of a call, and the frame of the function around it.
     Frame(Vec<Option<Value>>, Option<Handle>),
-    /// The number of a function, the frame in which it was defined, its defaults, and the
+    /// A function, the frame in which it was defined, its defaults, and the
     /// attributes that a decorator gave it.
-    Function((Module, usize), Handle, Vec<Option<Value>>, Attributes),
+    Function(FunctionId, Handle, Vec<Option<Value>>, Attributes),
     /// A receiver, and a method that is implemented in Rust.
     Method(Value, Arc<str>),
     /// A receiver, and a method that is written in Python.
     BoundMethod(Value, Value),
+    /// The `__init__` of a dataclass, by the tuple that is its plan.
+    Initializer(Handle),
     /// An object of the host: its type and its fields.
     Record(&'static str, Attributes),
     Class(Box<Class>),
@@ -110,10 +119,17 @@ pub(crate) enum View {
 
 /// An iterator.
 #[derive(Clone, Debug)]
+#[repr(u8)]
 pub(crate) enum Iter {
-    /// A list, tuple, text or range, and the next index.
-    Sequence(Handle, u64),
-    /// The same from the end: how many are left.
+    /// A list or a tuple, and the next index.
+    Sequence(Handle, usize),
+    /// The numbers of a range that are left.
+    Range {
+        next: i64,
+        step: i64,
+        left: u64,
+    },
+    /// A list, a tuple or a range from its end, and how many items are left.
     Reversed(Handle, u64),
     /// A dictionary, the positions of the entries that are left, and its version at the start.
     Dict {
@@ -133,9 +149,9 @@ pub(crate) enum Iter {
     Filter(Value, Handle),
     /// A generator expression, its variables, and the iterators of its open `for` clauses.
     Generator(Arc<Comprehension>, Handle, Vec<Handle>),
-    /// The number of a generator function, its variables, and where it has paused. If closing it
+    /// A generator function, its variables, and where it has paused. If closing it
     /// would run code, the last value is the line of the statement that has this code.
-    Function((Module, usize), Handle, Vec<Value>),
+    Function(FunctionId, Handle, Vec<Value>),
     /// A generator on which another one has paused in `yield from`. Only that one may resume it.
     Delegated(Box<Iter>),
     /// It is computing its next value.
@@ -159,35 +175,20 @@ impl Iter {
 /// The objects.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Heap {
-    /// The owner of its objects. Those of other modules are frozen.
-    module: Module,
+    /// The handle of its first object. The objects of other modules are frozen.
+    first: Handle,
     objects: Vec<Object>,
     free: Vec<u32>,
-    /// The size of all objects that were allocated since the last collection, in bytes.
-    allocated: usize,
-    /// The size of all objects that were left after it.
+    /// The estimated size of all objects and gaps.
+    bytes: u64,
+    /// The size of the objects that the last collection has left.
     live: usize,
     /// The size of the unused slots between these objects.
     gaps: usize,
     pub(crate) revealed: Revealed,
     /// Whether closing one of the generators may run code.
     pub(crate) has_cleanup: bool,
-    /// The objects that must not change unnoticed, until one of them does.
-    guard: Option<Guard>,
-}
-
-/// The objects that a heap had at some moment.
-#[derive(Clone, Debug)]
-struct Guard {
-    count: usize,
-    /// The indices below `count` at which the heap had no object, in descending order.
-    free: Vec<u32>,
-}
-
-impl Guard {
-    fn covers(&self, index: usize) -> bool {
-        index < self.count && self.free.binary_search_by(|&it| index.cmp(&(it as usize))).is_err()
-    }
+    guard: guard::Guard,
 }
 
 /// How many bytes may be allocated before a collection.
@@ -199,15 +200,15 @@ pub(crate) const FIELD_BYTES: usize = 48;
 
 impl Heap {
     pub(crate) fn new(module: Module) -> Self {
-        Self { module, ..Self::default() }
+        Self { first: Handle::new(module, 0), ..Self::default() }
     }
 
     pub(crate) fn is_frozen(&self, handle: Handle) -> bool {
-        handle.module() != self.module
+        handle.module() != self.first.module()
     }
 
     /// The objects that can be reached from `roots`, for other heaps to share.
-    pub(crate) fn freeze(mut self, roots: impl Iterator<Item = Value>) -> Vec<Object> {
+    pub(crate) fn freeze(mut self, roots: Vec<Value>) -> Vec<Object> {
         self.mark_and_sweep(roots);
         let mutable = |object: &Object| {
             matches!(
@@ -222,60 +223,66 @@ impl Heap {
     #[inline]
     pub(crate) fn add(&mut self, mut object: Object) -> Handle {
         shrink(&mut object);
-        self.allocated += size(&object);
+        self.count_growth(size(&object));
         if let Some(number) = self.free.pop() {
-            self.objects[number as usize] = object;
-            return Handle::new(self.module, number as usize);
+            // The slot is free, so there is nothing to drop.
+            std::mem::forget(std::mem::replace(&mut self.objects[number as usize], object));
+            return Handle(self.first.0 + u64::from(number));
         }
         self.objects.push(object);
-        Handle::new(self.module, self.objects.len() - 1)
+        Handle(self.first.0 + self.objects.len() as u64 - 1)
     }
 
+    /// The index of an object of this heap. For a frozen object, it is greater than all of them.
     #[inline]
+    fn own_index(&self, handle: Handle) -> usize {
+        (handle.0 ^ self.first.0) as usize
+    }
+
+    /// An object, unless it is frozen.
+    #[inline(always)]
+    pub(crate) fn get_own(&self, handle: Handle) -> Option<&Object> {
+        self.objects.get(self.own_index(handle))
+    }
+
+    #[inline(always)]
     pub(crate) fn get(&self, handle: Handle) -> &Object {
-        let objects =
-            if self.is_frozen(handle) { &handle.module().frozen().0 } else { &self.objects };
-        &objects[handle.index()]
+        self.get_own(handle).unwrap_or_else(|| frozen_object(handle))
     }
 
+    #[inline(always)]
     pub(crate) fn get_mut(&mut self, handle: Handle) -> &mut Object {
-        assert!(!self.is_frozen(handle), "the library does not change");
-        self.guard.take_if(|guard| guard.covers(handle.index()));
-        &mut self.objects[handle.index()]
-    }
-
-    /// Begins to notice changes of the objects that exist now.
-    pub(crate) fn guard(&mut self) {
-        self.guard = Some(Guard { count: self.objects.len(), free: self.free.clone() });
-    }
-
-    /// Ends that, and says whether none of them has changed.
-    pub(crate) fn end_guard(&mut self) -> bool {
-        self.guard.take().is_some()
+        let index = self.own_index(handle);
+        self.guard.touch(index);
+        self.objects.get_mut(index).expect("the library does not change")
     }
 
     /// Counts bytes that were added to an object.
+    #[inline]
     pub(crate) fn count_growth(&mut self, bytes: usize) {
-        self.allocated += bytes;
+        self.bytes += bytes as u64;
     }
 
     /// About how much memory it takes, with the objects that are not removed yet.
+    #[inline]
     pub(crate) fn bytes(&self) -> u64 {
-        (self.live + self.gaps + self.allocated) as u64
+        self.bytes
     }
 
-    /// Removes objects that cannot be reached from `roots`, if much was allocated. Returns how many
-    /// bytes were left after the last collection.
-    pub(crate) fn collect(&mut self, roots: impl Iterator<Item = Value>) -> usize {
-        if self.allocated < COLLECT_BYTES_MIN.max(self.live + self.gaps) {
-            return self.live;
-        }
-        self.mark_and_sweep(roots)
+    /// How many bytes were left after the last collection.
+    pub(crate) fn live_bytes(&self) -> usize {
+        self.live
+    }
+
+    /// Whether so much was allocated that [`Self::mark_and_sweep`] is worth its time.
+    pub(crate) fn needs_collection(&self) -> bool {
+        let before = self.live + self.gaps;
+        self.bytes >= (before + COLLECT_BYTES_MIN.max(before)) as u64
     }
 
     /// Removes all objects that cannot be reached from `roots`. If closing a generator among them
     /// would run code, it returns the line of that code.
-    pub(crate) fn dropped_cleanup(&mut self, roots: impl Iterator<Item = Value>) -> Option<u32> {
+    pub(crate) fn dropped_cleanup(&mut self, roots: Vec<Value>) -> Option<u32> {
         let line = |object: &Object| match object {
             Object::Iterator(iterator) => iterator.cleanup_line(),
             _ => None,
@@ -288,10 +295,11 @@ impl Heap {
         lines.into_iter().filter(|&(index, _)| is_dropped(index)).map(|(_, line)| line).min()
     }
 
-    fn mark_and_sweep(&mut self, roots: impl Iterator<Item = Value>) -> usize {
+    /// Removes the objects that cannot be reached from `roots`.
+    pub(crate) fn mark_and_sweep(&mut self, roots: Vec<Value>) {
         let mut marked = vec![false; self.objects.len()];
-        let mut open: Vec<Value> = roots.collect();
-        (self.live, self.allocated) = (0, 0);
+        let mut open = roots;
+        self.live = 0;
         while let Some(value) = open.pop() {
             let Value::Object(handle) = value else { continue };
             if !self.is_frozen(handle) && !std::mem::replace(&mut marked[handle.index()], true) {
@@ -301,6 +309,7 @@ impl Heap {
                 trace(object, &mut open);
             }
         }
+        self.guard.retain(&marked);
         self.objects.truncate(marked.iter().rposition(|&is| is).map_or(0, |last| last + 1));
         self.objects.shrink_to(2 * self.objects.len());
         self.free = Vec::new();
@@ -312,8 +321,13 @@ impl Heap {
             }
         }
         self.gaps = self.free.len() * OBJECT_BYTES;
-        self.live
+        self.bytes = (self.live + self.gaps) as u64;
     }
+}
+
+#[cold]
+fn frozen_object(handle: Handle) -> &'static Object {
+    &handle.module().frozen().0[handle.index()]
 }
 
 /// Gives back memory that [`size`] does not count.
@@ -372,13 +386,13 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
         Object::Dict(dict) | Object::Set(dict) => {
             out.extend(dict.entries().flat_map(|(key, value)| [key, value]));
         }
-        Object::View(_, dict) => out.push(Value::Object(*dict)),
+        Object::View(_, of) | Object::Initializer(of) => out.push(Value::Object(*of)),
         Object::Iterator(iterator) => match iterator.inner() {
             Iter::Sequence(of, _)
             | Iter::Reversed(of, _)
             | Iter::Dict { of, .. }
             | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
-            Iter::Running | Iter::Exhausted => {}
+            Iter::Range { .. } | Iter::Running | Iter::Exhausted => {}
             Iter::Delegated(_) => unreachable!("only one generator delegates to another"),
             Iter::Set(of, _, left) | Iter::Function(_, of, left) => {
                 out.extend(left.iter().chain([&Value::Object(*of)]));

@@ -6,28 +6,33 @@
 use super::Evaluator;
 use super::calls::Keywords;
 use crate::ast::{Binding, ClassDef};
+use crate::cost;
 use crate::error::{Problem, Result, raise, unsupported};
-use crate::heap::{Attributes, Class, Handle, Instance, Object};
+use crate::heap::{Attributes, Class, Handle, Instance, NameFilter, Object};
 use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
 const ANCESTORS_MAX: usize = 16;
 
 impl Evaluator<'_> {
+    #[inline(always)]
     pub(super) fn class(&self, value: Value) -> Option<&Class> {
         if let Object::Class(class) = self.object(value)? { Some(class) } else { None }
     }
 
+    #[inline(always)]
     pub(super) fn instance(&self, value: Value) -> Option<&Instance> {
         if let Object::Instance(instance) = self.object(value)? { Some(instance) } else { None }
     }
 
     /// The built-in value inside an instance, or else the value itself.
+    #[inline]
     pub(crate) fn plain(&self, value: Value) -> Value {
         self.instance(value).and_then(|instance| instance.plain).unwrap_or(value)
     }
 
     /// The built-in type that a type is or extends; `None` if the value is no type.
+    #[inline]
     pub(super) fn native_type(&self, class: Value) -> Option<Builtin> {
         match class {
             Value::Builtin(builtin) => builtin.is_type().then_some(builtin),
@@ -37,9 +42,7 @@ impl Evaluator<'_> {
 
     fn class_of(&self, value: Value) -> Option<Value> {
         let class = self.instance(value).and_then(|instance| instance.class);
-        class.map(Value::Object).or_else(|| {
-            Builtin::named(self.type_name(value)).filter(|one| one.is_type()).map(Value::Builtin)
-        })
+        class.map(Value::Object).or_else(|| self.builtin_type(value).map(Value::Builtin))
     }
 
     /// `type(value)`.
@@ -68,10 +71,9 @@ impl Evaluator<'_> {
         };
         match self.object(value)? {
             Object::Class(class) => Some(&class.name),
-            Object::Function((module, number), ..) => {
-                Some(&self.code(*module).functions[*number].name)
-            }
+            Object::Function(id, ..) => Some(&self.function_code(*id).name),
             Object::Method(_, name) => Some(name),
+            Object::Initializer(_) => Some("__init__"),
             _ => None,
         }
     }
@@ -91,11 +93,25 @@ impl Evaluator<'_> {
     }
 
     /// An attribute of a class or of its ancestors.
+    #[inline]
     pub(super) fn lookup(&self, class: Value, name: &str) -> Option<Value> {
-        self.mro(class).find_map(|class| self.own_attribute(class, name))
+        self.class_attribute(self.class(class)?, name)
     }
 
-    /// The same for `super(class, receiver)`.
+    #[inline(always)]
+    pub(super) fn class_attribute(&self, class: &Class, name: &str) -> Option<Value> {
+        match class.attribute(name) {
+            None if !class.ancestors.is_empty() => self.inherited_attribute(class, name),
+            found => found,
+        }
+    }
+
+    #[inline(never)]
+    fn inherited_attribute(&self, class: &Class, name: &str) -> Option<Value> {
+        class.ancestors.iter().find_map(|&it| self.class(Value::Object(it))?.attribute(name))
+    }
+
+    /// An attribute of `super(class, receiver)`: of an ancestor of `receiver` that follows `class`.
     pub(super) fn lookup_after(&self, class: Handle, receiver: Value, name: &str) -> Option<Value> {
         let start =
             if self.class(receiver).is_some() { receiver } else { self.class_of(receiver)? };
@@ -103,17 +119,29 @@ impl Evaluator<'_> {
         later.find_map(|class| self.own_attribute(class, name))
     }
 
-    /// An attribute of a value's class. In place of a metaclass, `Enum` names the class with its own
-    /// special methods in `_metaclass_`.
+    /// An attribute of a value's class.
+    #[inline(always)]
     pub(super) fn special(&self, value: Value, name: &str) -> Option<Value> {
         match self.object(value)? {
-            Object::Instance(instance) => self.lookup(Value::Object(instance.class?), name),
-            Object::Class(_) => self.lookup(self.lookup(value, "_metaclass_")?, name),
+            Object::Instance(Instance { class, .. }) => self.special_of_instance((*class)?, name),
+            Object::Class(class) => self.special_of_class(class, name),
             _ => None,
         }
     }
 
+    #[inline(never)]
+    fn special_of_instance(&self, class: Handle, name: &str) -> Option<Value> {
+        self.lookup(Value::Object(class), name)
+    }
+
+    /// In place of a metaclass, `Enum` names the class with its own special methods in `_metaclass_`.
+    #[inline(never)]
+    fn special_of_class(&self, class: &Class, name: &str) -> Option<Value> {
+        self.lookup(self.class_attribute(class, "_metaclass_")?, name)
+    }
+
     /// Calls a special method, if the value has it.
+    #[inline(always)]
     pub(super) fn call_special(
         &mut self,
         value: Value,
@@ -121,21 +149,22 @@ impl Evaluator<'_> {
         args: &[Value],
     ) -> Result<Option<Value>> {
         let Some(method) = self.special(value, name) else { return Ok(None) };
-        self.nested(|inner| inner.call(method, [&[value], args].concat(), Keywords::new()))
-            .map(Some)
+        self.nested(|inner| inner.call_on(method, value, args, &[])).map(Some)
     }
 
     /// Calls the method of an operator, or the reflected one of the right operand. That of a subclass
     /// comes first in comparisons, and if it overrides the reflected method.
     pub(super) fn call_operator(
         &mut self,
-        [name, reflected]: [&str; 2],
+        name: &str,
+        reflected: &str,
         left: Value,
         right: Value,
     ) -> Result<Option<Value>> {
         let mut attempts = [(left, name, right), (right, reflected, left)];
-        if let (Some(base), Some(class)) = (self.class_of(left), self.class_of(right))
-            && self.mro(class).skip(1).any(|ancestor| ancestor == base)
+        if let Some(base @ Value::Object(handle)) = self.class_of(left)
+            && let Some(class) = self.class_of(right)
+            && self.class(class).is_some_and(|class| class.ancestors.contains(&handle))
             && (!reflected.starts_with("__r")
                 || self.lookup(base, reflected) != self.lookup(class, reflected))
         {
@@ -153,7 +182,7 @@ impl Evaluator<'_> {
     /// What an attribute of a class becomes when it is read from an instance or from a class.
     pub(super) fn bind(&mut self, attribute: Value, receiver: Value, name: &str) -> Result<Value> {
         let is_class = self.native_type(receiver).is_some();
-        if let Some(Object::Function(..)) = self.object(attribute) {
+        if let Some(Object::Function(..) | Object::Initializer(_)) = self.object(attribute) {
             let binds = if is_class {
                 ["__init_subclass__", "__class_getitem__"].contains(&name)
             } else {
@@ -178,7 +207,7 @@ impl Evaluator<'_> {
             return Ok(true);
         }
         for test in self.structural_tests(of) {
-            if self.call(test, vec![value], Keywords::new())? == Value::Bool(true) {
+            if self.call(test, &[value], &[])? == Value::True {
                 return Ok(true);
             }
         }
@@ -245,7 +274,7 @@ impl Evaluator<'_> {
         }
         let class = self.new_class(code.name.clone(), &bases, attributes)?;
         *self.variable(Binding::Variable(0, 0), frame) = Some(Value::Object(class));
-        self.init_subclass(class, keywords)
+        self.init_subclass(class, &keywords)
     }
 
     /// `type(name, bases, namespace)`.
@@ -255,12 +284,13 @@ impl Evaluator<'_> {
         bases: Value,
         namespace: Value,
     ) -> Result<Value> {
-        let (name, bases) = (self.identifier("type", name)?, self.items(bases)?);
+        let name = self.identifier("type", name)?;
+        let bases = self.items(bases)?;
         let class = self.new_class(name, &bases, Attributes::new())?;
         for (name, value) in self.mapping_entries(namespace)? {
             self.store_attribute(Value::Object(class), &self.identifier("type", name)?, value)?;
         }
-        self.init_subclass(class, Keywords::new())
+        self.init_subclass(class, &[])
     }
 
     /// The method resolution order after a class with these bases: the C3 linearization.
@@ -283,7 +313,7 @@ impl Evaluator<'_> {
             if order.len() == ANCESTORS_MAX {
                 return Err(Problem::TooDeep.into());
             }
-            self.spend(lists.len() / 4)?;
+            self.spend(lists.len() / cost::LEVELS_PER_STEP)?;
             order.push(next);
             for list in &mut lists {
                 list.retain(|&one| one != next);
@@ -299,7 +329,12 @@ impl Evaluator<'_> {
         attributes: Attributes,
     ) -> Result<Handle> {
         use Builtin::{Dict, Float, Int, List, Set, Str, Tuple};
-        let mut class = Class { name, ancestors: Vec::new(), native: Builtin::Object, attributes };
+        let mut filter = NameFilter::default();
+        for (name, _) in &attributes {
+            filter.insert(name);
+        }
+        let mut class =
+            Class { name, ancestors: Vec::new(), native: Builtin::Object, filter, attributes };
         for &base in bases {
             let Some(native) = self.native_type(base) else {
                 return self.type_error("class", base);
@@ -319,28 +354,31 @@ impl Evaluator<'_> {
         Ok(self.heap.add(Object::Class(Box::new(class))))
     }
 
-    fn init_subclass(&mut self, handle: Handle, keywords: Keywords) -> Result<Value> {
+    fn init_subclass(&mut self, handle: Handle, keywords: &Keywords) -> Result<Value> {
         let class = Value::Object(handle);
         if self.own_attribute(class, "__eq__").is_some()
             && self.own_attribute(class, "__hash__").is_none()
         {
-            self.set_field(handle, "__hash__", Value::None);
+            self.set_field(handle, &"__hash__".into(), Value::None);
         }
         if let Some(hook) = self.lookup_after(handle, class, "__init_subclass__") {
             let hook = self.bind(hook, class, "__init_subclass__")?;
-            self.call(hook, Vec::new(), keywords)?;
+            self.call(hook, &[], keywords)?;
         } else {
-            Self::no_keywords("__init_subclass__", &keywords)?;
+            Self::no_keywords("__init_subclass__", keywords)?;
         }
         Ok(class)
     }
 
     /// An instance without attributes. `plain` must have the built-in type that the class extends.
     pub(super) fn new_instance(&mut self, class: Value, plain: Option<Value>) -> Result<Value> {
-        let found = plain.map_or("object", |plain| self.type_name(plain));
-        if self.native_type(class).map(Builtin::name) != Some(found)
-            || plain.is_some() == (found == "object")
-        {
+        let fits = match (self.native_type(class), plain) {
+            (Some(Builtin::Object), _) => plain.is_none(),
+            (Some(native), Some(plain)) => self.builtin_type(plain) == Some(native),
+            _ => false,
+        };
+        if !fits {
+            let found = plain.map_or("object", |plain| self.type_name(plain));
             return raise(
                 "TypeError",
                 &format!("cannot create {} from {found}", self.preview(class)),
@@ -357,33 +395,36 @@ impl Evaluator<'_> {
     /// Calls a class.
     pub(super) fn instantiate(
         &mut self,
-        class: Handle,
-        mut args: Vec<Value>,
-        keywords: Keywords,
+        handle: Handle,
+        args: &[Value],
+        keywords: &Keywords,
     ) -> Result<Value> {
-        let class = Value::Object(class);
+        let class = Value::Object(handle);
         let native = self.native_type(class).filter(|&native| native != Builtin::Object);
         let find =
             |name| self.lookup(class, name).or_else(|| self.library_method(native?.name(), name));
-        let (new, init) = (find("__new__"), find("__init__"));
-        self.spend(1 + (args.len() + keywords.len()) / 8)?;
-        if new.is_none() && init.is_none() {
-            let name = self.defined_name(class).unwrap_or_default();
-            Self::check_arity(name, &args, 0)?;
-            Self::no_keywords(name, &keywords)?;
-        }
-        args.insert(0, class);
-        let instance = match new {
-            Some(new) => self.call(new, args.clone(), keywords.clone())?,
-            None => self.new_instance(class, None)?,
-        };
-        if let Some(init) = self.special(instance, "__init__").or(init)
-            && self.is_instance(instance, class)?
-        {
-            args[0] = instance;
-            if self.call(init, args, keywords)? != Value::None {
-                return raise("TypeError", "__init__() should return None");
+        let new = find("__new__");
+        let mut init = find("__init__");
+        self.spend(1 + (args.len() + keywords.len()) / cost::SLOTS_PER_STEP)?;
+        let instance = if let Some(new) = new {
+            let instance = self.call_on(new, class, args, keywords)?;
+            if !self.is_instance(instance, class)? {
+                return Ok(instance);
             }
+            init = self.special(instance, "__init__").or(init);
+            instance
+        } else {
+            if init.is_none() {
+                let name = self.defined_name(class).unwrap_or_default();
+                Self::check_arity(name, args, 0)?;
+                Self::no_keywords(name, keywords)?;
+            }
+            self.new_instance(class, None)?
+        };
+        if let Some(init) = init
+            && self.call_on(init, instance, args, keywords)? != Value::None
+        {
+            return raise("TypeError", "__init__() should return None");
         }
         Ok(instance)
     }

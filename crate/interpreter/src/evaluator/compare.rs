@@ -1,22 +1,73 @@
-//! Compares and sorts values.
+//! Compares values: equality, order, identity and membership.
 
 use super::Evaluator;
-use super::calls::Keywords;
+
 use crate::ast::Comparison;
+use crate::cost;
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Handle, Object, View};
 use crate::value::{Builtin, Value};
 use std::cmp::Ordering;
+use std::sync::Arc;
 
 fn is_nan(value: Value) -> bool {
-    matches!(value, Value::Float(number) if number.is_nan())
+    matches!(value, Value::Float(number) if number.get().is_nan())
+}
+
+/// The result of a comparison of integers, unless it is `in` or `is`.
+#[inline(always)]
+fn compare_ints(sign: Comparison, left: i64, right: i64) -> Option<bool> {
+    Some(match sign {
+        Comparison::Equal => left == right,
+        Comparison::NotEqual => left != right,
+        Comparison::Less => left < right,
+        Comparison::LessEqual => left <= right,
+        Comparison::Greater => left > right,
+        Comparison::GreaterEqual => left >= right,
+        Comparison::In | Comparison::NotIn | Comparison::Is | Comparison::IsNot => return None,
+    })
 }
 
 impl Evaluator<'_> {
+    /// `left < right` and the like.
+    #[inline(always)]
     pub(super) fn compare(&mut self, sign: Comparison, left: Value, right: Value) -> Result<bool> {
+        if let (Value::Int(left), Value::Int(right)) = (left, right)
+            && let Some(holds) = compare_ints(sign, left, right)
+        {
+            self.spend_one()?;
+            return Ok(holds);
+        }
+        if let Comparison::Equal | Comparison::NotEqual = sign
+            && let Some(is_equal) = self.scalars_equal(left, right)
+        {
+            self.spend_one()?;
+            return Ok(is_equal == (sign == Comparison::Equal));
+        }
+        self.general_compare(sign, left, right)
+    }
+
+    /// Whether two values are equal, if each is `None`, a small integer or a string.
+    #[inline(always)]
+    fn scalars_equal(&self, left: Value, right: Value) -> Option<bool> {
+        let text = |value| match self.object(value)? {
+            Object::Str(text) => Some(text),
+            _ => None,
+        };
+        let is_scalar = |value| matches!(value, Value::None | Value::Int(_));
+        match (text(left), text(right)) {
+            (Some(left), Some(right)) => Some(Arc::ptr_eq(left, right) || left == right),
+            (None, _) if !is_scalar(left) => None,
+            (_, None) if !is_scalar(right) => None,
+            _ => Some(left == right),
+        }
+    }
+
+    #[inline(never)]
+    fn general_compare(&mut self, sign: Comparison, left: Value, right: Value) -> Result<bool> {
         Ok(match sign {
             Comparison::NotEqual if self.has_instance(left, right) => {
-                match self.call_operator(["__ne__"; 2], left, right)? {
+                match self.call_operator("__ne__", "__ne__", left, right)? {
                     Some(result) => self.truth(result)?,
                     None => !self.instances_equal(left, right)?,
                 }
@@ -42,7 +93,8 @@ impl Evaluator<'_> {
 
     /// Whether two values are the same object. Python does not say when equal numbers or strings are.
     fn identical(&mut self, left: Value, right: Value) -> Result<bool> {
-        let single = |value| matches!(value, Value::None | Value::Bool(_) | Value::Builtin(_));
+        let single =
+            |value| matches!(value, Value::None | Value::False | Value::True | Value::Builtin(_));
         let plain = |value| match value {
             Value::Int(_) | Value::Float(_) => true,
             Value::Object(handle) => {
@@ -51,28 +103,34 @@ impl Evaluator<'_> {
             _ => false,
         };
         if single(left) || single(right) || !(plain(left) && plain(right)) {
-            return Ok(left == right);
+            // The library only uses `is` where a copy gives the right result.
+            let is_program = self.module == self.program.module;
+            return if is_program { self.is_same_object(left, right) } else { Ok(left == right) };
         }
         // A string or tuple may serve as a marker, as in `vote is ABSTAIN`.
         if let (Value::Object(one), Value::Object(other)) = (left, right)
             && (one == other || !self.equal(left, right)?)
         {
+            self.heap.revealed.identity |= one == other;
             return Ok(one == other);
         }
+        self.heap.revealed.identity = true;
         Err(Problem::Identity.into())
     }
 
+    #[inline]
     pub(super) fn has_instance(&self, left: Value, right: Value) -> bool {
         self.instance(left).is_some() || self.instance(right).is_some()
     }
 
     fn instances_equal(&mut self, left: Value, right: Value) -> Result<bool> {
-        if let Some(result) = self.call_operator(["__eq__"; 2], left, right)? {
+        if let Some(result) = self.call_operator("__eq__", "__eq__", left, right)? {
             return self.truth(result);
         }
-        let (left, right) = (self.plain(left), self.plain(right));
+        let left = self.plain(left);
+        let right = self.plain(right);
         if self.has_instance(left, right) {
-            Ok(left == right)
+            self.is_same_object(left, right)
         } else {
             self.nested(|inner| inner.equal(left, right))
         }
@@ -85,37 +143,40 @@ impl Evaluator<'_> {
         right: Value,
         sign: &str,
     ) -> Result<Option<Ordering>> {
-        let (names, order) = match sign {
-            "<" => (["__lt__", "__gt__"], Ordering::Less),
-            "<=" => (["__le__", "__ge__"], Ordering::Less),
-            ">" => (["__gt__", "__lt__"], Ordering::Greater),
-            _ => (["__ge__", "__le__"], Ordering::Greater),
+        let (name, reflected, order) = match sign {
+            "<" => ("__lt__", "__gt__", Ordering::Less),
+            "<=" => ("__le__", "__ge__", Ordering::Less),
+            ">" => ("__gt__", "__lt__", Ordering::Greater),
+            _ => ("__ge__", "__le__", Ordering::Greater),
         };
-        let Some(result) = self.call_operator(names, left, right)? else { return Ok(None) };
+        let Some(result) = self.call_operator(name, reflected, left, right)? else {
+            return Ok(None);
+        };
         Ok(Some(if self.truth(result)? { order } else { order.reverse() }))
     }
 
-    fn dicts_equal(&mut self, left: Value, right: Handle) -> Result<bool> {
-        let mut pairs = Vec::new();
+    /// Whether the dictionary `right` has all entries of `left`.
+    fn has_entries_of(&mut self, right: Handle, left: Value) -> Result<bool> {
         for (key, value) in self.mapping_entries(left)? {
-            let key = self.key_in(right, key)?;
-            let Some(other) = self.dict(right).get(&key) else { return Ok(false) };
-            pairs.push((value, other));
+            let Some(other) = self.value_of(right, key)? else { return Ok(false) };
+            if !self.nested(|inner| inner.equal(value, other))? {
+                return Ok(false);
+            }
         }
-        self.all_equal(pairs)
+        Ok(true)
     }
 
     /// Whether two values are the same or equal, as collections compare their items.
     pub(super) fn equal(&mut self, left: Value, right: Value) -> Result<bool> {
-        self.spend(1)?;
-        if let (Value::Int(one), Value::Int(other)) = (left, right) {
-            return Ok(one == other);
+        self.spend_one()?;
+        match self.scalars_equal(left, right) {
+            Some(is_equal) => Ok(is_equal),
+            None => self.general_equal(left, right),
         }
-        if let (Some(Object::Str(one)), Some(Object::Str(other))) =
-            (self.object(left), self.object(right))
-        {
-            return Ok(one == other);
-        }
+    }
+
+    #[inline(never)]
+    fn general_equal(&mut self, left: Value, right: Value) -> Result<bool> {
         if self.has_instance(left, right) {
             return Ok(left == right || self.instances_equal(left, right)?);
         }
@@ -140,20 +201,17 @@ impl Evaluator<'_> {
             return Ok(true);
         }
         match (self.heap.get(one), self.heap.get(other)) {
-            (Object::List(one), Object::List(other))
-            | (Object::Tuple(one), Object::Tuple(other)) => {
-                if one.len() != other.len() {
-                    return Ok(false);
-                }
-                let pairs: Vec<_> = one.iter().copied().zip(other.iter().copied()).collect();
-                self.all_equal(pairs)
+            (Object::List(first), Object::List(second))
+            | (Object::Tuple(first), Object::Tuple(second)) => {
+                Ok(first.len() == second.len() && self.first_difference(one, other)?.is_none())
             }
             (Object::Dict(first), Object::Dict(second)) => {
-                Ok(first.len() == second.len() && self.dicts_equal(left, other)?)
+                Ok(first.len() == second.len() && self.has_entries_of(other, left)?)
             }
             (Object::BoundMethod(one, first), Object::BoundMethod(other, second)) => {
                 Ok((one, first) == (other, second))
             }
+            (Object::Record(..), Object::Record(..)) => self.is_same_object(left, right),
             (Object::Range(_), Object::Range(_)) => {
                 let same = |index| self.item(one, index) == self.item(other, index);
                 Ok(self.length(left) == self.length(right) && same(0) && same(1))
@@ -183,51 +241,51 @@ impl Evaluator<'_> {
         Ok(true)
     }
 
-    fn all_equal(&mut self, pairs: Vec<(Value, Value)>) -> Result<bool> {
-        self.spend(pairs.len() / 16)?;
-        self.nested(|inner| {
-            for (one, other) in pairs {
-                if !inner.equal(one, other)? {
-                    return Ok(false);
-                }
-            }
-            Ok(true)
-        })
-    }
-
     /// The order of two values; `None` if none comes first, as with sets of which neither contains
     /// the other.
+    #[inline]
     pub(super) fn order(
         &mut self,
         left: Value,
         right: Value,
         sign: &'static str,
     ) -> Result<Option<Ordering>> {
-        self.spend(1)?;
-        if let (Value::Int(one), Value::Int(other)) = (left, right) {
-            return Ok(Some(one.cmp(&other)));
+        self.spend_one()?;
+        match (left, right) {
+            (Value::Int(left), Value::Int(right)) => Ok(Some(left.cmp(&right))),
+            _ => self.general_order(left, right, sign),
         }
+    }
+
+    fn general_order(
+        &mut self,
+        left: Value,
+        right: Value,
+        sign: &'static str,
+    ) -> Result<Option<Ordering>> {
         if self.has_instance(left, right)
             && let Some(order) = self.instance_order(left, right, sign)?
         {
             return Ok(Some(order));
         }
-        let (left, right) = (self.plain(left), self.plain(right));
+        let left = self.plain(left);
+        let right = self.plain(right);
         if let Some(order) = self.number_order(left, right) {
             return Ok(order);
         }
         let wrong = |inner: &Self| {
-            let (left, right) = (inner.class_name(left), inner.class_name(right));
+            let left = inner.class_name(left);
+            let right = inner.class_name(right);
             Err(Problem::Operation { sign, left, right }.into())
         };
         let (Value::Object(one), Value::Object(other)) = (left, right) else { return wrong(self) };
         match (self.heap.get(one), self.heap.get(other)) {
             (Object::Str(one), Object::Str(other)) => Ok(Some(one.cmp(other))),
-            (Object::List(one), Object::List(other))
-            | (Object::Tuple(one), Object::Tuple(other)) => {
-                let lengths = one.len().cmp(&other.len());
-                let pairs: Vec<_> = one.iter().copied().zip(other.iter().copied()).collect();
-                self.first_difference(pairs, sign).map(|found| found.unwrap_or(Some(lengths)))
+            (Object::List(_), Object::List(_)) | (Object::Tuple(_), Object::Tuple(_)) => {
+                match self.first_difference(one, other)? {
+                    Some([left, right]) => self.nested(|inner| inner.order(left, right, sign)),
+                    None => Ok(Some(self.sequence(one).len().cmp(&self.sequence(other).len()))),
+                }
             }
             _ if self.is_set_like(left) && self.is_set_like(right) => {
                 Ok(match (self.is_subset(left, right)?, self.is_subset(right, left)?) {
@@ -241,22 +299,32 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The order of the first two items that differ, if any do.
-    #[allow(clippy::option_option, reason = "items that differ may have no order")]
-    fn first_difference(
-        &mut self,
-        pairs: Vec<(Value, Value)>,
-        sign: &'static str,
-    ) -> Result<Option<Option<Ordering>>> {
-        self.spend(pairs.len() / 16)?;
+    /// The first items that differ in two lists or tuples. An `__eq__` may change the lists meanwhile.
+    fn first_difference(&mut self, one: Handle, other: Handle) -> Result<Option<[Value; 2]>> {
         self.nested(|inner| {
-            for (one, other) in pairs {
-                if !inner.equal(one, other)? {
-                    return inner.order(one, other, sign).map(Some);
+            let mut index = 0;
+            while let Some(&left) = inner.sequence(one).get(index)
+                && let Some(&right) = inner.sequence(other).get(index)
+            {
+                if !inner.equal(left, right)? {
+                    return Ok(Some([left, right]));
                 }
+                index += 1;
             }
             Ok(None)
         })
+    }
+
+    /// The position of the first item of a list or a tuple that equals `item`.
+    pub(super) fn find_item(&mut self, of: Handle, item: Value) -> Result<Option<usize>> {
+        let mut index = 0;
+        while let Some(&other) = self.sequence(of).get(index) {
+            if self.equal(item, other)? {
+                return Ok(Some(index));
+            }
+            index += 1;
+        }
+        Ok(None)
     }
 
     /// Whether a value has an item, a key or a part.
@@ -269,7 +337,7 @@ impl Evaluator<'_> {
         match self.heap.get(handle) {
             Object::Str(text) => {
                 let text = text.clone();
-                self.spend(text.len() / 16)?;
+                self.spend(text.len() / cost::BYTES_PER_STEP)?;
                 match self.as_str(item) {
                     Some(part) => Ok(text.contains(&*part)),
                     None => self.type_error("in", item),
@@ -277,20 +345,16 @@ impl Evaluator<'_> {
             }
             Object::Dict(_) | Object::Set(_) => {
                 // Python looks for a set among the frozen sets.
-                let is_set = self.type_name(item) == "set" && self.is_set_like(of);
-                let item = if is_set {
-                    self.builtin(Builtin::Frozenset, &[item], &Vec::new())?
-                } else {
-                    item
-                };
-                let key = self.key_in(handle, item)?;
-                Ok(self.dict(handle).contains(&key))
+                let is_set = self.builtin_type(item) == Some(Builtin::Set) && self.is_set_like(of);
+                let item =
+                    if is_set { self.builtin(Builtin::Frozenset, &[item], &[])? } else { item };
+                Ok(self.value_of(handle, item)?.is_some())
             }
+            Object::List(_) | Object::Tuple(_) => Ok(self.find_item(handle, item)?.is_some()),
             &Object::View(View::Items, dict) => {
                 let Some(Object::Tuple(pair)) = self.object(item) else { return Ok(false) };
                 let [key, value] = pair[..] else { return Ok(false) };
-                let key = self.key_in(dict, key)?;
-                self.dict(dict).get(&key).map_or(Ok(false), |own| self.equal(own, value))
+                self.value_of(dict, key)?.map_or(Ok(false), |own| self.equal(own, value))
             }
             Object::View(View::Keys, dict) => self.contains(Value::Object(*dict), item),
             _ => {
@@ -303,96 +367,5 @@ impl Evaluator<'_> {
                 Ok(false)
             }
         }
-    }
-}
-
-/// The key by which a value is compared, and the value.
-type Keyed = (Value, Value);
-
-impl Evaluator<'_> {
-    /// `sorted(values, key=…, reverse=…)`.
-    pub(super) fn sorted(&mut self, values: Value, keywords: &Keywords) -> Result<Vec<Value>> {
-        let (mut key, mut reverse) = (Value::None, false);
-        for (name, value) in keywords {
-            match &**name {
-                "key" => key = *value,
-                "reverse" => match value.as_int() {
-                    Some(int) => reverse = int != 0,
-                    None => return self.type_error("reverse", *value),
-                },
-                _ => Self::no_keywords("sorted", &vec![(name.clone(), *value)])?,
-            }
-        }
-        let keyed = self.keyed(values, key)?;
-        let sorted = self.merge_sorted(keyed, reverse)?;
-        Ok(sorted.into_iter().map(|(_, value)| value).collect())
-    }
-
-    /// The values with their keys.
-    fn keyed(&mut self, values: Value, key: Value) -> Result<Vec<Keyed>> {
-        let items = self.items(values)?;
-        if key == Value::None {
-            return Ok(items.into_iter().map(|item| (item, item)).collect());
-        }
-        items.into_iter().map(|item| Ok((self.call(key, vec![item], Vec::new())?, item))).collect()
-    }
-
-    /// Merge sort. Equal values keep their order, even if the greatest comes first.
-    fn merge_sorted(&mut self, mut keyed: Vec<Keyed>, reverse: bool) -> Result<Vec<Keyed>> {
-        if keyed.len() < 2 {
-            return Ok(keyed);
-        }
-        let right = keyed.split_off(keyed.len() / 2);
-        let left = self.nested(|inner| inner.merge_sorted(keyed, reverse))?;
-        let right = self.nested(|inner| inner.merge_sorted(right, reverse))?;
-        let mut merged = Vec::with_capacity(left.len() + right.len());
-        let (mut left, mut right) = (left.into_iter().peekable(), right.into_iter().peekable());
-        while let (Some(&(one, _)), Some(&(other, _))) = (left.peek(), right.peek()) {
-            let (lower, upper) = if reverse { (one, other) } else { (other, one) };
-            // Without a total order, the result would depend on the sorting algorithm.
-            let swaps = self
-                .order(lower, upper, "<")?
-                .ok_or_else(|| unsupported("sorted([{1}, {2}])"))?
-                .is_lt();
-            merged.extend(if swaps { right.next() } else { left.next() });
-        }
-        merged.extend(left);
-        merged.extend(right);
-        Ok(merged)
-    }
-
-    /// `min` and `max`: of one list, or of several values.
-    pub(super) fn min_or_max(
-        &mut self,
-        function: Builtin,
-        args: &[Value],
-        keywords: &Keywords,
-    ) -> Result<Value> {
-        let name = function.name();
-        let (mut key, mut default) = (Value::None, None);
-        for (argument, value) in keywords {
-            match &**argument {
-                "key" => key = *value,
-                "default" if args.len() == 1 => default = Some(*value),
-                _ => return Self::no_keywords(name, keywords).map(|()| Value::None),
-            }
-        }
-        let first = Self::argument(name, args, 0)?;
-        let several = args.len() > 1;
-        let values = if several { self.add(Object::List(args.to_vec())) } else { first };
-        let wanted = if function == Builtin::Max { Comparison::Greater } else { Comparison::Less };
-        let mut best: Option<Keyed> = None;
-        let items = self.iterator(values)?;
-        while let Some(value) = self.next(items)? {
-            let by =
-                if key == Value::None { value } else { self.call(key, vec![value], Vec::new())? };
-            let better = match best {
-                Some((before, _)) => self.compare(wanted, by, before)?,
-                None => true,
-            };
-            best = if better { Some((by, value)) } else { best };
-        }
-        let found = best.map(|(_, value)| value).or(default);
-        found.ok_or_else(|| Problem::Empty { function: name.into() }.into())
     }
 }

@@ -18,9 +18,10 @@ impl Evaluator<'_> {
         self.spend(1)?;
         let handle = match value {
             Value::None => return Ok(Data::None),
-            Value::Bool(truth) => return Ok(Data::Bool(truth)),
+            Value::False => return Ok(Data::Bool(false)),
+            Value::True => return Ok(Data::Bool(true)),
             Value::Int(int) => return Ok(Data::Int(int)),
-            Value::Float(number) => return Ok(Data::Float(number)),
+            Value::Float(number) => return Ok(Data::Float(number.get())),
             _ if self.native_type(value).is_some() => {
                 return self.export_class(value).map(Data::Name);
             }
@@ -49,7 +50,8 @@ impl Evaluator<'_> {
             Object::Instance(_) => self.nested(|inner| inner.export_instance(value)),
             Object::Dict(dict) => {
                 let (keys, values) = dict.entries().unzip();
-                let (keys, values) = (self.export_all(keys)?, self.export_all(values)?);
+                let keys = self.export_all(keys)?;
+                let values = self.export_all(values)?;
                 Ok(Data::Dict(keys.into_iter().zip(values).collect()))
             }
             Object::Record(kind, fields) if handle != self.me => {
@@ -167,9 +169,9 @@ impl Evaluator<'_> {
     pub(crate) fn import_data(&mut self, data: &Data) -> Result<Value> {
         let object = match data {
             Data::None => return Ok(Value::None),
-            Data::Bool(truth) => return Ok(Value::Bool(*truth)),
+            Data::Bool(truth) => return Ok(Value::from(*truth)),
             Data::Int(int) => return Ok(Value::Int(*int)),
-            Data::Float(number) => return Ok(Value::Float(*number)),
+            Data::Float(number) => return Ok(Value::from(*number)),
             Data::Text(text) => Object::Str((&**text).into()),
             Data::List(items) => Object::List(self.import_all(items)?),
             Data::Tuple(items) => Object::Tuple(self.import_all(items)?),
@@ -179,7 +181,8 @@ impl Evaluator<'_> {
             Data::Dict(pairs) => {
                 let dict = self.heap.add(Object::Dict(Dict::default()));
                 for (key, value) in pairs {
-                    let (key, value) = (self.import_data(key)?, self.import_data(value)?);
+                    let key = self.import_data(key)?;
+                    let value = self.import_data(value)?;
                     self.insert(dict, key, value)?;
                 }
                 return Ok(Value::Object(dict));
@@ -215,7 +218,7 @@ impl Evaluator<'_> {
 
     /// Sets a field of `me`.
     pub(crate) fn import_field(&mut self, name: &str, data: &Data) -> Result<()> {
-        self.import_data(data).map(|value| self.set_field(self.me, name, value))
+        self.import_data(data).map(|value| self.set_field(self.me, &name.into(), value))
     }
 
     fn import_all(&mut self, items: &[Data]) -> Result<Vec<Value>> {
@@ -236,8 +239,8 @@ impl Evaluator<'_> {
 
     fn import_instance(&mut self, name: &str, state: &Arguments) -> Result<Value> {
         let class = self.find_class(name)?;
-        let (mut values, mut attributes) =
-            (self.import_all(&state.values)?, self.import_attributes(&state.named)?);
+        let mut values = self.import_all(&state.values)?;
+        let mut attributes = self.import_attributes(&state.named)?;
         if let Value::Builtin(builtin) = class {
             return self.builtin(builtin, &values, &attributes);
         }
