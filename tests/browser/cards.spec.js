@@ -54,9 +54,9 @@ const keyboard = (page) => ({
   },
   async use(name) {
     await action(page, name).press('Enter');
-    // The button may go, but the focus stays in its group.
+    // The button may go, but the focus stays in the panel.
     if (name === 'Isolate') await expect(action(page, name)).toHaveCount(0);
-    await expect(page.locator('[data-faults=node]:focus-within')).toBeVisible();
+    await expect(page.locator('#panel-body:focus-within')).toBeVisible();
   },
   async play() {
     await canvas(page).focus();

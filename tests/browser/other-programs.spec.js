@@ -101,6 +101,7 @@ test('Escape closes the menu and nothing else, and a presenter’s keys step', a
 test('tabs and the timeline keep their place while the page changes', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await open(page, './#v=2&alg=om&n=7&t=2');
+  await page.locator('[data-fonts]').waitFor();
   const placeOf = (/** @type {string} */ selector) => page.locator(selector).boundingBox();
   const tab = await placeOf('#tab-diagram');
   await openView(page, 'diagram');

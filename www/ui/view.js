@@ -10,6 +10,9 @@ import { show, svgPen } from '../draw/svg.js';
 /** @import { Target, State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
+/** A group that can take the focus. */
+const GROUP = '[role=group][tabindex]';
+
 /**
  * @typedef {object} View
  * @property {(state: State) => unknown} render returns a Lit template
@@ -59,10 +62,12 @@ export function defineView(create) {
       // A browser's translation can move words between the texts of a sentence.
       if (el.querySelector('font') && !isInUse(el)) render(null, el);
       const focused = el.ownerDocument.activeElement;
-      const group = focused?.closest('[role=group][tabindex]');
+      const groups = [focused?.closest(GROUP), el.closest(GROUP)];
       render(view.render(state), el);
-      // If the element with the focus is gone, the keyboard goes on from its group.
-      if (!focused?.isConnected && group instanceof HTMLElement)
+      // If the element with the focus is gone, the keyboard goes on from its group. If that is gone
+      // too, as while a slow run is computed, it goes on from the group around the view.
+      const group = groups.find((one) => one?.isConnected);
+      if (focused?.isConnected === false && group instanceof HTMLElement)
         group.focus({ preventScroll: true });
       view.updated?.(state, previous);
     }
