@@ -370,7 +370,7 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
         ("f=1", "f=1 trustd=0", "9: model: “trustd” is not allowed. Allowed: trusted"),
         ("f=1", "f=1 py=x", "9: model: “py=x” is not allowed"),
         ("f=1", "f=1 faulty=0", "9: faulty: “0” is not allowed"),
-        ("runs = 20", "model = 'channels=bad'", "4: channels: “bad” is unknown"),
+        ("runs = 20", "model = 'channels=bad'", "4: channels: “bad” is not allowed"),
         ("runs = 20", "properties = 'def invariants(n): pass'", "4: Properties, line 1"),
         (
             "[[case]]",
