@@ -164,7 +164,7 @@ VOTES.forEach((text, position) => {
         assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
       );
       const holdings = storyTexts(known)
-        .map((one) => new RegExp(`In round ${round}, .*now hold ([^.]*)`).exec(one)?.[1])
+        .map((one) => new RegExp(`In round ${round}, .*nodes held ([^.]*)`).exec(one)?.[1])
         .find(Boolean);
       if (!holdings) continue;
       assert.deepEqual(

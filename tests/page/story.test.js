@@ -110,6 +110,7 @@ const FAMILIES = {
     ['floodset&n=4&f=0', 10],
     ['phase-king&n=4&t=1&faulty=random&strategy=equivocate', 40],
     ['paxos&n=3&until=600ms', 40],
+    ['abd&n=3&commands=2&constants=WRITE_BACK%3A0', 100],
   ],
 };
 

@@ -146,6 +146,10 @@ const TABLE = {
   'label-plate': { fill: 'surface', stroke: 'line-2', width: 1 },
   step: { fill: 'surface', stroke: 'ink', width: 1.4 },
   'step-now': { fill: 'surface', stroke: 'accent', width: 3 },
+  'command-answered': { fill: 'surface', stroke: 'ink-2', width: 1.2 },
+  'command-open': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
+  'command-violated': { fill: 'surface', stroke: 'violated', width: 2.6 },
+  'command-text-violated': { fill: 'violated', weight: 700, anchor: 'middle' },
   'label-strong': { fill: 'ink', size: 11.5, weight: 600, anchor: 'middle' },
   // nodes of diagrams
   node: { fill: 'surface', stroke: 'ink', width: 1.6 },

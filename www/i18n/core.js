@@ -117,8 +117,16 @@ export function violationText({ property, ms, reason, nodes, values, end, error 
     other: values.at(-1),
     error: error ? errorText(error) : '',
   }).trimEnd();
-  return end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
+  return withEnd(text, { end, ms });
 }
+
+/**
+ * @param {string} text the reason of a violation
+ * @param {Pick<Violation, 'end' | 'ms'>} violation
+ * @returns {string} followed by why the run has ended, if the violation says it
+ */
+export const withEnd = (text, { end, ms }) =>
+  end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
 
 /**
  * @param {Limit} limit

@@ -16,6 +16,7 @@ import {
   toggleFaulty,
 } from '../store/fault-schedule.js';
 import { invitesActions, stepShows } from '../store/lesson-state.js';
+import { isClient, withoutClients } from '../trace/clients.js';
 import { hasValues, kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
@@ -207,7 +208,9 @@ function lieForms(menu, node) {
  * @param {number} node
  */
 function cutForm(menu, node) {
-  const { n, edges } = menu.run.trace.header;
+  const { header } = menu.run.trace;
+  const { edges } = header;
+  const n = header.program ? withoutClients(header) : header.n;
   const linked = new Set(edges.filter((edge) => edge.includes(node)).flat());
   const others = [...Array(n).keys()]
     .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
@@ -220,11 +223,18 @@ function cutForm(menu, node) {
 }
 
 /**
+ * Whether the reader can give a node a plain value. A program with clients expects their commands.
+ * @param {Run} run
+ */
+const takesRequests = ({ trace: { header } }) =>
+  Boolean(header.program?.request) && header.clients === 0;
+
+/**
  * @param {Menu} menu
  * @param {number} node
  */
 function requestForm(menu, node) {
-  if (!menu.run.trace.header.program?.request) return nothing;
+  if (!takesRequests(menu.run)) return nothing;
   const field = html`<label for="request-command">${t('fault-label.request')}</label>
     <input id="request-command" name="value" class="field" required maxlength="40" size="8">`;
   return faultForm(menu, 'request', field, (value) => ({ kind: 'request', node, value }));
@@ -296,18 +306,16 @@ function timeoutButtons(menu) {
  */
 function nodeButtons(menu, node) {
   const { run, now, isOver } = menu;
-  const { trace } = run;
   const { faults } = run.index;
   const isUp = !faults.crashed(now, node);
   const isAlone = faults.groups(now).some((group) => group.length === 1 && group[0] === node);
-  const takesRequests = Boolean(trace.header.program?.request);
   /** @type {(Fault | false)[]} */
   const possible = [
     isUp ? !isOver && { kind: 'crash', node } : { kind: 'restart', node },
     canTimeOut(menu, node) && { kind: 'timeout', node },
     !isOver && !isAlone && { kind: 'isolate', node },
     faults.partitioned(now) && { kind: 'heal' },
-    isUp && takesRequests && { kind: 'request', node, value: nextCommand(menu) },
+    isUp && takesRequests(run) && { kind: 'request', node, value: nextCommand(menu) },
   ];
   const button = (/** @type {Fault} */ fault) => html`<button data-fault=${fault.kind}
     title=${t(`fault-help.${fault.kind}`)} @click=${() => menu.openEdited(addFault(menu, fault))}
@@ -350,8 +358,11 @@ function nodeForms(menu, node) {
 export function nodeFaultMenu(state, store, run, node, commands) {
   const menu = menuOf(state, store, run, commands);
   if (!menu) return nothing;
-  const isClient = node >= menu.valid.n;
-  const canTurn = !isClient && !menu.isOver && !run.index.faults.crashed(menu.now, node);
+  const { header } = run.trace;
+  // The clients of a program never fail. Only their messages can.
+  if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
+  const canTurn =
+    !isClient(header, node) && !menu.isOver && !run.index.faults.crashed(menu.now, node);
   const body = html`<div class="fault-row">${nodeButtons(menu, node)}${
     canTurn ? roleButton(menu, node) : nothing
   }</div>${nodeForms(menu, node)}`;

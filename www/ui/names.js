@@ -3,6 +3,7 @@
 import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
 import { capitalize, formatList, formatNumber, has, idFor, t, tFor } from '../i18n/index.js';
+import { isClient } from '../trace/clients.js';
 import { memoizeWeak } from '../trace/memoize.js';
 
 /** @import { State } from '../store/state.js' */
@@ -15,8 +16,8 @@ export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }
 );
 
 /**
- * Names for sentences, such as “node 5”. A given name replaces the number. Clients have the last
- * ids, and a family may have a word of its own for node 0.
+ * Names for sentences, such as “node 5”. A given name replaces the number. A family may
+ * have a word of its own for node 0.
  * @param {Pick<Header, 'family' | 'n' | 'clients' | 'names'>} header
  */
 export const nodeNamesOf = (header) => ({
@@ -24,7 +25,7 @@ export const nodeNamesOf = (header) => ({
   name(node) {
     const [given, id] = [namesIn(header)[node], idFor(header, 'node-name')];
     if (node === 0 && !given && has(`${id}.first`)) return t(`${id}.first`);
-    return t(node < header.n - header.clients ? id : 'node-client', {
+    return t(isClient(header, node) ? 'node-client' : id, {
       name: given || String(node),
     });
   },

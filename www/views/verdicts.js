@@ -1,7 +1,7 @@
 // The verdicts of the core up to the playhead.
 
 import { html, nothing } from 'lit';
-import { titleOfProperty, violationText } from '../i18n/core.js';
+import { titleOfProperty, violationText, withEnd } from '../i18n/core.js';
 import { has, idFor, t } from '../i18n/index.js';
 import { hasCome } from '../trace/timeline.js';
 import { TAMPERED, valueName } from '../trace/votes.js';
@@ -33,7 +33,8 @@ export function reasonText(header, violation) {
   const own = idFor(header, `violation.${violation.reason}`);
   if (!has(own)) return violationText({ ...violation, values });
   const names = violation.nodes.map(nodeNamesOf(header).name);
-  return t(own, { first: names[0], last: names.at(-1), one: values[0], other: values.at(-1) });
+  const args = { first: names[0], last: names.at(-1), one: values[0], other: values.at(-1) };
+  return withEnd(t(own, args), violation);
 }
 
 /**

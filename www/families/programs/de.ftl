@@ -50,6 +50,10 @@ stage-layout-nodes = Knoten
 stage-layout-spacetime = Raum-Zeit
     .title = Eine Linie je Knoten und ein Pfeil je bisheriger Nachricht
 spacetime-decides = entscheidet { $value }
+spacetime-client = Client
+spacetime-command = ein Befehl, von der Anfrage bis zur Antwort
+    .short = Befehl
+spacetime-violating = Teil der Verletzung
 
 story-leader =
     { CAPITALIZE($node) } führt{ $epoch ->
@@ -66,6 +70,18 @@ story-log =
         [one] Ein Eintrag des Logs ist festgeschrieben.
        *[other] { $count } Einträge des Logs sind festgeschrieben.
     }
+story-clients =
+    { $count ->
+        [one] Ein Client sendet Befehle.
+       *[other] { $count } Clients senden Befehle.
+    }
+story-command =
+    .requested = { CAPITALIZE($client) } fragt „{ $operation }“ an.
+    .answered = { CAPITALIZE($client) } erhält von { $node } „{ $result }“ für „{ $operation }“.
+    .end = Befehle mit Antwort: { $count } von { $all }.
+programs-violation =
+    .not_linearizable = Keine Reihenfolge der Operationen erklärt alle Ergebnisse.
+    .unanswered = Ein Client wartet auf eine Antwort, die nicht kommt.
 story-sender = Knoten 0 ist der Befehlshaber und beginnt mit { $value }.
 story-state =
     .role =

@@ -52,6 +52,10 @@ stage-layout-nodes = Nodes
 stage-layout-spacetime = Space-time
     .title = A line for each node, and an arrow for each message so far
 spacetime-decides = decides { $value }
+spacetime-client = client
+spacetime-command = a command, from its request to its answer
+    .short = command
+spacetime-violating = part of the violation
 
 ## The story and events
 
@@ -70,6 +74,18 @@ story-log =
         [one] One entry of the log is committed.
        *[other] { $count } entries of the log are committed.
     }
+story-clients =
+    { $count ->
+        [one] One client sends commands.
+       *[other] { $count } clients send commands.
+    }
+story-command =
+    .requested = { CAPITALIZE($client) } requests “{ $operation }”.
+    .answered = { CAPITALIZE($client) } gets “{ $result }” for “{ $operation }” from { $node }.
+    .end = Commands with an answer: { $count } of { $all }.
+programs-violation =
+    .not_linearizable = No order of the operations explains all results.
+    .unanswered = A client waits for an answer that does not come.
 story-sender = Node 0 is the commander and starts with { $value }.
 story-state =
     .role =

@@ -1,6 +1,8 @@
 // Algorithms in Python: the library's and the reader's.
 
-import { messageRound } from '../../views/details/parts.js';
+import { commandsOf, commandText, isClient } from '../../trace/clients.js';
+import { timeText } from '../../ui/names.js';
+import { fact, messageRound } from '../../views/details/parts.js';
 import { programReason } from '../../views/details/reason.js';
 import { dots } from '../../views/stage/dots/skin.js';
 import { describeValues } from '../../views/stage/frame.js';
@@ -29,15 +31,22 @@ export default {
   manyRuns,
   controls,
   skin: (scene, size) => (layOut(scene, size) ? cards : dots),
-  describe: (scene, node) => [...describeCard(scene, node), ...describeValues(scene, node)],
+  describe: (scene, node) =>
+    isClient(scene.trace.header, node)
+      ? commandsOf(scene.run, node, scene.now).map((command) => commandText(command, scene.now))
+      : [...describeCard(scene, node), ...describeValues(scene, node)],
   spacetime,
   toolbar: toolbar.mount,
   story,
   details: {
-    // A replicated log is about its entries, not about values and decisions.
-    node: ({ state, run }, node) => {
-      const hasLog = run.trace.header.settings.problem === 'log' || isReplicatedLog(run.trace);
-      return hasLog ? {} : { reason: programReason(run, state.now, node) };
+    node: ({ state: { now }, run }, node) => {
+      const { header } = run.trace;
+      const facts = commandsOf(run, node, now).map((command) =>
+        fact(timeText(command.requested), commandText(command, now)),
+      );
+      // Clients and a replicated log are about commands, not about values and decisions.
+      const hasLog = header.settings.problem === 'log' || isReplicatedLog(run.trace);
+      return header.clients > 0 || hasLog ? { facts } : { reason: programReason(run, now, node) };
     },
     message: messageRound,
   },

@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { withoutClients } from '../../trace/clients.js';
 import { hasStates } from '../../trace/node-state.js';
 import * as icons from '../../ui/icons.js';
 import { fullName } from '../../ui/names.js';
@@ -21,8 +22,9 @@ const MOST = { nodes: 25, entries: 100 };
  */
 export function logTable(state, { trace, index }) {
   const scene = { trace, index, now: state.now };
-  const cards = Array.from({ length: Math.min(trace.header.n, MOST.nodes) }, (_, id) =>
-    cardOf(scene, id),
+  const cards = Array.from(
+    { length: Math.min(withoutClients(trace.header), MOST.nodes) },
+    (_, id) => cardOf(scene, id),
   );
   const length = Math.max(1, ...cards.map(({ log }) => log.length));
   const indexes = Array.from({ length }, (_, i) => i + 1).slice(-MOST.entries);

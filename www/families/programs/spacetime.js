@@ -74,13 +74,15 @@ function changedTally(card, before, node) {
 }
 
 /**
- * The changed fields that have a value, and a decision. Without these, a changed number.
+ * The changed fields that have a value, and a decision. Without these, a changed number, or
+ * with clients any changed field.
  * @param {Card} card
  * @param {Card} before
  * @param {number} tick
+ * @param {boolean} hasClients
  * @returns {Note['captions']}
  */
-function changedLines(card, before, tick) {
+function changedLines(card, before, tick, hasClients) {
   const changed = card.lines.filter(({ text }, i) => text !== before.lines[i].text);
   const captions = changed.flatMap(({ name, value }) =>
     value ? { text: `${name} ${valueStyle(value).letter}`, value } : [],
@@ -90,9 +92,9 @@ function changedLines(card, before, tick) {
     captions.push({ text: t('spacetime-decides', { value: valueStyle(value).letter }), value });
   }
   // The names of the phases have the epoch.
-  const number = changed.find(({ text, isEpoch }) => /^\d+$/.test(text) && !isEpoch);
-  if (captions.length > 0 || !number || tick === 0) return captions;
-  return [{ text: `${number.name} ${number.text}`, value: 'u' }];
+  const line = changed.find(({ text, isEpoch }) => (hasClients || /^\d+$/.test(text)) && !isEpoch);
+  if (captions.length > 0 || !line || tick === 0) return captions;
+  return [{ text: `${line.name} ${line.text}`, value: 'u' }];
 }
 
 /**
@@ -108,7 +110,8 @@ function noteAt({ trace, index }, node, tick) {
   const roles =
     card.standsOut && card.role !== before.role ? [{ text: card.role, value: 'u' }] : [];
   const isByzantine = index.faults.byzantine(tick, node);
-  const captions = [...roles, ...(isByzantine ? [] : changedLines(card, before, tick))];
+  const lines = isByzantine ? [] : changedLines(card, before, tick, trace.header.clients > 0);
+  const captions = [...roles, ...lines];
   return {
     tick,
     tally: isByzantine ? null : changedTally(card, before, node),

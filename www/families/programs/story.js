@@ -3,6 +3,7 @@
 
 import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
+import { historyOf, withoutClients } from '../../trace/clients.js';
 import { clipped, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, stateAt } from '../../trace/node-state.js';
@@ -22,6 +23,7 @@ import { cardOf, formatOf, isLeader } from './cards/content.js';
 import { committedBy, isReplicatedLog } from './cards/logs.js';
 
 /** @import { Run } from '../../trace/run.js' */
+/** @import { Command } from '../../trace/clients.js' */
 /** @import { Data } from '../../trace/fields.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
@@ -31,8 +33,10 @@ import { committedBy, isReplicatedLog } from './cards/logs.js';
 const LEADERS_MAX = 2;
 /** How many changes of one kind are told, from the start and after each fault. */
 const CHANGES_MAX = 2;
-/** The most characters of a role. */
-const ROLE_MAX = 32;
+/** How many commands that a violation names are told. */
+const COMMANDS_MAX = 6;
+/** The most characters of a role, an operation or a result. */
+const TEXT_MAX = 32;
 
 export const story = memoizeWeak((/** @type {Run} */ run) =>
   tell(run, {
@@ -41,17 +45,26 @@ export const story = memoizeWeak((/** @type {Run} */ run) =>
       ...lieEntries(run, run.index.lies),
       ...roleEntries(run),
       ...commitEntries(run),
+      ...commandEntries(run),
       ...decisionEntries(run, decisionsOf(run)),
     ],
-    end: isReplicatedLog(run.trace)
-      ? logText(run, run.trace.header.ticks)
-      : agreementText(run) || decidedText(run, decisionsOf(run)),
+    end: endText(run),
   }),
 );
 
 /** @param {Run} run */
+function endText(run) {
+  const history = historyOf(run);
+  const count = history.filter(({ answered }) => answered < Infinity).length;
+  if (history.length > 0) return t('story-command.end', { count, all: history.length });
+  if (isReplicatedLog(run.trace)) return logText(run, run.trace.header.ticks);
+  return agreementText(run) || decidedText(run, decisionsOf(run));
+}
+
+/** @param {Run} run */
 function startText(run) {
-  const { settings, inputs } = run.trace.header;
+  const { settings, inputs, clients } = run.trace.header;
+  if (clients > 0) return sentences(participantsText(run), t('story-clients', { count: clients }));
   if (settings.problem === 'custom' || isReplicatedLog(run.trace)) return participantsText(run);
   if (settings.problem !== 'generals') return inputsText(run);
   return sentences(
@@ -112,7 +125,7 @@ function roleEntries(run) {
       const { epoch } = cardOf({ trace, index, now: tick }, node);
       const text = t(id, {
         node: name(node),
-        role: clipped(shortText(value), ROLE_MAX),
+        role: clipped(shortText(value), TEXT_MAX),
         epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
       });
       return { tick, text };
@@ -141,13 +154,43 @@ function commitEntries(run) {
 }
 
 /**
+ * The requests and answers of the commands that a violation names. Without these, the first answers.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function commandEntries(run) {
+  const { name } = nodeNamesOf(run.trace.header);
+  /**
+   * @param {'requested' | 'answered'} moment
+   * @returns {(command: Command) => Entry}
+   */
+  const entryAt = (moment) => (command) => ({
+    tick: command[moment],
+    node: command.client,
+    text: t(`story-command.${moment}`, {
+      client: name(command.client),
+      node: name(command.answeredBy ?? 0),
+      operation: clipped(command.operation, TEXT_MAX),
+      result: clipped(command.result, TEXT_MAX),
+    }),
+  });
+  const answers = (/** @type {Command[]} */ commands) =>
+    commands.filter(({ answered }) => answered < Infinity).map(entryAt('answered'));
+  const history = historyOf(run);
+  const named = history.filter(({ violated }) => violated < Infinity).slice(-COMMANDS_MAX);
+  if (named.length > 0) return [...named.map(entryAt('requested')), ...answers(named)];
+  const all = answers(history).sort((a, b) => a.tick - b.tick);
+  return firstAfterEachFault(run, all, CHANGES_MAX, (entry) => entry);
+}
+
+/**
  * Who acts as leader and how many nodes it reaches, and how many entries are committed.
  * @param {Run} run of a replicated log
  * @param {number} tick
  */
 function logText(run, tick) {
   const { trace, index } = run;
-  const { n } = trace.header;
+  const n = withoutClients(trace.header);
   const { epochName } = formatOf(trace);
   const up = [...Array(n).keys()].filter((id) => !index.faults.crashed(tick, id));
   const leaders = up

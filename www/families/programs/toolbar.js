@@ -7,8 +7,10 @@ import { layoutChoice } from '../../views/stage/layout-choice.js';
 /** @type {import('../../store/family.js').FamilyView} */
 export const mount = defineView(({ store }) => ({
   reads: ['stage', store.run],
-  render: () =>
-    store.run()?.trace.header.has_messages
-      ? html`<div class="stage-tools"></div>${layoutChoice(store, 'nodes', 'spacetime')}`
-      : nothing,
+  render() {
+    const header = store.run()?.trace.header;
+    if (!header?.has_messages) return nothing;
+    const [usual, other] = header.clients > 0 ? ['spacetime', 'nodes'] : ['nodes', 'spacetime'];
+    return html`<div class="stage-tools"></div>${layoutChoice(store, usual, other)}`;
+  },
 }));

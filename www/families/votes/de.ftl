@@ -107,7 +107,7 @@ story-round =
     In Runde { $round } { $changed ->
         [one] hat 1 korrekter Knoten seinen Wert geändert.
        *[other] haben { $changed } korrekte Knoten ihren Wert geändert.
-    } Die korrekten Knoten halten jetzt { $counts }.
+    } Danach hielten die korrekten Knoten { $counts }.
 story-frozen = Was jeder Knoten hört, lässt ihn bei seinem Wert bleiben.
 
 reason-vote =

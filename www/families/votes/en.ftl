@@ -113,7 +113,7 @@ story-round =
     In round { $round }, { $changed ->
         [one] 1 correct node changed its value.
        *[other] { $changed } correct nodes changed their value.
-    } The correct nodes now hold { $counts }.
+    } After it, the correct nodes held { $counts }.
 story-frozen = What each node hears lets it keep its value.
 
 ## Why a node holds its value

@@ -6,6 +6,7 @@ verdict-label =
     }
 verdict-violated = { CAPITALIZE($property) } ist verletzt
     .python = „{ CAPITALIZE($property) }“ gilt nicht
+    .linearizability = Nicht linearisierbar
     .convergence = Die Knoten konvergieren nicht
     .delivery = Eine Zahlung kam nicht an
     .same_chain = Die Ketten sind verschieden

@@ -8,6 +8,7 @@ verdict-label =
     }
 verdict-violated = { CAPITALIZE($property) } is violated
     .python = “{ CAPITALIZE($property) }” does not hold
+    .linearizability = Not linearizable
     .convergence = The nodes do not converge
     .delivery = A payment did not arrive
     .same_chain = The chains differ

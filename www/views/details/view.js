@@ -5,6 +5,7 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
+import { isClient } from '../../trace/clients.js';
 import { present } from '../../trace/decode.js';
 import {
   clipped,
@@ -70,7 +71,7 @@ function nodeChoice({ store, run }, node) {
  * @param {number} node
  */
 function roleOf({ state, run: { trace, index } }, node) {
-  if (node >= trace.header.n - trace.header.clients) return t('details-role.client');
+  if (isClient(trace.header, node)) return t('details-role.client');
   const isFaulty = index.faults.faulty(state.now, node);
   const role = index.faults.crashed(state.now, node) ? 'crashed' : isFaulty ? 'faulty' : 'honest';
   return tFor(trace.header, `details-role.${role}`);

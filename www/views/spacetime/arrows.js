@@ -6,8 +6,10 @@ import { textWidth } from '../../draw/pen.js';
 import { boxAround, overlap } from '../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
+import { isClient } from '../../trace/clients.js';
 import { programKindOf } from '../../trace/fields.js';
 import { valueName } from '../../trace/votes.js';
+import { halfThickness } from './history.js';
 import { boxAt, clamp, placeOf, pointAt } from './layout.js';
 import { focused, lastDrawn } from './scene.js';
 
@@ -75,9 +77,12 @@ export function lineOf({ trace }, layout, id) {
   const start = stepAt(departed) ?? layout.along(departed);
   const beyond = isUnfinished(trace, id) ? layout.padding : 0;
   const end = stepAt(arrived) ?? layout.firstAlong(arrived) + beyond;
+  // The messages of a client begin and end at the edge of its bars.
+  const across = (/** @type {number} */ node) =>
+    layout.across(node) - (isClient(trace.header, node) ? halfThickness(layout) : 0);
   return {
-    start: pointAt(layout, start, layout.across(messages.from[id])),
-    end: pointAt(layout, end, layout.across(messages.to[id])),
+    start: pointAt(layout, start, across(messages.from[id])),
+    end: pointAt(layout, end, across(messages.to[id])),
   };
 }
 

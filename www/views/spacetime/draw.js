@@ -5,6 +5,7 @@ import { cross, crown, mask } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, fitted, overlap, wrapText } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
+import { isClient } from '../../trace/clients.js';
 import { valueName } from '../../trace/votes.js';
 import { timeText } from '../../ui/names.js';
 import {
@@ -18,6 +19,7 @@ import {
   pointOn,
   segment,
 } from './arrows.js';
+import { drawHistory } from './history.js';
 import { boxAt, clamp, NAME_ROW, NAME_ROWS, placeOf, pointAt } from './layout.js';
 import { drawMarks, drawNotes, drawSteps, placeNotes } from './marks.js';
 import { bandsOf } from './phases.js';
@@ -58,6 +60,7 @@ export function drawSpacetime(pen, scene, layout) {
   if (layout.lane >= LANE_MIN) {
     drawWithheld(pen, scene, layout);
     drawMarks(pen, scene, layout);
+    drawHistory(pen, scene, layout);
   }
   drawHead(pen, scene, layout);
   drawNotes(pen, notes, layout);
@@ -260,8 +263,13 @@ function drawNode(pen, scene, layout, node) {
   const value = isByzantine ? null : valueName(trace.header, index.decision(now, node) ?? held);
   if (focused(scene, 'node').includes(node))
     pen.ellipse(0, 0, r + 5).paint('selected', { width: 2 });
-  pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   const size = Math.min(13 * layout.scale, r);
+  if (isClient(trace.header, node)) {
+    pen.text(t('spacetime-client'), 0, -0.2 * size, 'count', { size: 0.8 * size });
+    pen.text(String(node), 0, 0.9 * size, 'node-text', { size });
+    return;
+  }
+  pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   pen.text(String(node), 0, size * 0.36, 'node-text', { size });
   if (run.family.spacetime?.isLeader(run, now, node))
     pen.group({ y: -r - 1, scale: r / 20 }, () => crown(pen));

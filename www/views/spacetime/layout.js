@@ -38,10 +38,8 @@ const WINDOW_MIN = 60;
 const LANE_MAX = 140;
 /** The nodes stand in the head, before time begins. The names of phases or rounds stand in the
  * gutter, before the lanes. The padding lies before the first tick and after the last one. */
-const DOWNWARD = { head: 54, padding: 18, gutter: 60, narrowGutter: 44, phaseGutter: 88, end: 12 };
+const DOWNWARD = { head: 54, padding: 18, gutter: 60, phaseGutter: 88, end: 12 };
 const SIDEWAYS = { head: 46, padding: 36 };
-/** A picture is narrow below this width. */
-const NARROW = 420;
 /** Marks and texts grow when the lanes and the picture are wider than this, up to `most` times. */
 const SCALE = { lane: 70, width: 620, most: 1.4 };
 
@@ -58,8 +56,7 @@ export const clamp = (value, least, most) => Math.min(Math.max(value, least), mo
  * @param {number} foot
  */
 function downwardAxes(run, size, foot) {
-  const roundGutter = size.width < NARROW ? DOWNWARD.narrowGutter : DOWNWARD.gutter;
-  const gutter = phasesOf(run).length > 0 ? DOWNWARD.phaseGutter : roundGutter;
+  const gutter = phasesOf(run).length > 0 ? DOWNWARD.phaseGutter : DOWNWARD.gutter;
   return {
     time: { start: DOWNWARD.head, end: size.height - foot },
     lanes: { start: gutter, end: size.width - DOWNWARD.end },

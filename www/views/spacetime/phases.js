@@ -4,6 +4,7 @@
 import { KIND_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
+import { isClient } from '../../trace/clients.js';
 import { clipped, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
@@ -53,13 +54,17 @@ function phaseOf({ header, messages }, name, ids) {
   return { name, from: median(departed), until: median(arrived), isLow };
 }
 
-/** The kind and the epoch of the messages with a kind. Of those that a node sends to another at one
- * tick, only the first counts: their arrows start as one. */
+/** The kind and the epoch of the messages with a kind, without requests and replies. Of those that a
+ * node sends to another at one tick, only the first counts: their arrows start as one. */
 const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, family }) => {
   const { spacetime } = family;
   if (!spacetime) return [];
   const { from, to, departed } = trace.messages;
-  const ids = index.inFlightDuring(0, Infinity).filter((id) => programKindOf(trace, id));
+  const ids = index
+    .inFlightDuring(0, Infinity)
+    .filter(
+      (id) => programKindOf(trace, id) && !isClient(trace.header, Math.max(from[id], to[id])),
+    );
   const byArrow = groupBy(ids, (id) => `${from[id]} ${to[id]} ${departed[id]}`);
   return [...byArrow.values()].map(([id]) => ({
     id,

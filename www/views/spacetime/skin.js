@@ -4,12 +4,14 @@
 import { cross, mask } from '../../draw/figures.js';
 import { boxAround } from '../../draw/text-layout.js';
 import { has, t, tFor } from '../../i18n/index.js';
+import { historyOf } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
 import { entry, legendHeight, NARROW } from '../stage/legend.js';
 import { straightRoute } from '../stage/route.js';
 import { failureOf, messagesIn } from './arrows.js';
 import { drawSpacetime, hitTest, nodePoint, nodeRadius, undrawnText } from './draw.js';
+import { drawBar } from './history.js';
 import { layOutSpacetime, STEP } from './layout.js';
 import { drawTally } from './marks.js';
 import { namesEpochs } from './phases.js';
@@ -130,7 +132,13 @@ function legend(frame) {
   const tally = (count, isReached) => (/** @type {Pen} */ pen) =>
     drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround({ x: 0, y: 0 }, 11, 8));
   const epochSymbol = (/** @type {Pen} */ pen) => pen.text('… 1', 0, 4, 'label-strong');
+  const bar = (/** @type {'answered' | 'violated'} */ state) => (/** @type {Pen} */ pen) =>
+    drawBar(pen, boxAround({ x: 0, y: 0 }, 12, 6), state);
+  const history = historyOf(run);
   const entries = [
+    history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
+    history.some(({ violated }) => violated <= frame.now) &&
+      symbol('spacetime-violating', bar('violated'), 26),
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
     losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('cut')),

@@ -5,6 +5,7 @@ import { cross } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { has, t, tFor } from '../../i18n/index.js';
+import { withoutClients } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
 import { crossbar } from './route.js';
@@ -133,7 +134,7 @@ function captionsOf({ trace: { header }, form, inFlight }) {
   }
   const hidden = links === 0 ? 'messages' : count === 0 ? 'links' : 'both';
   return [
-    t('stage-squares', { count: header.n - header.clients }),
+    t('stage-squares', { count: withoutClients(header) }),
     links + count > 0 && t(`stage-hidden.${hidden}`, { links, count }),
   ];
 }

@@ -63,12 +63,15 @@ import { shownEntry } from '../story/shown.js';
  */
 
 /**
- * A lesson can put space-time on the stage. So can the reader, if the family has the buttons.
+ * A lesson can put space-time on the stage. So can the reader, if the family has the buttons. With
+ * clients it is there unless the reader has chosen the nodes.
  * @param {Run} run
  * @param {State} state
  */
 function showsSpacetime({ trace, family }, { lesson, stage }) {
-  const isChosen = stage.layout === 'spacetime' && Boolean(family.spacetime);
+  const isWanted =
+    trace.header.clients > 0 ? stage.layout !== 'nodes' : stage.layout === 'spacetime';
+  const isChosen = isWanted && Boolean(family.spacetime);
   return trace.header.has_messages && (isChosen || lesson?.show.view === 'spacetime');
 }
 

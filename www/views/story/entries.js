@@ -4,6 +4,7 @@
 import { errorText, limitText, titleOfProperty, violationText } from '../../i18n/core.js';
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
+import { withoutClients } from '../../trace/clients.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { tickOf } from '../../trace/time.js';
 import { eventText, failureText, sentences } from '../../ui/events.js';
@@ -219,10 +220,10 @@ export const firstEvent = (run, events, names) =>
  * @param {Run} run
  */
 export function participantsText({ trace: { header } }) {
-  const { n, clients, byzantine } = header;
+  const { byzantine } = header;
   const count = byzantine.length;
   return sentences(
-    tFor(header, 'story-participants', { n: n - clients }),
+    tFor(header, 'story-participants', { n: withoutClients(header) }),
     count > 0 && tFor(header, 'story-faulty', { count, nodes: nodesText(header, byzantine) }),
   );
 }

@@ -3,6 +3,7 @@
 
 import { valueStyle } from '../../../draw/values.js';
 import { groupBy } from '../../../trace/binary-search.js';
+import { withoutClients } from '../../../trace/clients.js';
 import { fieldsOf, shortText } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../../trace/node-state.js';
@@ -92,7 +93,7 @@ function answersIn(trace, data) {
     ([node, answer]) =>
       Number.isInteger(node) &&
       Number(node) >= 0 &&
-      Number(node) < trace.header.n &&
+      Number(node) < withoutClients(trace.header) &&
       (answer === null || typeof answer === 'boolean' || letterIn(trace, answer)),
   );
   return isTally ? new Map(pairs) : null;
@@ -107,7 +108,7 @@ function answersIn(trace, data) {
 function tallyOf(trace, fields, name) {
   const given = answersIn(trace, fields.get(name) ?? null);
   const answers = Array.from(
-    { length: trace.header.n },
+    { length: withoutClients(trace.header) },
     (_, node) => /** @type {Answer} */ (given?.get(node)),
   );
   const letters = answers.filter((answer) => typeof answer === 'string').sort();
@@ -163,7 +164,9 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   );
   const others = free.filter((name) => !tallies.includes(name));
   const first = stateAt(trace, 0, 0)?.fields ?? new Map();
-  const starts = (history.get('role') ?? []).slice(0, trace.header.n).map(({ json }) => json);
+  const starts = (history.get('role') ?? [])
+    .slice(0, withoutClients(trace.header))
+    .map(({ json }) => json);
   const [usual = []] = [...groupBy(starts, String).values()].sort((a, b) => b.length - a.length);
   const longestLog = history
     .get('log')

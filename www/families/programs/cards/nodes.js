@@ -6,6 +6,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { boxAround, fitted } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
+import { commandText, commandsOf, isClient } from '../../../trace/clients.js';
 import { clipped } from '../../../trace/fields.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { literalOf } from '../../../trace/votes.js';
@@ -65,6 +66,7 @@ function drawCard(pen, frame, id) {
   outline(0).paint(crashed ? 'card-crashed' : card.isLeader ? `card-leader.${card.hue}` : 'card');
   pen.group({ opacity: crashed ? 0.7 : 1 }, () => {
     drawName(pen, frame, id, card);
+    if (isClient(frame.trace.header, id)) return drawCommand(pen, frame, id, height);
     drawLines(pen, frame, card);
     const { hasLog, hasFoot, slots } = formatOf(frame.trace);
     const { tally } = frame.layout;
@@ -90,6 +92,22 @@ function drawCard(pen, frame, id) {
   if (fault === 'crash' && !crashed) outline(-3).paint('may-crash');
   drawEvent(pen, frame, id);
   drawClient(pen, frame, id, height);
+}
+
+/**
+ * The card of a client has its latest command.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ * @param {number} height of the card
+ */
+function drawCommand(pen, { run, now }, id, height) {
+  drawRole(pen, t('spacetime-client'), 'plate.u');
+  const command = commandsOf(run, id, now).at(-1);
+  const text = command
+    ? fitted(commandText(command, now), WIDTH - BESIDE.x - PADDING, 12, 700)
+    : '';
+  pen.text(text, WIDTH - PADDING, Math.min(height - PADDING, PADDING + 2 * LINE), 'card-field.u');
 }
 
 /**

@@ -5,6 +5,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { countedValue, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
+import { withoutClients } from '../../../trace/clients.js';
 import { literalOf } from '../../../trace/votes.js';
 import { LEGEND_HEIGHT, MARGIN } from '../legend.js';
 import { sum } from '../scene.js';
@@ -52,7 +53,7 @@ export function countValues(values) {
  */
 export function countedNodes({ trace: { header } }) {
   const faulty = new Set(header.faulty);
-  return [...Array(header.n - header.clients).keys()].filter((id) => !faulty.has(id));
+  return [...Array(withoutClients(header)).keys()].filter((id) => !faulty.has(id));
 }
 
 /**

@@ -1,0 +1,107 @@
+// The history in the space-time diagram. Each command is a bar on the line of its client, from its
+// request to its answer.
+
+import { roundedRect } from '../../draw/figures.js';
+import { fitted } from '../../draw/text-layout.js';
+import { commandsOf, commandText, resultText, withoutClients } from '../../trace/clients.js';
+import { boxAt } from './layout.js';
+import { lastDrawn } from './scene.js';
+
+/** @import { Box, Pen } from '../../draw/pen.js' */
+/** @import { Command } from '../../trace/clients.js' */
+/** @import { SpacetimeLayout } from './layout.js' */
+/** @import { SpacetimeScene } from './scene.js' */
+
+/** The size of the text, and the height of one of its lines, at scale 1. */
+const TEXT = { size: 11, line: 13 };
+/** The greatest thickness of a bar at scale 1. Where time runs downward, it must hold the text. */
+const THICKNESS = { sideways: 20, downward: 84 };
+/** The share of its lane that a bar may fill. */
+const LANE_SHARE = 0.94;
+const CORNER = 4;
+/** A narrower bar has no text. */
+const TEXT_WIDTH_MIN = 28;
+
+/**
+ * @param {SpacetimeLayout} layout
+ * @returns {number} how far a bar reaches to each side of its line
+ */
+export const halfThickness = ({ isSideways, lane, scale }) =>
+  Math.min(LANE_SHARE * lane, scale * THICKNESS[isSideways ? 'sideways' : 'downward']) / 2;
+
+/**
+ * @param {Pen} pen
+ * @param {Box} box
+ * @param {'answered' | 'open' | 'violated'} state
+ */
+export function drawBar(pen, box, state) {
+  const corner = Math.min(CORNER, box.width / 2, box.height / 2);
+  roundedRect(pen, box, corner).paint(`command-${state}`);
+}
+
+/**
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ */
+export function drawHistory(pen, scene, layout) {
+  const { header } = scene.trace;
+  const last = lastDrawn(scene, layout);
+  for (let client = withoutClients(header); client < header.n; client++) {
+    const commands = commandsOf(scene.run, client, last);
+    commands.forEach((command, i) => {
+      // A client that does not retry goes on while a command is open. The next bar covers this one.
+      const covered = commands[i + 1]?.requested ?? Infinity;
+      if (command.answered < layout.from) return;
+      pen.group({ data: { client } }, () => drawCommand(pen, scene, layout, command, covered));
+    });
+  }
+}
+
+/**
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {Command} command
+ * @param {number} covered the tick from which another bar lies over it
+ */
+function drawCommand(pen, scene, layout, command, covered) {
+  const known = scene.isOnStage ? scene.now : scene.trace.header.ticks;
+  const last = Math.min(command.answered, lastDrawn(scene, layout));
+  const middle = layout.across(command.client);
+  const half = halfThickness(layout);
+  /** @param {number} until a tick */
+  const boxUntil = (until) => {
+    const start = Math.max(layout.along(command.requested), layout.time.start);
+    const along = { start, end: Math.max(start, layout.along(until)) };
+    return boxAt(layout, along, { start: middle - half, end: middle + half });
+  };
+  const unviolated = command.answered <= known ? 'answered' : 'open';
+  const state = command.violated <= known ? 'violated' : unviolated;
+  drawBar(pen, boxUntil(last), state);
+
+  const lines = layout.isSideways
+    ? [commandText(command, known)]
+    : [command.operation, resultText(command, known)];
+  const style = state === 'violated' ? 'command-text-violated' : 'label-strong';
+  drawLines(pen, lines, boxUntil(Math.min(last, covered)), style, layout.scale);
+}
+
+/**
+ * Writes lines in the middle of a box, if it has room for them.
+ * @param {Pen} pen
+ * @param {string[]} lines
+ * @param {Box} box
+ * @param {string} style
+ * @param {number} scale
+ */
+function drawLines(pen, lines, { x, y, width, height }, style, scale) {
+  const size = scale * TEXT.size;
+  const line = scale * TEXT.line;
+  if (width < TEXT_WIDTH_MIN || height < lines.length * line) return;
+  const top = y + (height - lines.length * line) / 2;
+  lines.forEach((text, i) => {
+    const baseline = top + i * line + 0.95 * size;
+    pen.text(fitted(text, width - 2, size, 600), x + width / 2, baseline, style, { size });
+  });
+}
