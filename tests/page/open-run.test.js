@@ -1,10 +1,13 @@
 // Opening a scenario: what the reader is told about a link that was changed or truncated.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { loadFamily } from '../../www/app/families.js';
+import { scenarioToShare } from '../../www/store/commands/edit-program.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
+import { shareText } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { describe, parse, run } from './support/core.js';
@@ -58,6 +61,45 @@ test('a changed scenario no longer expects the digest of its link', async () => 
   const changed = await opened({ text: `${TEXT}&seed=2&d=${digest}`, from: 'settings' });
   assert.deepEqual([changed.codes, changed.matchesLink], [[], true]);
   assert.equal(changed.scenario, `${TEXT}&seed=2`);
+});
+
+test('a link from Share has the digest of its run, and opens without a notice', async () => {
+  const { store, openRun } = page();
+  await openRun('v=2&alg=lottery&n=4', { from: 'example' });
+  const scenario = scenarioToShare(store.state(), store.run()?.report.digest);
+  const text = shareText({ scenario, now: 0 });
+  assert.match(text, /&d=[0-9a-f]{8}\b/);
+  assert.deepEqual((await opened({ text })).codes, []);
+});
+
+/**
+ * The links that Share made in version 2.0.0, each with the digest that this version gave.
+ * @param {string} name
+ */
+const linksOfVersion2 = (name) =>
+  readFileSync(new URL(`../data/golden/version-2/${name}.tsv`, import.meta.url), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => line.split('\t'))
+    .map(([old, scenario]) => ({ old, link: shareText({ scenario, now: 0 }) }));
+
+test('links of version 2 to OM(m), Ben-Or, gossip and programs open as they did', async () => {
+  const links = linksOfVersion2('unchanged');
+  assert.equal(links.length, 100);
+  for (const { old, link } of links) {
+    const { store, openRun } = page();
+    await openRun(link, { from: 'link' });
+    assert.deepEqual([store.run()?.report.digest, store.state().notices], [old, []], link);
+  }
+});
+
+test('a link of version 2 whose run has changed says so', async () => {
+  const changed = linksOfVersion2('others').filter(
+    ({ old, link }) => run(link).report.digest !== old,
+  );
+  assert.ok(changed.length >= 10);
+  for (const { link } of changed)
+    assert.ok((await opened({ text: link })).codes.includes('CHANGED'), link);
 });
 
 test('a truncated link opens with its valid part and a warning', async () => {

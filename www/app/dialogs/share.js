@@ -18,11 +18,14 @@ import { exportPart } from './export.js';
 const MAIL_MAX = 2000;
 
 /**
- * @param {State} state
+ * @param {Store} store
  * @returns {string} the fragment of the link
  */
-const fragmentOf = (state) =>
-  state.lesson ? linkText(state) : shareText({ ...state, scenario: scenarioToShare(state) });
+function fragmentOf(store) {
+  const state = store.state();
+  if (state.lesson) return linkText(state);
+  return shareText({ ...state, scenario: scenarioToShare(state, store.run()?.report.digest) });
+}
 
 /**
  * @param {string} name
@@ -42,7 +45,7 @@ export function shareDialog(store, { href }, redraw) {
   const files = exportPart(store, redraw);
   const embed = embedPart(store, redraw, copyField);
   const linkOf = (/** @type {State} */ state) =>
-    addressOf(href(), fragmentOf(state), state.lesson ? {} : viewOptionsOf(state));
+    addressOf(href(), fragmentOf(store), state.lesson ? {} : viewOptionsOf(state));
 
   /** @param {string | null} text */
   async function copy(text) {
@@ -81,7 +84,7 @@ export function shareDialog(store, { href }, redraw) {
       const digest = store.run()?.report.digest;
       return html`${link ? linkPart(link) : html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`}
         ${state.lesson ? nothing : section('export', files())}
-        ${link && section('embed', embed(href(), fragmentOf(state)))}
+        ${link && section('embed', embed(href(), fragmentOf(store)))}
         ${
           digest &&
           html`<p class="small quiet">${t('digest-label')}

@@ -62,6 +62,8 @@ notice-fallback = Die Seite verwendet { $value }.
 notice-other-digest =
     Dieser Lauf ist nicht derselbe wie der geteilte. Der Link hat den Digest { $expected }, dieser
     Lauf hat { $digest }.
+notice-changed-run = Version 3.0 hat Läufe dieser Art geändert. Ist der Link älter, kann dieser Lauf
+    vom geteilten abweichen.
 notice-not-shared = Das ist nicht der Lauf, der geteilt wurde.
 notice-report-copied = Der Bericht ist kopiert.
 notice-report = Fehlerbericht

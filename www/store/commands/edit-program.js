@@ -44,14 +44,23 @@ function withProgramText(scenario, py) {
   });
 }
 
+/** How many characters of the digest a link has. */
+const DIGEST_SHARED = 8;
+
 /**
- * A link has the text of the editor, also if that cannot run.
+ * A link has the digest of its run, so that it notices if a later version changes the run. It has
+ * the text of the editor, also if that cannot run.
  * @param {State} state
+ * @param {string} [digest] of the run on the page
  */
-export const scenarioToShare = (state) =>
-  [programOf(state), state.program.text].includes('') || programOf(state) === state.program.text
-    ? state.scenario
-    : withParams(withProgramText(state.scenario, state.program.text), { d: null });
+export function scenarioToShare(state, digest) {
+  const { scenario, phase, program } = state;
+  const isEdited =
+    ![programOf(state), program.text].includes('') && programOf(state) !== program.text;
+  if (isEdited) return withParams(withProgramText(scenario, program.text), { d: null });
+  const d = phase === 'ready' && digest?.slice(0, DIGEST_SHARED);
+  return d ? withParams(scenario, { d }) : scenario;
+}
 
 /**
  * A new size in the first line replaces that of the scenario.

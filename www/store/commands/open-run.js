@@ -6,6 +6,7 @@ import { decodeValue, paramsOf, withoutMoment, withParams } from '../../trace/sc
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { decode } from '../../trace/decode.js';
+import { mayBeOld, mayHaveChanged } from '../changed-runs.js';
 import { EXAMPLES } from '../examples.js';
 import { showNotice } from '../state.js';
 import { latest } from './task.js';
@@ -139,20 +140,24 @@ function failureOf(cause) {
 }
 
 /**
- * Notices about a finished run: it is not the shared one, or a fault changed nothing.
+ * Notices about a finished run: it is not the shared one, may not be, or a fault changed nothing.
  * @param {Request} request
  * @param {Preview} preview
  * @param {RunAnswer['report']} report
  * @returns {Action[]}
  */
-function noticesAfterRun(request, preview, { digest, schedule = [] }) {
+function noticesAfterRun(request, { valid }, report) {
+  const { digest, schedule = [] } = report;
   /** @type {Action[]} */
   const found = [];
-  const expected = isEdited(request) ? '' : (preview.valid?.digest ?? '');
+  const expected = isEdited(request) ? '' : (valid?.digest ?? '');
   if (!digest.startsWith(expected)) {
     const message = t('notice-other-digest', { expected, digest });
     found.push({ type: 'notice', notice: mismatch() }, showNotice('E_DIGEST', message));
   }
+  const isOld = valid && !isEdited(request) && mayBeOld(request.text, valid);
+  if (isOld && mayHaveChanged(valid, report))
+    found.push(showNotice('CHANGED', t('notice-changed-run')));
   const noOp = schedule.find(({ missed }) => missed !== null);
   // After a control, the reader does not expect each fault of the run before to happen again.
   if (noOp?.missed && request.from !== 'controls') {
