@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, ensure};
 
 use crate::bindings::{self, Profile};
+use crate::browsers::{self, CHROMIUM};
 use crate::{notices, setup, shell};
 
 /// Builds the site into `out` (a path from where the command was called), or `dist/`.
@@ -30,6 +31,14 @@ pub(crate) fn dev(port: u16) -> Result<()> {
     shell::run(&["node", "crate/xtask/build/site.js"])?;
     drop(lock);
     shell::run(&["node", "crate/xtask/build/dev.js", &port.to_string()])
+}
+
+/// `cargo xtask pictures`: takes the pictures of the README from a new site.
+pub(crate) fn pictures() -> Result<()> {
+    site(Profile::Preview, None)?;
+    browsers::install()?;
+    let mut node = shell::command(&["node", "crate/xtask/build/pictures.js"]);
+    shell::complete(node.env("CHROMIUM", CHROMIUM.path()?))
 }
 
 /// Puts the compiled core into `www/pkg`. npm downloads its packages while Rust compiles.

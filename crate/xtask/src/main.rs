@@ -32,6 +32,7 @@ cargo xtask test [--long]        runs all checks and tests, in three browsers to
 cargo xtask release              packs the site, the command and the wheel for Python into
                                  target/release-files/, and tests them as people install them
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
+cargo xtask pictures             takes the pictures of the README again
 cargo xtask types                writes the types of the core's data, for `npm run typecheck`
 cargo xtask sabotage             builds a core that fails on purpose, for the tests of recovery";
 
@@ -58,6 +59,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["release"] => build::site(Profile::Full, None).and_then(|()| run_steps(release::make)),
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),
+        ["pictures"] => build::pictures(),
         ["sabotage"] => bindings::sabotaged(),
         ["types"] => bindings::types(),
         [] | ["help" | "--help"] => {
