@@ -18,6 +18,7 @@ const all = readFileSync(from, 'utf8')
 const peers = all.filter((row) => row.table === 'peers');
 const growth = all.filter((row) => row.table === 'growth');
 const waits = all.filter((row) => row.table === 'page');
+const checks = all.filter((row) => row.table === 'checks');
 const ratios = all.filter((row) => row.table === 'ratios');
 
 /**
@@ -96,6 +97,8 @@ The tools do not work in the same way:
 * **Handlers** are the same Python text, and must print the same. One program sends itself 100,000 votes, and counts
   them with classes, sets and lists. The other three call a handler in the style of Raft 300,000 times. Bivouac
   interprets them, counts their steps and memory, and simulates the network. CPython has a list in place of the network.
+* **A grid** of 32 by 32 nodes votes until it freezes, one node after the other. The plain loop knows only this graph and
+  this rule, and draws other random numbers.
 * **Every run** is the [exhaustive search](check.md#trying-every-run), on three small models that must have the same
   outcomes in both tools. Bivouac interprets Python, and its reductions leave most states out. The models for
   [stateright](https://www.stateright.rs) are compiled Rust, deliver one message in each step, and have no reduction. So
@@ -126,6 +129,14 @@ ${lines(
 )}`,
   )
   .join('\n')}
+
+## The checker
+
+The random runs of [a check](check.md) in a second of processor time, with one thread.
+
+| program | runs a second |
+|---|--:|
+${lines(checks.map(({ program, rate }) => [`\`${program}\``, short(rate, 2)]))}
 
 ## The page
 

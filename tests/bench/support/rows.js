@@ -11,6 +11,7 @@ export const [FRAME, CLICK, WAIT] = [17, 100, 1000];
  * Each kind of row has its table. Times are in ms, and a goal is an upper limit.
  * @typedef {{ table: 'page', what: string, ms: number, goal?: number }
  *   | { table: 'ratios', what: string, ratio: number }
+ *   | { table: 'checks', program: string, rate: number }
  *   | { table: 'peers', work: string, peer: string, ours: number, theirs: number }
  *   | { table: 'growth', algorithm: string, base: string, size: string, messages: number,
  *       run: Cost, sweep: Cost }

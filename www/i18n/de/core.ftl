@@ -715,9 +715,9 @@ core-violation =
         Knoten { $first } { $one } festgeschrieben hat.
     .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $one } aus
         seinem Log.
+    .uncommitted = Korrekte Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
     .not_linearizable = Bei { $ms } ms erklärt keine Reihenfolge der Operationen diese: { $one }.
     .unanswered = Befehle ohne Antwort: { $one }.
-    .uncommitted = Korrekte Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
     .false = Bei { $ms } ms gilt „{ $name }“ nicht. { $error }
     .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }
     .property_error = Bei { $ms } ms hat die Eigenschaft „{ $name }“ einen Fehler. { $error }

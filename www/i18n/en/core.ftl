@@ -668,9 +668,9 @@ core-violation =
     .logs_differ = At { $ms } ms, node { $last } commits { $other } at the index where node
         { $first } committed { $one }.
     .removed = At { $ms } ms, node { $first } removes the committed entry { $one } from its log.
+    .uncommitted = Correct nodes that have not committed all commands: { $nodes }.
     .not_linearizable = At { $ms } ms, no order of the operations explains these: { $one }.
     .unanswered = Commands without an answer: { $one }.
-    .uncommitted = Correct nodes that have not committed all commands: { $nodes }.
     .false = At { $ms } ms, “{ $name }” does not hold. { $error }
     .error = At { $ms } ms, the program fails in node { $first }. { $error }
     .property_error = At { $ms } ms, the property “{ $name }” has an error. { $error }
