@@ -166,11 +166,15 @@ function playButton(store, className) {
     }</button>`;
 }
 
+const working = () =>
+  html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
+
 /**
- * Shown while a run plays to its end.
+ * Shown while a run plays to its end, and after that while the answer is still computed.
  * @param {Store} store
  */
 function watchPart(store) {
+  if (hasEnded(store.state())) return working();
   const toEnd = () => store.dispatch({ type: 'seek', now: store.state().ticks });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
     ${playButton(store, 'plain link narrow-only')}
@@ -245,8 +249,7 @@ const choices = ({ key, choices: all }, now, control) =>
 function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tried) {
   const title = answer === 'no' ? t('lesson-unreached') : t('lesson-reached');
   if (phase === 'done') return outcome(true, title, drawText(reached));
-  if (phase === 'checking')
-    return html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
+  if (phase === 'checking') return working();
   if (phase !== 'trying' || !tried) return nothing;
   const advice = tries
     ? t('lesson-tries', { count: tries - attempts.length })

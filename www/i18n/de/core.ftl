@@ -263,8 +263,8 @@ core-allowed =
     .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }. Schreibe
         me.send(to, value), oder me.broadcast(value), um an alle zu senden
     .not_a_command = me.reply braucht einen Befehl, den ein Client gesendet hat, bekommt aber
-        { $found }. Clients gibt es mit problem=store, und mit problem=custom und der Einstellung
-        clients
+        { $found }. Übergib den Befehl so, wie request(me, command) ihn in einem Lauf mit Clients
+        bekommen hat
     .apply_result = „apply“ muss den nächsten Zustand und ein Ergebnis zurückgeben, gibt aber
         { $found } zurück
     .measure_result = „{ $name }“ muss eine ganze Zahl ab 0 oder None zurückgeben, gibt aber

@@ -31,7 +31,7 @@ lesson-tries =
         [one] eine andere Wahl
        *[other] { $count } andere
     }.
-lesson-checking = Diese Einstellungen werden geprüft …
+lesson-checking = Das Ergebnis wird berechnet …
 lesson-not-yet = Noch nicht. Sieh dir an, was schiefgeht.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile

@@ -241,8 +241,8 @@ core-allowed =
         Perhaps the nodes never stop sending, or there are too many nodes
     .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }. Write
         me.send(to, value), or me.broadcast(value) to send to all
-    .not_a_command = me.reply needs a command that a client has sent, but gets { $found }. Clients
-        exist with problem=store, and with problem=custom and the setting clients
+    .not_a_command = me.reply needs a command that a client has sent, but gets { $found }. Give it
+        the command as request(me, command) has got it in a run with clients
     .apply_result = “apply” must return the next state and a result, but returns { $found }
     .measure_result = “{ $name }” must return a whole number from 0 or None, but returns { $found }.
         Choose a small unit, and use round

@@ -31,7 +31,7 @@ lesson-tries =
         [one] one more choice
        *[other] { $count } more choices
     }.
-lesson-checking = Checking these settings …
+lesson-checking = Computing the result …
 lesson-not-yet = Not yet. Watch what goes wrong.
 lesson-program = The program
 lesson-missing-line = The missing line
