@@ -155,6 +155,22 @@ fn a_client_retries_at_another_node_across_a_partition() {
     assert!(Command::all_of(&excused).iter().any(|it| it.answered.is_none()));
 }
 
+/// The times are those of docs/clients.md.
+#[test]
+fn the_time_out_of_a_client_is_ten_delays_and_doubles_three_times() {
+    let answers_sixth = "
+def start(me):
+    me.times = []
+def request(me, command):
+    me.times.append(me.now)
+    if len(me.times) == 6:
+        me.reply(command, [round(b - a) for a, b in zip(me.times, me.times[1:])])
+";
+    let settings = "n=1&problem=store&operations=put&clients=1&commands=1&jitter=0";
+    let report = report(&scenario(answers_sixth, settings));
+    assert_eq!(Command::all_of(&report)[0].result.to_string(), "[100, 200, 400, 800, 800]");
+}
+
 #[test]
 fn a_command_fits_into_messages_sets_and_the_disk_and_clients_are_no_nodes() {
     let program = "

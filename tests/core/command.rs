@@ -201,7 +201,7 @@ fn a_wrong_word_gets_advice_that_fits_it() {
         (&["run", "zookeeper"], "“zookeeper” is no algorithm and no scenario. `bivouac list`"),
         (&["run", "om", "--n", "7"], "--n is no option. Write the setting as n=VALUE."),
         (&["list", "paxo"], "“paxo” is no algorithm; the most similar is paxos."),
-        (&["list", "om", "--program"], "om is no program of the library. Allowed: chang-roberts"),
+        (&["list", "om", "--program"], "om is no program of the library. Allowed: abd, chang"),
     ] {
         let answer = call(words, "");
         assert!(answer.code == 2 && answer.err.contains(advice), "{words:?}: {}", answer.err);

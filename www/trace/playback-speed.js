@@ -119,7 +119,7 @@ export function startOf(trace) {
  * @param {number} tick
  * @returns {PlaybackSection} the section at the tick
  */
-export function playbackSectionAt(trace, tick) {
+function playbackSectionAt(trace, tick) {
   const all = playbackSections(trace);
   return all.find(({ to }) => tick < to) ?? all[all.length - 1];
 }

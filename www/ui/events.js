@@ -106,7 +106,7 @@ export function signersText({ trace, index }, message) {
  * @param {Run} run
  * @param {RunEvent} event
  */
-export function argumentsOf(run, event) {
+function argumentsOf(run, event) {
   const { trace, index } = run;
   const { id, kind, node, peer, message, held } = event;
   const { name } = nodeNamesOf(trace.header);

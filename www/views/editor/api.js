@@ -4,7 +4,7 @@
 import { t } from '../../i18n/index.js';
 
 /**
- * Each name has its parameters, or nothing if it is no function.
+ * For each name of the interface, its parameters as text. A name that is no function has none.
  * @satisfies {Record<string, Record<string, string>>}
  */
 export const API = {

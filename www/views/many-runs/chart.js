@@ -120,8 +120,8 @@ function points(plan, cells) {
 }
 
 /**
- * What stands in a cell in place of a figure. Beyond the bound, runs without a violation earn no
- * tick: their lies are harmless, or too few nodes are left to disagree.
+ * The sign that a cell of the heat map has in place of a number. A cell with more faulty nodes than
+ * the algorithm tolerates gets no check mark, even without a violation: its lies may be harmless.
  * @param {Pick<Cell, 'runs' | 'value'>} cell
  * @returns {string | null} null if it shows its figure
  */

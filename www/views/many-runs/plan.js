@@ -17,7 +17,7 @@ import { MS } from '../../trace/time.js';
 
 /** @typedef {ReturnType<typeof planOf>} Plan */
 
-/** The reader is told if the sweep lacks one of these. */
+/** If the sweep leaves out one of these settings of the scenario, the reader is told. */
 const NOTED = ['schedule', 'inputs', 'edges'];
 
 /**
