@@ -6,6 +6,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use crate::support::command::call;
 use crate::support::folder::Folder;
 
 /// The code blocks of a page in these languages.
@@ -67,6 +68,30 @@ fn the_programs_of_the_guide_run_with_its_command() {
     for (_, program) in programs {
         fs::write(folder.file("my-algorithm.py"), program).expect("a writable folder");
         assert!(printed(&folder, command).contains("digest"));
+    }
+}
+
+#[test]
+fn a_program_meets_the_limits_that_its_guide_states() {
+    let (_, limits) = include_str!("../../docs/programs.md").split_once("### Limits").unwrap();
+    let limits = limits.replace(',', "");
+    let folder = Folder::new("limits");
+    let keeps = "me.kept.append(TEXT + str(me.now))";
+    for (line, n, limit) in [
+        ("while True: pass", "n=1", "100000 steps"),
+        (keeps, "n=1", "4 MB"),
+        (keeps, "n=40", "128 MB"),
+        ("setattr(me, f'at{int(me.now)}', 0)", "n=1", "256 attributes"),
+        ("for i in range(20_000): pass", "n=1", "50 million steps"),
+        ("me.value = me.now", "n=1", "250 different values"),
+        ("me.value = TEXT", "n=1", "200 characters"),
+    ] {
+        let start = "def start(me):\n    me.kept = []\n    me.wake_in(1)\n";
+        let wake = format!("def wake(me, name):\n    me.wake_in(1)\n    {line}\n");
+        let file = folder.file("program.py");
+        fs::write(&file, format!("TEXT = 'x' * 50_000\n{start}{wake}")).expect("a writable folder");
+        let error = call(&["run", &file, n], "").err;
+        assert!(limits.contains(limit) && error.contains(limit), "{limit}: {error}");
     }
 }
 

@@ -96,7 +96,10 @@ fn programs_that_are_nested_too_deeply_are_refused() {
 fn the_memory_of_a_node_is_limited() {
     let grows = "kept = []\ndef f():\n    kept.extend(range(2000))\n";
     assert_eq!(run(grows, 5), Ok(()));
-    assert_eq!(run(grows, 1_000).expect_err("it grows").problem, Problem::TooMuchMemory);
+    assert_eq!(
+        run(grows, 1_000).expect_err("it grows").problem,
+        Problem::TooMuchMemory { megabytes: 4 }
+    );
     // Values that are not kept do not count, even a list that contains itself.
     let forgets = "def f():\n    a = list(range(2000))\n    a.append(a)\n";
     assert_eq!(run(forgets, 1_000), Ok(()));
@@ -123,7 +126,7 @@ fn limits_cannot_be_caught() {
     }
     ends_with(
         &guarded("class A: pass", "[setattr(A, str(i), 0) for i in range(2000)]"),
-        &Problem::TooLarge,
+        &Problem::TooManyAttributes { most: 256 },
     );
     ends_with(
         &guarded("d = {(0,) * 20000: 0}", "[d.copy() for i in range(9000)]"),

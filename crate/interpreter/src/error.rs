@@ -241,7 +241,15 @@ pub enum Problem {
         most: u32,
     },
     /// The node keeps too many values.
-    TooMuchMemory,
+    TooMuchMemory {
+        /// The limit.
+        megabytes: u32,
+    },
+    /// An object gets too many attributes.
+    TooManyAttributes {
+        /// The limit.
+        most: u32,
+    },
     /// An exception that no other variant describes, such as one from `raise`.
     Exception {
         /// The name of its class.

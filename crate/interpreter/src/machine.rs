@@ -60,8 +60,9 @@ pub type Shown = Vec<(String, Result<Data, String>)>;
 const SHOWN_MAX: usize = 100;
 /// The most steps of one call. Copying a value is a step, too.
 pub(crate) const STEPS_MAX: u64 = 100_000;
-/// The most bytes that a node may keep between two calls.
-const LIVE_BYTES_MAX: usize = 4_000_000;
+/// The most that a node may keep between two calls.
+const LIVE_MEGABYTES_MAX: u32 = 4;
+const LIVE_BYTES_MAX: usize = LIVE_MEGABYTES_MAX as usize * 1_000_000;
 /// For a run, it is a step to allocate this many bytes, as for a message that has arrived.
 const BYTES_PER_STEP: u64 = 64;
 
@@ -264,7 +265,7 @@ impl Machine {
             self.heap.mark_and_sweep(self.roots());
         }
         if self.heap.live_bytes() > LIVE_BYTES_MAX {
-            return Err(Problem::TooMuchMemory.into());
+            return Err(Problem::TooMuchMemory { megabytes: LIVE_MEGABYTES_MAX }.into());
         }
         self.budget.free(self.counted);
         self.counted = self.heap.bytes();

@@ -213,7 +213,8 @@ core-allowed =
     .too_large = Diese Zahl oder dieser Text ist zu groß
     .too_many_steps = Dieser Aufruf erreicht die Grenze von { $most } Schritten für einen Aufruf.
         Vielleicht endet eine Schleife nie, oder der Aufruf tut zu viel auf einmal
-    .too_much_memory = Dieser Knoten merkt sich zu viel
+    .too_much_memory = Dieser Knoten merkt sich mehr als { $megabytes } MB
+    .too_many_attributes = Ein Objekt darf höchstens { $most } Attribute haben. Nimm ein Dictionary
     .identity = „is“ vergleicht keine Zahlen und Texte. Schreibe ==
     .changed = RuntimeError: Das hat sich geändert, während eine Schleife es durchging
     .assertion = AssertionError: { $form ->

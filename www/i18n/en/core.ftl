@@ -197,7 +197,8 @@ core-allowed =
     .too_large = this number or text is too large
     .too_many_steps = this call reaches the limit of { $most } steps for one call. Perhaps a loop
         never ends, or the call does too much at once
-    .too_much_memory = this node keeps too much
+    .too_much_memory = this node keeps more than { $megabytes } MB
+    .too_many_attributes = an object may have at most { $most } attributes. Use a dictionary
     .identity = “is” does not compare numbers and texts. Write ==
     .changed = RuntimeError: this changed while a loop was going through it
     .assertion = AssertionError: { $form ->

@@ -339,7 +339,7 @@ impl Evaluator<'_> {
         }
         self.set_field(handle, name, value);
         if self.own_attributes(of).len() > ATTRIBUTES_MAX {
-            return Err(Problem::TooLarge.into());
+            return Err(Problem::TooManyAttributes { most: ATTRIBUTES_MAX as u32 }.into());
         }
         Ok(())
     }
