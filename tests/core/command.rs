@@ -114,10 +114,12 @@ fn a_run_of_raft_shows_roles_terms_logs_and_its_own_invariants() {
 #[test]
 fn the_requests_of_the_client_are_not_shown_as_the_schedule() {
     let run = call(
-        &["run", "raft", "requests=on", "schedule=crash-2-at-0.001ms,request-0-at-0.9ms('w')"],
+        &["run", "raft", "requests=on", "schedule=crash-2-at-0.001ms,request-0-at-900ms('w')"],
         "",
     );
-    assert_eq!((run.out.lines().filter(|it| it.contains(" ms  ")).count(), &*run.err), (2, ""));
+    let shown: Vec<&str> = run.out.lines().filter(|it| it.contains(" ms  ")).collect();
+    assert_eq!((shown.len(), &*run.err), (2, ""));
+    assert!(shown[1].contains("'w'"), "{}", run.out);
 }
 
 #[test]
@@ -137,7 +139,7 @@ fn committed_entries_that_differ_are_a_violation_with_its_sentence() {
 #[test]
 fn a_violation_of_liveness_says_by_when() {
     for (words, said) in [
-        ("ben-or n=4 inputs=a,a,b,b rounds=1", "Not within 1 round. The run uses chance, so it"),
+        ("ben-or n=4 inputs=a,a,b,b rounds=1", "Not within 1 round. The run uses chance, so this"),
         ("neighbours n=2 graph=ring inputs=a,b update=sync", "The values repeat every 2 rounds."),
     ] {
         let out = call(&format!("run {words}").split(' ').collect::<Vec<_>>(), "").out;

@@ -46,6 +46,11 @@ fn survives_writing(text: &str) -> bool {
 }
 
 #[test]
+fn a_number_of_values_with_a_space_is_that_number() {
+    assert!(survives_writing("v=2&alg=program&values=3%20&n=2"));
+}
+
+#[test]
 fn a_written_scenario_is_read_as_the_same() {
     let mut valid: BTreeMap<String, u64> = BTreeMap::new();
     let texts = u64::from(long::cases(TEXTS));

@@ -306,6 +306,7 @@ test('a node of gossip names who gave it its version', () => {
 
 test('a miner names its chain, the blocks that it gave up, and what the merchant has lost', () => {
   const met = coverage('a longer', 'equally long', 'not paid', 'in full', 'not longer', 'ships');
+  const ofAttacker = coverage('of its own secret', 'published');
   const cases = reasons(
     (pick) =>
       `alg=lottery&n=${NODES}&t=1&power=0.4&block_time=100ms&until=2s&confirmations=2&delay=30ms` +
@@ -313,8 +314,9 @@ test('a miner names its chain, the blocks that it gave up, and what the merchant
       faults(pick, 2000),
     RUNS / 2,
   );
-  for (const { run, text, events, where } of cases) {
+  for (const { run, node, text, events, where } of cases) {
     met.note(text);
+    ofAttacker.note(text);
     const { blocks } = tablesOf(run.trace);
     /**
      * @param {number | null | undefined} id
@@ -325,8 +327,13 @@ test('a miner names its chain, the blocks that it gave up, and what the merchant
       return at < 0 ? [] : [at, ...chainTo(blocks.parent[at])];
     };
     const heads = events('head', 'reorganise');
-    const chain = chainTo(heads.at(-1)?.about);
+    const isSecret = text.includes('of its own secret');
+    const chain = chainTo((isSecret ? events('mine') : heads).at(-1)?.about);
     assert.equal(Number(text.match(/That has (\d+)/)?.[1] ?? 0), chain.length, where);
+    if (isSecret || text.includes('published')) {
+      assert.ok(run.trace.header.faulty.includes(node), where);
+      continue;
+    }
     if (chain.length > 0) assert.ok(text.includes(`miner ${blocks.miner[chain[0]]} mined`), where);
     const at = heads.findLastIndex(({ kind }) => kind === 'reorganise');
     const [old, next] = [heads[at - 1], heads[at]].map((head) => chainTo(head?.about));
@@ -341,6 +348,7 @@ test('a miner names its chain, the blocks that it gave up, and what the merchant
     if (shipped.every(isFinal)) assert.doesNotMatch(text, /not paid/, where);
   }
   met.check();
+  ofAttacker.check();
 });
 
 test('of a program, the reason has only what it handled when it got its value', () => {

@@ -209,8 +209,9 @@ impl ParamType {
                 list(whole, weight).map(ParamValue::Weights)
             }
             Self::Values => list(whole, value).map(ParamValue::Values),
-            Self::CountOrLiterals if whole.parse::<i64>().is_ok() => {
-                number(whole, 2, VALUES_MAX.into()).map(ParamValue::Int)
+            // A list is written without its spaces, and must not become a count by that.
+            Self::CountOrLiterals if whole.replace(' ', "").parse::<i64>().is_ok() => {
+                number(whole.trim(), 2, VALUES_MAX.into()).map(ParamValue::Int)
             }
             Self::Literals | Self::CountOrLiterals => labels::checked(whole, LITERALS_MAX)
                 .filter(|text| ["", SHUFFLED].contains(&&**text) || parse_list(text).is_some())
