@@ -217,6 +217,12 @@ fn what_does_not_go_with_clients_is_refused() {
 
 /// The program and the properties of the counter in the guide.
 #[test]
+fn clients_are_refused_if_the_problem_of_the_program_has_none() {
+    let errors = Run::begin(&REGISTRY, "alg=program&n=3&clients=2").err().expect("an error");
+    assert_eq!(errors[0].key, "clients");
+}
+
+#[test]
 fn a_custom_object_is_judged_by_its_function_apply() {
     let guide = read("docs/clients.md");
     let block =

@@ -56,7 +56,7 @@ pub(crate) fn text(
 }
 
 fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    faults(report, run, out)?;
+    faults(report, out)?;
     match Generals::of(report) {
         Some(_) => return generals(report, out),
         None if run.scenario().family() == Family::Payments => payments(report, out)?,
@@ -141,7 +141,7 @@ fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> Strin
 }
 
 /// The entries of the schedule that had an effect.
-fn faults(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+fn faults(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let done = report.schedule.iter().filter(|it| it.missed.is_none());
     let time = |entry: &FaultReport| format!("{} ms", milliseconds(entry.tick.unwrap_or(0)));
     let rows = done.map(|it| vec![time(it), visible(&it.text)]);

@@ -300,7 +300,10 @@ fn workload(reader: &mut ParamReader, program: &str, problem: ProblemKind) -> Op
     let clients = match problem {
         ProblemKind::Store => count("clients").unwrap_or(STORE_CLIENTS),
         ProblemKind::Custom => count("clients")?,
-        _ => return None,
+        _ => {
+            refuse_keys_of_clients(reader);
+            return None;
+        }
     };
     Some(Workload {
         clients,
@@ -308,6 +311,16 @@ fn workload(reader: &mut ParamReader, program: &str, problem: ProblemKind) -> Op
         retries: stated(reader, program, "retry") != Some(ParamValue::Word("off")),
         operations: (problem == ProblemKind::Store).then(|| operations(reader, program)),
     })
+}
+
+/// For a problem without clients. If the scenario itself has `problem`, its preview has a notice
+/// about these keys instead.
+fn refuse_keys_of_clients(reader: &mut ParamReader) {
+    if !reader.settings.has("problem") {
+        for key in ["clients", "commands", "operations", "retry"] {
+            reader.only_with(key, &["problem=store".into()]);
+        }
+    }
 }
 
 /// The operations of a store that are [`stated`], or else all. Their order has no effect.
