@@ -58,6 +58,7 @@ const STATES = {
   },
   'with the tree of a general': async (page) => {
     await page.keyboard.press('End');
+    await page.locator('#tab-details').click();
     await page.locator('svg.tree [data-message] path').first().waitFor();
   },
   'with Events': async (page) => {
