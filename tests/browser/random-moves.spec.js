@@ -106,7 +106,8 @@ async function seek(page, pick) {
 async function addFault(page, pick) {
   const before = [await seek(page, pick), await select(page, pick)];
   await page.locator('#tab-details').click();
-  await page.locator('[data-faults]').first().waitFor();
+  // A large vote has no buttons for faults.
+  await page.locator('#panel header[data-node]').waitFor();
   const name = await changing(click('#panel [data-fault]:not(form *, [data-fault=go])'))(
     page,
     pick,
