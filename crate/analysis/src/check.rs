@@ -16,7 +16,7 @@ mod swarm;
 mod vocabulary;
 
 pub use report::{CheckReport, CheckResult, ModelReport};
-pub use series::Series;
+pub use series::{SERIES_RUNS, SERIES_WORK, Series};
 pub use setup::complete;
 pub(crate) use setup::of_run;
 pub use shrink::Shrinker;

@@ -4,7 +4,7 @@
 //! Series share nothing. So workers may search them in any order, with the same results.
 
 use super::swarm::{self, Random, UNIT_MAX};
-use super::{Checker, Origin};
+use super::{Checker, MESSAGE_STEPS, Origin};
 use bivouac_interpreter::Gauge;
 use bivouac_protocol::ProtocolRun;
 use bivouac_sim::rng::DrawState;
@@ -14,8 +14,10 @@ use std::cmp::Ordering::{Greater, Less};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// How many runs a series has.
-const SERIES_RUNS: u32 = 5_000;
+/// The most runs of a series.
+pub const SERIES_RUNS: u32 = 5_000;
+/// A series begins no run after this much [work](Series::work): about 15 s of one core.
+pub const SERIES_WORK: u64 = 600_000_000;
 /// So many runs of a series begin afresh, and after that one in `FRESH_EVERY`.
 const FRESH_RUNS: u32 = 100;
 const FRESH_EVERY: u32 = 4;
@@ -44,7 +46,8 @@ struct Novelty {
     visits: u32,
 }
 
-/// A search in some runs, which are tried in order. As JSON it is its result so far.
+/// A search in some runs, which are tried in order until they or [`SERIES_WORK`] are used up. As JSON
+/// it is its result so far.
 #[derive(Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SeriesResult"))]
 pub struct Series {
@@ -52,6 +55,9 @@ pub struct Series {
     runs: Range<u32>,
     /// How many it has tried.
     pub tried: u32,
+    /// The work of those runs, in steps of a program. It is the same on every machine.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub work: u64,
     #[serde(skip)]
     novelties: Vec<Novelty>,
     /// Their indices, by the hash of the change.
@@ -101,8 +107,14 @@ impl Changes {
     }
 }
 
+/// The work of a run so far, in steps of a program.
+fn work(run: &dyn ProtocolRun) -> u64 {
+    let messages = u64::from(run.engine().trace().tally().sent);
+    run.steps() + run.property_steps() + MESSAGE_STEPS * messages
+}
+
 impl Series {
-    /// The series of a search in so many runs. The first one with a finding has the result.
+    /// The series of a search in at most so many runs. The first one with a finding has the result.
     pub fn all(runs: u32) -> impl Iterator<Item = Self> + Send {
         let starts = (0..runs).step_by(SERIES_RUNS as usize);
         starts.map(move |start| Self::new(start..runs.min(start.saturating_add(SERIES_RUNS))))
@@ -111,7 +123,7 @@ impl Series {
     /// A series of the runs with these numbers.
     pub fn new(runs: Range<u32>) -> Self {
         let (novelties, indices) = Default::default();
-        Self { runs, tried: 0, novelties, indices, finding: None, earliest: Tick::MAX }
+        Self { runs, tried: 0, work: 0, novelties, indices, finding: None, earliest: Tick::MAX }
     }
 
     /// Tries at most so many runs. Says whether it is over.
@@ -119,6 +131,9 @@ impl Series {
         for _ in 0..runs {
             let Some(run) = self.runs.next() else { return true };
             self.try_one(checker, run);
+            if self.work >= SERIES_WORK {
+                self.runs.end = self.runs.start;
+            }
         }
         self.runs.is_empty()
     }
@@ -133,8 +148,9 @@ impl Series {
                 changes.note(run);
             }
         };
-        let violation = checker.observe(&case, Some(source), note).1;
+        let (run, violation) = checker.observe(&case, Some(source), note);
         self.tried += 1;
+        self.work += work(&*run);
         self.remember(&origin, changes);
         let Some(violation) = violation else { return };
         let (tick, further) = if violation.is_liveness() {
