@@ -4,29 +4,46 @@
 //! a guess: it serves to explain a run, never to judge one.
 
 use crate::syntax::Mentions;
-use crate::{Budget, Data, FieldCopy, Machine, Program, shortened};
+use crate::{Budget, Data, FieldCopy, Machine, Program};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most characters of a value.
-const VALUE_MAX: usize = 100;
-
-/// A variable, or a part of one, with its values before and after a call.
-struct VariablePart<'a> {
+/// A new value of a variable, or of a part of one.
+#[derive(Clone, Debug)]
+pub struct Change {
     /// Such as `votes[2]` or `state.term`.
-    path: String,
-    /// The attribute or the string that selects it within the variable.
-    key: Option<&'a str>,
-    old: Option<&'a Data>,
-    new: &'a Data,
+    pub path: String,
+    /// The last attribute or string in `path`, such as `votes` or `term`.
+    pub name: String,
+    /// The value before the call; `None` if there was none.
+    pub old: Option<Data>,
+    /// The value after the call.
+    pub new: Data,
+}
+
+impl Change {
+    /// Whether a number falls, a collection shrinks, or a value becomes `None`.
+    pub fn is_loss(&self) -> bool {
+        match (&self.old, &self.new) {
+            (Some(Data::Int(old)), Data::Int(new)) => new < old,
+            (Some(Data::List(old)), Data::List(new)) | (Some(Data::Set(old)), Data::Set(new)) => {
+                new.len() < old.len()
+            }
+            (Some(Data::Dict(old)), Data::Dict(new)) => new.len() < old.len(),
+            (Some(_), Data::None) => true,
+            _ => false,
+        }
+    }
 }
 
 /// What one call has done.
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
-    /// Such as `term 3 → 4`.
-    pub changes: Vec<String>,
+    /// The smallest parts of variables that it has changed.
+    pub changes: Vec<Change>,
     /// The lines that have made these changes.
     pub lines: BTreeSet<u32>,
+    /// All lines that it has run.
+    pub executed: BTreeSet<u32>,
     /// The numbers of the calls that have last changed what it tests or sends.
     pub causes: BTreeSet<usize>,
     /// The numbers of the calls that have last changed what it uses only to change variables. They
@@ -64,16 +81,14 @@ impl Journal {
         let mut after = self.copy_variables(machine);
         after.retain(|(name, data)| !is_ignored(name, data));
         let before = self.variables.remove(&node).unwrap_or_default();
-        let mut effects = Effects::default();
-        let mut written = BTreeSet::new();
+        let mut differences = Differences::default();
         for (name, new) in &after {
-            let old = before.iter().find(|(known, _)| known == name).map(|(_, old)| old);
-            for part in parts(name, old, new).iter().filter(|part| part.old != Some(part.new)) {
-                written.extend([name, part.key.unwrap_or(name)].map(String::from));
-                effects.changes.push(change(part));
-            }
+            differences.add(name, name, field(&before, name), new);
         }
-        for &line in machine.lines.iter().flatten().collect::<BTreeSet<_>>() {
+        let Differences { changes, written } = differences;
+        let executed = machine.lines.iter().flatten().copied().collect();
+        let mut effects = Effects { changes, executed, ..Effects::default() };
+        for &line in &effects.executed {
             let Some(Mentions { all, changed }) = self.lines.get(&line) else { continue };
             let writer = |name: &String| self.writers.get(&(node, name.clone()));
             let calls = if changed.is_empty() { &mut effects.causes } else { &mut effects.sources };
@@ -102,41 +117,58 @@ impl Journal {
     }
 }
 
-/// The entries of a dictionary that has lost none, the attributes of an object, or else the whole.
-fn parts<'a>(name: &str, old: Option<&'a Data>, new: &'a Data) -> Vec<VariablePart<'a>> {
-    match (old, new) {
-        (Some(Data::Dict(old)), Data::Dict(new))
-            if old.len() <= new.len() && old.iter().zip(new).all(|(old, new)| old.0 == new.0) =>
-        {
-            let entries = new.iter().enumerate().map(|(index, (key, new))| VariablePart {
-                path: format!("{name}[{key}]"),
-                key: if let Data::Text(text) = key { Some(text) } else { None },
-                old: old.get(index).map(|(_, old)| old),
-                new,
-            });
-            entries.collect()
+/// How the variables after a call differ from those before it.
+#[derive(Default)]
+struct Differences {
+    changes: Vec<Change>,
+    /// All attributes and strings in the paths of `changes`.
+    written: BTreeSet<String>,
+}
+
+impl Differences {
+    /// Compares objects by their attributes, dictionaries that have lost no key by their entries, and
+    /// other values as a whole. The parameters are the fields of a [`Change`].
+    fn add(&mut self, path: &str, name: &str, old: Option<&Data>, new: &Data) {
+        if old == Some(new) {
+            return;
         }
-        (Some(Data::Instance(_, old)), Data::Instance(_, new)) if new.values.is_empty() => {
-            let attributes = new.named.iter().map(|(key, new)| VariablePart {
-                path: format!("{name}.{key}"),
-                key: Some(key),
-                old: old.named.iter().find(|(known, _)| known == key).map(|(_, old)| old),
-                new,
-            });
-            attributes.collect()
+        self.written.insert(name.into());
+        match (old, new) {
+            (Some(Data::Dict(old)), Data::Dict(new))
+                if old.len() <= new.len()
+                    && old.iter().zip(new).all(|(old, new)| old.0 == new.0) =>
+            {
+                for (index, (key, new)) in new.iter().enumerate() {
+                    let name = if let Data::Text(text) = key { text } else { name };
+                    let old = old.get(index).map(|(_, old)| old);
+                    self.add(&format!("{path}[{key}]"), name, old, new);
+                }
+            }
+            (Some(Data::Instance(old_class, old)), Data::Instance(class, new))
+                if old_class == class && old.values == new.values =>
+            {
+                for (name, new) in &new.named {
+                    self.add(&format!("{path}.{name}"), name, field(&old.named, name), new);
+                }
+            }
+            // Such as a `defaultdict` or a `deque`.
+            (Some(Data::Instance(old_class, old)), Data::Instance(class, new))
+                if old_class == class
+                    && old.named == new.named
+                    && let ([old], [new]) = (&old.values[..], &new.values[..]) =>
+            {
+                self.add(path, name, Some(old), new);
+            }
+            _ => self.changes.push(Change {
+                path: path.into(),
+                name: name.into(),
+                old: old.cloned(),
+                new: new.clone(),
+            }),
         }
-        _ => vec![VariablePart { path: name.into(), key: None, old, new }],
     }
 }
 
-fn change(part: &VariablePart) -> String {
-    let text = |data: &Data| shortened(data.to_string(), VALUE_MAX);
-    let path = shortened(part.path.clone(), VALUE_MAX);
-    match (part.old, part.new) {
-        (Some(Data::List(old)), Data::List(new)) if !old.is_empty() && new.starts_with(old) => {
-            format!("{path} += {}", text(&Data::List(new[old.len()..].into())))
-        }
-        (Some(old), new) => format!("{path} {} → {}", text(old), text(new)),
-        (None, new) => format!("{path} → {}", text(new)),
-    }
+fn field<'a>(fields: &'a [(String, Data)], name: &str) -> Option<&'a Data> {
+    fields.iter().find(|(known, _)| known == name).map(|(_, data)| data)
 }

@@ -47,6 +47,6 @@ pub use error::{Error, Location, Problem, TracebackEntry};
 pub use handlers::{HISTORY, Handler};
 pub use heap::{Distinctions, Gauge, Revealed};
 pub use host::Host;
-pub use journal::{Effects, Journal};
+pub use journal::{Change, Effects, Journal};
 pub use lexer::source_text;
 pub use machine::{Argument, FIELD_NAMES, FieldCopy, Machine, NODE, PropertyMachine, Shown};

@@ -17,8 +17,8 @@ use std::rc::Rc;
 /// The RNG stream of a command: the pause before it, its first node, and its operation.
 const COMMAND_DRAWS: Purpose = Purpose(41);
 
-/// The named tuple of the module `bivouac` that `request` gets.
-const COMMAND_CLASS: &str = "ClientCommand";
+/// The name of the named tuple of the module `bivouac` that `request` gets.
+pub const COMMAND_CLASS: &str = "ClientCommand";
 
 /// The timers of a client.
 const NEXT_COMMAND: Timer = 0;

@@ -45,6 +45,7 @@ mod supervisor;
 mod table;
 mod watch;
 
+pub use clients::COMMAND_CLASS;
 pub use content::{MessageContent, write_fields};
 pub use history::Command;
 pub use output::{Output, Printed, ProgramPart};

@@ -132,6 +132,11 @@ impl ProgramConfig {
         self.program.attributes().contains("silent")
     }
 
+    /// Whether the program has an attribute with the name of a field that holds its input.
+    pub fn mentions_input(&self) -> bool {
+        self.program.attributes().iter().any(|name| name == "input" || name == "value")
+    }
+
     /// Whether a function in Python must hold eventually.
     pub(crate) fn has_eventually(&self) -> bool {
         self.properties.iter().flat_map(|it| &it.names).any(|name| is_eventual(name))

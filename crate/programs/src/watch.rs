@@ -5,7 +5,7 @@ use crate::member::Member;
 use crate::node::DISK;
 use crate::python::CONSTANTS;
 use crate::run::Shared;
-use bivouac_interpreter::{Argument, Data, Effects, Journal, Machine, shortened};
+use bivouac_interpreter::{Argument, Data, Effects, Journal, Machine};
 use bivouac_protocol::{Config, ProtocolRun, Scenario};
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Tick};
@@ -42,8 +42,6 @@ pub struct Variable {
 
 /// The most lines of the calls at one tick that are listed.
 const LINES_MAX: usize = 10_000;
-/// The most characters of the result in a reply.
-const RESULT_MAX: usize = 60;
 /// How many events a run takes before it is asked for its time again.
 const EVENTS_A_SLICE: u32 = 64;
 
@@ -62,8 +60,8 @@ pub struct HandlerCall {
     pub effects: Effects,
     /// How many events the trace had when all was done that it asked for.
     pub events: Option<u32>,
-    /// The commands to which it has replied, as indices into the history.
-    pub replies: Vec<u32>,
+    /// Its replies: the index of the command in the history, and the result.
+    pub replies: Vec<(u32, Data)>,
 }
 
 /// Which calls are recorded.
@@ -85,7 +83,7 @@ pub(crate) struct Recorder {
     handlers: Vec<HandlerCall>,
     journal: Journal,
     /// The replies of the handler that is running: the index of the command, and the result.
-    replies: Vec<(u32, String)>,
+    replies: Vec<(u32, Data)>,
 }
 
 impl Recorder {
@@ -128,7 +126,7 @@ impl Recorder {
     /// The running handler replies to the command at `index` of the history.
     pub(crate) fn note_reply(&mut self, index: usize, result: &Data) {
         if let Some(Watched::All) = self.watched {
-            self.replies.push((index as u32, shortened(result.to_string(), RESULT_MAX)));
+            self.replies.push((index as u32, result.clone()));
         }
     }
 
@@ -138,9 +136,8 @@ impl Recorder {
             let is_unused_disk = name == DISK && *data == Data::None;
             is_unused_disk || CONSTANTS.contains(&name) || ["now", "round"].contains(&name)
         };
-        let mut effects = self.journal.add(handler.node, machine, is_ignored);
-        let (replies, results): (Vec<u32>, Vec<String>) = self.replies.drain(..).unzip();
-        effects.changes.extend(results.iter().map(|result| format!("reply → {result}")));
+        let effects = self.journal.add(handler.node, machine, is_ignored);
+        let replies = std::mem::take(&mut self.replies);
         self.handlers.push(HandlerCall { effects, replies, ..handler });
     }
 

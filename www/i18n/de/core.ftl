@@ -679,6 +679,7 @@ core-story =
             [changes] : { $changes }.
             [line] : { $changes } (Zeile { $lines }).
             [lines] : { $changes } (Zeilen { $lines }).
+            [ignored] {" "}und tut nichts.
            *[none] {"."}
         }
     .decide = Knoten { $node } entscheidet sich für { $value }.

@@ -635,6 +635,7 @@ core-story =
             [changes] : { $changes }.
             [line] : { $changes } (line { $lines }).
             [lines] : { $changes } (lines { $lines }).
+            [ignored] , and does nothing.
            *[none] {"."}
         }
     .decide = Node { $node } decides { $value }.

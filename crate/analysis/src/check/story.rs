@@ -1,5 +1,5 @@
 //! The story of a counterexample: the steps that are nearest to the violation in the chain of its
-//! causes, and the faults that matter. Sentences are codes with parameters.
+//! [`causes`], and the faults that matter. Sentences are codes with parameters.
 
 mod causes;
 mod text;
@@ -7,13 +7,14 @@ mod text;
 use super::Case;
 use bivouac_algorithms::generals::om;
 use bivouac_interpreter::Effects;
+use bivouac_programs::ProgramConfig;
 use bivouac_protocol::report::as_milliseconds;
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::Violation;
 use bivouac_sim::schedule::{MessageFault, ScheduleEntry};
 use bivouac_sim::trace::{EventKind, NO_VALUE, Outcome};
 use bivouac_sim::{NodeId, Tick, Value};
-use causes::Step;
+use causes::{BY_REPEAT, Step};
 use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -23,10 +24,10 @@ use text::{joined, message_in, name};
 const STEPS_MAX: usize = 14;
 /// The most steps that are folded.
 const FOLDED_MAX: usize = 100;
-/// The distance of a fault on a message that no step receives. It seldom explains why safety is
-/// violated, but often why nodes wait.
-const FAR: u32 = 1_000;
-const NEAR: u32 = 4;
+/// The distances of the last fault on a message that no step receives. It seldom explains why safety
+/// is violated, but often why nodes wait.
+const FAULT_IF_UNSAFE: u32 = 1_000;
+const FAULT_IF_WAITING: u32 = 4;
 
 /// The faults on messages, with their codes.
 const FAULTS: [(EventKind, &str); 5] = [
@@ -63,43 +64,74 @@ pub struct StoryStep {
     pub changes: Vec<String>,
     /// The lines of the program that make these changes.
     pub lines: Vec<u32>,
-    /// How the sentence ends: with `changes`, with a `line` or `lines` after them, or with neither.
+    /// How the sentence ends: with `changes`, with a `line` or `lines` after them, with the message
+    /// being `ignored`, or with none of these.
     pub ending: &'static str,
+}
+
+/// A step that may be told.
+struct Candidate {
+    /// How far it is from the violation.
+    distance: u32,
+    /// How many events of the trace have happened when it is over.
+    place: u32,
+    step: StoryStep,
+}
+
+impl Candidate {
+    /// A step that is an event of the trace, or else comes last.
+    fn at_event(distance: u32, step: StoryStep) -> Self {
+        Self { distance, place: step.event.map_or(u32::MAX, |event| event + 1), step }
+    }
 }
 
 /// The steps that are told, and those that are folded. Both are in the order of time.
 pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<StoryStep>; 2] {
-    let code = |event: usize| FAULTS.iter().find(|it| it.0.0 == run.trace().events().kind[event]);
-    let messages = run.trace().events().message.iter().enumerate();
-    let mut faults: BTreeMap<_, _> =
-        messages.filter_map(|(event, &it)| Some((it, (code(event)?.1, event)))).collect();
-    // Each step has its distance, and its place among the events.
-    let mut all: Vec<(u32, u32, StoryStep)> = Vec::new();
-    for step in causes::steps(run, violation) {
-        if let Some(distance) = step.distance.filter(|&it| it == 0 || !step.is_idle()) {
-            let message = step.trigger.map(|event| run.trace().events().message[event]);
-            let fault = message.and_then(|it| faults.remove(&it)).map_or("", |it| it.0);
-            let place =
-                step.trigger.map_or(step.handler.events.unwrap_or(0), |event| event as u32 + 1);
-            all.push((distance, place, StoryStep { fault, ..of_handler(run, step) }));
-        }
-    }
-    let distance = if violation.is_liveness() || all.is_empty() { NEAR } else { FAR };
-    let others = faults.into_values().filter_map(|(code, event)| of_fault(run, code, event));
-    let others = others.map(|it| (distance, it)).chain(outline(run, violation).map(|it| (0, it)));
-    all.extend(
-        others.map(|(distance, it)| (distance, it.event.map_or(u32::MAX, |event| event + 1), it)),
-    );
+    let mut all = candidates(run, violation);
     // Of equally near steps, the later ones are told.
-    all.sort_by_key(|&(distance, place, _)| (distance, Reverse(place)));
+    all.sort_by_key(|it| (it.distance, Reverse(it.place)));
     all.truncate(STEPS_MAX + FOLDED_MAX);
     let opening = opening(run, case);
     let folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
-    [(opening, all), (Vec::new(), folded)].map(|(first, mut steps)| {
-        // A crash within a handler is told after that handler.
-        steps.sort_by_key(|(_, place, step)| (step.tick, *place, step.code.starts_with("crash")));
-        first.into_iter().chain(steps.into_iter().map(|(.., step)| step)).collect()
-    })
+    [opening.into_iter().chain(by_time(all)).collect(), by_time(folded).collect()]
+}
+
+fn by_time(mut all: Vec<Candidate>) -> impl Iterator<Item = StoryStep> {
+    // A crash within a handler is told after that handler.
+    all.sort_by_key(|it| (it.step.tick, it.place, it.step.code.starts_with("crash")));
+    all.into_iter().map(|it| it.step)
+}
+
+/// The nearest handlers, the faults on other messages, and the outline.
+fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
+    let mut steps = causes::steps(run, violation);
+    let mut faults = faults_on_messages(run);
+    for event in steps.iter().filter_map(|(_, step)| step.trigger) {
+        faults.remove(&run.trace().events().message[event]);
+    }
+    let explains = violation.is_liveness() || steps.is_empty();
+    let nearest = if explains { FAULT_IF_WAITING } else { FAULT_IF_UNSAFE };
+    let faults = faults.into_values().rev().filter_map(|(code, event)| of_fault(run, code, event));
+    let mut all: Vec<_> = outline(run, violation).map(|it| Candidate::at_event(0, it)).collect();
+    for (later, fault) in (0..).zip(faults) {
+        all.push(Candidate::at_event(nearest + BY_REPEAT * later, fault));
+    }
+    steps.sort_by_key(|(distance, step)| (*distance, Reverse(step.handler.events)));
+    for (distance, step) in steps.into_iter().take(STEPS_MAX + FOLDED_MAX) {
+        let place = step.trigger.map_or(step.handler.events.unwrap_or(0), |event| event as u32 + 1);
+        all.push(Candidate { distance, place, step: of_handler(run, step) });
+    }
+    all
+}
+
+/// For each message that a fault has hit, by its index: the code of the last such fault, and its event.
+fn faults_on_messages(run: &Run) -> BTreeMap<u32, (&'static str, usize)> {
+    let events = run.trace().events();
+    let fault = |event: usize| {
+        let &(_, code) = FAULTS.iter().find(|(kind, _)| kind.0 == events.kind[event])?;
+        Some((events.message[event], (code, event)))
+    };
+    (0..events.kind.len()).filter_map(fault).collect()
 }
 
 /// The inputs, and the Byzantine nodes.
@@ -108,12 +140,16 @@ fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     let order = om::config(scenario).map(|om| om.order);
     let problem = scenario.settings.word("problem");
     let has_sender = problem.is_some_and(|it| it == "generals" || it.ends_with("broadcast"));
-    let has_clients = scenario.has_program() && scenario.clients() > 0;
+    let inputs_matter = match problem {
+        Some("log" | "store") => false,
+        Some("custom") => scenario.config::<ProgramConfig>().mentions_input(),
+        _ => !case.inputs.is_empty(),
+    };
     let step = |code, value| StoryStep { code, value, ..StoryStep::default() };
     let mut steps = Vec::new();
     if let Some(input) = order.or_else(|| has_sender.then(|| case.inputs[0])) {
         steps.push(step("input", name(run, input)));
-    } else if !case.inputs.is_empty() && problem != Some("log") && !has_clients {
+    } else if inputs_matter {
         steps.push(step("inputs", joined(case.inputs.iter().map(|&it| name(run, it)))));
     }
     if let [node, others @ ..] = &case.byzantine[..] {
@@ -187,7 +223,8 @@ fn of_fault(run: &Run, code: &'static str, event: usize) -> Option<StoryStep> {
 }
 
 fn of_handler(run: &Run, step: Step) -> StoryStep {
-    let Step { handler, trigger, decision, .. } = step;
+    let ignores = step.ignores();
+    let Step { handler, trigger, decision, fault, .. } = step;
     let code = match (handler.function.as_str(), trigger) {
         ("receive", _) => "receive",
         ("wake", Some(_)) => "fire",
@@ -197,30 +234,34 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
         (_, Some(_)) => "restart",
         (_, None) => "start",
     };
-    let Effects { mut changes, lines, .. } =
-        if code == "start" { Effects::default() } else { handler.effects };
-    // A disk mostly repeats the other variables.
-    let has_others = changes.len() > 1;
-    changes.retain(|change| !(has_others && change.starts_with("disk ")));
-    // Two values that are both cut off seldom show how they differ.
-    changes.retain(|change| !(change.ends_with('…') && change.contains("… → ")));
+    let effects = if code == "start" { Effects::default() } else { handler.effects };
+    let received = trigger.and_then(|event| message_in(run, event));
+    let (peer, message) = received.map(|(from, _, message)| (from, message)).unzip();
+    let message = message.unwrap_or_default();
+    let mut changes = text::changes(&effects.changes, &message);
+    let results = handler.replies.iter().map(|(_, result)| text::value(result));
+    changes.extend(results.map(|result| format!("reply → {result}")));
     let decision = decision.map(|event| name(run, Value(run.trace().events().value[event])));
     changes.extend(decision.map(|value| format!("decision → {value}")));
-    let ending =
-        if changes.is_empty() { "" } else { ["changes", "line", "lines"][lines.len().min(2)] };
+    let ending = match effects.lines.len() {
+        _ if ignores => "ignored",
+        _ if changes.is_empty() => "",
+        0 => "changes",
+        1 => "line",
+        _ => "lines",
+    };
     let argument = handler.argument.filter(|_| code != "receive");
-    let received = trigger.and_then(|event| message_in(run, event));
     StoryStep {
         code,
         event: trigger.map(|event| event as u32),
         tick: handler.tick,
         node: handler.node,
-        peer: received.as_ref().map(|it| it.0),
-        message: received.map(|it| it.2).unwrap_or_default(),
-        value: argument.map(|it| it.to_string()).unwrap_or_default(),
-        fault: "",
+        peer,
+        message,
+        value: argument.as_ref().map(text::value).unwrap_or_default(),
+        fault: fault.unwrap_or_default(),
         changes,
-        lines: lines.into_iter().collect(),
+        lines: effects.lines.into_iter().collect(),
         ending,
     }
 }

@@ -1,21 +1,36 @@
 //! Which handlers have led to a violation: a dynamic slice (Korel, Laski 1988). A handler depends on
 //! the one that sent its message, and on those that last changed the variables that it uses.
+//!
+//! Each step of the slice gets a distance from the violation, and a story tells the nearest ones.
+//! The faulty step is often far back in the chain of causes, but unusual. So a step comes nearer if
+//! it has a rare [`Mark`], and moves away if many others are like it.
 
+use super::faults_on_messages;
 use bivouac_interpreter::Data;
 use bivouac_programs::{CallHistory, HandlerCall, history};
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::EventKind;
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How far a step is from the sender of its message, from the writer of a variable that it tests or
-/// sends, and from that of another one that it uses.
+/// sends, and from that of another one that it uses. The first most often explains what it does.
 const BY_MESSAGE: u32 = 2;
 const BY_VARIABLE: u32 = 3;
 const BY_SOURCE: u32 = 6;
-/// How far the violation is from the writer of a variable that the property reads.
+/// How far a step is from a cause that only passes something on. That one is not told.
+const BY_RELAY: u32 = 1;
+/// How far the violation is from the writer of a variable that the property reads, and from a message
+/// that a waiting node has ignored.
 const BY_PROPERTY: u32 = 2;
+/// The greatest distance of a step with a mark, for each step of the run that has this mark. So a
+/// unique mark is as near as a direct cause, and a common one has no effect.
+const BY_MARK: u32 = 2;
+/// What each nearer step that is alike adds to the distance. So many heartbeats or votes do not
+/// displace the steps before them.
+pub(super) const BY_REPEAT: u32 = 3;
 /// The kinds of event that start a handler.
 const TRIGGERS: [EventKind; 4] =
     [EventKind::ARRIVE, EventKind::REQUEST, EventKind::FIRE_EARLY, EventKind::RESTART];
@@ -24,32 +39,62 @@ const TRIGGERS: [EventKind; 4] =
 #[derive(Debug, Default)]
 pub(super) struct Step {
     pub(super) handler: HandlerCall,
-    /// The event that has started it, and that of its decision.
+    /// The event that has started it.
     pub(super) trigger: Option<usize>,
+    /// The event of its decision.
     pub(super) decision: Option<usize>,
+    /// The code of the fault on the message that it receives.
+    pub(super) fault: Option<&'static str>,
+    sends: bool,
     /// The indices of the steps on which it depends, each with its distance.
     causes: Vec<(usize, u32)>,
     /// How far it is from the violation, if it has led to it.
-    pub(super) distance: Option<u32>,
+    distance: Option<u32>,
+}
+
+/// What makes a step worth telling, if few steps of the run have it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Mark {
+    /// It receives a message with the fault of this code.
+    Fault(&'static str),
+    /// A restart, or a timer that fires early.
+    NodeFault,
+    Decision,
+    /// The variable of this name falls or shrinks.
+    Loss(String),
 }
 
 impl Step {
-    /// Whether it only passes something on, as a heartbeat does, or sets the first values.
-    pub(super) fn is_idle(&self) -> bool {
-        let HandlerCall { effects, function, .. } = &self.handler;
-        (effects.changes.is_empty() || function == "start")
-            && self.decision.or(self.trigger).is_none()
+    /// Whether it changes no variable and gives no result. The first values are no change.
+    fn changes_nothing(&self) -> bool {
+        let HandlerCall { effects, function, replies, .. } = &self.handler;
+        let is_start = function == "start" && self.trigger.is_none();
+        (effects.changes.is_empty() || is_start) && self.decision.is_none() && replies.is_empty()
+    }
+
+    /// Whether it receives a message, and does nothing.
+    pub(super) fn ignores(&self) -> bool {
+        self.handler.function == "receive" && self.changes_nothing() && !self.sends
+    }
+
+    fn is_node_fault(&self) -> bool {
+        self.trigger.is_some() && !["receive", "request"].contains(&&*self.handler.function)
+    }
+
+    fn marks(&self) -> BTreeSet<Mark> {
+        let losses = self.handler.effects.changes.iter().filter(|change| change.is_loss());
+        let mut marks: BTreeSet<_> = losses.map(|loss| Mark::Loss(loss.name.clone())).collect();
+        marks.extend(self.fault.map(Mark::Fault));
+        marks.extend(self.is_node_fault().then_some(Mark::NodeFault));
+        marks.extend(self.decision.map(|_| Mark::Decision));
+        marks
     }
 }
 
-/// The steps of a run in their order, with their distances. There are none without a program.
-pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
+/// The steps that are worth telling, each with its distance. There are none without a program.
+pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
     let Some(history) = history(run.scenario(), &violation.property) else { return Vec::new() };
     let CallHistory { handlers, writers, read } = history;
-    // The handlers that have replied to a command of the violation.
-    let replying: Vec<usize> = (0..handlers.len())
-        .filter(|&index| handlers[index].replies.iter().any(|it| violation.commands.contains(it)))
-        .collect();
     let (mut steps, indices) = linked(run, handlers);
     let is_read = |(node, name): &(NodeId, String)| match violation.reason {
         ViolationReason::False | ViolationReason::PropertyError => read.contains(name),
@@ -62,38 +107,94 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<Step> {
     for (_, &handler) in writers.iter().filter(|(variable, _)| is_read(variable)) {
         steps[indices[handler]].distance = Some(BY_PROPERTY);
     }
-    for &handler in &replying {
-        steps[indices[handler]].distance = Some(0);
+    let waits = |node| violation.is_liveness() && violation.nodes.contains(&node);
+    let is_missed = |step: &Step| step.ignores() && waits(step.handler.node);
+    for step in steps.iter_mut().filter(|step| is_missed(step)) {
+        step.distance = Some(BY_PROPERTY);
     }
-    let decides =
-        |step: &Step| step.decision.is_some() && violation.nodes.contains(&step.handler.node);
-    let has_error = violation.reason == ViolationReason::Error;
-    let last = indices.iter().copied().rfind(|&index| has_error || !steps[index].is_idle());
-    let has_witness = !replying.is_empty() || steps.iter().any(decides);
-    let last = last.filter(|_| has_error || !(violation.is_liveness() || has_witness));
+    for index in witnesses(&steps, &indices, violation) {
+        steps[index].distance = Some(0);
+    }
+    spread(run, &mut steps);
+    steps.retain(|step| {
+        let is_fault = step.fault.is_some_and(|it| it != "delay") || step.is_node_fault();
+        !step.changes_nothing() || step.distance == Some(0) || is_fault || is_missed(step)
+    });
+    without_routine(steps)
+}
+
+/// The indices of the steps in which the violation shows: the decisions and the replies that it
+/// names, or else the last step. `indices` has the step of each handler.
+fn witnesses(steps: &[Step], indices: &[usize], violation: &Violation) -> Vec<usize> {
+    let is_named = |&index: &usize| {
+        let Step { handler, decision, .. } = &steps[index];
+        let replies =
+            handler.replies.iter().any(|(command, _)| violation.commands.contains(command));
+        replies || (decision.is_some() && violation.nodes.contains(&handler.node))
+    };
+    let mut all: Vec<usize> = (0..steps.len()).filter(is_named).collect();
+    let mut order = indices.iter().copied();
+    if violation.reason == ViolationReason::Error {
+        all.extend(order.next_back());
+    } else if all.is_empty() && !violation.is_liveness() {
+        all.extend(order.rfind(|&index| !steps[index].changes_nothing()));
+    }
+    all
+}
+
+/// Gives a distance to each cause of a step that has one.
+fn spread(run: &Run, steps: &mut [Step]) {
+    let mut counts = BTreeMap::<Mark, u32>::new();
+    for mark in steps.iter().flat_map(Step::marks) {
+        *counts.entry(mark).or_default() += 1;
+    }
     for index in (0..steps.len()).rev() {
         let step = &mut steps[index];
-        step.distance = if decides(step) || last == Some(index) { Some(0) } else { step.distance };
         // What a Byzantine node does has no cause.
         step.distance.take_if(|_| !run.scenario().is_honest(step.handler.node));
-        let Some(own) = step.distance else { continue };
+        let Some(by_causes) = step.distance else { continue };
+        let own = step.marks().iter().map(|mark| BY_MARK * counts[mark]).fold(by_causes, u32::min);
+        step.distance = Some(own);
         for (cause, further) in std::mem::take(&mut step.causes) {
             let cause = &mut steps[cause];
-            let distance = own + if cause.is_idle() { 1 } else { further };
+            let distance = own + if cause.changes_nothing() { BY_RELAY } else { further };
             cause.distance = Some(cause.distance.map_or(distance, |it| it.min(distance)));
         }
     }
-    steps
+}
+
+/// The steps of the slice with their distances. Steps are alike if they run the same lines. Each gets
+/// further away by the nearer ones that are alike, and by the binary logarithm of their number.
+fn without_routine(steps: Vec<Step>) -> Vec<(u32, Step)> {
+    let mut slice: Vec<_> = steps.into_iter().filter_map(|it| Some((it.distance?, it))).collect();
+    slice.sort_by_key(|(distance, step)| (*distance, Reverse(step.handler.events)));
+    let mut alike = BTreeMap::<_, Vec<&mut u32>>::new();
+    for (distance, step) in slice.iter_mut().filter(|(distance, _)| *distance > 0) {
+        alike.entry(&step.handler.effects.executed).or_default().push(distance);
+    }
+    for distances in alike.into_values() {
+        let routine = distances.len().ilog2();
+        for (nearer, distance) in (0..).zip(distances) {
+            *distance += routine + BY_REPEAT * nearer;
+        }
+    }
+    slice
 }
 
 /// The steps with their causes, and the index of each handler's step.
 fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
-    let (events, mut steps, mut indices) = (run.trace().events(), Vec::<Step>::new(), Vec::new());
-    let (mut senders, mut start) = (BTreeMap::new(), 0);
+    let events = run.trace().events();
+    let faults = faults_on_messages(run);
+    let mut steps = Vec::<Step>::new();
+    let mut indices = Vec::new();
+    // The step that has sent each message.
+    let mut senders = BTreeMap::new();
+    let mut start = 0;
     for handler in handlers {
-        let (node, end) = (handler.node, handler.events.map_or(start, |it| it as usize));
-        let own =
-            (std::mem::replace(&mut start, end)..end).filter(|&event| events.node[event] == node);
+        let node = handler.node;
+        let end = handler.events.map_or(start, |it| it as usize);
+        let own = (start..end).filter(|&event| events.node[event] == node);
+        start = end;
         let of = |kinds: &'static [EventKind]| {
             own.clone().filter(|&event| kinds.contains(&EventKind(events.kind[event])))
         };
@@ -106,14 +207,19 @@ fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
         if let Some(Step { handler: first, .. }) = steps.get_mut(index) {
             first.effects.changes.extend(handler.effects.changes);
             first.effects.lines.extend(handler.effects.lines);
+            first.replies.extend(handler.replies);
         } else {
             let trigger = of(&TRIGGERS).next_back().filter(|_| handler.function != "end_round");
-            let sender = trigger.and_then(|event| senders.get(&events.message[event]));
+            let message = trigger.map(|event| events.message[event]);
+            let sender = message.and_then(|message| senders.get(&message));
             causes.extend(sender.map(|&sender| (sender, BY_MESSAGE)));
-            steps.push(Step { handler, trigger, ..Step::default() });
+            let fault = message.and_then(|message| faults.get(&message)).map(|&(code, _)| code);
+            steps.push(Step { handler, trigger, fault, ..Step::default() });
         }
-        steps[index].causes.extend(causes);
-        steps[index].decision = steps[index].decision.or(of(&[EventKind::DECIDE]).next());
+        let step = &mut steps[index];
+        step.causes.extend(causes);
+        step.decision = step.decision.or(of(&[EventKind::DECIDE]).next());
+        step.sends |= of(&[EventKind::SEND]).next().is_some();
         senders.extend(of(&[EventKind::SEND]).map(|event| (events.message[event], index)));
         indices.push(index);
     }

@@ -1,55 +1,217 @@
-//! A message as a story writes it. That is Python, and needs no translation.
+//! Messages and changes as a story writes them. That is Python, and needs no translation. An
+//! ellipsis stands for what is left out.
 
-use bivouac_interpreter::shortened;
+use bivouac_interpreter::{Arguments, Change, Data, shortened};
+use bivouac_programs::COMMAND_CLASS;
 use bivouac_protocol::run::Run;
 use bivouac_sim::trace::NONE;
 use bivouac_sim::{NO_PROPOSAL, NodeId, Value};
-use serde_json::{Value as Json, json};
+use serde_json::Value as Json;
+use std::collections::BTreeMap;
 
-/// The most characters of a message.
-const MESSAGE_MAX: usize = 240;
+/// The most characters of a message. A certificate of three signed messages fits.
+const MESSAGE_MAX: usize = 210;
+/// The most characters of a value, and of the path of a variable.
+const VALUE_MAX: usize = 50;
+/// The most characters of the message and the changes of one step together.
+const STEP_MAX: usize = 270;
+/// The deepest nesting of collections in a text that is shortened.
+const DEPTH_MAX: usize = 5;
+/// The most items of a list, a set or a dictionary in a text that is shortened.
+const ITEMS_MAX: usize = 3;
+const ELLIPSIS: &str = "…";
 
 /// The sender, the receiver and the text of the message of an event.
 pub(super) fn message_in(run: &Run, event: usize) -> Option<(NodeId, NodeId, String)> {
     let trace = run.trace();
     let index = *trace.events().message.get(event).filter(|&&it| it != NONE)? as usize;
-    let (messages, kind) = (trace.messages(), trace.descriptions().kind(index));
+    let messages = trace.messages();
+    let kind = trace.descriptions().kind(index);
     let fields: Json =
         serde_json::from_str(trace.descriptions().fields.at(index)).unwrap_or_default();
     let fields = fields.as_object().into_iter().flatten();
     let fields = fields.filter(|(name, _)| *name != "kind" || kind.is_empty());
     let value = Some(Value(messages.value[index])).filter(|&value| value < NO_PROPOSAL);
-    let parts = fields.map(|(name, value)| format!("{name}={}", literal(value)));
-    let parts = joined(value.map(|value| name(run, value)).into_iter().chain(parts));
-    let parts = shortened(parts, MESSAGE_MAX);
+    let arguments = Arguments {
+        values: Vec::from_iter(value.map(|value| Data::Name(name(run, value)))),
+        named: fields.map(|(name, json)| (name.clone(), data_of(json))).collect(),
+    };
     let kind = if kind.is_empty() { "message" } else { kind };
-    Some((messages.from[index], messages.to[index], format!("{kind}({parts})")))
+    let text = fitted(&Data::Instance(kind.into(), arguments.into()), MESSAGE_MAX);
+    Some((messages.from[index], messages.to[index], text))
 }
 
-/// A field of a trace, about as Python writes it.
-fn literal(json: &Json) -> String {
-    let Some((tag, inner)) = json.as_object().and_then(|object| object.iter().next()) else {
-        return match json {
-            Json::Null => "None".into(),
-            Json::Bool(truth) => if *truth { "True" } else { "False" }.into(),
-            Json::String(text) => format!("'{text}'"),
-            Json::Array(items) => format!("[{}]", joined(items.iter().map(literal))),
-            other => other.to_string(),
-        };
+/// The value that a field of a trace stands for. It undoes the serialisation of [`Data`].
+fn data_of(json: &Json) -> Data {
+    let items = |list: &Json| list.as_array().into_iter().flatten().map(data_of).collect();
+    let (tag, inner) = match json {
+        Json::Null => return Data::None,
+        Json::Bool(truth) => return Data::Bool(*truth),
+        Json::String(text) => return Data::Text(text.clone()),
+        Json::Array(_) => return Data::List(items(json)),
+        Json::Object(object) if let Some(only) = object.iter().next() => only,
+        _ => return Data::Name(json.to_string()),
     };
-    let items = inner.as_array().into_iter().flatten();
-    let pair = |pair: &Json| format!("{}: {}", literal(&pair[0]), literal(&pair[1]));
-    let is_shown = |pair: &&Json| pair[0] != "round" && pair[0] != "phase" && pair[1] != json!([]);
-    match tag.as_str() {
-        "tuple" if let Some([only]) = inner.as_array().map(Vec::as_slice) => {
-            format!("({},)", literal(only))
+    let pairs = inner.as_array().into_iter().flatten();
+    let pairs = pairs.map(|pair| (data_of(&pair[0]), data_of(&pair[1])));
+    match (tag.as_str(), inner.as_str()) {
+        ("tuple", _) => Data::Tuple(items(inner)),
+        ("set", _) => Data::Set(items(inner)),
+        ("dict", _) => Data::Dict(pairs.collect()),
+        ("record", _) => {
+            Data::Record("message", pairs.map(|(name, data)| (name.to_text(), data)).collect())
         }
-        "tuple" => format!("({})", joined(items.map(literal))),
-        "set" => format!("{{{}}}", joined(items.map(literal))),
-        "dict" => format!("{{{}}}", joined(items.map(pair))),
-        "record" => format!("<{}>", joined(items.filter(is_shown).map(pair)).replace('\'', "")),
-        _ => inner.as_str().map_or_else(|| json.to_string(), Into::into),
+        (_, Some(repr)) => {
+            let parsed = Arguments::parse(repr).and_then(|mut all| all.values.pop());
+            parsed.unwrap_or_else(|| Data::Name(repr.into()))
+        }
+        _ => Data::Name(json.to_string()),
     }
+}
+
+/// The changes of a step that receives `message`, such as `term 3 → 4`. If not all have room, losses
+/// are kept.
+pub(super) fn changes(all: &[Change], message: &str) -> Vec<String> {
+    // The disk mostly repeats another variable.
+    let is_on_disk = |change: &Change| change.path.split(['.', '[']).next() == Some("disk");
+    let others: Vec<_> = all.iter().filter(|it| !is_on_disk(it)).map(difference).collect();
+    let is_repeated = |change: &Change| {
+        let is_whole_disk = change.path == "disk" && !others.is_empty();
+        is_whole_disk || (is_on_disk(change) && others.contains(&difference(change)))
+    };
+    let mut wanted: Vec<_> = all.iter().enumerate().filter(|(_, it)| !is_repeated(it)).collect();
+    wanted.sort_by_key(|(_, change)| !change.is_loss());
+    let mut texts = BTreeMap::new();
+    let mut length = message.chars().count();
+    for (index, change) in wanted {
+        let text = format!("{} {}", shortened(change.path.clone(), VALUE_MAX), difference(change));
+        length += text.chars().count();
+        if length > STEP_MAX && !texts.is_empty() {
+            texts.insert(all.len(), ELLIPSIS.into());
+            break;
+        }
+        texts.insert(index, text);
+    }
+    texts.into_values().collect()
+}
+
+/// A change without its path, such as `3 → 4` or `+= [5]`.
+fn difference(Change { old, new, .. }: &Change) -> String {
+    match (old, new) {
+        (None, _) => format!("→ {}", value(new)),
+        (Some(Data::List(old)), Data::List(new)) if new.starts_with(old) => {
+            format!("+= {}", value(&Data::List(new[old.len()..].into())))
+        }
+        (Some(old), _) if fits(old) && fits(new) => format!("{} → {}", value(old), value(new)),
+        (Some(old), _) => format!("{} → {}", value(&without(old, new)), value(&without(new, old))),
+    }
+}
+
+/// `data` with an ellipsis in place of the items that `other` has, too.
+fn without(data: &Data, other: &Data) -> Data {
+    let ellipsis = || Data::Name(ELLIPSIS.into());
+    let own = |items: &[Data], is_common: &dyn Fn(usize) -> bool| {
+        let item = |index| if is_common(index) { ellipsis() } else { items[index].clone() };
+        let mut items: Vec<_> = (0..items.len()).map(item).collect();
+        items.dedup_by(|one, two| *one == ellipsis() && one == two);
+        items
+    };
+    match (data, other) {
+        (Data::List(items), Data::List(others)) => {
+            Data::List(own(items, &|index| others.get(index) == items.get(index)))
+        }
+        (Data::Tuple(items), Data::Tuple(others)) => {
+            Data::Tuple(own(items, &|index| others.get(index) == items.get(index)))
+        }
+        (Data::Set(items), Data::Set(others)) => {
+            Data::Set(own(items, &|index| others.contains(&items[index])))
+        }
+        (Data::Dict(pairs), Data::Dict(others)) => {
+            let entries: Vec<_> = pairs.iter().map(|pair| Data::Name(entry(pair, None))).collect();
+            Data::Set(own(&entries, &|index| others.contains(&pairs[index])))
+        }
+        _ => data.clone(),
+    }
+}
+
+/// The value of a variable, an argument or a result.
+pub(super) fn value(data: &Data) -> String {
+    fitted(data, VALUE_MAX)
+}
+
+fn fits(data: &Data) -> bool {
+    written(data, None).chars().count() <= VALUE_MAX
+}
+
+/// The most detailed text of `data` that has at most `most` characters.
+fn fitted(data: &Data, most: usize) -> String {
+    let depths = [None].into_iter().chain((2..=DEPTH_MAX).rev().map(Some));
+    let fitting = depths.map(|depth| written(data, depth)).find(|it| it.chars().count() <= most);
+    fitting.unwrap_or_else(|| shortened(written(data, Some(1)), most))
+}
+
+/// `data` as Python writes it. With a `depth`, only so many levels of nested collections are
+/// written, and of a long collection only its ends.
+fn written(data: &Data, depth: Option<usize>) -> String {
+    let inner = depth.map(|depth| depth.saturating_sub(1));
+    let item = |data: &Data| written(data, inner);
+    let field = |(name, data): &(String, Data)| format!("{name}={}", item(data));
+    let ends = |mut items: Vec<String>| {
+        if depth.is_some() && items.len() > ITEMS_MAX {
+            items.splice(1..items.len() - 1, [ELLIPSIS.into()]);
+        }
+        items
+    };
+    let (open, items, close): (String, Vec<String>, _) = match data {
+        Data::List(items) => ("[".into(), ends(items.iter().map(item).collect()), "]"),
+        Data::Set(items) if !items.is_empty() => {
+            ("{".into(), ends(items.iter().map(item).collect()), "}")
+        }
+        Data::Dict(pairs) => {
+            ("{".into(), ends(pairs.iter().map(|pair| entry(pair, inner)).collect()), "}")
+        }
+        Data::Tuple(items) => {
+            let close = if items.len() == 1 { ",)" } else { ")" };
+            ("(".into(), items.iter().map(item).collect(), close)
+        }
+        // A command is a named tuple, and a story has so many that the names would fill it.
+        Data::Instance(class, state) if class == COMMAND_CLASS => {
+            ("(".into(), state.named.iter().map(|(_, data)| item(data)).collect(), ")")
+        }
+        Data::Instance(class, state)
+            if class == "defaultdict"
+                && let [entries] = &state.values[..] =>
+        {
+            return written(entries, depth);
+        }
+        Data::Instance(class, state) if class != "int" => {
+            let items = state.values.iter().map(item).chain(state.named.iter().map(field));
+            (format!("{class}("), items.collect(), ")")
+        }
+        Data::Record(_, fields) => ("<".into(), of_message(fields, inner), ">"),
+        _ => return data.to_string(),
+    };
+    let is_too_deep = depth == Some(0) && items.iter().any(|it| it.ends_with([')', ']', '}', '>']));
+    format!("{open}{}{close}", if is_too_deep { ELLIPSIS.into() } else { items.join(", ") })
+}
+
+fn entry((key, data): &(Data, Data), depth: Option<usize>) -> String {
+    format!("{}: {}", written(key, depth), written(data, depth))
+}
+
+/// The fields of a message within a value, without those that seldom matter. Its value has no name.
+fn of_message(fields: &[(String, Data)], depth: Option<usize>) -> Vec<String> {
+    let is_empty = |data: &Data| *data == Data::List(Vec::new());
+    let is_signed = fields.iter().any(|(name, data)| name == "signers" && !is_empty(data));
+    let text = |(name, data): &(String, Data)| match name.as_str() {
+        "round" | "phase" => None,
+        "sender" if is_signed => None,
+        "signers" if !is_signed => None,
+        "value" if *data == Data::None => None,
+        "value" => Some(written(data, depth)),
+        _ => Some(format!("{name}={}", written(data, depth))),
+    };
+    fields.iter().filter_map(text).collect()
 }
 
 pub(super) fn name(run: &Run, value: Value) -> String {
