@@ -7,8 +7,8 @@
 mod models;
 
 use bivouac::REGISTRY;
+use bivouac::check::Checker;
 use bivouac::check::exhaustive::{Exhaustive, Options};
-use bivouac::check::{CheckResult, Checker};
 use bivouac::scenario::escape;
 use models::{Outcomes, Small};
 use std::time::Instant;
@@ -21,7 +21,8 @@ fn search(model: &Small) -> Outcomes {
     let text = format!("alg=program&{settings}&py={}", escape(model.program));
     let checker = Checker::new(&REGISTRY, &text).unwrap();
     let mut search = Exhaustive::new(&checker, Options::DEFAULT);
-    assert_eq!(search.conclude(0).unwrap().result, CheckResult::Holds);
+    while !search.advance(u32::MAX) {}
+    assert!(search.holds());
     let decisions = search.decisions().iter();
     let found = decisions.map(|all| all.iter().map(|it| it.map(|value| value.0)).collect());
     models::greatest(&found.collect())

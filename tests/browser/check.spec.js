@@ -78,7 +78,7 @@ test('OM(1) fails among three, and a search that takes long is stopped', async (
   await page.evaluate(() => {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (message) {
-      if (!message.request?.check) postMessage.call(this, message);
+      if (!message.request?.check_series) postMessage.call(this, message);
     };
   });
   await page.goto('./#v=2&alg=om&n=4&t=1');

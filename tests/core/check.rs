@@ -1,7 +1,7 @@
 //! The checker. Each program of `tests/data/corpus` says in its second line whether it is right, by
 //! a paper, or which property it violates, by a run that was found by hand.
 
-use bivouac::check::exhaustive::{Exhaustive, Options};
+use bivouac::check::exhaustive::Options;
 use bivouac::check::{Case, CheckReport, CheckResult, Checker, Origin, Series, Shrinker};
 use bivouac::scenario::{Action, Allowed, MessageFault, MessageId, ScheduleEntry, Which, escape};
 use bivouac::trace::Record;
@@ -12,7 +12,7 @@ use std::fs;
 
 use crate::support::command::{call, reports};
 use crate::support::long;
-use crate::support::search::first;
+use crate::support::search::{self, first};
 
 /// The wrong programs that take long. Only the long tests search them.
 const HARD: [&str; 2] = ["raft", "pbft"];
@@ -42,7 +42,9 @@ fn replayed(checker: &Checker, case: &Case) -> Option<Violation> {
 /// Checks a text, and that its counterexample is legal, replays and needs each entry.
 fn check(text: &str, runs: u32) -> CheckReport {
     let checker = Checker::new(&REGISTRY, text).unwrap();
-    let Some(finding) = checker.search(runs) else { return checker.report(runs, None).unwrap() };
+    let Some(finding) = search::best(&checker, runs) else {
+        return checker.report(runs, None).unwrap();
+    };
     let (case, found) = checker.case(&finding);
     let mut shrinker = Shrinker::new(&checker, case).unwrap();
     while !shrinker.advance(&checker, 7) {}
@@ -264,7 +266,8 @@ fn chance_is_observed_and_not_read_from_the_text() {
     assert!(uses_chance(&format!("import math, random\n{decides}; random.random()")));
 }
 
-/// Node 2 decides after a chain of two messages. Those called `noise` lead to nothing.
+/// Node 2 decides after a chain of two messages. Those called `noise` lead to nothing, and node 1
+/// changes nothing.
 #[test]
 fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
     let program = "def start(me):\n me.broadcast(kind='noise')\n \
@@ -273,13 +276,8 @@ fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
         if m.kind == 'pong': me.decide(m.value)";
     let report = check(&with_model(&format!("{CRASH} problem=agreement"), program), 10);
     let steps = report.story.iter().map(|step| (step.code, step.node, step.message.as_str()));
-    let expected = [
-        ("inputs", 0, ""),
-        ("no_faults", 0, ""),
-        ("start", 0, ""),
-        ("receive", 1, "ping(hops=1)"),
-        ("receive", 2, "pong(b)"),
-    ];
+    let expected =
+        [("inputs", 0, ""), ("no_faults", 0, ""), ("start", 0, ""), ("receive", 2, "pong(b)")];
     assert_eq!(steps.collect::<Vec<_>>(), expected);
 }
 
@@ -404,7 +402,8 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
 fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
     for t in 1..=4 {
         let checker = Checker::new(&REGISTRY, &format!("alg=om&n={}&t={t}", 3 * t)).unwrap();
-        let finding = checker.search(12).unwrap_or_else(|| panic!("nothing found for t = {t}"));
+        let finding =
+            search::best(&checker, 12).unwrap_or_else(|| panic!("nothing found for t = {t}"));
         let case = checker.case(&finding).0;
         let property = checker.violation(&case).map(|it| it.property);
         assert!(matches!(property.as_deref(), Some("agreement" | "validity")), "{t}");
@@ -511,8 +510,7 @@ fn the_liars_of_the_exhaustive_search_flip_a_boolean() {
         def receive(me, m): me.ok = me.ok and m.ok\n\
         def end_round(me, round): me.decide('a' if me.ok else 'b')";
     let text = with_model("n=3 f=1 faults=byzantine timing=sync problem=agreement", program);
-    let report =
-        Exhaustive::new(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT).conclude(0);
+    let report = search::exhaustive(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT);
     assert_eq!(report.unwrap().property.as_deref(), Some("agreement"));
 }
 
@@ -521,8 +519,7 @@ fn the_liars_of_the_exhaustive_search_flip_a_boolean() {
 fn nothing_holds_before_the_random_runs_have_passed() {
     let program = "def start(me): me.broadcast(count=1)\ndef receive(me, m): assert m.count == 1";
     let text = with_model("n=2 f=1 faults=byzantine timing=async problem=custom", program);
-    let alone =
-        Exhaustive::new(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT).conclude(0);
+    let alone = search::exhaustive(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT);
     assert_eq!(alone.unwrap().result, CheckResult::Holds);
     let answer = call(&["check", &text, "--exhaustive"], "");
     assert!(answer.code == 1 && answer.out.starts_with("Violated"), "{answer:?}");
@@ -543,7 +540,7 @@ fn a_run_that_goes_on_from_another_one_is_legal_and_replays() {
     let program = "def start(me):\n me.next = 9\n for i in range(1, 10 * me.id): me.send(0, i=i)\n\
         def receive(me, m):\n me.next = me.next - 1 if m.i == me.next else 99\n assert me.next";
     let text = with_model("n=2 f=0 faults=crash timing=async problem=custom", program);
-    let found = Checker::new(&REGISTRY, &text).unwrap().search(20_000).unwrap();
+    let found = search::best(&Checker::new(&REGISTRY, &text).unwrap(), 20_000).unwrap();
     assert_ne!(found, Origin::fresh(found.run()));
     assert_eq!(violated(&text, 20_000), "error");
 }
@@ -584,7 +581,7 @@ fn the_faults_of_a_link_are_joined_and_the_story_says_who_waits() {
 #[test]
 fn details_are_printed_only_on_request() {
     let lines = |more: &[&str]| call(&[&["check", "floodset", "--runs=9"], more].concat(), "").out;
-    assert_eq!(lines(&[]).lines().count(), 2);
+    assert_eq!(lines(&[]).lines().count(), 3, "the result, the model, and how to go on");
     assert!(lines(&["--verbose"]).contains("\nProperties: agreement, validity, termination.\n"));
 }
 

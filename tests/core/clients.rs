@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use crate::support::command::{call, error_of};
 use crate::support::long;
 use crate::support::program::{read, scenario};
-use crate::support::search::first;
+use crate::support::search::{self, first};
 
 fn program(name: &str) -> String {
     read(&format!("tests/data/program/clients/{name}.py"))
@@ -50,8 +50,7 @@ fn checker(program: &str, settings: &str) -> Checker {
 }
 
 fn counterexample(checker: &Checker) -> CheckReport {
-    let found = first(checker, 5_000).expect("a violation");
-    checker.conclude(0, Some(found)).unwrap()
+    search::first_report(checker, 5_000)
 }
 
 fn assert_passes(checker: &Checker, runs: u32) {
@@ -341,7 +340,7 @@ fn lamports_mutual_exclusion_needs_fifo_channels() {
     let program = program("mutual-exclusion");
     assert_passes(&checker(&program, ""), 5_000);
     let without = checker(&program, "&channels=reliable");
-    let found = without.conclude(0, without.search(5_000)).unwrap();
+    let found = search::random(&without, 5_000);
     assert_eq!(found.property.as_deref(), Some("invariant_mutual_exclusion"));
     // The text must keep the default, or the first line would win.
     assert!(!Scenario::parse(&REGISTRY, &found.scenario.unwrap()).unwrap().network.fifo);

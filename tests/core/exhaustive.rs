@@ -10,6 +10,7 @@ use bivouac::{REGISTRY, Run};
 use std::fs;
 
 use crate::support::command;
+use crate::support::search;
 
 /// How many nodes the models for stateright have.
 const NODES: usize = 3;
@@ -37,7 +38,7 @@ fn text_of(program: &str, settings: &str) -> String {
 /// Also checks that a counterexample replays from its text.
 fn search_with(program: &str, settings: &str, options: Options) -> CheckReport {
     let checker = Checker::new(&REGISTRY, &text_of(program, settings)).unwrap();
-    let report = Exhaustive::new(&checker, options).conclude(0).unwrap();
+    let report = search::exhaustive(&checker, options).unwrap();
     if let Some(scenario) = &report.scenario {
         let judgement = Run::begin(&REGISTRY, scenario).unwrap().finish().judgement();
         assert_eq!(judgement.failure(), report.violation.as_ref());
@@ -216,6 +217,34 @@ fn invariants_see_each_handler_and_each_crash() {
 }
 
 #[test]
+fn an_invariant_sees_a_crash_that_a_loss_would_hide_from_the_nodes() {
+    let program = "def start(me):\n me.x = 0\n me.send(1 - me.id, 'a')\n\
+        def receive(me, message):\n me.x = 1\n\
+        def invariant_x(nodes):\n return not any(node.crashed and node.x for node in nodes)";
+    let model = "n=2 f=1 faults=crash timing=async channels=lossy problem=custom";
+    assert_eq!(violated(program, model), "invariant_x");
+}
+
+#[test]
+fn an_abort_without_a_fault_is_found_or_else_validity_is_not_claimed() {
+    let aborts = "def start(me):\n me.decide('b')\n";
+    let model = "n=2 f=1 faults=crash timing=async channels=lossy problem=commit";
+    assert_eq!(violated(aborts, model), "validity");
+    let with_timers = search(&format!("{aborts}def wake(me, name): pass"), model);
+    assert_eq!(with_timers.exhaustive.unwrap().properties, ["agreement", "error"]);
+}
+
+/// Node 0 elects 9 if node 1 is silent. That is valid only if node 1 has this input, or node 0.
+#[test]
+fn the_input_of_a_byzantine_node_counts_in_an_election() {
+    let program = "def start(me):\n me.best = 9\n me.send(1 - me.id, me.input)\n\
+        def receive(me, message):\n me.best = 9 if 9 in (me.input, message.value) else 1\n\
+        def end_round(me, round):\n me.decide(me.best)";
+    let model = "n=2 f=1 trusted=0 faults=byzantine timing=sync problem=election values=[9,1]";
+    assert_eq!(violated(program, model), "validity");
+}
+
+#[test]
 fn a_search_that_cannot_apply_or_finish_says_why() {
     let model = "n=2 f=0 faults=crash timing=sync problem=custom";
     for (line, name) in [
@@ -262,11 +291,10 @@ fn termination_is_not_claimed_of_endless_runs() {
 /// Returns the result of the search; `None` if the program is refused.
 fn compare_with_random(program: &str, settings: &str, megabytes: u32) -> Option<CheckResult> {
     let checker = Checker::new(&REGISTRY, &text_of(program, settings)).ok()?;
-    let report =
-        Exhaustive::new(&checker, Options { megabytes, ..Options::DEFAULT }).conclude(0).ok()?;
+    let report = search::exhaustive(&checker, Options { megabytes, ..Options::DEFAULT }).ok()?;
     let covered = report.exhaustive?;
     if report.result == CheckResult::Holds && covered.timers.is_none() && covered.rounds.is_none() {
-        let found = checker.search(if is_long() { 2_000 } else { 200 });
+        let found = search::best(&checker, if is_long() { 2_000 } else { 200 });
         let is_judged = covered.properties.iter().any(|it| it == "termination");
         assert!(
             found.is_none_or(|it| checker.case(&it).1.unwrap().is_liveness() && !is_judged),
@@ -369,7 +397,8 @@ fn the_outcomes_are_those_of_stateright_with_and_without_each_reduction() {
         let checker = Checker::new(&REGISTRY, &text_of(model.program, &model.settings())).unwrap();
         for options in reductions() {
             let mut search = Exhaustive::new(&checker, options);
-            assert_eq!(search.conclude(0).unwrap().result, CheckResult::Holds);
+            while !search.advance(u32::MAX) {}
+            assert!(search.holds());
             let decisions = search.decisions().iter();
             let found = decisions.map(|all| all.iter().map(|it| it.map(|value| value.0)).collect());
             assert_eq!(models::greatest(&found.collect()), expected, "{} {options:?}", model.name);

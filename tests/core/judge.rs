@@ -3,13 +3,14 @@
 
 use bivouac::Verdict::{Held, Vacuous, Violated};
 use bivouac::assignment::{Assignment, GradeResult, Grader};
-use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
+use bivouac::check::exhaustive::{Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Report, Run, Scenario, ViolationReason};
 use serde_json::json;
 
 use crate::support::program::{read, scenario};
+use crate::support::search;
 
 const MODEL: &str = "f=1&faults=crash&timing=async";
 
@@ -24,11 +25,11 @@ fn checker(program: &str, settings: &str) -> Checker {
 
 fn check(program: &str, settings: &str) -> CheckReport {
     let checker = checker(program, settings);
-    checker.conclude(200, checker.search(200)).unwrap()
+    search::random(&checker, 200)
 }
 
 fn search_all(program: &str, settings: &str) -> CheckReport {
-    Exhaustive::new(&checker(program, settings), Options::DEFAULT).conclude(0).unwrap()
+    search::exhaustive(&checker(program, settings), Options::DEFAULT).unwrap()
 }
 
 /// The code and the line of an error in Python.

@@ -7,6 +7,7 @@ use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Report, Run, Scenario, Verdict};
 
 use crate::support::program::scenario;
+use crate::support::search;
 
 fn run(text: &str) -> Run {
     Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
@@ -203,7 +204,7 @@ def receive(me, message): assert {claim}
 def end_round(me, round): me.decide(me.input)"
         );
         let text = format!("alg=program&inputs=a,a,a&py={}", escape(&program));
-        Checker::new(&REGISTRY, &text).unwrap().search(200).is_some()
+        search::best(&Checker::new(&REGISTRY, &text).unwrap(), 200).is_some()
     };
     assert!(breaks("message.value.get('term', 1) == 1"));
     assert!(!breaks("isinstance(message.value.get('term', 1), int)"));

@@ -2,13 +2,14 @@
 //! that its verdict can be read from its text.
 
 use bivouac::Verdict::{Held, Violated};
-use bivouac::check::exhaustive::{Exhaustive, Options};
+use bivouac::check::exhaustive::Options;
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Report, Run, Scenario, ViolationReason};
 use serde_json::json;
 
 use crate::support::program::scenario;
+use crate::support::search;
 
 const MODEL: &str = "n=2&f=0&faults=crash&timing=async&problem=custom";
 
@@ -19,7 +20,7 @@ fn report(program: &str, settings: &str) -> Report {
 
 fn search_all(program: &str) -> CheckReport {
     let checker = Checker::new(&REGISTRY, &scenario(program, MODEL)).unwrap();
-    Exhaustive::new(&checker, Options::DEFAULT).conclude(0).unwrap()
+    search::exhaustive(&checker, Options::DEFAULT).unwrap()
 }
 
 /// A program with `top` at its top level. Each node runs `start`, and later `receive` once.

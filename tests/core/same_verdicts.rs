@@ -16,6 +16,7 @@ use std::process::Command;
 use crate::support::command::{call, reports};
 use crate::support::folder::Folder;
 use crate::support::long;
+use crate::support::search;
 
 const MODEL: [&str; 5] = ["faults=", "timing=", "channels=", "trusted=", "t_max="];
 
@@ -129,8 +130,7 @@ fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
         let checker =
             Checker::new(&REGISTRY, &format!("alg=program&seed=1&py={}", escape(&program)))
                 .unwrap();
-        let finding = crate::support::search::first(&checker, 50_000);
-        let report = checker.conclude(50_000, finding).unwrap();
+        let report = search::first_report(&checker, 50_000);
         (report.scenario.unwrap_or_else(|| panic!("nothing found in {program}")), report.violation)
     };
     compare("corpus", &files.par_iter().map(counterexample).collect::<Vec<_>>());

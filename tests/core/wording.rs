@@ -1,7 +1,7 @@
 //! Nothing is taken from the text of a program but its first line. So other names, comments and
 //! docstrings change no run, no property and no result of either search.
 
-use bivouac::check::exhaustive::{Exhaustive, Options};
+use bivouac::check::exhaustive::Options;
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
 use bivouac::scenario::model::with_first_line;
@@ -14,6 +14,7 @@ use std::path::PathBuf;
 use crate::support::long;
 use crate::support::program::path;
 use crate::support::reworded::reworded;
+use crate::support::search;
 
 /// The folders with programs, beside the library.
 const CORPORA: [&str; 7] = [
@@ -60,10 +61,10 @@ fn results(program: &str) -> Value {
     let run = json!([run.digest, run.verdict, run.error.is_some(), run.property_error.is_some()]);
     let Ok(checker) = Checker::new(&REGISTRY, &text) else { return run };
     let runs = long::cases(long::cases(RUNS));
-    let found = checker.search(runs).map(|origin| checker.case(&origin).0);
+    let found = search::best(&checker, runs).map(|origin| checker.case(&origin).0);
     let random = checker.report(runs, found.as_ref()).ok();
     let options = Options { megabytes: long::cases(long::cases(MEGABYTES)), ..Options::DEFAULT };
-    let all = Exhaustive::new(&checker, options).conclude(0).ok().map(|report| {
+    let all = search::exhaustive(&checker, options).ok().map(|report| {
         let covered = report.exhaustive.as_ref().unwrap();
         // Docstrings take memory, so a search that runs out of it may do so a little earlier.
         let progress = (report.result == CheckResult::Holds).then_some(covered.progress);
@@ -86,7 +87,7 @@ fn other_names_comments_and_docstrings_change_no_result() {
 
 fn search_all(program: &str) -> CheckReport {
     let checker = Checker::new(&REGISTRY, &format!("alg=program&py={}", escape(program))).unwrap();
-    Exhaustive::new(&checker, Options::DEFAULT).conclude(0).unwrap()
+    search::exhaustive(&checker, Options::DEFAULT).unwrap()
 }
 
 /// A liar makes one node decide `b` by five messages that claim a later round.

@@ -16,24 +16,34 @@ import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
-import { result } from '../../www/views/check.js';
+import { buttonText, result } from '../../www/views/check.js';
 import { stepsOf } from '../../www/views/spacetime/steps.js';
-import { runSearch } from '../../www/worker/checker.js';
-import { call, describe, memoryBytes, parse, run } from './support/core.js';
+import { runCheck } from '../../www/worker/checker.js';
+import { ask, call, describe, memoryBytes, parse, run } from './support/core.js';
 import { markupOf } from './support/template.js';
 
 const RUN =
   'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
 const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
 
+/** @param {number} runs */
+const seriesOf = (runs) =>
+  call({ check_plan: { from: 0 } })
+    .slice(0, 1)
+    .map((series) => ({ ...series, runs: { start: 0, end: runs } }));
+
 /**
  * @param {string} text
  * @param {number} runs
  */
-async function reportOf(text, runs) {
-  const { tried, finding } = await runSearch(pool, text, runs);
-  return call({ check_report: { text, runs: tried, found: finding } });
-}
+const reportOf = (text, runs) =>
+  runCheck(pool, text, seriesOf(runs), new AbortController().signal, () => {});
+
+/**
+ * @param {string} text
+ * @param {number} runs
+ */
+const searched = (text, runs) => call({ check_series: { text, series: seriesOf(runs)[0] } });
 
 /**
  * @param {string} name of a wrong program
@@ -48,7 +58,7 @@ function textOf(name, scenario) {
 test('tasks find the same run as one search, and its link is checked in the same model', async () => {
   const text = textOf('paxos-own-value', RUN);
   const { runs, scenario } = await reportOf(text, 500);
-  const found = call({ check: { text, from: 0, to: 500 } }).finding;
+  const found = searched(text, 500).finding;
   assert.equal(runs - 1, found?.forks.at(-1)?.[1] ?? found?.first);
   assert.ok(sameRun(textOf('paxos-own-value', scenario ?? ''), text));
 });
@@ -57,7 +67,7 @@ test('a program can be checked from each algorithm of the library, in its graph'
   const graphOf = (/** @type {string} */ text) => parse(text).valid?.values.topo;
   for (const scenario of LIBRARY.map((algorithm) => scenarioOf(algorithm))) {
     const text = textOf('always-a', withParams(scenario, { inputs: null }));
-    assert.doesNotThrow(() => call({ check: { text, from: 0, to: 2 } }), scenario);
+    assert.doesNotThrow(() => searched(text, 2), scenario);
     assert.equal(graphOf(text), graphOf(scenario));
   }
 });
@@ -96,7 +106,7 @@ test('each example of a built-in algorithm can be checked', () => {
     const state = stateOf(text);
     if (!state.preview.ok || state.preview.valid.has_program) continue;
     if (state.preview.valid.cost.band !== 'draw') continue;
-    assert.doesNotThrow(() => call({ check: { text: checkText(state), from: 0, to: 0 } }), text);
+    assert.doesNotThrow(() => searched(checkText(state), 0), text);
   }
 });
 
@@ -120,6 +130,13 @@ async function visit(scenario, workers = pool) {
   return { ...store, ...program, ...checks, openRun };
 }
 
+/** @param {import('../../www/pkg/types.js').Series} series */
+const withoutFinding = ({ runs: { start, end }, ...series }) => ({
+  ...series,
+  runs: { start: end, end },
+  tried: series.tried + end - start,
+});
+
 /**
  * Workers whose random runs find nothing at once. The exhaustive search ends only if it is stopped.
  * @param {() => void} onExhaustive
@@ -130,7 +147,8 @@ const endlessPool = (onExhaustive) => ({
    * @param {{ signal: AbortSignal }} options
    */
   async run([request], { signal }) {
-    if (!request.check_all) return [request.check ? { tried: 5000, finding: null } : call(request)];
+    if (request.check_series) return [withoutFinding(request.check_series.series)];
+    if (!request.check || request.check.is_stopped) return [call(request)];
     return new Promise((_, reject) => {
       signal.addEventListener('abort', () => reject({ code: 'STOPPED' }));
       onExhaustive();
@@ -190,9 +208,11 @@ test('Stop gives the result so far, also if only a later series has a finding', 
     const page = await visit(`v=2&alg=${alg}`, {
       // The first series never begins, and the second one never gets beyond 40 runs.
       async run(/** @type {any[]} */ [request], /** @type {any} */ { signal, onProgress }) {
-        if (!request.check) return [call(request)];
-        if (request.check.from === 5000) {
-          onProgress(call({ check: { ...request.check, to: 5040 } }));
+        if (!request.check_series) return [call(request)];
+        const { text, series } = request.check_series;
+        if (series.runs.start === 5000) {
+          const runs = { start: 5000, end: 5040 };
+          onProgress(call({ check_series: { text, series: { ...series, runs } } }));
           queueMicrotask(page.stopCheck);
         }
         return new Promise((_, reject) => signal.addEventListener('abort', reject));
@@ -205,8 +225,39 @@ test('Stop gives the result so far, also if only a later series has a finding', 
 
 test('the exhaustive search stays within the memory of a worker, and says why it ends', () => {
   const text = 'alg=floodset&n=8&f=4';
-  const { result, exhaustive } = call({ check_all: { text, runs: 0 } });
+  const { result, exhaustive } = call({ check: { text, series: [], is_stopped: false } });
   assert.ok(result === 'not_found' && exhaustive);
   assert.match(exhaustiveTexts(exhaustive).join(' '), /used up its 150 MB\. .* is me\.\w+\./);
   assert.ok(memoryBytes() < 200e6, `${memoryBytes()}`);
+});
+
+test('after a check without a result, Check goes on with further runs', async () => {
+  /** @type {Awaited<ReturnType<typeof visit>>} */
+  const page = await visit(
+    'v=2&alg=floodset&n=4',
+    endlessPool(() => page.stopCheck()),
+  );
+  for (const runs of [20_000, 40_000]) {
+    await page.check();
+    assert.equal(page.state().check.report?.runs, runs);
+    assert.equal(buttonText(page.state(), 'check-start'), 'Check further');
+  }
+  await page.openRun('v=2&alg=om&n=4');
+  assert.equal(buttonText(page.state(), 'check-start'), 'Check');
+});
+
+// tests/core/job.rs compares the command and a lesson with the same file.
+test('the page gives the stored results, and a lesson shows the same counterexample', async () => {
+  const read = (/** @type {string} */ file) =>
+    readFileSync(new URL(`../data/checks/${file}`, import.meta.url), 'utf8');
+  const stored = JSON.parse(read('results.json'));
+  for (const name of process.env.LONG_TESTS ? Object.keys(stored) : ['random', 'right']) {
+    const page = await visit('v=2&alg=program&n=4');
+    page.typeProgram(read(`${name}.py`));
+    await page.check();
+    const { text, report } = page.state().check;
+    assert.deepEqual({ ...report, ...stored[name] }, report, name);
+    if (report?.scenario)
+      assert.equal(ask('holds in every run with t=1', text).scenario, report.scenario);
+  }
 });

@@ -18,7 +18,7 @@ function fieldText(value) {
 }
 
 /** @param {object} record of the core */
-const fieldsOf = (record) =>
+export const fieldsOf = (record) =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, fieldText(value)]));
 
 /**

@@ -274,6 +274,13 @@ export function createControl(store, { commands, progress, opener, names, firstR
    * @param {LessonState} before
    */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
+  /** @type {Commands['ask']} A long check is stopped when the reader moves on. */
+  function ask(question, text) {
+    const before = state();
+    const asked = new AbortController();
+    const end = store.subscribe(() => hasMovedOn(before) && asked.abort());
+    return commands.ask(question, text, asked.signal).finally(end);
+  }
 
   /**
    * Takes a guess, and plays the run that shows the answer.
@@ -285,7 +292,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (!question || state().phase !== 'asking') return;
     update({ guess, phase: 'playing', problem: '' });
     const [asked, { now }] = [state(), store.state()];
-    const found = await answerTo(question, scenario, commands).catch(reasonOf);
+    const found = await answerTo(question, scenario, { ask }).catch(reasonOf);
     if (hasMovedOn(asked)) return;
     if (typeof found === 'string') return update({ phase: 'asking', problem: found });
     // If the reader answers before the run is ready, it is opened again.
@@ -309,7 +316,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     update({ settings, problem: '', phase: 'checking' });
     const tried = state();
     const changed = withSettings(withoutMoment(scenario).plain, settings);
-    const found = await commands.ask(goal.want, changed).catch(reasonOf);
+    const found = await ask(goal.want, changed).catch(reasonOf);
     const isReached = typeof found !== 'string' && found.answer === 'yes';
     if (hasMovedOn(tried)) return;
     // The line of the reader may have errors.
@@ -331,7 +338,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (!goal) return;
     update({ settings: {}, problem: '', answer: null, phase: 'playing' });
     const tried = state();
-    const found = await commands.ask(goal.want, scenario).catch(reasonOf);
+    const found = await ask(goal.want, scenario).catch(reasonOf);
     if (hasMovedOn(tried)) return;
     if (typeof found === 'string') return update({ phase: 'trying', problem: found });
     update(found.answer === 'yes' ? { answer: found.answer } : { phase: 'trying' });

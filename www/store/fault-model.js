@@ -16,7 +16,8 @@ import { programOf } from './state.js';
 
 /** @import { State } from './state.js' */
 
-const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
+/** The menus follow the editor without waiting for the core, so the page must find this line, too. */
+export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
 
 /**
  * A counterexample has settings that the checker chose. They must not narrow what comes next.
@@ -141,3 +142,9 @@ export const showsCounterexample = ({ scenario, check: { report } }) =>
  */
 export const isChecked = (state) =>
   state.check.text !== '' && sameRun(state.check.text, checkText(state));
+
+/**
+ * @param {State} state
+ * @returns {number} the run with which Check begins: it goes on if the last check is undecided
+ */
+export const nextRun = (state) => (isChecked(state) && state.check.report?.next_run) || 0;

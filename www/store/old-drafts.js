@@ -1,13 +1,12 @@
 // Lets the core convert the drafts that version 1 has stored: their scenario, and the settings in
 // the first line of their program.
 
+import { FIRST_LINE } from './fault-model.js';
 import { PROGRAM } from './library.js';
 import { decodeValue, encodeValue, isEditable, withParams } from '../trace/scenario.js';
 
 /** @import { Documents, Draft } from '../platform/documents.js' */
 /** @import { Client } from '../worker/client.js' */
-
-const FIRST_LINE = /#[ \t]*bivouac:.*/;
 
 /**
  * @param {Draft} draft

@@ -5,6 +5,7 @@ import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { fileName, download, isFramed } from '../platform/browser.js';
 import { language, t } from '../i18n/index.js';
+import { FIRST_LINE } from '../store/fault-model.js';
 import { paramsOf } from '../trace/scenario.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -23,7 +24,7 @@ const TITLE_MAX = 80;
  */
 function titleOf({ text, base }) {
   const { assignment, title } = paramsOf(base);
-  const line = /[^#\s].*/.exec(text.replace(/^# bivouac:.*/, ''))?.[0];
+  const line = /[^#\s].*/.exec(text.replace(FIRST_LINE, ''))?.[0];
   return ((assignment && title) || line || t('drafts-untitled')).slice(0, TITLE_MAX);
 }
 

@@ -1,16 +1,16 @@
 // The result of a check in one line, and “Find a run that fails”, which stands below the stage.
 
 import { html, nothing } from 'lit';
-import { exhaustiveTexts, modelText, titleOfProperty } from '../i18n/core.js';
+import { exhaustiveTexts, fieldsOf, modelText, titleOfProperty } from '../i18n/core.js';
 import { t } from '../i18n/index.js';
-import { isChecked } from '../store/fault-model.js';
+import { isChecked, nextRun } from '../store/fault-model.js';
 import { usableSettings } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
 
 /** @import { CheckReport } from '../pkg/types.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Check } from '../store/state.js' */
+/** @import { Check, State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
 /**
@@ -37,11 +37,7 @@ export const resultLine = (isGood, text) =>
 function headline({ result, violation, runs, exhaustive }) {
   const property = violation && titleOfProperty(violation.property);
   if (!exhaustive || result === 'not_found') return t(`core-check.${result}`, { property, runs });
-  return t(`core-exhaustive.${result}`, {
-    property,
-    is_safety_only: `${exhaustive.is_safety_only}`,
-    is_errors_only: `${exhaustive.is_errors_only}`,
-  });
+  return t(`core-exhaustive.${result}`, { ...fieldsOf(exhaustive), property });
 }
 
 /**
@@ -50,12 +46,20 @@ function headline({ result, violation, runs, exhaustive }) {
  */
 export function result({ report, message }) {
   if (!report) return message;
-  const { violation, model, exhaustive } = report;
-  const notes = [message, modelText(model), ...(exhaustive ? exhaustiveTexts(exhaustive) : [])];
+  const { violation, model, exhaustive, early_end } = report;
+  const notes = [modelText(model), ...(exhaustive ? exhaustiveTexts(exhaustive) : [])];
+  if (early_end) notes.unshift(t(`core-check.${early_end}`));
   return html`<details><summary>${resultLine(!violation, headline(report))}
     <span class="link small">${t('check-searched')}</span></summary>
     <p class="small">${notes.join(' ')}</p></details>`;
 }
+
+/**
+ * @param {State} state
+ * @param {string} start the id of the sentence for a new check
+ */
+export const buttonText = (state, start) =>
+  t(state.check.isBusy ? 'check-stop' : nextRun(state) ? 'check-go-on' : start);
 
 /**
  * One button starts and stops, so that it keeps the focus.
@@ -72,8 +76,6 @@ export const mount = defineView(({ store }, { check, stopCheck }) => ({
       !isBusy && isChecked(state) ? result(state.check) : nothing
     }</div>${progress(state.check)}
       <button class="plain link" data-action="find-failure"
-        @click=${() => (isBusy ? stopCheck() : check())}>${t(
-          isBusy ? 'check-stop' : 'check-find',
-        )}</button>`;
+        @click=${() => (isBusy ? stopCheck() : check())}>${buttonText(state, 'check-find')}</button>`;
   },
 }));

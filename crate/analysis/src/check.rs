@@ -2,10 +2,10 @@
 //! judges nothing itself: it reads the verdicts of each run. So a counterexample is an ordinary
 //! scenario, with the same verdicts wherever it runs.
 //!
-//! The runs of a search are divided into [`Series`], which workers may search in any order. The first
-//! series with a finding has the result. A [`Shrinker`] then advances in slices, too.
+//! A [`Job`] is a whole check. A [`Checker`] has what its parts share: the model, and a way to run a case.
 
 pub mod exhaustive;
+mod job;
 mod lies;
 mod report;
 mod series;
@@ -15,6 +15,7 @@ mod story;
 mod swarm;
 mod vocabulary;
 
+pub use job::{CheckProgress, EXHAUSTIVE, Job, RUNS};
 pub use report::{CheckReport, CheckResult, ModelReport};
 pub use series::{SERIES_RUNS, SERIES_WORK, Series};
 pub use setup::complete;
@@ -37,8 +38,6 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
-/// How many runs are tried by default.
-pub const RUNS: u32 = 20_000;
 /// A message takes about as much time as so many steps of a program.
 const MESSAGE_STEPS: u64 = 20;
 
@@ -110,31 +109,9 @@ impl Checker {
         self.property_steps.load(Relaxed)
     }
 
-    /// Searches so many runs, in one thread.
-    pub fn search(&self, runs: u32) -> Option<Origin> {
-        Series::all(runs).find_map(|mut series| {
-            series.advance(self, u32::MAX);
-            series.finding
-        })
-    }
-
-    /// The result of a search in `runs` runs that has this finding, with its counterexample shrunk.
-    ///
-    /// # Errors
-    /// Those of [`Self::report`].
-    ///
-    /// # Panics
-    /// If the run of the finding violates nothing.
-    pub fn conclude(
-        &self,
-        runs: u32,
-        finding: Option<Origin>,
-    ) -> Result<CheckReport, Vec<InputError>> {
-        let Some(finding) = finding else { return self.report(runs, None) };
-        let shrinker = Shrinker::new(self, self.case(&finding).0);
-        let mut shrinker = shrinker.expect("a run follows from its schedule");
-        while !shrinker.advance(self, u32::MAX) {}
-        self.report(finding.run() + 1, Some(shrinker.case()))
+    /// The work of all its runs so far, with that of their properties.
+    fn work(&self) -> u64 {
+        self.steps() + self.property_steps()
     }
 
     /// A run with its faults written down, and what it violates.

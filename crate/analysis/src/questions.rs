@@ -12,7 +12,7 @@
 //!          | "greatest " number " in " n " runs" | "mean " number " in " n " runs"
 //!          | "breaks in " n " tries"    yes if the checker finds a counterexample in `n` runs,
 //!                                      with as many faulty nodes; no proves nothing
-//!          | "holds in every run"      the exhaustive search says yes, no or unknown
+//!          | "holds in every run"      a whole check says yes, no or unknown
 //!          | "same messages to " node  yes if the node hears the same with the changes as without
 //!          | "smallest " key " where " question        the least value that makes the answer yes
 //! changes  = key=value{&key=value}     settings that replace those of the scenario; an empty value
@@ -26,8 +26,8 @@
 mod expected;
 mod facts;
 
-use crate::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
-use crate::check::{self, CheckReport, CheckResult, Checker};
+use crate::check::exhaustive::{ExhaustiveReport, Options};
+use crate::check::{self, CheckReport, CheckResult, Checker, Job, Series};
 use crate::plain_text;
 use crate::sweep::{ERROR, RunSet};
 use bivouac_protocol::Registry;
@@ -40,8 +40,6 @@ use bivouac_sim::trace::Outcome;
 use expected::{Answers, Expected, number};
 use serde::Serialize;
 
-/// The most memory of an exhaustive search. It cannot be stopped, so it must end within seconds.
-const MEGABYTES: u32 = 20;
 /// The values among which the smallest is sought.
 const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
 
@@ -85,6 +83,74 @@ impl QuestionAnswer {
     }
 }
 
+/// A question that is answered in slices, so that a long check can be stopped. It is evaluated again
+/// after each check, until it needs no further one.
+#[derive(Debug)]
+pub struct Inquiry {
+    registry: &'static Registry,
+    question: String,
+    scenario: String,
+    /// The results of its checks so far, in the order in which it needs them.
+    reports: Vec<Result<CheckReport, Vec<InputError>>>,
+    job: Option<Job>,
+}
+
+/// The checks of one evaluation of a question.
+struct Checks<'a> {
+    known: std::slice::Iter<'a, Result<CheckReport, Vec<InputError>>>,
+    /// The first one whose result is not known. The evaluation then does not count.
+    missing: Option<Result<Job, Vec<InputError>>>,
+}
+
+impl Checks<'_> {
+    /// The result of checking the algorithm of the run `text`, with so many random runs and the
+    /// exhaustive search of `options`. An empty list of errors if it is not known.
+    fn report(
+        &mut self,
+        registry: &'static Registry,
+        text: &str,
+        runs: u32,
+        options: Option<Options>,
+    ) -> Result<CheckReport, Vec<InputError>> {
+        if let Some(report) = self.known.next() {
+            return report.clone();
+        }
+        self.missing.get_or_insert_with(|| {
+            let checker =
+                Checker::new(registry, &check::of_run(&Scenario::parse(registry, text)?))?;
+            Ok(Job::new(checker, Series::all(0..runs), options))
+        });
+        Err(Vec::new())
+    }
+}
+
+impl Inquiry {
+    /// Begins to answer `question` about the scenario with the text `scenario`.
+    pub fn new(registry: &'static Registry, question: &str, scenario: &str) -> Self {
+        let question = question.into();
+        Self { registry, question, scenario: scenario.into(), reports: Vec::new(), job: None }
+    }
+
+    /// Works for so many slices of a [`Job`]. Returns the result of [`answer`] once it is known.
+    pub fn advance(&mut self, slices: u32) -> Option<Result<QuestionAnswer, Vec<InputError>>> {
+        if let Some(job) = &mut self.job {
+            if !job.advance(slices) {
+                return None;
+            }
+            self.reports.push(job.finish());
+            self.job = None;
+        }
+        let mut checks = Checks { known: self.reports.iter(), missing: None };
+        let answer = evaluate(self.registry, &mut checks, &self.question, &self.scenario);
+        match checks.missing {
+            None => return Some(answer),
+            Some(Ok(job)) => self.job = Some(job),
+            Some(Err(errors)) => self.reports.push(Err(errors)),
+        }
+        None
+    }
+}
+
 /// Answers a question about the scenario of a text.
 ///
 /// # Errors
@@ -92,6 +158,20 @@ impl QuestionAnswer {
 /// answers the subject can have.
 pub fn answer(
     registry: &'static Registry,
+    question: &str,
+    scenario: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
+    let mut inquiry = Inquiry::new(registry, question, scenario);
+    loop {
+        if let Some(answer) = inquiry.advance(u32::MAX) {
+            return answer;
+        }
+    }
+}
+
+fn evaluate(
+    registry: &'static Registry,
+    checks: &mut Checks,
     question: &str,
     scenario: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
@@ -110,10 +190,10 @@ pub fn answer(
     if let Some((key, condition)) =
         subject.strip_prefix("smallest ").and_then(|rest| rest.split_once(" where "))
     {
-        return smallest(registry, key, condition, &text);
+        return smallest(registry, checks, key, condition, &text);
     }
     if let Some((subject, expected)) = subject.split_once(" is ") {
-        return compare(registry, subject, expected, scenario, &text);
+        return compare(registry, checks, subject, expected, scenario, &text);
     }
     if let Some(runs) = subject.strip_prefix("percent of ") {
         return facts::percent(registry, runs, &text);
@@ -125,10 +205,10 @@ pub fn answer(
         return facts::mean(registry, runs, &text);
     }
     if let Some(tries) = subject.strip_prefix("breaks in ") {
-        return breaks(registry, tries, &text);
+        return breaks(registry, checks, tries, &text);
     }
     if subject == "holds in every run" {
-        return holds(registry, &text);
+        return holds(registry, checks, &text);
     }
     let Some(node) = subject.strip_prefix("decision of ") else {
         return facts::of_run(registry, subject, &text);
@@ -144,12 +224,13 @@ pub fn answer(
 /// Whether a subject has the expected answer in `text`. `before` is that without the changes.
 fn compare(
     registry: &'static Registry,
+    checks: &mut Checks,
     subject: &str,
     expected: &str,
     before: &str,
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
-    let found = answer(registry, subject, text)?;
+    let found = evaluate(registry, checks, subject, text)?;
     let expected = Answers::of(subject, &Scenario::parse(registry, text)?).expected(expected)?;
     let value = number(&found.answer);
     let (yes, wants_few) = match (expected, value) {
@@ -158,7 +239,7 @@ fn compare(
         (Expected::AtLeast(least), Some(value)) => (value >= least, false),
         (Expected::AtMost(most), Some(value)) => (value <= most, true),
         (Expected::Less, Some(value)) => {
-            let before = answer(registry, subject, before)?;
+            let before = evaluate(registry, checks, subject, before)?;
             let less = number(&before.answer).is_some_and(|before| value < before);
             let runs = [before.runs, found.runs].concat();
             return Ok(QuestionAnswer { answer: yes_or_no(less).into(), runs, ..before });
@@ -244,6 +325,7 @@ fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
 /// one run can.
 fn smallest(
     registry: &'static Registry,
+    checks: &mut Checks,
     key: &str,
     condition: &str,
     scenario: &str,
@@ -252,7 +334,7 @@ fn smallest(
     let mut failing = None;
     for value in VALUES {
         let scenario = changed(registry, scenario, &format!("{key}={value}"));
-        match answer(registry, condition, &scenario) {
+        match evaluate(registry, checks, condition, &scenario) {
             Ok(reply) if reply.answer == "yes" => {
                 let scenario = failing.or(reply.scenario);
                 return Ok(QuestionAnswer::showing(value.to_string(), scenario));
@@ -275,23 +357,25 @@ fn smallest(
 /// Whether the checker finds a counterexample: `500 tries`. If so, that run is shown.
 fn breaks(
     registry: &'static Registry,
+    checks: &mut Checks,
     tries: &str,
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let runs = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
     let runs = runs.filter(|runs| (1..=check::RUNS).contains(runs));
     let runs = runs.ok_or_else(|| no_question(tries))?;
-    let checker = Checker::new(registry, &check::of_run(&Scenario::parse(registry, text)?))?;
-    let report = checker.conclude(runs, checker.search(runs))?;
+    let report = checks.report(registry, text, runs, None)?;
     let answer = if has_error(&report) { ERROR } else { yes_or_no(report.property.is_some()) };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }
 
-/// Whether the exhaustive search finds that all properties hold. If not, a counterexample is shown.
-fn holds(registry: &'static Registry, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let checker = Checker::new(registry, &check::of_run(&Scenario::parse(registry, text)?))?;
-    let options = Options { megabytes: MEGABYTES, ..Options::DEFAULT };
-    let report = Exhaustive::new(&checker, options).conclude(0)?;
+/// Whether a check with the default settings finds that all properties hold. If not, a counterexample is shown.
+fn holds(
+    registry: &'static Registry,
+    checks: &mut Checks,
+    text: &str,
+) -> Result<QuestionAnswer, Vec<InputError>> {
+    let report = checks.report(registry, text, check::RUNS, Some(check::EXHAUSTIVE))?;
     let is_whole = |it: &ExhaustiveReport| !it.is_safety_only && it.rounds.or(it.timers).is_none();
     let is_whole = report.exhaustive.as_ref().is_some_and(is_whole);
     let answer = match report.result {

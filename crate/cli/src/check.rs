@@ -6,8 +6,10 @@ use crate::progress;
 use crate::sentences::{self, filled, visible};
 use crate::style::{BAD, BOLD, paint};
 use crate::threads::Threads;
-use bivouac::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
-use bivouac::check::{self, CheckReport, CheckResult, Checker, ModelReport, Origin, Series};
+use bivouac::check::exhaustive::{ExhaustiveReport, Options};
+use bivouac::check::{
+    self, CheckProgress, CheckReport, CheckResult, Checker, Job, ModelReport, Series,
+};
 use bivouac::{InputError, NodeFields, Notice, REGISTRY, Source, milliseconds, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
@@ -15,12 +17,15 @@ use rayon::prelude::*;
 use serde_json::{Value, json};
 use signal_hook::consts::SIGINT;
 use signal_hook::flag;
-use std::io::{self, Write};
+use std::io::{self, ErrorKind, Write};
+use std::ops::Range;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
 use std::sync::{Arc, LazyLock};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
+A check tries 20000 random runs, or fewer if they take long. If none fails, it
+tries every run of a program within bounds, with 150 MB, as the page does.
 Several programs can be checked at once. seed=N chooses other random runs.
 
 Exit codes: 0 no violation was found, 1 a property is violated or has an error,
@@ -40,12 +45,15 @@ const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
 pub(crate) struct CheckArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// How many random runs are tried at most.
-    #[arg(long, default_value_t = check::RUNS, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
-    runs: u32,
+    /// Tries only random runs, and at most so many.
+    #[arg(long, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
+    runs: Option<u32>,
+    /// The number of the first random run, to go on after an earlier check.
+    #[arg(long, default_value_t = 0, value_parser = value_parser!(u32).range(..=2_000_000_000))]
+    from: u32,
     #[command(flatten)]
     threads: Threads,
-    /// Tries every run of a program within bounds. If all hold, random runs follow.
+    /// Gives the exhaustive search more memory and other bounds. It then also follows --runs.
     #[arg(long)]
     exhaustive: bool,
     /// How many timers may fire in a run of the exhaustive search, at all nodes together.
@@ -99,21 +107,41 @@ pub(crate) fn check(arguments: &CheckArguments) -> io::Result<u8> {
             }
         };
         line["file"] = file.into();
-        if let CheckFormat::Json = arguments.format {
-            writeln!(out, "{line}")?;
-        } else if let Some(text) = line["text"].as_str() {
-            let (result, rest) = text.split_once('\n').unwrap_or((text, ""));
-            let style = if line["property"].is_null() { BOLD } else { BAD };
-            writeln!(out, "{label}{}\n{rest}", paint(style, result))?;
-            if let Some(scenario) = line["scenario"].as_str() {
-                writeln!(out, "To watch it: bivouac open {}", input.replay(scenario))?;
-            }
+        let written = match arguments.format {
+            CheckFormat::Json => writeln!(out, "{line}"),
+            CheckFormat::Text => write_text(&mut out, &label, &line, &input),
+        };
+        // The exit code counts all files, also if the reader of the output has stopped.
+        if let Err(error) = written
+            && error.kind() != ErrorKind::BrokenPipe
+        {
+            return Err(error);
         }
         if INTERRUPTED.load(Relaxed) {
             return Ok(EXIT_INTERRUPTED);
         }
     }
     Ok(worst)
+}
+
+/// Writes the sentences in `line`, the JSON of a result, and what the user can do next.
+fn write_text(
+    out: &mut impl Write,
+    label: &str,
+    line: &Value,
+    input: &InputArguments,
+) -> io::Result<()> {
+    let Some(text) = line["text"].as_str() else { return Ok(()) };
+    let (result, rest) = text.split_once('\n').unwrap_or((text, ""));
+    let style = if line["property"].is_null() { BOLD } else { BAD };
+    writeln!(out, "{label}{}\n{rest}", paint(style, result))?;
+    if let Some(scenario) = line["scenario"].as_str() {
+        writeln!(out, "To watch it: bivouac open {}", input.replay(scenario))?;
+    }
+    if let Some(run) = line["next_run"].as_u64() {
+        writeln!(out, "To go on with further runs, add --from {run}")?;
+    }
+    Ok(())
 }
 
 fn check_one(
@@ -134,78 +162,76 @@ fn check_one(
     if !notices.is_empty() {
         return Err(notices.iter().map(sentences::notice_json).collect());
     }
-    let report = Checker::new(&REGISTRY, &text).and_then(|checker| report(&checker, arguments));
+    let report = Checker::new(&REGISTRY, &text).and_then(|checker| report(checker, arguments));
     report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
 }
 
-/// The liars of random runs know more lies. So nothing holds before those runs have passed, too.
-fn report(checker: &Checker, arguments: &CheckArguments) -> Result<CheckReport, Vec<InputError>> {
-    let of_all = arguments.exhaustive.then(|| search_all(checker, arguments).conclude(0));
-    let of_all = of_all.transpose()?;
-    if let Some(report) = of_all.clone().filter(|it| it.result != CheckResult::Holds) {
-        return Ok(report);
-    }
-    match (of_all, search(checker, arguments.runs)) {
-        (Some(holds), (runs, None)) if runs == arguments.runs => Ok(CheckReport { runs, ..holds }),
-        (_, (runs, finding)) => checker.conclude(runs, finding),
-    }
-}
-
-fn search_all(checker: &Checker, arguments: &CheckArguments) -> Exhaustive {
-    let CheckArguments { timers, repeats, memory: megabytes, .. } = *arguments;
-    let options = Options { timers, repeats, megabytes, ..Options::DEFAULT };
-    let mut search = Exhaustive::new(checker, options);
+fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, Vec<InputError>> {
+    let CheckArguments { from, runs, timers, repeats, memory: megabytes, .. } = *arguments;
+    let options = if arguments.exhaustive {
+        Some(Options { timers, repeats, megabytes, ..Options::DEFAULT })
+    } else {
+        runs.is_none().then_some(check::EXHAUSTIVE)
+    };
+    let series = search(&checker, from..from + runs.unwrap_or(check::RUNS));
+    let mut job = Job::new(checker, series, options);
     let bar = ProgressBar::new_spinner();
-    while !search.advance(100) {
-        bar.set_message(filled("exhaustive", "states", &json!(search.progress())));
+    loop {
         if INTERRUPTED.load(Relaxed) {
-            search.stop();
+            job.stop();
+        }
+        if job.advance(1) {
+            break;
+        }
+        if let CheckProgress::Exhaustive { states } = job.progress() {
+            bar.set_message(format!("Trying every run. States: {states}"));
         }
     }
     bar.finish_and_clear();
-    search
+    job.finish()
 }
 
-/// How many runs were tried, and the finding of the first series that has one.
-fn search(checker: &Checker, runs: u32) -> (u32, Option<Origin>) {
-    let bar = progress::bar(runs.into(), "{wide_bar} {human_pos} runs, {eta} left");
+/// Searches the series of these runs on all cores, up to the first one with a finding.
+fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
+    let count = runs.len() as u64;
+    let mut all = Series::all(runs);
+    let bar = progress::bar(count, "{wide_bar} {percent} %, {eta} left");
+    let share = count as f32 / all.len() as f32;
     let first = AtomicUsize::new(usize::MAX);
-    let finding = |(index, mut series): (usize, Series)| {
+    // The bridge hands out the series in order.
+    all.iter_mut().enumerate().par_bridge().for_each(|(index, series)| {
         let mut is_over = false;
         while !is_over && index <= first.load(Relaxed) && !INTERRUPTED.load(Relaxed) {
+            let before = (series.done * share) as u64;
             is_over = series.advance(checker, 1);
-            bar.inc(1);
+            bar.inc((series.done * share) as u64 - before);
             if series.finding.is_some() {
                 first.fetch_min(index, Relaxed);
             }
         }
-        series.finding
-    };
-    // The bridge hands out the series in order.
-    let findings = Series::all(runs).enumerate().par_bridge().filter_map(finding);
-    let finding = findings.min_by_key(Origin::run);
-    let tried = bar.position() as u32;
+    });
     bar.finish_and_clear();
-    (tried, finding)
+    all
 }
 
 /// The result, the model, and the counterexample in numbered sentences. An exhaustive search always
 /// names its bounds, or why it has not finished.
 pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
-    let (mut given, section) = match &report.exhaustive {
-        Some(exhaustive) => (parameters(exhaustive), "exhaustive"),
-        None => (json!({ "runs": report.runs }), "check"),
-    };
+    let mut given = report.exhaustive.as_ref().map_or_else(|| json!({}), parameters);
+    given["runs"] = report.runs.into();
     given["property"] = report.property.as_deref().map(sentences::property).into();
+    let is_exhaustive = report.exhaustive.is_some() && report.result != CheckResult::NotFound;
+    let section = if is_exhaustive { "exhaustive" } else { "check" };
     let result = json!(report.result);
     let mut head = vec![filled(section, result.as_str().expect("a result is a word"), &given)];
     head.push(model(&report.model, verbose));
+    head.extend(report.early_end.map(|code| filled("check", code, &given)));
     if let Some(exhaustive) = &report.exhaustive {
         let reason = &given["reason"];
         head.extend(reason["code"].as_str().map(|code| filled("unfinished", code, reason)));
         let codes = exhaustive.sentences.iter().chain(&["states"]);
         let codes = codes.filter(|code| verbose || !DETAILS.contains(code));
-        head.extend(codes.map(|code| filled(section, code, &given)));
+        head.extend(codes.map(|code| filled("exhaustive", code, &given)));
     }
     let Some(violation) = &report.violation else { return head.join("\n") };
     let mut steps: Vec<_> = report.story.iter().collect();

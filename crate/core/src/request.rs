@@ -1,6 +1,6 @@
 //! What the page can ask of the core. `crate/wasm` answers.
 
-use crate::check::Origin;
+use crate::check::Series;
 use serde::Deserialize;
 
 /// In JavaScript, an object with one property, such as `{ run: { text } }`. `text` is a scenario.
@@ -16,12 +16,12 @@ pub enum Request {
     Parse { text: String, file: bool },
     /// Runs a scenario and records its trace.
     Run { text: String },
-    /// What the checker finds in the series of runs from `from` up to, not including, `to`.
-    Check { text: String, from: u32, to: u32 },
-    /// The result of a check of so many runs. The run that was `found` is shrunk for it.
-    CheckReport { text: String, runs: u32, found: Option<Origin> },
-    /// The result of the exhaustive search, after so many random runs.
-    CheckAll { text: String, runs: u32 },
+    /// The series of a check that begins with the run of this number.
+    CheckPlan { from: u32 },
+    /// Searches one of them.
+    CheckSeries { text: String, series: Series },
+    /// Does the rest of the check that has these series, or as little as possible if it is stopped.
+    Check { text: String, series: Vec<Series>, is_stopped: bool },
     /// The assignments that come with Bivouac, each with its name.
     Assignments {},
     /// Reads an assignment: its TOML, or the name of one that comes with Bivouac.

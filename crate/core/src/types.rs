@@ -71,9 +71,11 @@ fn scenarios(text: &mut Vec<String>) {
 /// The results of the checker.
 fn checks(text: &mut Vec<String>) {
     use crate::check::exhaustive::{ExhaustiveReport, Progress, Reason};
-    use crate::check::{CheckReport, CheckResult, ModelReport, Origin, Series, StoryStep};
+    use crate::check::{
+        CheckProgress, CheckReport, CheckResult, ModelReport, Origin, Series, StoryStep,
+    };
     declare!(text, ExhaustiveReport, Progress, Reason);
-    declare!(text, CheckReport, CheckResult, ModelReport, Origin, Series, StoryStep);
+    declare!(text, CheckProgress, CheckReport, CheckResult, ModelReport, Origin, Series, StoryStep);
 }
 
 /// Assignments and their grades.

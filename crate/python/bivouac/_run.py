@@ -166,9 +166,9 @@ def check(
 ) -> CheckResult:
     """Searches for a run that violates a property, as in `check("minimum.py", n=5)`.
 
-    It tries 20,000 random `runs`. With exhaustive=True it tries every run instead, within the
-    bounds `timers`, `repeats` and `memory` (in MB). `run` takes the result, and repeats its
-    counterexample.
+    It tries up to 20,000 random runs, and then every run within bounds. With `runs` it tries only
+    random ones, unless exhaustive=True. That also allows the bounds `timers`, `repeats` and
+    `memory` (in MB). `run` takes the result, and repeats its counterexample.
     """
     given = [*words(scenario, settings), "--format", "json", *["--exhaustive"] * exhaustive]
     given += options(runs=runs, threads=threads, timers=timers, repeats=repeats, memory=memory)

@@ -20,7 +20,7 @@ pub(crate) struct PageMessage {
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
 import type { Description, InputError, Preview, ProgramCall, Progress, QuestionAnswer,
-  Report, ReportTree, Request, SeriesResult, CheckReport, ExhaustiveProgress } from './types.js';
+  Report, ReportTree, Request, Series, CheckReport, CheckProgress } from './types.js';
 
 import type { Assignment, AssignmentError, Grade, RunSet } from './types.js';
 
@@ -31,9 +31,9 @@ export interface Answers {
   describe: Description;
   parse: Preview;
   run: RunAnswer;
-  check: SeriesResult;
-  check_report: CheckReport;
-  check_all: CheckReport;
+  check_plan: Series[];
+  check_series: Series;
+  check: CheckReport;
   assignments: [string, Assignment][];
   assignment: { Ok: Assignment } | { Err: AssignmentError };
   grade: Grade;
@@ -61,7 +61,7 @@ export type Message = { id: number, request: Request | null };
 
 export type Response =
   | { type: 'ready' }
-  | { type: 'progress', id: number, value: Progress | ExhaustiveProgress | number | null }
+  | { type: 'progress', id: number, value: Progress | Series | CheckProgress | number | null }
   | { type: 'answer', id: number, value: Answers[keyof Answers] }
   | { type: 'failure', id: number, error: EngineFailure };
 

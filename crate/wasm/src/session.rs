@@ -5,15 +5,13 @@ use crate::messages::{Failure, RunAnswer, to_js};
 use crate::trace_buffer::TraceBuffer;
 use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
-use bivouac::check::exhaustive::{Exhaustive, Options};
-use bivouac::check::{Checker, Origin, Series, Shrinker};
+use bivouac::check::{self, Checker, Job, Series};
 use bivouac::generals::om;
 use bivouac::programs;
-use bivouac::questions;
+use bivouac::questions::Inquiry;
 use bivouac::trace::{Record, encode::encode};
 use bivouac::{REGISTRY, Run, Scenario, Source, sweep};
 use std::cell::RefCell;
-use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
 thread_local! {
@@ -25,9 +23,6 @@ thread_local! {
 /// is memory for the report.
 const MEMORY_MAX: usize = 232 << 20;
 
-/// The most memory of an exhaustive search. It leaves room for tables that are copied as they grow.
-const EXHAUSTIVE_MEGABYTES: u32 = 150;
-
 /// In the size of a step, one run of a search counts as so many events.
 const EVENTS_PER_RUN: u32 = 64;
 
@@ -36,16 +31,16 @@ pub(crate) struct Session {
     run: Option<Run>,
     work: Option<Work>,
     /// The last checker and its text, because a check comes in many requests.
-    checker: Option<(String, Rc<Checker>)>,
+    checker: Option<(String, Checker)>,
 }
 
 /// The work in progress.
 enum Work {
     Run,
     Grade(Box<Grader>),
-    Check { checker: Rc<Checker>, series: Series },
-    CheckAll { search: Box<Exhaustive>, runs: u32 },
-    Shrink { checker: Rc<Checker>, shrinker: Box<Shrinker>, runs: u32 },
+    Series { checker: Box<Checker>, series: Series },
+    Check(Box<Job>),
+    Question(Box<Inquiry>),
 }
 
 /// The result of a step.
@@ -66,21 +61,19 @@ impl Session {
     pub(crate) fn begin(&mut self, request: Request) -> Result<Option<JsValue>, Failure> {
         Ok(Some(match request {
             Request::Run { text } => return self.begin_run(&text),
-            Request::Check { text, from, to } => {
-                self.stop();
-                let checker = self.checker(text)?;
-                let series = Series::new(from..to);
-                self.work = Some(Work::Check { checker, series });
+            Request::CheckPlan { from } => {
+                to_js(&Series::all(from..from.saturating_add(check::RUNS)))
+            }
+            Request::CheckSeries { text, series } => {
+                self.work = Some(Work::Series { checker: Box::new(self.checker(text)?), series });
                 return Ok(None);
             }
-            Request::CheckReport { text, runs, found } => {
-                return self.begin_report(text, runs, found);
-            }
-            Request::CheckAll { text, runs } => {
-                self.stop();
-                let options = Options { megabytes: EXHAUSTIVE_MEGABYTES, ..Options::DEFAULT };
-                let search = Box::new(Exhaustive::new(&*self.checker(text)?, options));
-                self.work = Some(Work::CheckAll { search, runs });
+            Request::Check { text, series, is_stopped } => {
+                let mut job = Job::new(self.checker(text)?, series, Some(check::EXHAUSTIVE));
+                if is_stopped {
+                    job.stop();
+                }
+                self.work = Some(Work::Check(Box::new(job)));
                 return Ok(None);
             }
             Request::Assignments {} => to_js(&assignment::shipped(&REGISTRY)),
@@ -112,7 +105,9 @@ impl Session {
                 to_js(&sweep::RunSet::new(&REGISTRY, &text, &fact, marked, runs))
             }
             Request::Question { question, text } => {
-                to_js(&questions::answer(&REGISTRY, &question, &text)?)
+                let inquiry = Inquiry::new(&REGISTRY, &question, &text);
+                self.work = Some(Work::Question(Box::new(inquiry)));
+                return Ok(None);
             }
             Request::RandomSeed {} => {
                 let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;
@@ -129,29 +124,13 @@ impl Session {
         Ok(None)
     }
 
-    fn checker(&mut self, text: String) -> Result<Rc<Checker>, Failure> {
+    fn checker(&mut self, text: String) -> Result<Checker, Failure> {
         let checker = match self.checker.take() {
             Some((last, checker)) if last == text => checker,
-            _ => Rc::new(Checker::new(&REGISTRY, &text)?),
+            _ => Checker::new(&REGISTRY, &text)?,
         };
-        self.checker = Some((text, Rc::clone(&checker)));
+        self.checker = Some((text, checker.clone()));
         Ok(checker)
-    }
-
-    fn begin_report(
-        &mut self,
-        text: String,
-        runs: u32,
-        found: Option<Origin>,
-    ) -> Result<Option<JsValue>, Failure> {
-        self.stop();
-        let checker = self.checker(text)?;
-        let Some(found) = found else { return Ok(Some(to_js(&checker.report(runs, None)?))) };
-        let shrinker = Shrinker::new(&checker, checker.case(&found).0);
-        let runs = found.run() + 1;
-        let shrinker = shrinker.ok_or_else(|| Failure::misuse("this run violates nothing"))?;
-        self.work = Some(Work::Shrink { checker, shrinker: Box::new(shrinker), runs });
-        Ok(None)
     }
 
     fn begin_grade(
@@ -174,45 +153,37 @@ impl Session {
 
     /// Handles at most `amount` events of a run, or does about as much work of a search.
     pub(crate) fn advance(&mut self, amount: u32) -> Result<SliceResult, Failure> {
-        let (progress, done) = match &mut self.work {
+        let slices = amount.div_ceil(EVENTS_PER_RUN);
+        let (progress, answer) = match &mut self.work {
             Some(Work::Run) => {
                 let run = self.run()?;
                 #[cfg(feature = "sabotage")]
                 crate::sabotage::fail_as_asked(&run.scenario().text());
                 let progress = run.advance(amount);
                 self.check_memory()?;
-                (to_js(&progress), progress.done)
+                let run = self.run()?;
+                (to_js(&progress), progress.done.then(|| Ok(run_answer(run))))
             }
-            Some(Work::Check { checker, series }) => {
-                let done = series.advance(checker, amount.div_ceil(EVENTS_PER_RUN));
-                (to_js(series), done)
+            Some(Work::Series { checker, series }) => {
+                let answer = series.advance(checker, slices).then(|| Ok(to_js(series)));
+                (to_js(series), answer)
             }
-            Some(Work::Shrink { checker, shrinker, .. }) => {
-                (JsValue::NULL, shrinker.advance(checker, amount.div_ceil(EVENTS_PER_RUN)))
+            Some(Work::Check(job)) => {
+                let report = job.advance(slices).then(|| job.finish());
+                (to_js(&job.progress()), report.map(|report| report.map(|it| to_js(&it))))
             }
-            Some(Work::CheckAll { search, .. }) => {
-                let done = search.advance(amount.div_ceil(EVENTS_PER_RUN));
-                (to_js(&search.progress()), done)
+            Some(Work::Question(inquiry)) => {
+                (JsValue::NULL, inquiry.advance(slices).map(|answer| answer.map(|it| to_js(&it))))
             }
             Some(Work::Grade(grader)) => {
-                let done = grader.advance(amount.div_ceil(EVENTS_PER_RUN));
-                (to_js(&grader.runs()), done)
+                let answer = grader.advance(slices).then(|| Ok(to_js(&grader.grade())));
+                (to_js(&grader.runs()), answer)
             }
             None => return Err(Failure::misuse("no run and no search is in progress")),
         };
-        if done { self.finish() } else { Ok(SliceResult::Progress(progress)) }
-    }
-
-    fn finish(&mut self) -> Result<SliceResult, Failure> {
-        Ok(SliceResult::Done(match self.work.take() {
-            Some(Work::Check { series, .. }) => to_js(&series),
-            Some(Work::Shrink { checker, shrinker, runs }) => {
-                to_js(&checker.report(runs, Some(shrinker.case()))?)
-            }
-            Some(Work::CheckAll { mut search, runs }) => to_js(&search.conclude(runs)?),
-            Some(Work::Grade(grader)) => to_js(&grader.grade()),
-            _ => run_answer(self.run()?),
-        }))
+        let Some(answer) = answer else { return Ok(SliceResult::Progress(progress)) };
+        self.stop();
+        Ok(SliceResult::Done(answer?))
     }
 
     /// Ends a run that needs too much memory. The number of its messages was only an estimate.

@@ -101,8 +101,9 @@ impl Worker {
             request,
             Request::Run { .. }
                 | Request::Grade { .. }
-                | Request::CheckReport { .. }
-                | Request::CheckAll { .. }
+                | Request::CheckSeries { .. }
+                | Request::Check { .. }
+                | Request::Question { .. }
         ) {
             self.stop();
         }

@@ -557,7 +557,9 @@ core-check =
             [lossy] verlustbehaftet
            *[reliable] zuverlässig
         }.
-    .folded = Erzählt werden nur die Schritte, die der Verletzung am nächsten sind.
+    .stopped = Die Suche wurde angehalten.
+    .work = Die Läufe dauern lange, daher hat die Arbeit einer Prüfung nur für diese gereicht.
+    .folded = Erzählt werden nur einige der Schritte, die zur Verletzung geführt haben.
     .trusted = Knoten, die nie fehlerhaft sind: { $trusted }.
     .inputs = Die Eingaben aller Läufe sind { $inputs }.
     .problem = Problem: { $problem }. Signaturen: { $signatures }.
@@ -570,14 +572,17 @@ core-check =
 
 core-exhaustive =
     .holds = { $is_errors_only ->
-            [true] Kein Lauf innerhalb der folgenden Schranken hat einen Fehler. Sonst wurde nichts
+            [true] Kein Lauf { core-exhaustive.scope } hat einen Fehler. Sonst wurde nichts
                 geprüft, weil es keine Eigenschaft gibt.
            *[false] { $is_safety_only ->
                     [true] Die Sicherheit gilt
                    *[false] Gilt
-                } in jedem Lauf innerhalb der folgenden Schranken.
+                } in jedem Lauf { core-exhaustive.scope }.
         }
-    .not_found = Keine Verletzung gefunden, aber nicht jeder Lauf wurde probiert. Das ist kein Beweis.
+    .scope = { $is_bounded ->
+            [true] innerhalb der Schranken der Suche
+           *[false] des Modells
+        }
     .violated = Verletzt: { $property }.
     .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler.
     .states = Zustände des Systems: { $states }. Zustände einzelner Knoten: { $node_states }.
@@ -588,6 +593,8 @@ core-exhaustive =
     .unjudged_cut = Die Terminierung wurde nicht geprüft, weil eine Schranke manche Läufe beendet hat.
     .unjudged_endless = Die Terminierung wurde nicht geprüft, weil die Knoten einander endlos antworten
         könnten.
+    .unjudged_abort = Die Gültigkeit wurde nur zum Teil geprüft. Die Suche erkennt nicht, ob ein Timer
+        zu früh abläuft, und erlaubt daher jeden Abbruch.
     .covered = Probiert: alle Fehler des Modells, alle Reihenfolgen der Zustellung und alle Münzwürfe.
     .values = Eingaben: alle Kombinationen von { $values }.
     .rounds = Schranke: Ein Lauf, in dem ein Knoten nicht fertig ist, wird { $rounds } Runden lang
@@ -615,7 +622,6 @@ core-unfinished =
     .grows = Jede wiederholte Nachricht führt zu einem neuen Zustand. Daher kann die vollständige Suche
         nicht enden.
     .memory = Die vollständige Suche hat ihre { $megabytes } MB verbraucht.
-    .stopped = Die vollständige Suche wurde angehalten.
     .unconfirmed = Die vollständige Suche hat eine Reihenfolge von Ereignissen gefunden, die eine
         Eigenschaft verletzt, konnte sie aber in der Simulation nicht wiederholen. Die Laufzeiten der
         Nachrichten schließen sie vielleicht aus.

@@ -517,7 +517,9 @@ core-check =
             [lossy] lossy
            *[reliable] reliable
         }.
-    .folded = Only the steps nearest to the violation are told.
+    .stopped = The search was stopped.
+    .work = The runs take long, so the work of one check was enough only for these.
+    .folded = Only some of the steps that led to the violation are told.
     .trusted = Nodes that are never faulty: { $trusted }.
     .inputs = The inputs of all runs are { $inputs }.
     .problem = Problem: { $problem }. Signatures: { $signatures }.
@@ -530,14 +532,17 @@ core-check =
 # The result of an exhaustive search.
 core-exhaustive =
     .holds = { $is_errors_only ->
-            [true] No run within the bounds below has an error. Nothing else was judged, because
+            [true] No run { core-exhaustive.scope } has an error. Nothing else was judged, because
                 there is no property.
            *[false] { $is_safety_only ->
                     [true] Safety holds
                    *[false] Holds
-                } in every run within the bounds below.
+                } in every run { core-exhaustive.scope }.
         }
-    .not_found = No violation was found, but not every run was tried. That is no proof.
+    .scope = { $is_bounded ->
+            [true] within the bounds of the search
+           *[false] of the model
+        }
     .violated = Violated: { $property }.
     .property_error = The property “{ $property }” has an error.
     .states = States of the system: { $states }. States of single nodes: { $node_states }.
@@ -546,6 +551,8 @@ core-exhaustive =
     .unjudged_lossy = Termination was not judged, because channels may lose every message.
     .unjudged_cut = Termination was not judged, because a bound has ended some runs.
     .unjudged_endless = Termination was not judged, because nodes might answer each other for ever.
+    .unjudged_abort = Validity was judged only in part. The search cannot tell whether a timer fires
+        early, so it allows every abort.
     .covered = Tried: all faults of the model, all orders of delivery and all coins.
     .values = Inputs: all combinations of { $values }.
     .rounds = Bound: a run in which a node is not done is followed for { $rounds } rounds.
@@ -570,7 +577,6 @@ core-unfinished =
     .too_many_lies = Byzantine nodes could send more than { $most } different messages.
     .grows = Each repeated message leads to a new state, so the exhaustive search cannot finish.
     .memory = The exhaustive search has used up its { $megabytes } MB.
-    .stopped = The exhaustive search was stopped.
     .unconfirmed = The exhaustive search found an order of events that violates a property, but could
         not repeat it in the simulation. The delays of messages may rule it out.
 

@@ -4,14 +4,13 @@
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
-import { runExhaustive, runSearch } from '../../worker/checker.js';
-import { stopped } from '../../worker/supervised-worker.js';
+import { runCheck } from '../../worker/checker.js';
 import { assignmentOf, within } from '../assignment.js';
-import { baseScenario, checkText, isChecked, showsCounterexample } from '../fault-model.js';
+import { baseScenario, checkText, isChecked, nextRun, showsCounterexample } from '../fault-model.js';
 import { NO_CHECK, programOf } from '../state.js';
 import { latest } from './task.js';
 
-/** @import { Grade, InputError } from '../../pkg/types.js' */
+/** @import { CheckProgress, Grade, InputError, Series } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
 /** @import { Check, OpenAssignment } from '../state.js' */
 /** @import { Store } from '../store.js' */
@@ -20,35 +19,30 @@ import { latest } from './task.js';
 /**
  * @typedef {object} Work
  * @property {Pool} pool
- * @property {() => AbortSignal} nextSignal for the next part of the work; Stop ends only that part
+ * @property {AbortSignal} signal
  * @property {(change: Partial<Check>) => void} update
  */
 
-/** How many random runs are tried at most, as in the command. */
-const RUNS = 20_000;
+/** @param {number[]} all */
+const sum = (all) => all.reduce((total, one) => total + one);
 
 /**
- * Random runs, and then every run of a program. If a search is stopped, the result so far stays.
  * @param {Work} work
  * @param {string} text
+ * @param {Series[]} series those so far; it adds its own
+ * @param {number} from the number of its first run
  */
-async function search({ pool, nextSignal, update }, text) {
-  const { tried, finding } = await runSearch(pool, text, RUNS, {
-    signal: nextSignal(),
-    onProgress: (tried) =>
-      update({ message: t('check-progress', { tried, runs: RUNS }), done: tried / RUNS }),
-  });
-  if (finding) update({ message: t('check-shrinking'), done: null });
-  const request = { check_report: { text, runs: tried, found: finding } };
-  const [report] = await pool.run([request], { signal: nextSignal() });
-  update({ report });
-  if (!finding && tried < RUNS) throw stopped();
-  // Only programs have a problem.
-  if (finding || !report.model.problem) return;
-  const onProgress = (states = 0) =>
-    update({ message: t('check-exhaustive', { states }), done: null });
-  onProgress();
-  update({ report: await runExhaustive(pool, text, tried, { signal: nextSignal(), onProgress }) });
+async function search({ pool, signal, update }, text, series, from) {
+  const [plan] = await pool.run([{ check_plan: { from } }]);
+  series.push(...plan);
+  /** @param {CheckProgress} progress */
+  function onProgress(progress) {
+    const tried = sum(series.map((one) => one.tried));
+    const done = sum(series.map((one) => one.done)) / series.length;
+    const message = t(`check-progress.${progress.stage}`, { ...progress, tried });
+    update({ message, done: progress.stage === 'random' ? done : null });
+  }
+  update({ report: await runCheck(pool, text, series, signal, onProgress) });
 }
 
 /**
@@ -57,10 +51,8 @@ async function search({ pool, nextSignal, update }, text) {
  * @param {OpenAssignment} assignment
  * @param {string} program
  */
-async function grade({ pool, nextSignal, update }, assignment, program) {
-  const signal = nextSignal();
+async function grade({ pool, signal, update }, assignment, program) {
   const { source, cases } = assignment.content;
-  const sum = (/** @type {number[]} */ all) => all.reduce((total, one) => total + one);
   const [runs, tried] = [sum(cases.map((one) => one.runs)), cases.map(() => 0)];
   /** @type {(Grade | null)[]} */
   let grades = cases.map(() => null);
@@ -90,7 +82,7 @@ async function grade({ pool, nextSignal, update }, assignment, program) {
  * @returns {string}
  */
 function failureText({ code, message, errors = /** @type {InputError[]} */ ([]) }) {
-  if (code === 'STOPPED') return t('check-stopped');
+  if (code === 'STOPPED') return t('core-check.stopped');
   return t('check-failed', { reason: errors.map(errorText).join(' ') || message });
 }
 
@@ -120,30 +112,27 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
       dispatch({ type: 'select', target: { kind: 'node', id } });
   }
 
-  let part = new AbortController();
+  /** @type {Series[]} */
+  let series = [];
   const check = latest(async (signal) => {
-    signal.addEventListener('abort', () => part.abort());
-    part = new AbortController();
+    const from = nextRun(state());
+    if (from === 0) series = [];
     set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
     // An edited program runs first, so that the stage is about the program that is checked.
     if (programOf(state()) && programOf(state()) !== state().program.text) await runProgram();
-    if (part.signal.aborted) check.abort();
     const [text, assignment] = [checkText(state()), assignmentOf(state())];
     set({ text });
-    /** @type {Work} */
-    const work = {
-      pool,
-      nextSignal: () => (signal.aborted ? signal : (part = new AbortController()).signal),
-      update: (change) => signal.aborted || set(change),
-    };
-    const result = assignment ? grade(work, assignment, state().program.text) : search(work, text);
+    const work = { pool, signal, update: set };
+    const result = assignment
+      ? grade(work, assignment, state().program.text)
+      : search(work, text, series, from);
     set({ message: await result.then(() => '', failureText), isBusy: false });
     // The reader may have opened another run, or be writing again.
-    if (!signal.aborted && isChecked(state())) await showCounterexample();
+    if (isChecked(state())) await showCounterexample();
   });
 
   subscribe((now, before) => {
     if (now.preview !== before.preview && now.check.text && !isChecked(now)) check.abort();
   });
-  return { check, stopCheck: () => part.abort(), showCounterexample };
+  return { check, stopCheck: check.abort, showCounterexample };
 }

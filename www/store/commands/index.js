@@ -62,8 +62,11 @@ export function createCommands(parts) {
     /**
      * @param {string} question as docs/lessons.md describes it
      * @param {string} text the scenario that it is about
+     * @param {AbortSignal} [signal]
+     * @returns {Promise<import('../../pkg/types.js').QuestionAnswer>}
      */
-    ask: (question, text) => client.request({ question: { question, text } }),
+    ask: async (question, text, signal) =>
+      (await pool.run([{ question: { question, text } }], { signal, first: true }))[0],
     /**
      * @param {string} text
      * @param {boolean} [isTyped] only a link must begin with `v=2`

@@ -9,7 +9,7 @@ import { firstLineEdit, isChecked } from '../../store/fault-model.js';
 import { programOf } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { algorithmPage } from '../algorithm/view.js';
-import { progress, result } from '../check.js';
+import { buttonText, progress, result } from '../check.js';
 import { assignmentTask, points } from './assignment.js';
 import { modelRow } from './model.js';
 
@@ -74,7 +74,7 @@ export function tools(store, services, editor, run) {
       <button type="button" data-action="run-program"
         @click=${run}>${icons.play}${t('editor-run')}</button>
       <button class="primary" data-action="check"
-        @click=${check}>${t(isBusy ? 'check-stop' : 'check-start')}</button>
+        @click=${check}>${buttonText(state, 'check-start')}</button>
       <div class="workbench-status">${progress(state.check)}
         <div class="check-result" role="status">${status(state)}</div></div></div></form>`;
 }

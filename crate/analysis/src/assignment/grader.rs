@@ -2,7 +2,7 @@
 //! same on the page and in the command, on every machine.
 
 use super::AssignmentCase;
-use crate::check::{CheckReport, CheckResult, Checker, Origin, Shrinker};
+use crate::check::{CheckProgress, CheckReport, CheckResult, Checker, Job, Series};
 use bivouac_protocol::Registry;
 use bivouac_scenario::{Allowed, InputError, ParamType, escape};
 use serde::Serialize;
@@ -53,12 +53,10 @@ pub struct Grade {
 #[derive(Debug)]
 pub struct Grader {
     case: AssignmentCase,
-    checker: Result<Checker, Vec<InputError>>,
-    runs: u32,
-    /// The steps of the program and of the properties in these runs.
+    job: Result<Job, Vec<InputError>>,
+    /// The steps of the program and of the properties in the runs that it has tried.
     steps: u64,
     property_steps: u64,
-    shrinker: Option<Shrinker>,
 }
 
 impl Grade {
@@ -81,12 +79,14 @@ impl Grader {
         } else {
             Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
         };
-        Self { case: case.clone(), checker, runs: 0, steps: 0, property_steps: 0, shrinker: None }
+        let series = (0..case.runs).map(|run| Series::new(run..run + 1));
+        let job = checker.map(|checker| Job::new(checker, series.collect(), None));
+        Self { case: case.clone(), job, steps: 0, property_steps: 0 }
     }
 
     /// How many runs it has tried.
     pub fn runs(&self) -> u32 {
-        self.runs
+        self.job.as_ref().map_or(0, Job::runs)
     }
 
     fn budget(&self) -> u64 {
@@ -99,51 +99,48 @@ impl Grader {
     }
 
     fn try_one(&mut self) -> bool {
-        let Ok(checker) = &self.checker else { return true };
         let budget = self.budget();
-        if let Some(shrinker) = &mut self.shrinker {
+        let Ok(job) = &mut self.job else { return true };
+        let is_over = job.advance(1);
+        let steps = job.checker().steps();
+        let property_steps = job.checker().property_steps();
+        let is_used_up = if let CheckProgress::Shrinking = job.progress() {
             // A counterexample that is too slow to shrink stays longer.
-            let steps = checker.steps() - self.steps;
-            let property_steps = checker.property_steps() - self.property_steps;
-            return steps.max(property_steps) > budget / 2 || shrinker.advance(checker, 1);
+            (steps - self.steps).max(property_steps - self.property_steps) > budget / 2
+        } else {
+            self.steps = steps;
+            self.property_steps = property_steps;
+            steps.max(property_steps) > budget
+        };
+        if is_used_up {
+            job.stop();
         }
-        if self.runs == self.case.runs || self.steps.max(self.property_steps) > budget {
-            return true;
-        }
-        let (case, violation) = checker.case(&Origin::fresh(self.runs));
-        self.runs += 1;
-        self.steps = checker.steps();
-        self.property_steps = checker.property_steps();
-        if violation.is_some() {
-            let shrinker = Shrinker::new(checker, case);
-            self.shrinker = Some(shrinker.expect("a run follows from its schedule"));
-        }
-        false
+        is_over
     }
 
     /// The grade, once [`Self::advance`] says that it is known.
-    pub fn grade(&self) -> Grade {
-        let tried = |errors| Grade { runs: self.runs, steps: self.steps, ..Grade::refused(errors) };
-        match (&self.checker, &self.shrinker) {
-            (Err(errors), _) => tried(errors.clone()),
-            (Ok(checker), Some(shrinker)) => match checker.report(self.runs, Some(shrinker.case()))
-            {
-                Ok(report) => {
-                    let result = match report.result {
-                        CheckResult::PropertyError => GradeResult::PropertyError,
-                        _ => GradeResult::Violated,
-                    };
-                    Grade { result, report: Some(report), ..tried(vec![]) }
-                }
-                Err(errors) => tried(errors),
-            },
-            _ if self.runs < self.case.runs && self.steps > self.budget() => {
-                Grade { result: GradeResult::TooSlow, ..tried(vec![]) }
+    pub fn grade(&mut self) -> Grade {
+        let tried = Grade { runs: self.runs(), steps: self.steps, ..Grade::refused(Vec::new()) };
+        let budget = self.budget();
+        let found = match &mut self.job {
+            Err(errors) => Err(errors.clone()),
+            Ok(job) if matches!(job.progress(), CheckProgress::Shrinking) => job.finish(),
+            Ok(_) if tried.runs == self.case.runs => {
+                return Grade { result: GradeResult::Passed, points: self.case.points, ..tried };
             }
-            _ if self.runs < self.case.runs => {
-                Grade { result: GradeResult::PropertiesTooSlow, ..tried(vec![]) }
+            Ok(_) if self.steps > budget => return Grade { result: GradeResult::TooSlow, ..tried },
+            Ok(_) => return Grade { result: GradeResult::PropertiesTooSlow, ..tried },
+        };
+        match found {
+            Ok(report) => {
+                let result = match report.result {
+                    CheckResult::PropertyError => GradeResult::PropertyError,
+                    _ => GradeResult::Violated,
+                };
+                // It is no news that the grader has stopped the shrinking.
+                Grade { result, report: Some(CheckReport { early_end: None, ..report }), ..tried }
             }
-            _ => Grade { result: GradeResult::Passed, points: self.case.points, ..tried(vec![]) },
+            Err(errors) => Grade { errors, ..tried },
         }
     }
 }

@@ -5,9 +5,40 @@
 //! of states that a node may be in, and the states of the [`system`]. It allows at least the runs
 //! of the engine. So a violation counts only if a [`replay`] in the engine confirms it.
 //!
-//! States leave out what neither the program nor a property has read so far, such as the phase of a
-//! message. Code cannot look for that unnoticed, and then the search begins again with it. So in a
-//! search that finishes, no step and no verdict depends on what was left out.
+//! # Reductions
+//!
+//! The result `holds` rests on these. Each leaves out only runs for which another run that is searched
+//! violates at least the same properties. [`Options`] can switch off the first four.
+//!
+//! 1. **Silent steps** ([`sets`]; a partial-order reduction). A step that sends nothing and changes
+//!    nothing that a property reads is not ordered against the steps of other nodes. It commutes with
+//!    all of them: it changes only its own node, and they can only add to that node's inbox. No state of
+//!    the node is lost, because its set has all that such steps lead to.
+//! 2. **Unread state** (`bivouac_programs::steps`). States leave out what neither the program nor a
+//!    property has read so far, such as the phase of a message. It is withheld from the code, so each
+//!    read of it is noticed, and the search begins again with it. So in a search that finishes, no step
+//!    and no verdict depends on what was left out.
+//! 3. **Equivalent inputs** (`System::classes`). After the start, the nodes have what they still need
+//!    of their inputs, and only validity reads the vector. For each problem but `election` it reads
+//!    one fact: the value that all honest nodes have, that of the sender, or whether all are for a
+//!    commit. The decisions that it allows in a run without crashes determine this fact. So vectors that
+//!    allow the same ones are merged. For the same reason only an election tries several inputs of a
+//!    Byzantine node, which runs no program here. A lieutenant has no input.
+//! 4. **Crashes that show only in what is not sent** (`System::steps`). This applies only without
+//!    properties in Python, which could read `node.crashed`. A node then crashes only just before it
+//!    sends. Other nodes cannot tell an earlier crash from that one, nor a crash after its last message
+//!    from none. Meanwhile it can only decide more or fail, and no built-in property asks more of a run
+//!    because a node has crashed. If channels are lossy and asynchronous, no node crashes at all: its
+//!    further messages may be lost instead, and termination is not judged.
+//! 5. **Crashes within a handler** (`is_new_crash`). A crash lets any of the next messages get out, one
+//!    for each receiver. So a crash before a message covers the crash just after it, unless another of
+//!    those messages has the same receiver.
+//! 6. **Messages without effect** (`Sets::edges`). If a message need not arrive, and changes and sends
+//!    nothing, it is not delivered. The configuration in which it is still on its way can do the same.
+//!
+//! All else that limits the search is a bound, and the report names it: timers, rounds, repeats, and the
+//! [`alphabet`] of lies. What the search cannot tell is not judged, and the report says so. Its guesses,
+//! such as that states grow without end, only ever lead to `not_found`.
 
 mod alphabet;
 mod replay;
@@ -15,12 +46,11 @@ mod sets;
 mod system;
 mod transitions;
 
-use super::{CheckReport, CheckResult, Checker, Shrinker};
+use super::{Case, CheckReport, CheckResult, Checker};
 use alphabet::{Alphabet, LIES_MAX};
 use bivouac_programs::GRACE_ROUNDS;
 use bivouac_programs::steps::{KnownReads, Refusal, Steps};
 use bivouac_protocol::monitor::PropertyKind;
-use bivouac_scenario::InputError;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::network::Messengers;
 use bivouac_sim::{NodeId, Round, Value};
@@ -42,6 +72,8 @@ const REPEATS_MAX: u8 = 3;
 const ROUNDS_MAX: Round = 60_000;
 /// The most memory for copies of nodes. More than that only gets out of the processor's cache.
 const CACHE_BYTES: u64 = 64 << 20;
+/// The codes of the sentences that name a bound.
+const BOUNDS: [&str; 6] = ["rounds", "grace", "timers", "lies", "no_lies", "repeats"];
 
 /// The bounds of a search, and its reductions. Those change no result; tests switch them off.
 #[derive(Clone, Copy, Debug)]
@@ -107,8 +139,6 @@ pub enum Reason {
     },
     /// A run of the search violates a property, but no run of the engine was found that does.
     Unconfirmed,
-    /// The user has stopped it.
-    Stopped,
 }
 
 /// Why a part of the search returns early.
@@ -167,6 +197,8 @@ pub struct ExhaustiveReport {
     pub is_safety_only: bool,
     /// Whether there is no property, so that only errors were judged.
     pub is_errors_only: bool,
+    /// Whether one of the sentences names a bound.
+    pub is_bounded: bool,
     /// The names of the properties that were judged, and `error`.
     pub properties: Vec<String>,
     /// The values of which the inputs were chosen, as Python writes them.
@@ -211,7 +243,6 @@ pub struct Exhaustive {
     unconfirmed: [u32; 2],
     reason: Option<Reason>,
     found: Option<Confirmed>,
-    shrinker: Option<Shrinker>,
     is_searching: bool,
 }
 
@@ -231,7 +262,6 @@ impl Exhaustive {
             unconfirmed: [0; 2],
             reason: None,
             found: None,
-            shrinker: None,
             is_searching: true,
         };
         if let Err(reason) = search.begin() {
@@ -284,10 +314,11 @@ impl Exhaustive {
         sets.retain(|set| !set.iter().any(|node| model.trusted.contains(node)));
         sets.sort_by_key(Vec::len);
         // A commit may abort after a loss. The search does not know whether there was one.
+        let needs_reliable = model.lossy && self.checker.problem() == Some(ProblemKind::Commit);
         let reliable = Faults { byzantine: Vec::new(), crashes: 0, is_lossy: false };
-        let lossy =
+        let others =
             sets.into_iter().map(|byzantine| Faults { byzantine, crashes, is_lossy: model.lossy });
-        (model.lossy && !model.asynchronous).then_some(reliable).into_iter().chain(lossy).collect()
+        needs_reliable.then_some(reliable).into_iter().chain(others).collect()
     }
 
     /// All inputs that the random search could choose, but only one for a node whose input is
@@ -302,7 +333,9 @@ impl Exhaustive {
         let mut all = vec![Vec::new()];
         for node in 0..base.n {
             let is_lieutenant = self.checker.problem() == Some(ProblemKind::Generals) && node > 0;
-            let count = if is_lieutenant || byzantine.contains(&node) { 1 } else { base.values };
+            let is_election = self.checker.problem() == Some(ProblemKind::Election);
+            let is_unused = is_lieutenant || (byzantine.contains(&node) && !is_election);
+            let count = if is_unused { 1 } else { base.values };
             let next = |start: &Vec<Value>| -> Vec<Vec<Value>> {
                 let values =
                     if is_shuffled { given.to_vec() } else { (0..count).map(Value).collect() };
@@ -328,14 +361,7 @@ impl Exhaustive {
     pub fn advance(&mut self, slices: u32) -> bool {
         for _ in 0..slices {
             if !self.is_searching {
-                let Some((shrinker, found)) = self.shrinker.as_mut().zip(self.found.as_ref())
-                else {
-                    return true;
-                };
-                if shrinker.advance(&found.checker, 1) {
-                    return true;
-                }
-                continue;
+                break;
             }
             let restart = match self.search() {
                 Ok(()) | Err(Halt::Pause) => continue,
@@ -353,20 +379,12 @@ impl Exhaustive {
                 self.end(Some(reason));
             }
         }
-        false
-    }
-
-    /// Ends the search with what it has found so far.
-    pub fn stop(&mut self) {
-        if self.is_searching {
-            self.end(Some(Reason::Stopped));
-        }
+        !self.is_searching
     }
 
     fn end(&mut self, reason: Option<Reason>) {
-        (self.is_searching, self.reason) = (false, reason.or(self.reason));
-        self.shrinker =
-            self.found.as_ref().and_then(|it| Shrinker::new(&it.checker, it.case.clone()));
+        self.is_searching = false;
+        self.reason = reason.or(self.reason);
     }
 
     /// One slice.
@@ -469,18 +487,23 @@ impl Exhaustive {
         &self.decisions
     }
 
-    /// Searches to the end. `runs` is how many runs a random search has tried before.
-    ///
-    /// # Errors
-    /// Those of [`Checker::report`].
-    pub fn conclude(&mut self, runs: u32) -> Result<CheckReport, Vec<InputError>> {
-        while !self.advance(u32::MAX) {}
-        let mut own = ExhaustiveReport { progress: self.progress(), ..ExhaustiveReport::default() };
-        if let Some((shrinker, found)) = self.shrinker.as_ref().zip(self.found.as_ref()) {
-            let report = found.checker.report(runs, Some(shrinker.case()))?;
-            return Ok(CheckReport { exhaustive: Some(own), ..report });
+    /// Whether it has tried every run, and found no violation.
+    pub fn holds(&self) -> bool {
+        !self.is_searching && self.reason.is_none() && self.found.is_none()
+    }
+
+    /// The violation that it has found, and the checker in which that case violates the property.
+    pub(super) fn counterexample(&self) -> Option<(&Checker, &Case)> {
+        self.found.as_ref().map(|found| (&found.checker, &found.case))
+    }
+
+    /// Adds the result of a search that is over, or has a counterexample, to `report`.
+    pub(super) fn complete(&self, report: &mut CheckReport) {
+        let own = ExhaustiveReport { progress: self.progress(), ..ExhaustiveReport::default() };
+        let own = report.exhaustive.insert(own);
+        if self.found.is_some() {
+            return;
         }
-        let mut report = self.checker.report(runs, None)?;
         if let Some(reason) = self.reason {
             let is_large = matches!(reason, Reason::Memory { .. } | Reason::Grows);
             let transitions = self.transitions.as_ref().filter(|_| is_large);
@@ -493,9 +516,8 @@ impl Exhaustive {
             (model.deadline, model.grace, model.uses_chance) = (None, None, false);
             model.rounds = model.rounds.filter(|_| self.checker.base.settings.has("rounds"));
             report.result = CheckResult::Holds;
-            self.describe(transitions, &mut own);
+            self.describe(transitions, own);
         }
-        Ok(CheckReport { exhaustive: Some(own), ..report })
     }
 
     /// Says what holds, and within which bounds.
@@ -513,6 +535,11 @@ impl Exhaustive {
         let judged = properties
             .into_iter()
             .filter(|it| it.kind == PropertyKind::Always || obstacle.is_none());
+        // A commit may abort after a fault, and an early timer is one.
+        let may_abort = self.checker.problem() == Some(ProblemKind::Commit)
+            && model.asynchronous
+            && steps.has_timers();
+        let judged = judged.filter(|it| !(may_abort && it.name == "validity"));
         own.properties = judged.map(|it| it.name.into()).chain(["error".into()]).collect();
         own.is_safety_only = has_goal && obstacle.is_some();
         own.values = steps.values().iter().map(ToString::to_string).collect();
@@ -530,6 +557,7 @@ impl Exhaustive {
         let sentences = [
             (true, "properties"),
             (own.is_safety_only, obstacle.unwrap_or_default()),
+            (may_abort, "unjudged_abort"),
             (true, "covered"),
             (!self.checker.base.settings.has("inputs"), "values"),
             (own.rounds.is_some(), "rounds"),
@@ -542,5 +570,6 @@ impl Exhaustive {
             (!own.unused_lines.is_empty(), "unused_lines"),
         ];
         own.sentences = sentences.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+        own.is_bounded = own.sentences.iter().any(|code| BOUNDS.contains(code));
     }
 }

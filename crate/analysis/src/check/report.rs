@@ -2,7 +2,7 @@
 
 use super::exhaustive::ExhaustiveReport;
 use super::story::{StoryStep, story};
-use super::{Case, Checker, Origin, swarm};
+use super::{Case, Checker, Origin, SERIES_WORK, swarm};
 use bivouac_interpreter::Problem;
 use bivouac_programs::grace;
 use bivouac_protocol::monitor::Name;
@@ -16,6 +16,8 @@ use serde::Serialize;
 
 /// In how many runs the result looks for the use of chance, beside its counterexample.
 const CHANCE_RUNS: u32 = 20;
+/// The most work for that, so that a slow program does not delay the result after a stop.
+const CHANCE_WORK: u64 = SERIES_WORK / 100;
 
 /// What a check has found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -71,8 +73,12 @@ pub struct CheckReport {
     pub result: CheckResult,
     /// The name of that property; `error` for an error of the program.
     pub property: Option<String>,
-    /// The number of the run that has failed, from 1, or else how many were tried.
+    /// How many random runs were tried, up to the one that has failed.
     pub runs: u32,
+    /// Why the check has ended early: it was `stopped`, or has used up its `work`.
+    pub early_end: Option<&'static str>,
+    /// The number of the run with which the search can go on, if its result is `not_found`.
+    pub next_run: Option<u32>,
     /// The fault model.
     pub model: ModelReport,
     /// The entries of the counterexample's schedule.
@@ -102,6 +108,8 @@ impl Checker {
             result: CheckResult::NotFound,
             property: None,
             runs,
+            early_end: None,
+            next_run: None,
             model: self.model_report(self.uses_chance(runs, found)),
             schedule: Vec::new(),
             scenario: None,
@@ -137,9 +145,11 @@ impl Checker {
     }
 
     fn uses_chance(&self, runs: u32, found: Option<&Case>) -> bool {
-        let drawn = (0..runs.min(CHANCE_RUNS)).map(|run| swarm::draw(self, &Origin::fresh(run)));
+        let end = self.work() + CHANCE_WORK;
+        let runs = (0..runs.min(CHANCE_RUNS)).take_while(|_| self.work() < end);
+        let drawn = runs.map(|run| swarm::draw(self, &Origin::fresh(run)));
         let drawn = drawn.map(|(case, source)| (case, Some(source)));
-        let mut cases = drawn.chain(found.map(|case| (case.clone(), None)));
+        let mut cases = found.map(|case| (case.clone(), None)).into_iter().chain(drawn);
         cases.any(|(case, source)| self.execute(&case, source).0.uses_chance())
     }
 

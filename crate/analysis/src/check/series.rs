@@ -9,7 +9,7 @@ use bivouac_interpreter::Gauge;
 use bivouac_protocol::ProtocolRun;
 use bivouac_sim::rng::DrawState;
 use bivouac_sim::{NodeId, Tick};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::cmp::Ordering::{Greater, Less};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -47,17 +47,19 @@ struct Novelty {
 }
 
 /// A search in some runs, which are tried in order until they or [`SERIES_WORK`] are used up. As JSON
-/// it is its result so far.
-#[derive(Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SeriesResult"))]
+/// it is its result so far, without what it has learned.
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Series {
-    #[serde(skip)]
+    /// The numbers of the runs that are left.
     runs: Range<u32>,
     /// How many it has tried.
     pub tried: u32,
     /// The work of those runs, in steps of a program. It is the same on every machine.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub work: u64,
+    /// The share of its runs or of its work that is used up, whichever is greater.
+    pub done: f32,
     #[serde(skip)]
     novelties: Vec<Novelty>,
     /// Their indices, by the hash of the change.
@@ -114,28 +116,53 @@ fn work(run: &dyn ProtocolRun) -> u64 {
 }
 
 impl Series {
-    /// The series of a search in at most so many runs. The first one with a finding has the result.
-    pub fn all(runs: u32) -> impl Iterator<Item = Self> + Send {
-        let starts = (0..runs).step_by(SERIES_RUNS as usize);
-        starts.map(move |start| Self::new(start..runs.min(start.saturating_add(SERIES_RUNS))))
+    /// The series of a search in the runs with these numbers.
+    pub fn all(runs: Range<u32>) -> Vec<Self> {
+        let series = |start: u32| Self::new(start..runs.end.min(start.saturating_add(SERIES_RUNS)));
+        runs.clone().step_by(SERIES_RUNS as usize).map(series).collect()
     }
 
     /// A series of the runs with these numbers.
     pub fn new(runs: Range<u32>) -> Self {
-        let (novelties, indices) = Default::default();
-        Self { runs, tried: 0, work: 0, novelties, indices, finding: None, earliest: Tick::MAX }
+        Self {
+            runs,
+            tried: 0,
+            work: 0,
+            done: 0.0,
+            novelties: Vec::new(),
+            indices: BTreeMap::new(),
+            finding: None,
+            earliest: Tick::MAX,
+        }
+    }
+
+    /// The number of its first run.
+    pub fn first(&self) -> u32 {
+        self.runs.start - self.tried
+    }
+
+    /// Whether it has no runs left.
+    pub fn is_over(&self) -> bool {
+        self.runs.is_empty()
     }
 
     /// Tries at most so many runs. Says whether it is over.
     pub fn advance(&mut self, checker: &Checker, runs: u32) -> bool {
         for _ in 0..runs {
-            let Some(run) = self.runs.next() else { return true };
+            let Some(run) = self.runs.next() else { break };
             self.try_one(checker, run);
             if self.work >= SERIES_WORK {
                 self.runs.end = self.runs.start;
             }
+            let of_runs = self.tried as f32 / (self.runs.end - self.first()) as f32;
+            self.done = of_runs.max(self.work as f32 / SERIES_WORK as f32).min(1.0);
         }
-        self.runs.is_empty()
+        if self.is_over() {
+            // A long search keeps thousands of series.
+            self.novelties = Vec::new();
+            self.indices.clear();
+        }
+        self.is_over()
     }
 
     fn try_one(&mut self, checker: &Checker, run: u32) {

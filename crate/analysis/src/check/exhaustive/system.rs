@@ -306,15 +306,14 @@ impl System {
     fn steps(&mut self, transitions: &mut Transitions, state: &State) -> Result<Vec<Step>, Halt> {
         let (mut steps, views) = (Vec::new(), self.views_of(state));
         let crashed = views.iter().filter(|view| view.crashed).count() as u32;
-        // Loss covers a crash, unless it keeps a node in a state that it would leave at once.
-        let is_covered =
-            self.options.omits_crashes && self.model.asynchronous && self.faults.is_lossy;
-        // Without properties of the program, a crash shows only in what is not sent.
+        // Without properties of the program, a crash shows only in what is not sent. Loss covers that.
         let is_seen = transitions.steps.has_properties() || !self.options.omits_crashes;
+        let is_covered = !is_seen && self.model.asynchronous && self.faults.is_lossy;
         let is_first = (state.round, state.turn) == (0, Some(0));
-        let crashes_now = is_seen && (is_first || (state.turn.is_none() && !is_covered));
+        let crashes_now = is_seen && (is_first || state.turn.is_none());
         for node in (0..self.n as NodeId).filter(|&node| state.sets[node as usize] != EMPTY) {
-            let may_crash = crashed < self.faults.crashes && !self.model.trusted.contains(&node);
+            let may_crash =
+                !is_covered && crashed < self.faults.crashes && !self.model.trusted.contains(&node);
             steps.extend((may_crash && crashes_now).then_some(Step::Crash(node)));
             let trigger = match state.turn {
                 None => None,
@@ -338,13 +337,7 @@ impl System {
                 }
                 steps.push(Step::Move(node, trigger, one, None));
                 let acts = &transitions.labels[one.label];
-                let is_last_view = |cut: usize| {
-                    let mut ends = acts[cut..].iter().filter(|it| matches!(it, Act::Return(_)));
-                    let first = ends.next();
-                    ends.all(|it| Some(it) == first) && !(is_seen && trigger.is_some())
-                };
                 let cuts = (0..acts.len()).filter(|&cut| may_crash && is_new_crash(acts, cut));
-                let cuts = cuts.filter(|&cut| !(is_covered && is_last_view(cut)));
                 steps.extend(cuts.map(|cut| Step::Move(node, trigger, one, Some(cut))));
             }
         }
