@@ -241,8 +241,8 @@ core-allowed =
         Perhaps the nodes never stop sending, or there are too many nodes
     .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }. Write
         me.send(to, value), or me.broadcast(value) to send to all
-    .not_a_command = me.reply needs a command that a client has sent, but gets { $found }. Clients
-        exist with problem=store, and with problem=custom and the setting clients
+    .not_a_command = me.reply needs a command that a client has sent, but gets { $found }. Give it
+        the command as request(me, command) has got it in a run with clients
     .apply_result = “apply” must return the next state and a result, but returns { $found }
     .measure_result = “{ $name }” must return a whole number from 0 or None, but returns { $found }.
         Choose a small unit, and use round
@@ -675,9 +675,9 @@ core-violation =
     .logs_differ = At { $ms } ms, node { $last } commits { $other } at the index where node
         { $first } committed { $one }.
     .removed = At { $ms } ms, node { $first } removes the committed entry { $one } from its log.
+    .uncommitted = Correct nodes that have not committed all commands: { $nodes }.
     .not_linearizable = At { $ms } ms, no order of the operations explains these: { $one }.
     .unanswered = Commands without an answer: { $one }.
-    .uncommitted = Correct nodes that have not committed all commands: { $nodes }.
     .false = At { $ms } ms, “{ $name }” does not hold. { $error }
     .error = At { $ms } ms, the program fails in node { $first }. { $error }
     .property_error = At { $ms } ms, the property “{ $name }” has an error. { $error }
