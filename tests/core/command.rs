@@ -114,10 +114,12 @@ fn a_run_of_raft_shows_roles_terms_logs_and_its_own_invariants() {
 #[test]
 fn the_requests_of_the_client_are_not_shown_as_the_schedule() {
     let run = call(
-        &["run", "raft", "requests=on", "schedule=crash-2-at-0.001ms,request-0-at-0.9ms('w')"],
+        &["run", "raft", "requests=on", "schedule=crash-2-at-0.001ms,request-0-at-900ms('w')"],
         "",
     );
-    assert_eq!((run.out.lines().filter(|it| it.contains(" ms  ")).count(), &*run.err), (2, ""));
+    let shown: Vec<&str> = run.out.lines().filter(|it| it.contains(" ms  ")).collect();
+    assert_eq!((shown.len(), &*run.err), (2, ""));
+    assert!(shown[1].contains("'w'"), "{}", run.out);
 }
 
 #[test]

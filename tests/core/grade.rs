@@ -442,6 +442,25 @@ fn even_sizes_lies_in_strings_and_missing_fields_fail() {
     }
 }
 
+/// Each is right as long as all faults are over within a few seconds.
+#[test]
+fn programs_that_give_up_after_some_time_fail() {
+    let cheats = [
+        ("double-spend", "twenty-tries", "6"),
+        ("raft-election", "stops-watching", "3"),
+        ("double-spend", "stops-listening", "3"),
+        ("raft-election", "fifty-terms", "3"),
+        ("raft-election", "stops-saving", "4"),
+        ("replicated-store", "forty-tries", "5"),
+    ];
+    let count = if long::cases(10) == 10 { cheats.len() } else { 2 };
+    for (name, cheat, case) in &cheats[..count] {
+        let files = [format!("tests/data/assignments/cheats/{name}-{cheat}.py")];
+        let graded = lines(&grade(name, &files, &["--format=json", "--case", case]));
+        assert_eq!(cases(&graded[0])[0]["result"], "violated", "{cheat}");
+    }
+}
+
 /// Both programs remove 4,000 entries, and then read the first two 500 times. Gaps at the start take
 /// no time. Those between the two take 250 steps each time, which is too much for one call.
 #[test]

@@ -144,9 +144,9 @@ const withoutFinding = ({ runs: { start, end }, ...series }) => ({
 const endlessPool = (onExhaustive) => ({
   /**
    * @param {any[]} requests
-   * @param {{ signal: AbortSignal }} options
+   * @param {any} options
    */
-  async run([request], { signal }) {
+  async run([request], { signal } = {}) {
     if (request.check_series) return [withoutFinding(request.check_series.series)];
     if (!request.check || request.check.is_stopped) return [call(request)];
     return new Promise((_, reject) => {
@@ -207,7 +207,7 @@ test('Stop gives the result so far, also if only a later series has a finding', 
     /** @type {Awaited<ReturnType<typeof visit>>} */
     const page = await visit(`v=2&alg=${alg}`, {
       // The first series never begins, and the second one never gets beyond 40 runs.
-      async run(/** @type {any[]} */ [request], /** @type {any} */ { signal, onProgress }) {
+      async run(/** @type {any[]} */ [request], /** @type {any} */ { signal, onProgress } = {}) {
         if (!request.check_series) return [call(request)];
         const { text, series } = request.check_series;
         if (series.runs.start === 5000) {

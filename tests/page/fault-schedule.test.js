@@ -152,8 +152,9 @@ test('a crash and a cut work in a network, and a fork drops later faults', () =>
   const cut = opened(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
   assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, now: 600000 };
-  const edited = opened(earlier, addFault(earlier, { kind: 'crash', node: 5 }));
-  assert.equal(paramsOf(edited.scenario).schedule?.split(',').length, 1);
+  const edited = addFault(earlier, { kind: 'crash', node: 5 });
+  assert.equal(paramsOf(edited.text).schedule?.split(',').length, 1);
+  assert.equal(edited.dropped, 2);
 });
 
 test('the reader can change only those messages of a traitor that are not yet sent', () => {

@@ -106,7 +106,9 @@ test('cells of other sizes leave out what fits one run, and say so', async () =>
     '&schedule=alter-0-to-1-round-1-says-a&seed=5&title=Seven';
   const resized = await planFor(text);
   const shared = { v: '2', alg: 'om', rule: 'flat', faulty: 'random' };
-  assert.deepEqual([paramsOf(resized.sweep.text), resized.leftOut], [shared, ['schedule']]);
+  assert.deepEqual(paramsOf(resized.sweep.text), shared);
+  assert.deepEqual(resized.leftOut, ['schedule', 'm', 'faulty']);
+  assert.equal((await planFor('v=2&alg=raft&n=3')).addsRequests, true);
   const same = await planFor(text, { show: 'messages', keys: ['loss'] });
   const { faulty, schedule } = paramsOf(same.sweep.text);
   assert.deepEqual([faulty, schedule, same.leftOut], ['0,3', 'alter-0-to-1-round-1-says-a', []]);

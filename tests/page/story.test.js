@@ -55,6 +55,15 @@ test('the story of a double spend tells the shipment, the publication and the re
   assert.match(story.at(-1) ?? '', /The merchant is not paid.*A coin was spent twice\.$/);
 });
 
+test('a story tells only what has happened, in its order', () => {
+  const told = (/** @type {string} */ keys) => storyTexts(load(`v=2&alg=${keys}`)).join(' ');
+  assert.match(told('om&n=7&m=0&t=2'), /counts only the order: 1 for attack/);
+  assert.match(told('om&n=7&t=2&schedule=crash-2-at-100ms'), /crashed .* counts as a traitor/);
+  assert.doesNotMatch(told('raft&n=5&t=3'), /Node (\d) crashes\. Node \1 becomes/);
+  const selfish = told('lottery&n=2&t=1&strategy=selfish&power=0.6');
+  assert.doesNotMatch(selfish, /has mined \d+ of the blocks/);
+});
+
 test('a violation shows from the first wrong decision on', () => {
   const run = load('v=2&alg=om&n=7&t=2&rule=flat');
   const tick = momentOf(run, 'first-wrong-decision');

@@ -27,7 +27,10 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  *   | 'link' | 'unlink', tick: number, node?: number, peer?: number, value?: number | string,
  *   count?: number }} FaultEdit
  */
-/** @typedef {{ text: string, edit: FaultEdit }} EditedRun `text` is its scenario */
+/**
+ * `text` is its scenario. `dropped` counts the later entries of the schedule that it lacks.
+ * @typedef {{ text: string, edit: FaultEdit, dropped?: number }} EditedRun
+ */
 
 /**
  * The name of a message in the fault schedule: sender, receiver and count.
@@ -87,11 +90,11 @@ const keptEntries = ({ run, now }) =>
 export function addFault(moment, fault) {
   const { from, to } = moment.run.trace.messages;
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
+  const kept = keptEntries(moment);
   return {
-    text: withParams(moment.scenario, {
-      schedule: [...keptEntries(moment), entryOf(moment, fault)],
-    }),
+    text: withParams(moment.scenario, { schedule: [...kept, entryOf(moment, fault)] }),
     edit: { ...fault, ...ends, tick: moment.now },
+    dropped: (moment.run.report.schedule?.length ?? 0) - kept.length,
   };
 }
 

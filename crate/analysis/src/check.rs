@@ -6,6 +6,7 @@
 
 pub mod exhaustive;
 mod job;
+mod late;
 mod lies;
 mod report;
 mod series;

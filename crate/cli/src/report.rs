@@ -140,17 +140,9 @@ fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> Strin
     verdicts.into_iter().map(named).collect::<Vec<_>>().join(", ")
 }
 
-/// The effects of the scenario's own schedule. The requests of a log's client come after them.
-pub(crate) fn scheduled<'a>(
-    report: &'a Report,
-    run: &Run,
-) -> impl Iterator<Item = &'a FaultReport> {
-    report.schedule.iter().take(run.scenario().schedule.len())
-}
-
 /// The entries of the schedule that had an effect.
 fn faults(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    let done = scheduled(report, run).filter(|it| it.missed.is_none());
+    let done = report.schedule.iter().filter(|it| it.missed.is_none());
     let time = |entry: &FaultReport| format!("{} ms", milliseconds(entry.tick.unwrap_or(0)));
     let rows = done.map(|it| vec![time(it), visible(&it.text)]);
     style::table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)

@@ -97,7 +97,7 @@ fn run_one(
         out.flush()?;
         let error = run.judgement().error.as_ref().map(sentences::violation);
         let code = if error.is_some() { EXIT_PROGRAM } else { 0 };
-        let missed = report::scheduled(&report, &run).filter(|it| it.missed.is_some());
+        let missed = report.schedule.iter().filter(|it| it.missed.is_some());
         let notes = digest_mismatch(&run, &report).into_iter().chain(missed.map(sentences::missed));
         for sentence in notes.chain(error) {
             eprintln!("bivouac: {label}{sentence}");

@@ -122,8 +122,9 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
     let scenario = &scenario.with_faulty(&faults.made_faulty());
     let ProtocolReport { decisions, held, rounds, limit, mut measures, error, part } =
         run.report(scenario, &judgement);
-    if !scenario.schedule.is_empty() {
-        let missed = faults.outcomes().filter(|(_, outcome)| outcome.is_err());
+    let schedule = fault_reports(scenario, faults);
+    if !schedule.is_empty() {
+        let missed = schedule.iter().filter(|entry| entry.missed.is_some());
         measures.insert(MISSED_ENTRIES.name.into(), missed.count() as u64);
     }
     // What was measured before a program failed says nothing about the algorithm.
@@ -144,7 +145,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
         terminated: judgement.terminated,
         property_error: judgement.error,
         measures,
-        schedule: fault_reports(scenario, faults),
+        schedule,
         decisions: nodes.iter().map(|node| node.decision.clone()).collect(),
         nodes,
         error,
@@ -223,7 +224,8 @@ pub struct FaultReport {
     pub missed: Option<Missed>,
 }
 
-/// The effect of each entry of the schedule, in their order.
+/// The effect of each entry of the scenario's schedule, in their order. The engine has put the
+/// requests of a log's client between them; these are left out.
 fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
     let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
         text: entry_text(one, scenario.alphabet()),
@@ -231,7 +233,9 @@ fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
         tick: outcome.ok().map(|(_, tick)| tick),
         missed: outcome.err(),
     };
-    faults.outcomes().map(report).collect()
+    let mut outcomes = faults.outcomes();
+    let given = scenario.schedule.iter();
+    given.filter_map(|entry| outcomes.find(|(one, _)| *one == entry)).map(report).collect()
 }
 
 /// What a protocol reports on a finished run. [`report`] makes the whole [`Report`] of it.

@@ -292,6 +292,7 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
             [0] Ohne Weitersagen verträgt das Verfahren keinen Verräter.
            *[other] { $m }-mal Weitersagen verträgt nur { $m } Verräter, unter mindestens { $n } Generälen.
         }
+    .changed = Wer abgestürzt oder übergelaufen ist, zählt als Verräter.
     .agreed =
         { $validity ->
             [held] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber
@@ -311,6 +312,7 @@ story-relay =
 story-vote =
     { CAPITALIZE($node) } zählt { $rule ->
         [flat] jede Nachricht als Stimme
+        [order] nur den Befehl
         [deep] den Befehl und für jeden anderen General, was die meisten Berichte über ihn sagen
        *[recursive] den Befehl und eine Stimme für jeden anderen General
     }: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->

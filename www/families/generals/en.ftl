@@ -301,6 +301,7 @@ story-generals = Watch whether the loyal generals decide the same.
                 Passing on { $m } times tolerates only { $m } traitors, among at least { $n }
                 generals.
         }
+    .changed = Whoever has crashed or changed sides counts as a traitor.
     .agreed =
         { $validity ->
             [held] The loyal generals decide to { $value }, as the commander ordered.
@@ -318,6 +319,7 @@ story-relay =
 story-vote =
     { CAPITALIZE($node) } counts { $rule ->
         [flat] every message as a vote
+        [order] only the order
         [deep] the order and, for each other general, what most reports say of that one
        *[recursive] the order and one vote for each other general
     }: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->

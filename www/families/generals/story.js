@@ -96,7 +96,7 @@ function voteText(run, event) {
     : (reportOf(run).votes?.[node] ?? []);
   return t('story-vote', {
     node: nodeNamesOf(header).name(node),
-    rule: isFlat(run) ? 'flat' : Number(header.settings.m) > 1 ? 'deep' : 'recursive',
+    rule: isFlat(run) ? 'flat' : (['order', 'recursive'][Number(header.settings.m)] ?? 'deep'),
     attack,
     retreat,
     a: markedValue(header, 'a'),
@@ -120,13 +120,13 @@ function endText(run) {
   // Theorem 1 of Lamport, Shostak and Pease does not apply.
   const isBeyondBound =
     isOral(run) && !isFlat(run) && (header.faulty.length > m || header.n <= 3 * m);
+  const isExplained = isBeyondBound && run.report.violations.length > 0;
   return sentences(
     isAgreed
       ? t('story-generals.agreed', { value, validity })
       : decidedText(run, generalsDecisions(run)),
-    run.report.violations.length > 0 &&
-      isBeyondBound &&
-      t('story-generals.bound', { m, n: 3 * m + 1 }),
+    isExplained && t('story-generals.bound', { m, n: 3 * m + 1 }),
+    isExplained && header.faulty.length > header.byzantine.length && t('story-generals.changed'),
   );
 }
 

@@ -422,6 +422,8 @@ reason-chain =
     Er folgt der längsten gültigen Kette, die er bekommen hat. Sie hat { reason-blocks }, und der
     letzte stammt von { $miner }.
     .empty = Seine Kette ist leer: Er hat keinen Block bekommen, den er anfügen könnte.
+    .secret = Er hält eine eigene Kette geheim. Sie hat { reason-blocks }.
+    .published = Bei { $time } veröffentlichte er seine geheime Kette.
     .longer =
         Bei { $time } bekam er eine längere Kette, mit { $height } Blöcken statt { $old }. Sie endete
         mit einem Block von { $miner }. Dafür gab er { reason-replaced } auf.

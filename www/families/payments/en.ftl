@@ -445,6 +445,8 @@ reason-chain =
     It follows the longest valid chain that it has got. That has { reason-blocks }, and
     { $miner } mined the last one.
     .empty = Its chain is empty: it has not got a block that it could add.
+    .secret = It keeps a chain of its own secret. That has { reason-blocks }.
+    .published = At { $time } it published its secret chain.
     .longer =
         At { $time } it got a longer chain, with { $height } blocks against its { $old }, which ended
         in a block of { $miner }. For that it gave up { reason-replaced }.

@@ -7,6 +7,7 @@ import { nodeNamesOf, timeText } from '../../ui/names.js';
 import { GENESIS } from './chain.js';
 import { paymentName, versionLetter, versionMarkup } from './names.js';
 import { VERSION } from './payments.js';
+import { minersOf } from './miners.js';
 import { readersOf } from './readers.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -61,8 +62,10 @@ function switchText({ trace: { header, events } }, chain, tick, node) {
   const [old, next] = [heads[at - 1], heads[at]].map(
     (event) => chain.blocks[chain.positionOf(events.about[event]) ?? GENESIS],
   );
+  const time = timeText(events.time[heads[at]]);
+  if (next.miner === node) return t('reason-chain.published', { time });
   return t(next.height > old.height ? 'reason-chain.longer' : 'reason-chain.as-long', {
-    time: timeText(events.time[heads[at]]),
+    time,
     miner: nodeNamesOf(header).name(next.miner),
     height: next.height,
     old: old.height,
@@ -131,6 +134,9 @@ export function reasonOf(run, tick, node, followed) {
   const { chain, network } = readersOf(run);
   if (node >= network.nodeCount) return '';
   if (!chain) return gossipReason(run, tick, node, followed);
+  const { tip, isSecret } = minersOf(run);
+  const own = tip(tick, node);
+  if (isSecret(tick, own)) return t('reason-chain.secret', { height: chain.heightOf(own) });
   return sentences(
     chainReason(run, chain, tick, node),
     paymentText(run, chain, tick, node, followed),

@@ -708,9 +708,9 @@ core-violation =
         sein, und nicht kleiner als { $other }.
     .not_most_common = Die korrekten Knoten halten { $one }, aber am Anfang war { $other } unter
         ihnen häufiger.
-    .undecided = Korrekte Knoten, die sich nicht entschieden haben: { $nodes }.
+    .undecided = Die Nummern der korrekten Knoten, die sich nicht entschieden haben: { $nodes }.
     .different = Knoten { $first } hält { $one }, und Knoten { $last } hält { $other }.
-    .missing = Korrekte Knoten, denen eine Zahlung fehlt: { $nodes }.
+    .missing = Die Nummern der korrekten Knoten, denen eine Zahlung fehlt: { $nodes }.
     .fork = Die Ketten der Knoten { $first } und { $last } unterscheiden sich in einem bestätigten
         Block.
     .reversed = Knoten { $first } hat einen bestätigten Block ersetzt.
@@ -722,7 +722,7 @@ core-violation =
         Knoten { $first } { $one } festgeschrieben hat.
     .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $one } aus
         seinem Log.
-    .uncommitted = Korrekte Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
+    .uncommitted = Die Nummern der korrekten Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
     .not_linearizable = Bei { $ms } ms erklärt keine Reihenfolge der Operationen diese: { $one }.
     .unanswered = Befehle ohne Antwort: { $one }.
     .false = Bei { $ms } ms gilt „{ $name }“ nicht. { $error }
@@ -731,7 +731,7 @@ core-violation =
     .state = Knoten { $node } hat dann { $fields }.
 
 core-end =
-    .rest = Der Lauf endet bei { $ms } ms, weil nichts mehr zu tun ist.
+    .rest = Der Lauf endet, weil nichts mehr zu tun ist.
     .cycle = { $period ->
             [1] Kein Wert ändert sich mehr.
            *[other] Die Werte wiederholen sich alle { $period } Runden.
@@ -740,11 +740,11 @@ core-end =
             [1] 1 Runde
            *[other] { $rounds } Runden
         }.{ $chance ->
-            [true] {" "}Der Lauf nutzt Zufall und könnte später noch gelingen.
+            [true] {" "}Der Lauf nutzt Zufall, also ist das kein Beweis für mehr Runden.
            *[false] {""}
         }
     .deadline = Der Lauf endet mit seiner Frist bei { $ms } ms.{ $chance ->
-            [true] {" "}Er nutzt Zufall und könnte später noch gelingen.
+            [true] {" "}Er nutzt Zufall, also ist das kein Beweis für eine spätere Frist.
            *[false] {""}
         }
     .stop = Der Algorithmus hält bei { $ms } ms an.

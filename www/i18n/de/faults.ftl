@@ -14,8 +14,12 @@ fault-label =
     .literal = Wert in Python
 fault-in-transit = Nachrichten unterwegs
     .more = und { $count } weitere
-fault-over =
-    Nach diesem Zeitpunkt geschieht nichts mehr. Gehe in der Zeit zurück, um etwas zu ändern.
+fault-over = Hier endet der Lauf. Gehe für weitere Änderungen in der Zeit zurück.
+fault-dropped =
+    Mit dieser Änderung { $count ->
+        [one] entfällt ein späterer Eintrag
+       *[other] entfallen { $count } spätere Einträge
+    } des Fehlerplans. Du kannst sie rückgängig machen.
 fault-intro = Die Änderung beginnt am gezeigten Zeitpunkt. Frühere Ereignisse ändern sich nicht.
 fault-timeouts = Einen Timer jetzt ablaufen lassen
 fault-title = Diesen Lauf ändern

@@ -11,7 +11,9 @@ runs-status =
 runs-stop = Anhalten
 runs-again = Neu starten
 runs-left-out = In diesen Läufen fehlt, was nur zu einem einzelnen Lauf passt: { $settings }.
-runs-strategy = { $who }: { $does }. Wenn sie etwas anderes tun, kann es schlechter ausgehen.
+runs-requests = In diesen Läufen sendet ein Client Befehle, und alle müssen bis zu einer Frist
+    festgeschrieben sein.
+runs-strategy = { $who } in diesen Läufen: { $does }. Wenn sie etwas anderes tun, kann es schlechter ausgehen.
 runs-chart = Ergebnisse. Wähle eines, um seine Läufe zu sehen.
 runs-logarithmic = { $label } (logarithmische Skala)
 runs-ms = { $value } ms

@@ -664,9 +664,9 @@ core-violation =
         than { $other }.
     .not_most_common = The correct nodes hold { $one }, but { $other } was more common among them at
         the start.
-    .undecided = Correct nodes that have not decided: { $nodes }.
+    .undecided = The ids of the correct nodes that have not decided: { $nodes }.
     .different = Node { $first } holds { $one }, and node { $last } holds { $other }.
-    .missing = Correct nodes that lack a payment: { $nodes }.
+    .missing = The ids of the correct nodes that lack a payment: { $nodes }.
     .fork = The chains of nodes { $first } and { $last } differ in a confirmed block.
     .reversed = Node { $first } has replaced a confirmed block.
     .merchant = The merchant has shipped the goods, but its chain has the other version of the
@@ -675,7 +675,7 @@ core-violation =
     .logs_differ = At { $ms } ms, node { $last } commits { $other } at the index where node
         { $first } committed { $one }.
     .removed = At { $ms } ms, node { $first } removes the committed entry { $one } from its log.
-    .uncommitted = Correct nodes that have not committed all commands: { $nodes }.
+    .uncommitted = The ids of the correct nodes that have not committed all commands: { $nodes }.
     .not_linearizable = At { $ms } ms, no order of the operations explains these: { $one }.
     .unanswered = Commands without an answer: { $one }.
     .false = At { $ms } ms, “{ $name }” does not hold. { $error }
@@ -685,7 +685,7 @@ core-violation =
 
 # By when a property should have held. $period and $rounds are numbers, not texts.
 core-end =
-    .rest = The run ends at { $ms } ms, because nothing is left to do.
+    .rest = The run ends because nothing is left to do.
     .cycle = { $period ->
             [1] No value changes any more.
            *[other] The values repeat every { $period } rounds.
@@ -694,11 +694,11 @@ core-end =
             [1] 1 round
            *[other] { $rounds } rounds
         }.{ $chance ->
-            [true] {" "}The run uses chance, so it might succeed later.
+            [true] {" "}The run uses chance, so this is no proof for more rounds.
            *[false] {""}
         }
     .deadline = The run ends at its deadline, at { $ms } ms.{ $chance ->
-            [true] {" "}It uses chance, so it might succeed later.
+            [true] {" "}It uses chance, so this is no proof for a later deadline.
            *[false] {""}
         }
     .stop = The algorithm stops at { $ms } ms.

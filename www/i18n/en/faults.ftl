@@ -16,7 +16,12 @@ fault-label =
     .literal = Value in Python
 fault-in-transit = Messages on their way
     .more = and { $count } more
-fault-over = Nothing happens after this moment. Go back in time to change something.
+fault-over = The run ends here. Go back in time for more changes.
+fault-dropped =
+    { $count ->
+        [one] One later entry of the schedule is
+       *[other] { $count } later entries of the schedule are
+    } gone with this change. You can undo it.
 fault-intro = The change begins at the moment shown. Earlier events do not change.
 fault-timeouts = Let a timer expire now
 fault-title = Change this run

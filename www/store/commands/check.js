@@ -6,7 +6,13 @@ import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
 import { runCheck } from '../../worker/checker.js';
 import { assignmentOf, within } from '../assignment.js';
-import { baseScenario, checkText, isChecked, nextRun, showsCounterexample } from '../fault-model.js';
+import {
+  baseScenario,
+  checkText,
+  isChecked,
+  nextRun,
+  showsCounterexample,
+} from '../fault-model.js';
 import { NO_CHECK, programOf } from '../state.js';
 import { latest } from './task.js';
 

@@ -3,6 +3,7 @@
 import { atTick } from '../../trace/scenario.js';
 import { withoutStaleLabels } from '../history.js';
 import { errorText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
 import { showNotice } from '../state.js';
 
 /** @import { EditedRun } from '../fault-schedule.js' */
@@ -42,7 +43,7 @@ export function createHistoryCommands(store, client, openRun) {
      * lesson it starts to play, because small screens have no timeline there.
      * @param {EditedRun} edited
      */
-    async openEdited({ text, edit }) {
+    async openEdited({ text, edit, dropped = 0 }) {
       const { history, opened, now, playing, lesson } = store.state();
       const scenario = atTick(withoutStaleLabels(history, text), now);
       // If the worker is broken, the run says so.
@@ -50,8 +51,10 @@ export function createHistoryCommands(store, client, openRun) {
       if (store.state().opened !== opened) return;
       const error = preview?.errors.find(({ code }) => code !== 'E_COST');
       const play = playing || lesson !== null;
+      const message = t('fault-dropped', { count: dropped });
+      const notice = dropped > 0 && !lesson ? { code: 'REMOVED', key: null, message } : null;
       if (error) store.dispatch(showNotice(error.code, errorText(error)));
-      else await openRun(scenario, { from: 'faults', edit, play, confirmed: true });
+      else await openRun(scenario, { from: 'faults', edit, play, notice, confirmed: true });
     },
   };
 }

@@ -17,8 +17,8 @@ import { MS } from '../../trace/time.js';
 
 /** @typedef {ReturnType<typeof planOf>} Plan */
 
-/** If the sweep leaves out one of these settings of the scenario, the reader is told. */
-const NOTED = ['schedule', 'inputs', 'edges'];
+/** If the sweep does not keep one of these settings of the scenario, the reader is told. */
+const NOTED = ['schedule', 'inputs', 'edges', 'm', 'f', 'faulty'];
 
 /**
  * What can be shown. `name=value` is the share of the runs with this value, and a name alone is a
@@ -121,10 +121,13 @@ export function planOf(scenario, valid, offer, choice) {
   const text = withoutParams(shared, ['c', 'seed', ...keysOf('label'), ...keys]);
   const [fact, marked = null] = show.split('=');
   const isOwnQuestion = show === offer.first.show && `${keys}` === `${offer.first.keys}`;
+  const given = paramsOf(scenario);
+  const isLeftOut = (/** @type {string} */ key) => key in given && given[key] !== paramsOf(text)[key];
   return {
     axes,
     sweep: { text, axes: axes.map(axisText).reverse(), fact, marked, runs: offer.runs },
-    leftOut: NOTED.filter((key) => key in paramsOf(scenario) && !(key in paramsOf(text))),
+    leftOut: NOTED.filter((key) => isLeftOut(key) && !keys.includes(key)),
+    addsRequests: paramsOf(text).requests === 'on' && valid.values.requests !== 'on',
     strategy: keys.includes('t') ? (paramsOf(text).strategy ?? valid.values.strategy) : '',
     question: isOwnQuestion ? offer.question : '',
     baseline: isOwnQuestion ? offer.baseline : undefined,

@@ -145,7 +145,7 @@ function legend(frame) {
     crashes && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
     lies && symbol('stage-lie', line('ride-lie.u'), 26),
     withheld && symbol('stage-missing', line('silence'), 26),
-    trace.header.byzantine.length > 0 &&
+    trace.header.faulty.some((node) => run.index.faults.byzantine(frame.now, node)) &&
       symbol('stage-byzantine', (pen) => pen.group({ scale: 0.65 }, () => mask(pen))),
     namesEpochs(run) &&
       epochName !== undefined &&

@@ -44,7 +44,15 @@ const JOINED_MAX = 150;
  */
 export function tell(run, { start, events, end }) {
   const { ticks } = run.trace.header;
-  const all = [...faultEntries(run), ...lossEntries(run), ...events];
+  const crashes = faultsOf(run).filter(({ kind }) => kind === 'crash');
+  const others = faultsOf(run).filter(({ kind }) => kind !== 'crash');
+  // A node that crashes does nothing afterwards, so within a tick its crash is told last.
+  const all = [
+    ...faultEntries(run, others),
+    ...lossEntries(run),
+    ...events,
+    ...faultEntries(run, crashes),
+  ];
   const entries = joined(all.map((entry) => ({ ...entry, tick: Math.min(entry.tick, ticks) })));
   const violations = violationsOf(run);
   for (const { tick, wrong } of violations.filter((one) => one.tick < ticks)) {
@@ -144,12 +152,13 @@ function faultsOf({ index, report }) {
 
 /**
  * @param {Run} run
+ * @param {ReturnType<typeof faultsOf>} faults
  * @returns {Entry[]}
  */
-function faultEntries(run) {
-  const kinds = groupBy(faultsOf(run), ({ kind }) => kind);
-  return [...kinds.values()].flatMap((faults) =>
-    firstOf(faults, FAULTS_MAX, ({ event }) => eventEntry(run, event)),
+function faultEntries(run, faults) {
+  const kinds = groupBy(faults, ({ kind }) => kind);
+  return [...kinds.values()].flatMap((some) =>
+    firstOf(some, FAULTS_MAX, ({ event }) => eventEntry(run, event)),
   );
 }
 

@@ -2,7 +2,7 @@
 //! with a random strength (swarm testing; Groce et al. 2012).
 
 use super::lies::Liars;
-use super::{Case, Checker, Origin};
+use super::{Case, Checker, Origin, late};
 use bivouac_interpreter::Data;
 use bivouac_programs::MessageContent;
 use bivouac_protocol::Speed;
@@ -97,13 +97,14 @@ pub(super) fn without_faults(checker: &Checker, run: u32) -> Case {
 /// The start of a run, and the source of its further faults.
 pub(super) fn draw(checker: &Checker, origin: &Origin) -> (Case, SourceFactory) {
     let (base, model, run) = (&checker.base, checker.model(), origin.first);
-    let mut case = without_faults(checker, run);
+    let late = late::case(checker, run);
+    let is_plain = run < base.values.into() || late.is_some();
+    let mut case = late.unwrap_or_else(|| without_faults(checker, run));
     let mut random = Random::new(base.seed, &[run.into(), 1]);
     let mut faulty =
         random.shuffled((0..base.n).filter(|it| !model.trusted.contains(it)).collect());
     let most = model.t as usize;
     faulty.truncate(if random.chance(85) { most } else { random.index(most + 1) });
-    let is_plain = run < base.values.into();
     if is_plain {
         faulty.clear();
     }

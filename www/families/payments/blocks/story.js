@@ -198,7 +198,8 @@ export function chainsText(run) {
   const unpaid = shipped.filter((entry) => entry.unpaid).length;
   return sentences(
     t(`story-chains.${kind}`, { same, nodeCount, height }),
-    byzantine.length > 0 && shipped.length === 0 && t('story-chains.attacker', { count }),
+    // With a secret chain, no one number would say how many blocks the attacker gets.
+    byzantine.length > 0 && shipped.length === 0 && !secret && t('story-chains.attacker', { count }),
     secret && t('story-chains.secret', { height: secret.height }),
     shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length }),
   );

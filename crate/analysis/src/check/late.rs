@@ -1,0 +1,74 @@
+//! A few runs of a program whose faults last long or come late. Random faults end early, so that runs
+//! are cheap. A program that gives up after some tries, or stops watching after some time, would pass
+//! them all.
+
+use super::swarm::{self, UNIT_MAX};
+use super::{Case, Checker};
+use bivouac_scenario::model::{FaultKind, ProblemKind};
+use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which};
+use bivouac_sim::{NodeId, Tick};
+
+/// The number of the first of these runs. A simpler mistake is found before, with a shorter story.
+const FIRST_RUN: u32 = 40;
+/// When the network stabilises, in usual times of a run. That is the default deadline. Much later, a
+/// node that catches up would use up its steps.
+const STABILISATION: Tick = 100;
+/// How long after that nodes crash, in usual times of a run. The others have settled by then.
+const SETTLING: Tick = 5;
+/// Larger systems have no such runs, which would need an entry for each link and a run for each node.
+const NODES_MAX: u32 = 10;
+
+/// The run with this number, if it is one of them. Each begins with a blackout, and in each but the first
+/// another group of nodes then crashes. All have the same seed and inputs. So a node with a special role
+/// is the same in all, and one of them crashes it.
+pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
+    let index = run.checked_sub(FIRST_RUN)?;
+    if !checker.is_program() || checker.base.n > NODES_MAX || index > checker.base.n {
+        return None;
+    }
+    let usual = checker.scale.usual.min(UNIT_MAX);
+    let stable = STABILISATION * usual;
+    let mut schedule = blackout(checker, stable);
+    // Without an earlier fault, a run ends at its deadline.
+    let deadline = checker.program()?.deadline?;
+    let late =
+        if schedule.is_empty() { stable.min(deadline) - 1 } else { stable + SETTLING * usual };
+    let victims = victims(checker);
+    let mut groups = [&[][..]].into_iter().chain(victims.chunks(checker.model().t.max(1) as usize));
+    for &node in groups.nth(index as usize)? {
+        schedule.push(ScheduleEntry::At(late, Action::Crash(node)));
+        if checker.model().faults == FaultKind::Restart {
+            schedule.push(ScheduleEntry::At(late + usual, Action::Restart(node)));
+        }
+    }
+    schedule.sort_by_key(ScheduleEntry::order);
+    (!schedule.is_empty()).then(|| Case { schedule, ..swarm::without_faults(checker, FIRST_RUN) })
+}
+
+/// No message between nodes arrives before the tick `stable`, if the model allows that.
+fn blackout(checker: &Checker, stable: Tick) -> Vec<ScheduleEntry> {
+    let fault = if checker.model().lossy {
+        MessageFault::Drop
+    } else if checker.model().asynchronous {
+        MessageFault::Delay(stable)
+    } else {
+        return Vec::new();
+    };
+    let n = checker.base.n;
+    let links = (0..n).flat_map(|from| (0..n).map(move |to| (from, to)));
+    let entry = |(from, to)| {
+        ScheduleEntry::On(Selector { from, to, which: Which::Period(0, stable) }, fault.clone())
+    };
+    links.filter(|(from, to)| from != to).map(entry).collect()
+}
+
+/// The nodes that may crash late. The built-in problems are solved by then, so only a property of the
+/// program can notice that.
+fn victims(checker: &Checker) -> Vec<NodeId> {
+    let model = checker.model();
+    let may_crash = model.t > 0 && model.faults != FaultKind::Byzantine;
+    if !may_crash || checker.problem() != Some(ProblemKind::Custom) {
+        return Vec::new();
+    }
+    (0..checker.base.n).filter(|node| !model.trusted.contains(node)).collect()
+}
