@@ -59,7 +59,7 @@ test('tasks find the same run as one search, and its link is checked in the same
   const text = textOf('paxos-own-value', RUN);
   const { runs, scenario } = await reportOf(text, 500);
   const found = searched(text, 500).finding;
-  assert.equal(runs - 1, found?.forks.at(-1)?.[1] ?? found?.first);
+  assert.equal(runs - 1, found?.forks.at(-1)?.run ?? found?.first);
   assert.ok(sameRun(textOf('paxos-own-value', scenario ?? ''), text));
 });
 

@@ -7,6 +7,9 @@
 pub mod exhaustive;
 mod job;
 mod lies;
+mod novelty;
+mod period;
+mod random;
 mod report;
 mod series;
 mod setup;
@@ -25,6 +28,7 @@ pub use story::StoryStep;
 
 use bivouac_interpreter::Data;
 use bivouac_programs::ProgramConfig;
+use bivouac_protocol::monitor::PropertyKind;
 use bivouac_protocol::scenario::{SourceFactory, scenario};
 use bivouac_protocol::violation::{RunEnd, Violation};
 use bivouac_protocol::{ProtocolRun, Scenario};
@@ -37,6 +41,7 @@ use bivouac_sim::{NodeId, Tick, Value};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use swarm::Swarm;
 
 /// A message takes about as much time as so many steps of a program.
 const MESSAGE_STEPS: u64 = 20;
@@ -47,9 +52,21 @@ const MESSAGE_STEPS: u64 = 20;
 pub struct Origin {
     /// It begins like the run with this number.
     first: u32,
-    /// From each of these ticks on, its faults follow from another number.
-    #[cfg_attr(feature = "types", ts(type = "Array<[number, number]>"))]
-    forks: Vec<(Tick, u32)>,
+    /// Where its faults change, by time.
+    #[cfg_attr(feature = "types", ts(inline))]
+    forks: Vec<Fork>,
+}
+
+/// A moment from which on a run has other faults than the run that it begins like.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+struct Fork {
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    tick: Tick,
+    /// The node that has run a handler at that tick.
+    actor: NodeId,
+    /// The number of the run from which the new faults follow.
+    run: u32,
 }
 
 impl Origin {
@@ -60,7 +77,7 @@ impl Origin {
 
     /// The number of the run, from 0.
     pub fn run(&self) -> u32 {
-        self.forks.last().map_or(self.first, |fork| fork.1)
+        self.forks.last().map_or(self.first, |fork| fork.run)
     }
 }
 
@@ -116,8 +133,8 @@ impl Checker {
 
     /// A run with its faults written down, and what it violates.
     pub fn case(&self, origin: &Origin) -> (Case, Option<Violation>) {
-        let (case, source) = swarm::draw(self, origin);
-        let (run, violation) = self.execute(&case, Some(source));
+        let (case, swarm) = Swarm::draw(self, origin);
+        let (run, violation) = self.execute(&case, Some(swarm.into_factory()));
         let entries = run.engine().faults().outcomes().map(|(entry, _)| entry);
         let schedule = entries.filter(|entry| !entry.is_request()).cloned().collect();
         (Case { schedule, ..case }, violation)
@@ -164,6 +181,26 @@ impl Checker {
         self.program().map(|program| program.problem)
     }
 
+    /// How many clients a program has.
+    fn clients(&self) -> u32 {
+        if self.is_program() { self.base.clients() } else { 0 }
+    }
+
+    /// The nodes that may be faulty, ascending.
+    fn untrusted(&self) -> Vec<NodeId> {
+        (0..self.base.n).filter(|node| !self.model.trusted.contains(node)).collect()
+    }
+
+    /// Whether something must hold eventually.
+    fn has_goal(&self) -> bool {
+        self.base.properties().iter().any(|property| property.kind == PropertyKind::Eventually)
+    }
+
+    /// Whether the run with the number `run` has no faults. There is one such run for each value.
+    fn is_plain(&self, run: u32) -> bool {
+        run < self.base.values.into()
+    }
+
     /// The settings of a case, without its schedule.
     fn settings(&self, case: &Case) -> Settings {
         let mut settings = self.base.settings.clone();
@@ -192,21 +229,20 @@ impl Checker {
         case: &Case,
         source: Option<SourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
-        self.observe(case, source, |_| {})
+        self.observe(case, source, |_| true)
     }
 
-    /// Runs a case, and shows the run of a program to an observer after each event.
+    /// Runs a case, and asks `goes_on` after each event of a program whether the run should go on.
     fn observe(
         &self,
         case: &Case,
         source: Option<SourceFactory>,
-        mut observer: impl FnMut(&dyn ProtocolRun),
+        mut goes_on: impl FnMut(&dyn ProtocolRun) -> bool,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
-        let (is_random, (mut run, scenario)) = (source.is_some(), self.start(case, source));
+        let is_random = source.is_some();
+        let (mut run, scenario) = self.start(case, source);
         let events = if self.is_program() { 1 } else { u32::MAX };
-        while !run.has_failed() && !run.advance(events) {
-            observer(&*run);
-        }
+        while !run.has_failed() && !run.advance(events) && goes_on(&*run) {}
         let violation = run.judge(&scenario).failure().cloned();
         let violation = violation.filter(|it| self.is_program() || had_time(it, run.engine()));
         let violation = violation.filter(|it| !(is_random && may_be_slow(it, run.engine())));

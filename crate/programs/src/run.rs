@@ -12,10 +12,11 @@ use crate::params::{KEY, ProgramConfig, Stop};
 use crate::python::PythonProperties;
 use crate::supervisor::{Judge, JudgeHandle};
 use crate::watch::Recorder;
-use bivouac_interpreter::{Budget, Error, Gauge, Location, MILLION_STEPS, Problem};
+use bivouac_interpreter::{Budget, Error, Location, MILLION_STEPS, Problem};
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::report::RunError;
+use bivouac_protocol::run::LastHandler;
 use bivouac_protocol::{Part, ProtocolReport, ProtocolRun, Scenario, TracedRun};
 use bivouac_scenario::{InputError, ValueName, ValueTable};
 use bivouac_sim::engine::{Engine, Faults, Setup};
@@ -45,7 +46,7 @@ pub(crate) struct Shared {
     /// Whether a node has tossed a coin or drawn a random number.
     pub(crate) uses_chance: bool,
     pub(crate) recorder: Recorder,
-    /// The node that has run the last handler, until its gauges are read.
+    /// The node that has run the last handler, until a search has read it.
     pub(crate) last: Option<NodeId>,
     /// The log of each node; empty if logs are not judged.
     pub(crate) logs: Vec<NodeLog>,
@@ -65,6 +66,7 @@ impl Shared {
         let config: &ProgramConfig = scenario.config();
         let budget = Budget::new(config.steps_max);
         let mut shared = Self::new(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget);
+        shared.recorder.wants_lines = scenario.fault_source.is_some();
         if config.has_log {
             shared.logs = vec![NodeLog::default(); scenario.n as usize];
         }
@@ -216,11 +218,16 @@ impl ProtocolRun for ProgramRun {
         python.as_ref().map_or(0, |python| python.copies.budget.total_steps())
     }
 
-    fn gauges(&self, out: &mut Vec<Gauge>) -> Option<NodeId> {
+    fn last_handler(&self) -> Option<LastHandler> {
         let node = self.shared.borrow_mut().last.take()?;
         let machine = self.engine.nodes::<Member>()[node as usize].node()?.machine.as_ref()?;
-        machine.borrow().gauges(out);
-        Some(node)
+        let mut machine = machine.borrow_mut();
+        let mut lines = machine.lines.take().unwrap_or_default();
+        lines.sort_unstable();
+        lines.dedup();
+        let mut gauges = Vec::new();
+        machine.gauges(&mut gauges);
+        Some(LastHandler { node, lines, gauges })
     }
 }
 

@@ -185,11 +185,21 @@ pub trait ProtocolRun: TracedRun {
     fn property_steps(&self) -> u64 {
         0
     }
-    /// Appends to the vector the gauges (variables as numbers) of the node whose program has run
-    /// last, and returns the id of that node. `None` if no program has run since the last call.
-    fn gauges(&self, _out: &mut Vec<Gauge>) -> Option<NodeId> {
+    /// The last handler of a program. `None` if none has run since the last call.
+    fn last_handler(&self) -> Option<LastHandler> {
         None
     }
+}
+
+/// What a search learns from a handler of a program.
+#[derive(Debug)]
+pub struct LastHandler {
+    /// The node that has run it.
+    pub node: NodeId,
+    /// The lines that ran, ascending and each once. Only a run with a source of faults has them.
+    pub lines: Vec<u32>,
+    /// The variables of the node after it, as numbers.
+    pub gauges: Vec<Gauge>,
 }
 
 /// The run of a protocol that needs one engine and nothing else.

@@ -1,10 +1,10 @@
 //! What Byzantine nodes send: other values and fields, copies, late messages, messages that others
-//! sent here or in another run, those of a twin, or nothing.
+//! sent here or in another run, echoes, those of a twin, or nothing.
 //!
 //! A lie has the field names and types of an honest message of its kind. So a program need not
 //! check types, but it must check all else.
 
-use super::swarm::Random;
+use super::random::Random;
 use super::{Case, Checker};
 use bivouac_interpreter::Data;
 use bivouac_programs::{MessageContent, write_fields};
@@ -13,8 +13,8 @@ use bivouac_scenario::ValueTable;
 use bivouac_scenario::params::TICKS_MAX;
 use bivouac_scenario::schedule::PAYLOAD_MAX;
 use bivouac_sim::engine::{Outgoing, Twin};
-use bivouac_sim::message_key::MessageKey;
-use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
+use bivouac_sim::message_key::{MessageKey, StepKey};
+use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Tick, Value};
 
 /// How many messages of a run are remembered.
@@ -22,7 +22,74 @@ const SEEN_MAX: usize = 32;
 /// The fields of its own message that a liar does not change when it sends it inside another one.
 const FIXED: [&str; 4] = ["sender", "signers", "round", "phase"];
 
-/// How likely each kind of lie is in one run.
+// Strengths: probabilities in per cent, of which a period draws one from each table. Each has zeros,
+// because an honest node that rejects one lie never looks at the next one in the same message.
+
+/// That the value of a message is changed. Equivocation is the basic attack, so it is mostly on.
+const VALUE: [u64; 5] = [0, 0, 20, 60, 100];
+/// That a field is changed. Each further field of the message is half as likely.
+const FIELD: [u64; 4] = [0, 0, 20, 60];
+/// That a message is sent n times, which is a quorum for a program that counts messages.
+const REPEAT: [u64; 5] = [0, 0, 0, 20, 60];
+/// That a message is late, so that its receiver has no time to pass it on.
+const LATE: [u64; 4] = [0, 0, 20, 60];
+/// That a message is withheld. Crashes and the network do much the same, so it is mostly off.
+const SILENCE: [u64; 5] = [0, 0, 0, 20, 60];
+/// That an earlier message of any node is sent, too. Most programs ignore it, so it is seldom on.
+const REPLAY: [u64; 4] = [0, 0, 0, 20];
+/// The strength of liars that change only values. Some messages stay true, so that the run goes on.
+const ONLY_VALUES: u64 = 60;
+/// The strengths of liars that change only fields: about one field of a message, or several.
+const ONLY_FIELDS: [u64; 2] = [40, 80];
+
+/// How often the liars of a program are coherent: they claim one value wherever they can. Independent
+/// lies seldom fit together so well that a certificate seems to prove something false.
+pub(super) const COHERENT_PERCENT: u64 = 20;
+/// The same after a freeze. Its network lets the nodes go through all phases with a false claim.
+pub(super) const FROZEN_COHERENT_PERCENT: u64 = 80;
+/// How often coherent liars echo. Their own program would not vote for what they have claimed.
+const ECHO_PERCENT: u64 = 80;
+/// How often other liars of a program have twins, whose lies are always well-formed.
+const TWINS_PERCENT: u64 = 60;
+/// How often liars begin with what honest nodes say in other runs. Few programs need that to fail.
+const VOCABULARY_PERCENT: u64 = 10;
+/// The strength `replay` of those liars. It is high, because the run soon replaces what they know.
+const VOCABULARY_REPLAY: u64 = 80;
+/// That a message is remembered while the memory is less than half full, and after that. So the memory
+/// spans several phases.
+const REMEMBER_EARLY_PERCENT: u64 = 70;
+const REMEMBER_LATE_PERCENT: u64 = 25;
+
+/// How often a changed value is none at all. Most programs treat that like silence.
+const NO_VALUE_PERCENT: u64 = 15;
+/// How often a changed field comes from an earlier message. Such contents pass more tests than new ones.
+const EARLIER_FIELD_PERCENT: u64 = 30;
+/// How often a number that is one of the values is changed as a number. It may be a counter as well.
+const AS_NUMBER_PERCENT: u64 = 30;
+/// What is added to a number, beside n. Most tests of a number are wrong by one, if at all.
+const OFFSETS: [i64; 5] = [-1, -1, 1, 1, 2];
+/// How often a list is rearranged. Mostly its items are changed, because its length is easily tested.
+const REARRANGE_PERCENT: u64 = 30;
+/// How often a set or a dictionary loses an item, which silence achieves as well.
+const REMOVE_PERCENT: u64 = 15;
+/// That a field of a liar's own message inside another one is changed. Its value always is.
+const INNER_FIELD_PERCENT: u64 = 25;
+/// That a part of any other collection is changed: some parts, or all.
+const PARTS: [u64; 2] = [40, 100];
+
+/// How coherent liars prove their claim.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Proof {
+    /// With the fields of the true message.
+    #[default]
+    Current,
+    /// With the fields of an earlier message of its kind, but its own numbers.
+    Stale,
+    /// With certificates that repeat their own word.
+    Own,
+}
+
+/// How likely each kind of lie is in one period, in per cent. Each has its table above.
 #[derive(Clone, Debug, Default)]
 struct Strengths {
     value: u64,
@@ -31,26 +98,22 @@ struct Strengths {
     late: u64,
     silence: u64,
     replay: u64,
-    /// That a message has the contents of an earlier one of its kind, but its own numbers.
-    stale: u64,
-    /// Whether liars that claim a value fill each certificate with their own word.
-    repeats_own: bool,
 }
 
 impl Strengths {
-    /// Some runs have only one kind of lie, because the others may keep a run from getting far.
+    /// Three in eight periods have only one kind of lie, because the others may keep a run from getting
+    /// far.
     fn new(random: &mut Random) -> Self {
         match random.below(8) {
-            0 => Self { value: 60, ..Self::default() },
-            1 | 2 => Self { field: random.one_of(&[40, 80]), ..Self::default() },
+            0 => Self { value: ONLY_VALUES, ..Self::default() },
+            1 | 2 => Self { field: random.one_of(&ONLY_FIELDS), ..Self::default() },
             _ => Self {
-                value: random.one_of(&[0, 0, 20, 60, 100]),
-                field: random.one_of(&[0, 0, 20, 60]),
-                repeat: random.one_of(&[0, 0, 0, 20, 60]),
-                late: random.one_of(&[0, 0, 20, 60]),
-                silence: random.one_of(&[0, 0, 0, 20, 60]),
-                replay: random.one_of(&[0, 0, 0, 20]),
-                ..Self::default()
+                value: random.one_of(&VALUE),
+                field: random.one_of(&FIELD),
+                repeat: random.one_of(&REPEAT),
+                late: random.one_of(&LATE),
+                silence: random.one_of(&SILENCE),
+                replay: random.one_of(&REPLAY),
             },
         }
     }
@@ -69,9 +132,11 @@ pub(super) struct Liars {
     /// Whether this differs from round to round.
     splits_by_round: bool,
     strengths: Strengths,
-    /// The value that they claim wherever they can, also in messages inside messages. Independent
-    /// lies seldom fit together so well that a certificate seems to prove something false.
+    /// The value that coherent liars claim wherever they can, also in messages inside messages.
     claimed: Option<Data>,
+    proof: Proof,
+    /// Whether they answer each message of an honest node with the same message.
+    echoes: bool,
     /// The values of the scenario.
     values: Vec<Data>,
     /// Whether a message may have none of them.
@@ -82,59 +147,66 @@ pub(super) struct Liars {
 }
 
 impl Liars {
-    pub(super) fn new(checker: &Checker, case: &Case, seed: u64) -> Self {
-        let (base, mut random) = (&checker.base, Random::new(seed, &[]));
-        let mut choice = Random::new(seed, &[0]);
-        let is_coherent = checker.is_program() && choice.chance(20);
-        let has_twins = checker.is_program() && random.chance(60) && !is_coherent;
+    /// The liars of `case`. Those of a program are coherent in `coherent_percent` of all seeds.
+    pub(super) fn new(checker: &Checker, case: &Case, seed: u64, coherent_percent: u64) -> Self {
+        let base = &checker.base;
+        let mut random = Random::new(seed, &[]);
+        let mut coherence = Random::new(seed, &[0]);
+        let is_coherent = checker.is_program() && coherence.chance(coherent_percent);
+        let has_twins = checker.is_program() && random.chance(TWINS_PERCENT) && !is_coherent;
         let twin = |&node: &NodeId| {
             let other = 1 + random.below(u64::from(base.values) - 1);
             let input = (u64::from(case.inputs[node as usize].0) + other) % u64::from(base.values);
-            let role = if random.chance(50) { node } else { random.below(base.n.into()) as NodeId };
+            let role = if random.coin() { node } else { random.below(base.n.into()) as NodeId };
             Twin { node, role, input: Value(input as u8) }
         };
         let twins = case.byzantine.iter().filter(|_| has_twins).map(twin).collect();
         let table = base.domain.as_deref().cloned();
         let table = table.unwrap_or_else(|| ValueTable::letters(base.values));
         let mut strengths = Strengths::new(&mut random);
-        // A strategy lies by itself.
-        if case.strategy != "honest" {
+        // A strategy lies by itself, and so does a claim.
+        if case.strategy != "honest" || is_coherent {
             strengths = Strengths::default();
         } else if base.family() == Family::Payments {
             strengths.value = 0;
-        } else if is_coherent {
-            let (stale, repeats_own) = (choice.one_of(&[0, 100]), choice.chance(50));
-            strengths = Strengths { stale, repeats_own, ..Strengths::default() };
         }
-        // Some liars begin with what honest nodes say in other runs.
         let mut known = Vec::new();
-        if checker.is_program() && Random::new(seed, &[1]).chance(10) {
+        if checker.is_program() && Random::new(seed, &[1]).chance(VOCABULARY_PERCENT) {
             known.extend(checker.vocabulary.messages().into_iter().cycle().take(SEEN_MAX));
-            strengths.replay = 80;
+            strengths.replay = VOCABULARY_REPLAY;
         }
         let values: Vec<Data> = (0..base.values).map(|index| table.data(Value(index))).collect();
+        let proof = coherence.one_of(&[Proof::Current, Proof::Stale, Proof::Own]);
         Self {
             seed,
             nodes: case.byzantine.clone(),
             n: base.n,
             twins,
-            splits: has_twins && random.chance(50),
-            splits_by_round: random.chance(50),
+            splits: has_twins && random.coin(),
+            splits_by_round: random.coin(),
             strengths,
-            claimed: is_coherent.then(|| choice.one_of(&values)),
+            claimed: is_coherent.then(|| coherence.one_of(&values)),
+            proof: if is_coherent { proof } else { Proof::Current },
+            echoes: is_coherent && coherence.chance(ECHO_PERCENT),
             values,
             proposals: base.protocol.algorithm().proposals,
+            // By a round trip, or by a whole run.
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
             seen: known,
             random,
         }
     }
 
-    /// Takes over from the liars of the same run so far.
+    /// Takes over from the liars of the same run so far. Coherent liars then claim the value that they
+    /// have seen least, which is likely to contradict a decision.
     pub(super) fn inherit(&mut self, earlier: Self) {
         self.splits &= !earlier.twins.is_empty();
         self.twins = earlier.twins;
         self.seen.extend(earlier.seen.into_iter().take(SEEN_MAX - self.seen.len()));
+        if self.claimed.is_some() {
+            let mentions = |value| self.seen.iter().filter(|seen| has_value(seen, value)).count();
+            self.claimed = self.values.iter().min_by_key(|&value| mentions(value)).cloned();
+        }
     }
 
     /// The lies in place of a message of any node.
@@ -145,7 +217,7 @@ impl Liars {
         self.remember(message);
         let on = |fault| ScheduleEntry::On(message.id.into(), fault);
         if !self.nodes.contains(&message.id.from) {
-            return Vec::new();
+            return Vec::from_iter(self.echo(message));
         } else if self.is_withheld(message, false) {
             return vec![on(MessageFault::Drop)];
         }
@@ -164,7 +236,8 @@ impl Liars {
             entries.extend(self.alter(&truth).map(on));
         } else if message.view.value != NOTHING && self.random.chance(self.strengths.value) {
             let value = Value(self.random.index(self.values.len()) as u8);
-            let value = if self.proposals && self.random.chance(15) { NO_PROPOSAL } else { value };
+            let is_none = self.proposals && self.random.chance(NO_VALUE_PERCENT);
+            let value = if is_none { NO_PROPOSAL } else { value };
             entries.push(on(MessageFault::Alter(Some(value), String::new())));
         }
         entries.extend(vec![on(MessageFault::Duplicate(1)); self.copies() - 1]);
@@ -178,11 +251,13 @@ impl Liars {
         }
         let delay = delay + self.lateness();
         MessageContent::of(message.message)
-            .map_or_else(Vec::new, |it| self.inject(message, it, delay))
+            .map_or_else(Vec::new, |content| self.inject(message, content, delay))
     }
 
     fn remember(&mut self, message: &Outgoing) {
-        if self.random.chance(if self.seen.len() < SEEN_MAX / 2 { 70 } else { 25 }) {
+        let is_early = self.seen.len() < SEEN_MAX / 2;
+        let percent = if is_early { REMEMBER_EARLY_PERCENT } else { REMEMBER_LATE_PERCENT };
+        if self.random.chance(percent) {
             if self.seen.len() == SEEN_MAX {
                 self.seen.swap_remove(self.random.index(SEEN_MAX));
             }
@@ -192,7 +267,7 @@ impl Liars {
 
     fn is_withheld(&mut self, message: &Outgoing, of_twin: bool) -> bool {
         let round = if self.splits_by_round { message.view.key.round() } else { 0 };
-        let gets_twin = Random::new(self.seed, &[message.id.to.into(), round.into()]).chance(50);
+        let gets_twin = Random::new(self.seed, &[message.id.to.into(), round.into()]).coin();
         (self.splits && gets_twin != of_twin) || self.random.chance(self.strengths.silence)
     }
 
@@ -212,36 +287,62 @@ impl Liars {
         (value.is_some() || !fields.is_empty()).then_some(MessageFault::Alter(value, fields))
     }
 
+    /// The entries that send a distorted `content` to the receiver of `beside`, `delay` ticks later.
     fn inject(
         &mut self,
         beside: &Outgoing,
         content: MessageContent,
         delay: Tick,
     ) -> Vec<ScheduleEntry> {
-        let MessageContent { value, mut signers, mut fields } = self.distort(content);
+        let mut content = self.distort(content);
         // A liar can sign as often as it likes.
-        if !signers.is_empty() && self.random.chance(self.strengths.repeat) {
-            signers.extend(vec![beside.id.from; 1 + self.random.index(self.nodes.len())]);
+        if !content.signers.is_empty() && self.random.chance(self.strengths.repeat) {
+            content.signers.extend(vec![beside.id.from; 1 + self.random.index(self.nodes.len())]);
         }
-        let value = self.name(value, &mut fields).unwrap_or(NO_PROPOSAL);
-        if !signers.is_empty() {
-            fields.push((
-                "signers".into(),
-                Data::List(signers.into_iter().map(Data::from).collect()),
-            ));
-        }
-        let (mut key, tick) = (beside.view.key, beside.now + 1 + delay);
+        let mut key = beside.view.key;
         if let MessageKey::Step(step) = &mut key
             && delay > 0
-            && self.random.chance(50)
+            && self.random.coin()
         {
             step.round = step.round.saturating_add(1);
         }
-        let Some(fields) = payload(fields).filter(|_| tick <= TICKS_MAX) else { return Vec::new() };
-        vec![
-            ScheduleEntry::At(tick, Action::Inject(key, beside.id.to, value, fields));
-            self.copies()
-        ]
+        let tick = beside.now + 1 + delay;
+        let entry = self.injection(tick, key, beside.id.to, content);
+        entry.map_or_else(Vec::new, |entry| vec![entry; self.copies()])
+    }
+
+    /// A liar that gets `message` sends it back in its own name. So each honest node has the liars' votes
+    /// for whatever it wants.
+    fn echo(&self, message: &Outgoing) -> Option<ScheduleEntry> {
+        let MessageId { from: honest, to: liar, .. } = message.id;
+        if !self.echoes || !self.nodes.contains(&liar) {
+            return None;
+        }
+        let MessageKey::Step(step) = message.view.key else { return None };
+        let mut content = MessageContent::of(message.message)?;
+        if let Some(signer) = content.signers.last_mut().filter(|signer| **signer == honest) {
+            *signer = liar;
+        }
+        let key = MessageKey::Step(StepKey { from: liar, ..step });
+        self.injection(message.now + 1, key, honest, content)
+    }
+
+    /// The entry that sends `content` at `tick`; `None` if it is too long or too late for a schedule.
+    fn injection(
+        &self,
+        tick: Tick,
+        key: MessageKey,
+        to: NodeId,
+        content: MessageContent,
+    ) -> Option<ScheduleEntry> {
+        let MessageContent { value, signers, mut fields } = content;
+        let value = self.name(value, &mut fields).unwrap_or(NO_PROPOSAL);
+        if !signers.is_empty() {
+            let signers = signers.into_iter().map(Data::from).collect();
+            fields.push(("signers".into(), Data::List(signers)));
+        }
+        let action = Action::Inject(key, to, value, payload(fields)?);
+        (tick <= TICKS_MAX).then_some(ScheduleEntry::At(tick, action))
     }
 
     /// A value that an entry can name by a letter. Any other one is added to the fields.
@@ -260,7 +361,7 @@ impl Liars {
         match data {
             Data::Text(text) => {
                 !self.values.contains(data)
-                    && !text.split(is_separator).any(|it| self.values.contains(&it.into()))
+                    && !text.split(is_separator).any(|word| self.values.contains(&word.into()))
             }
             _ => matches!(data, Data::Name(_)),
         }
@@ -291,13 +392,13 @@ impl Liars {
     /// Perhaps changes the value, and perhaps some fields.
     fn distort(&mut self, mut content: MessageContent) -> MessageContent {
         let can_sign = content.signers.iter().all(|node| self.nodes.contains(node));
-        if self.random.chance(self.strengths.stale)
+        if self.proof == Proof::Stale
             && let Some(earlier) = self.alike(&content)
         {
             let pairs = content.fields.iter_mut().zip(earlier.fields);
-            pairs
-                .filter(|(field, _)| !matches!(field.1, Data::Int(_)))
-                .for_each(|(it, old)| *it = old);
+            for (field, old) in pairs.filter(|(field, _)| !matches!(field.1, Data::Int(_))) {
+                *field = old;
+            }
         }
         if let Some(claimed) = &self.claimed {
             let fields = content.fields.iter_mut().map(|(_, data)| data);
@@ -313,12 +414,19 @@ impl Liars {
             if content.value == Data::None {
                 content.value = self.alike(&content).map_or(Data::None, |other| other.value);
             }
-            if self.random.chance(15) {
+            if self.random.chance(NO_VALUE_PERCENT) {
                 content.value = Data::None;
             } else {
                 self.change(&mut content.value);
             }
         }
+        self.change_fields(&mut content);
+        self.change_members(&mut content.fields);
+        content
+    }
+
+    /// Perhaps changes some fields that do not say what kind of message it is.
+    fn change_fields(&mut self, content: &mut MessageContent) {
         let mut open: Vec<usize> = (0..content.fields.len()).collect();
         open.retain(|&index| {
             let (name, data) = &content.fields[index];
@@ -327,8 +435,9 @@ impl Liars {
         let mut likely = self.strengths.field;
         while !open.is_empty() && self.random.chance(likely) {
             let index = open.swap_remove(self.random.index(open.len()));
-            let other = self.random.chance(30).then(|| self.alike(&content)).flatten();
-            let changes = other.is_none() || self.random.chance(50);
+            let is_earlier = self.random.chance(EARLIER_FIELD_PERCENT);
+            let other = if is_earlier { self.alike(content) } else { None };
+            let changes = other.is_none() || self.random.coin();
             if let Some(mut other) = other {
                 content.fields[index] = other.fields.swap_remove(index);
             }
@@ -337,8 +446,6 @@ impl Liars {
             }
             likely /= 2;
         }
-        self.change_members(&mut content.fields);
-        content
     }
 
     /// Puts a value in place of all others that no honest node has signed.
@@ -350,8 +457,8 @@ impl Liars {
                 open.for_each(|(_, data)| self.claim(value, data));
             }
             Data::Record(..) => {}
-            Data::List(items) if self.strengths.repeats_own && is_certificate(items) => {
-                let mut own = self.adopted(&items[0]);
+            Data::List(items) if self.proof == Proof::Own && is_certificate(items) => {
+                let mut own = self.adopted(&items[(self.seed % items.len() as u64) as usize]);
                 self.claim(value, &mut own);
                 items.fill(own);
             }
@@ -394,8 +501,10 @@ impl Liars {
     fn change(&mut self, data: &mut Data) {
         let is_value = self.values.contains(data);
         match data {
-            Data::Int(int) if !is_value || self.random.chance(30) => {
-                *int = int.saturating_add(self.random.one_of(&[-1, -1, 1, 1, 2, self.n.into()]));
+            Data::Int(int) if !is_value || self.random.chance(AS_NUMBER_PERCENT) => {
+                // Adding n gives a ballot or a view with the same leader.
+                let offset = OFFSETS.get(self.random.index(OFFSETS.len() + 1)).copied();
+                *int = int.saturating_add(offset.unwrap_or(self.n.into()));
             }
             _ if is_value => *data = self.random.one_of(&self.values),
             Data::Bool(truth) => *truth = !*truth,
@@ -411,26 +520,26 @@ impl Liars {
                     self.change(item);
                 }
             }
-            Data::List(items) if !items.is_empty() && self.random.chance(30) => {
+            Data::List(items) if !items.is_empty() && self.random.chance(REARRANGE_PERCENT) => {
                 self.rearrange(items);
             }
-            Data::Set(items) if !items.is_empty() && self.random.chance(15) => {
+            Data::Set(items) if !items.is_empty() && self.random.chance(REMOVE_PERCENT) => {
                 items.remove(self.random.index(items.len()));
             }
-            Data::Dict(pairs) if !pairs.is_empty() && self.random.chance(15) => {
+            Data::Dict(pairs) if !pairs.is_empty() && self.random.chance(REMOVE_PERCENT) => {
                 pairs.remove(self.random.index(pairs.len()));
             }
             Data::Record(_, fields) if self.is_own(fields) => {
                 for (name, data) in fields {
                     let is_fixed = FIXED.contains(&name.as_str());
-                    if name == "value" || (!is_fixed && self.random.chance(25)) {
+                    if name == "value" || (!is_fixed && self.random.chance(INNER_FIELD_PERCENT)) {
                         self.change(data);
                     }
                 }
             }
             Data::Record(..) => {}
             _ => {
-                let share = self.random.one_of(&[40, 100]);
+                let share = self.random.one_of(&PARTS);
                 for part in data.parts_mut() {
                     if self.random.chance(share) {
                         self.change(part);
@@ -457,7 +566,8 @@ impl Liars {
 
     /// The same as the first liar would have sent and signed it.
     fn adopted(&self, item: &Data) -> Data {
-        let (mut item, liar) = (item.clone(), Data::from(self.nodes[0]));
+        let mut item = item.clone();
+        let liar = Data::from(self.nodes[0]);
         let Data::Record(_, fields) = &mut item else { return item };
         for (name, data) in fields {
             match (name.as_str(), data) {
@@ -471,10 +581,17 @@ impl Liars {
 
     /// Whether only Byzantine nodes have sent and signed a record.
     fn is_own(&self, fields: &[(String, Data)]) -> bool {
-        let is_honest = |data: &Data| matches!(data, Data::Int(id) if self.nodes.iter().all(|&node| i64::from(node) != *id));
+        let is_liar = |id: i64| self.nodes.iter().any(|&node| i64::from(node) == id);
+        let is_honest = |data: &Data| matches!(*data, Data::Int(id) if !is_liar(id));
         let mut ids = fields.iter().filter(|(name, _)| name == "sender" || name == "signers");
         !ids.any(|(_, data)| data.any(&is_honest))
     }
+}
+
+/// Whether `value` is anywhere within `content`.
+fn has_value(content: &MessageContent, value: &Data) -> bool {
+    let fields = content.fields.iter().map(|(_, data)| data);
+    fields.chain([&content.value]).any(|data| data.any(&|part| part == value))
 }
 
 /// Whether these are messages or signed values.

@@ -2,7 +2,8 @@
 
 use super::exhaustive::ExhaustiveReport;
 use super::story::{StoryStep, story};
-use super::{Case, Checker, Origin, SERIES_WORK, swarm};
+use super::swarm::Swarm;
+use super::{Case, Checker, Origin, SERIES_WORK};
 use bivouac_interpreter::Problem;
 use bivouac_programs::grace;
 use bivouac_protocol::monitor::Name;
@@ -147,8 +148,8 @@ impl Checker {
     fn uses_chance(&self, runs: u32, found: Option<&Case>) -> bool {
         let end = self.work() + CHANCE_WORK;
         let runs = (0..runs.min(CHANCE_RUNS)).take_while(|_| self.work() < end);
-        let drawn = runs.map(|run| swarm::draw(self, &Origin::fresh(run)));
-        let drawn = drawn.map(|(case, source)| (case, Some(source)));
+        let drawn = runs.map(|run| Swarm::draw(self, &Origin::fresh(run)));
+        let drawn = drawn.map(|(case, swarm)| (case, Some(swarm.into_factory())));
         let mut cases = found.map(|case| (case.clone(), None)).into_iter().chain(drawn);
         cases.any(|(case, source)| self.execute(&case, source).0.uses_chance())
     }

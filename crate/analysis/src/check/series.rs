@@ -1,50 +1,41 @@
-//! A series of runs that learn from each other. It remembers how a run has reached something new,
-//! and later runs go on from there with new chance (Go-Explore; Ecoffet et al. 2021).
+//! A series of runs that learn from each other: later runs fork from where earlier ones have done
+//! something new.
 //!
 //! Series share nothing. So workers may search them in any order, with the same results.
 
-use super::swarm::{self, Random, UNIT_MAX};
+use super::novelty::{Archive, Sightings};
+use super::period::UNIT_MAX;
+use super::random::{Random, Stream};
+use super::swarm::Swarm;
 use super::{Checker, MESSAGE_STEPS, Origin};
-use bivouac_interpreter::Gauge;
 use bivouac_protocol::ProtocolRun;
-use bivouac_sim::rng::DrawState;
-use bivouac_sim::{NodeId, Tick};
+use bivouac_protocol::violation::Violation;
+use bivouac_sim::Tick;
 use serde::{Deserialize, Serialize};
-use std::cmp::Ordering::{Greater, Less};
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The most runs of a series.
 pub const SERIES_RUNS: u32 = 5_000;
-/// A series begins no run after this much [work](Series::work): about 15 s of one core.
-pub const SERIES_WORK: u64 = 600_000_000;
-/// So many runs of a series begin afresh, and after that one in `FRESH_EVERY`.
-const FRESH_RUNS: u32 = 100;
+/// A series begins no run after this much [work](Series::work): 10 to 20 s of one core.
+pub const SERIES_WORK: u64 = 160_000_000;
+/// So many runs of a series begin afresh. They show which steps are usual.
+const FRESH_RUNS: u32 = 30;
+/// After those, one run in so many does. Forks never change the inputs or the Byzantine nodes.
 const FRESH_EVERY: u32 = 4;
 /// The most runs after a finding. If termination is violated, they look for a violation of safety.
 /// If safety is, they look for an earlier violation, which has a shorter story. Then there are also
 /// at most twice as many of them as runs so far.
 const FURTHER_RUNS: u32 = 2_000;
-/// How late a run may get new chance, in usual times of a run. Its faults then end within the limit
-/// on ticks.
-const HORIZON: Tick = 8;
-/// How often a run may get new chance.
-const FORKS_MAX: usize = 8;
-/// Of so many random novelties the least visited is taken.
-const CANDIDATES: u32 = 32;
-/// A run that has a change counts as so many that go on from it. So rare changes get many runs.
-const VISITS_PER_RUN: u32 = 8;
-/// The most novelties that are remembered.
-const NOVELTIES_MAX: usize = 20_000;
-
-/// A kind of change of a node, and when it has happened in the latest of the runs with the fewest forks.
-#[derive(Debug)]
-struct Novelty {
-    origin: Origin,
-    tick: Tick,
-    /// How many runs have had it, or have gone on from it.
-    visits: u32,
-}
+/// How late a run may fork, in usual times of a run. Later forks cost more, and mostly find the same.
+const HORIZON: Tick = 12;
+/// The latest tick of a fork. Its faults then end within the limit on ticks.
+const HORIZON_MAX: Tick = 8 * UNIT_MAX;
+/// How often a run keeps its full length. A program with heartbeats idles for most of that time, but
+/// some bugs show only late.
+const FULL_LENGTH_PERCENT: u64 = 6;
+/// For how long the other runs go on after their last fault, in usual times of a run: for one
+/// recovery, or for several.
+const TAILS: [Tick; 2] = [4, 12];
 
 /// A search in some runs, which are tried in order until they or [`SERIES_WORK`] are used up. As JSON
 /// it is its result so far, without what it has learned.
@@ -61,52 +52,12 @@ pub struct Series {
     /// The share of its runs or of its work that is used up, whichever is greater.
     pub done: f32,
     #[serde(skip)]
-    novelties: Vec<Novelty>,
-    /// Their indices, by the hash of the change.
-    #[serde(skip)]
-    indices: BTreeMap<u64, usize>,
+    archive: Archive,
     /// The run with the earliest violation of safety so far, or else the first one that blocks.
     pub finding: Option<Origin>,
     /// The tick of that violation of safety, or else the greatest one.
     #[serde(skip)]
     earliest: Tick,
-}
-
-/// The changes in one run.
-#[derive(Default)]
-struct Changes {
-    /// The gauges of each node after its last handler.
-    nodes: BTreeMap<NodeId, Vec<Gauge>>,
-    /// When each kind of change has happened first.
-    first: BTreeMap<u64, Tick>,
-}
-
-impl Changes {
-    /// The kind of a change says which gauge has moved in which direction, whether other nodes now
-    /// have lower and higher levels, and how many nodes have decided. After the last decision
-    /// no change counts.
-    fn note(&mut self, run: &dyn ProtocolRun) {
-        let mut gauges = Vec::new();
-        let Some(node) = run.gauges(&mut gauges) else { return };
-        let (before, engine) = (self.nodes.remove(&node).unwrap_or_default(), run.engine());
-        let decided = engine.trace().tally().decided.iter().flatten().count() as u64;
-        if decided == engine.trace().tally().decided.len() as u64 {
-            return;
-        }
-        for (_, new) in
-            gauges.iter().enumerate().filter(|&(index, new)| before.get(index) != Some(new))
-        {
-            let order = |all: &Vec<Gauge>| {
-                Some(all.iter().find(|it| it.path == new.path)?.level.cmp(&new.level))
-            };
-            let Some(old) = order(&before).filter(|it| it.is_ne()) else { continue };
-            let has = |wanted| self.nodes.values().any(|other| order(other) == Some(wanted));
-            let facts = [old == Less, has(Less), has(Greater)].map(u64::from);
-            let kind = DrawState::new(new.path, 0).by(&facts).by(&[decided]);
-            self.first.entry(kind.bits()).or_insert(engine.now());
-        }
-        self.nodes.insert(node, gauges);
-    }
 }
 
 /// The work of a run so far, in steps of a program.
@@ -129,8 +80,7 @@ impl Series {
             tried: 0,
             work: 0,
             done: 0.0,
-            novelties: Vec::new(),
-            indices: BTreeMap::new(),
+            archive: Archive::default(),
             finding: None,
             earliest: Tick::MAX,
         }
@@ -159,27 +109,14 @@ impl Series {
         }
         if self.is_over() {
             // A long search keeps thousands of series.
-            self.novelties = Vec::new();
-            self.indices.clear();
+            self.archive = Archive::default();
         }
         self.is_over()
     }
 
     fn try_one(&mut self, checker: &Checker, run: u32) {
-        let origin = self.continuation(checker, run).unwrap_or_else(|| Origin::fresh(run));
-        let (case, source) = swarm::draw(checker, &origin);
-        let (mut changes, horizon) =
-            (Changes::default(), HORIZON * checker.scale.usual.min(UNIT_MAX));
-        let note = |run: &dyn ProtocolRun| {
-            if run.engine().now() <= horizon {
-                changes.note(run);
-            }
-        };
-        let (run, violation) = checker.observe(&case, Some(source), note);
-        self.tried += 1;
-        self.work += work(&*run);
-        self.remember(&origin, changes);
-        let Some(violation) = violation else { return };
+        let origin = self.origin(checker, run);
+        let Some(violation) = self.execute(checker, &origin) else { return };
         let (tick, further) = if violation.is_liveness() {
             (Tick::MAX, FURTHER_RUNS)
         } else {
@@ -187,39 +124,51 @@ impl Series {
         };
         if tick < self.earliest || self.finding.is_none() {
             self.runs.end = self.runs.end.min(self.runs.start.saturating_add(further));
-            (self.finding, self.earliest) = (Some(origin), tick);
+            self.finding = Some(origin);
+            self.earliest = tick;
         }
     }
 
-    /// A run that goes on from a novelty.
-    fn continuation(&mut self, checker: &Checker, run: u32) -> Option<Origin> {
-        if self.tried < FRESH_RUNS || self.novelties.is_empty() || run.is_multiple_of(FRESH_EVERY) {
-            return None;
+    /// Where the run with the number `run` comes from.
+    fn origin(&mut self, checker: &Checker, run: u32) -> Origin {
+        if self.tried < FRESH_RUNS || run.is_multiple_of(FRESH_EVERY) {
+            return Origin::fresh(run);
         }
-        let mut random = Random::new(checker.base.seed, &[run.into(), 3]);
-        let some = (0..CANDIDATES).map(|_| random.index(self.novelties.len()));
-        let index = some.min_by_key(|&index| self.novelties[index].visits)?;
-        let Novelty { origin, tick, visits } = &mut self.novelties[index];
-        *visits += 1;
-        let forks = origin.forks.iter().copied().filter(|fork| fork.0 < *tick);
-        Some(Origin { first: origin.first, forks: forks.chain([(*tick, run)]).collect() })
+        let mut random = Random::of_run(checker.base.seed, run, Stream::Parent);
+        self.archive.fork(run, &mut random).unwrap_or_else(|| Origin::fresh(run))
     }
 
-    /// A run that has a change after its last fork visits it.
-    fn remember(&mut self, origin: &Origin, changes: Changes) {
-        let start = origin.forks.last().map_or(0, |fork| fork.0);
-        let may_fork = origin.forks.len() < FORKS_MAX;
-        for (kind, tick) in changes.first.into_iter().filter(|&(_, tick)| tick > start) {
-            if let Some(&index) = self.indices.get(&kind) {
-                let known = &mut self.novelties[index];
-                known.visits += VISITS_PER_RUN;
-                if origin.forks.len() <= known.origin.forks.len() {
-                    (known.origin, known.tick) = (origin.clone(), tick);
-                }
-            } else if may_fork && self.novelties.len() < NOVELTIES_MAX {
-                self.indices.insert(kind, self.novelties.len());
-                self.novelties.push(Novelty { origin: origin.clone(), tick, visits: 0 });
+    /// Runs `origin`, counts it and learns from it. Returns what it violates.
+    fn execute(&mut self, checker: &Checker, origin: &Origin) -> Option<Violation> {
+        let (case, swarm) = Swarm::draw(checker, origin);
+        let stable = swarm.stable();
+        let tail = tail(checker, origin.run());
+        let horizon = (HORIZON * checker.scale.usual).min(HORIZON_MAX);
+        let has_goal = checker.has_goal();
+        let mut sightings = Sightings::new(has_goal && swarm.has_early_timers());
+        let goes_on = |run: &dyn ProtocolRun| {
+            let now = run.engine().now();
+            if now <= horizon {
+                sightings.note(run);
             }
-        }
+            let last_fault = stable.max(run.engine().faults().stable());
+            let is_waiting = has_goal && run.terminated().is_none();
+            is_waiting || tail.is_none_or(|tail| now <= last_fault + tail)
+        };
+        let (run, violation) = checker.observe(&case, Some(swarm.into_factory()), goes_on);
+        self.tried += 1;
+        self.work += work(&*run);
+        self.archive.remember(origin, sightings);
+        violation
     }
+}
+
+/// For how many ticks the run with the number `run` goes on after its last fault, if it waits for
+/// nothing. `None` if it has its full length.
+fn tail(checker: &Checker, run: u32) -> Option<Tick> {
+    let mut random = Random::of_run(checker.base.seed, run, Stream::Length);
+    if checker.is_plain(run) || random.chance(FULL_LENGTH_PERCENT) {
+        return None;
+    }
+    Some(checker.scale.usual * random.one_of(&TAILS))
 }

@@ -2,9 +2,11 @@
 
 use super::vocabulary::Vocabulary;
 use super::{Case, Checker, swarm};
+use bivouac_interpreter::Problem;
 use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
 use bivouac_protocol::run::refusal;
+use bivouac_protocol::violation::Violation;
 use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, first_line, with_first_line};
 use bivouac_scenario::params::{Role, TICKS_MAX};
@@ -19,6 +21,14 @@ use std::sync::Arc;
 const SAMPLES: u32 = 9;
 /// So many of the first nodes, and the last one, are each crashed in a further run.
 const CRASHED_MAX: NodeId = 4;
+/// The deadline is at least so many usual times of a run. The [grace](bivouac_programs::grace) after
+/// termination is then one usual time.
+pub(super) const DEADLINE_USUAL: Tick = 100;
+/// The deadline is at least so many times the slowest run, which has waited for a time-out already.
+pub(super) const DEADLINE_SLOWEST: Tick = 10;
+/// While runs are measured, the deadline is at least so many of the longest timer. A time-out may be
+/// counted in many short timers.
+const MEASURING_TIMERS: Tick = 400;
 /// The latest deadline that the checker sets. Its delays can last as long, so no program outwaits
 /// them.
 const DEADLINE_MAX: Tick = TICKS_MAX / 2;
@@ -71,7 +81,7 @@ fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
         (true, true, _) => refuse(settings, "strategy", Allowed::Unchosen),
         (false, true, _) => Ok(settings.word("strategy").into_iter().collect()),
         (false, false, Some(ParamType::Choice { values })) => {
-            Ok(values.iter().flat_map(|&it| [it, "honest"]).collect())
+            Ok(values.iter().flat_map(|&name| [name, "honest"]).collect())
         }
         _ => Ok(vec!["honest"]),
     }
@@ -159,6 +169,14 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     Scenario::of(given.registry, settings)
 }
 
+/// Whether a run has used up its steps or its memory. Every program does that if it runs for long enough.
+fn is_out_of_budget(violation: &Violation) -> bool {
+    violation.error.as_ref().is_some_and(|error| {
+        let Allowed::ProgramError { problem, .. } = &error.allowed else { return false };
+        matches!(problem, Problem::RunSteps { .. } | Problem::RunMemory { .. })
+    })
+}
+
 impl Checker {
     /// The checker of a scenario's text. Its `seed` is that of the search.
     ///
@@ -166,7 +184,8 @@ impl Checker {
     /// The text is wrong, states no model, sets faults, or has too many messages.
     pub fn new(registry: &'static Registry, text: &str) -> Result<Self, Errors> {
         let given = Scenario::parse(registry, &complete(registry, text))?;
-        let (base, strategies) = (base(&given)?, strategies(&given)?);
+        let base = base(&given)?;
+        let strategies = strategies(&given)?;
         if let Some(error) = refusal(&base, Record::Everything) {
             return Err(vec![error]);
         }
@@ -187,14 +206,16 @@ impl Checker {
             return refuse(&checker.base.settings, "timing", Allowed::Synchronous);
         }
         let sets_deadline = checker.is_program() && !given.settings.has("deadline");
+        let delays = USUAL_DELAYS * checker.base.network.delay;
+        let generous = delays.max(MEASURING_TIMERS * first.engine().longest_timer());
         if sets_deadline {
-            let usual = USUAL_DELAYS * checker.base.network.delay;
-            let generous = usual.max(400 * first.engine().longest_timer());
             checker.set_deadline(generous)?;
         }
         checker.scale = checker.measure(first.engine().announces_rounds());
         if sets_deadline {
-            checker.set_deadline((100 * checker.scale.usual).max(10 * checker.scale.slowest))?;
+            let Scale { usual, slowest, .. } = checker.scale;
+            let usual = usual.max(checker.time_without_deadline(generous)?);
+            checker.set_deadline((DEADLINE_USUAL * usual).max(DEADLINE_SLOWEST * slowest))?;
         }
         Ok(checker)
     }
@@ -208,10 +229,30 @@ impl Checker {
         Ok(())
     }
 
+    /// The time that a run without faults needs to fail, or with `stop=quiet` to come to rest. It is 0
+    /// if it does neither within `limit` ticks. A deadline ends a run soon after termination, so it
+    /// could hide what the same run shows without one.
+    fn time_without_deadline(&self, limit: Tick) -> Result<Tick, Errors> {
+        let mut settings = self.base.settings.clone();
+        settings.forget("deadline");
+        let scenario = Scenario::of(self.base.registry, settings)?;
+        let mut run = scenario.protocol.start(&scenario, Record::SumsOnly);
+        while run.engine().now() <= limit && !run.has_failed() && !run.advance(1) {}
+        let now = run.engine().now();
+        let is_at_rest = now <= limit && run.engine().is_open();
+        let waits_for_rest = scenario.config::<ProgramConfig>().stop == Stop::Quiet;
+        let counts = match run.judge(&scenario).failure() {
+            Some(violation) if run.has_failed() => !is_out_of_budget(violation),
+            _ => is_at_rest && waits_for_rest,
+        };
+        Ok(if counts { now + 1 } else { 0 })
+    }
+
     /// A run without faults, or with a node that never starts. That of a program is stopped at
     /// termination: timers that go on growing would lengthen the deadline, and with it each other.
     fn sample(&self, run: u32, crashed: Option<NodeId>) -> Box<dyn ProtocolRun> {
-        let schedule = Vec::from_iter(crashed.map(|it| ScheduleEntry::At(0, Action::Crash(it))));
+        let schedule =
+            Vec::from_iter(crashed.map(|node| ScheduleEntry::At(0, Action::Crash(node))));
         let case = Case { schedule, ..swarm::without_faults(self, run) };
         let mut run = self.start(&case, self.is_program().then(|| self.vocabulary.listener())).0;
         while !(run.advance(1)
@@ -222,7 +263,8 @@ impl Checker {
     }
 
     fn measure(&self, has_rounds: bool) -> Scale {
-        let (mut times, mut terminates) = (Vec::new(), false);
+        let mut times = Vec::new();
+        let mut terminates = false;
         for run in (0..SAMPLES).map(|run| self.sample(run, None)) {
             let engine = run.engine();
             let at_rest = (engine.is_open() && !run.has_failed()).then(|| engine.now());

@@ -1,0 +1,487 @@
+//! The faults of one period of a run: from its start or from a fork, until the next fork.
+//!
+//! Each period switches on a random subset of the faults that the model allows, each with a random
+//! strength (swarm testing; Groce et al. 2012). So most tables here have zeros: a fault that is always
+//! on would keep runs from the states in which another one matters.
+
+use super::lies::{self, Liars};
+use super::random::{Random, Stream};
+use super::setup::{DEADLINE_SLOWEST, DEADLINE_USUAL};
+use super::{Case, Checker, Fork};
+use bivouac_interpreter::Data;
+use bivouac_programs::MessageContent;
+use bivouac_scenario::model::{FaultKind, Model};
+use bivouac_scenario::params::TICKS_MAX;
+use bivouac_sim::engine::Outgoing;
+use bivouac_sim::rng::DrawState;
+use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
+use bivouac_sim::{NodeId, Tick};
+use std::collections::BTreeSet;
+
+// Strengths: probabilities in per cent, of which a period draws one from each table.
+
+/// That a message is delayed by itself. This reorders messages that are alike.
+const SINGLE: [u64; 4] = [0, 0, 10, 40];
+/// That a whole [class](Grouping) is delayed. It is mostly on, because a quorum hides single delays.
+const CLASS: [u64; 4] = [0, 30, 50, 70];
+/// That a node is cut off when it first sends a message of some content, as a new leader does.
+const ISOLATION: [u64; 4] = [0, 0, 15, 40];
+/// That a delayed message is lost. A node misses a phase only if all its messages are.
+const LOSS: [u64; 4] = [0, 50, 100, 100];
+/// That a message arrives twice. It is mostly off, because duplicates multiply the work.
+const DUPLICATE: [u64; 3] = [0, 0, 20];
+/// That a faulty node crashes while it sends a message. A low strength gives late crashes.
+const CRASH: [u64; 4] = [0, 2, 10, 25];
+/// The same if nodes can restart. It is mostly off, because a node that stays down cannot restart.
+const CRASH_BESIDE_RESTARTS: [u64; 6] = [0, 0, 0, 0, 2, 20];
+/// The same for a Byzantine node. It is seldom on, because a node that is down tells no lies.
+const CRASH_BESIDE_LIES: [u64; 8] = [0, 0, 0, 0, 0, 0, 0, 10];
+/// That a faulty node restarts after a handler. A high strength hits the short time after a vote.
+const RESTART: [u64; 4] = [0, 0, 5, 30];
+/// That some timer fires early after a handler. It makes rival leaders. It is often off, because only
+/// a run without early timers can be blamed for missing the deadline.
+const EARLY: [u64; 5] = [0, 0, 10, 35, 35];
+/// The most timers that fire early in a period. Each causes handlers, which would fire further ones.
+const EARLY_MAX: u64 = 8;
+
+/// In so many per cent of the periods with clients, delays are rare. A stale read needs one slow
+/// phase or one isolated node while other commands complete. With frequent delays, few do.
+const RARE_DELAYS_PERCENT: u64 = 60;
+/// The strengths `single`, `class` and `isolation` of such a period.
+const RARE_DELAYS: [(u64, u64, u64); 4] = [(0, 15, 0), (5, 15, 0), (0, 0, 4), (0, 10, 2)];
+
+// Times. Their unit is mostly the usual time of a run.
+
+/// The longest unit. With it, the faults of a run end within the limit on ticks.
+pub(super) const UNIT_MAX: Tick = TICKS_MAX / 200;
+/// How often the unit is the time of the slowest run, so that delays outlast a long time-out.
+const SLOWEST_UNIT_PERCENT: u64 = 10;
+/// How often the unit is divided by [`BRIEF_DIVISOR`]. Such runs are cheap, and their delays reorder
+/// the messages of one phase.
+const BRIEF_UNIT_PERCENT: u64 = 30;
+const BRIEF_DIVISOR: Tick = 3;
+/// For how many units a period has faults: for one change of leader, for some, or for many.
+const LENGTHS: [Tick; 3] = [2, 5, 12];
+/// The longest delay, in thirds of a unit: less than a time-out, about one, or several.
+const LONGEST_DELAY_THIRDS: [Tick; 3] = [1, 6, 27];
+/// The delays of a message in about two round trips, which is one step of most algorithms.
+const STEP_DELAYS: Tick = 4;
+
+/// How often a run starts with a partition, so that some nodes fall far behind.
+const FIRST_PARTITION_PERCENT: u64 = 12;
+/// How often that partition lasts until the deadline, and so outlasts most time-outs. It is costly.
+const LONG_PARTITION_PERCENT: u64 = 10;
+/// How often a fork starts with a partition. By then the nodes have something to disagree about.
+const FORK_PARTITION_PERCENT: u64 = 30;
+
+/// Which messages form a class, whose members are all delayed or all on time.
+#[derive(Clone, Copy, Debug)]
+enum Grouping {
+    /// One sender and one content: a broadcast is late for all.
+    Broadcast,
+    /// One sender, one content and one receiver: a broadcast is late for some.
+    Message,
+    /// One content and one receiver: a node misses a whole phase.
+    Phase,
+    /// One sender and one receiver: a link fails in one direction.
+    Link,
+}
+
+/// Links are the rarest, because partitions have a similar effect.
+const GROUPINGS: [Grouping; 7] = {
+    use Grouping::{Broadcast, Link, Message, Phase};
+    [Broadcast, Broadcast, Message, Message, Phase, Phase, Link]
+};
+
+/// What a fork does with the network.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum ForkKind {
+    /// It draws all faults anew, also those of the messages that have not arrived.
+    Redraw,
+    /// The faults go on as they are. So one run's timing meets new lies, or a crash.
+    Prolong,
+    /// The messages that have not arrived are held back, and new ones are on time. So the nodes go on
+    /// quickly from what each of them knows, and nobody learns what has just happened.
+    Freeze,
+}
+
+/// A bug mostly needs quick progress after a rare state, which new faults seldom allow.
+const FORK_KINDS: [ForkKind; 5] = {
+    use ForkKind::{Freeze, Prolong, Redraw};
+    [Redraw, Redraw, Prolong, Freeze, Freeze]
+};
+
+// The actor of a fork is the node whose handler has done something new.
+
+/// How often a freeze also holds back all that is on its way to other nodes than the actor. Then the
+/// actor alone has seen a quorum.
+const ONLY_ACTOR_PERCENT: u64 = 60;
+/// How often the actor is cut off, before it can tell the others.
+const CUT_OFF_ACTOR_PERCENT: u64 = 20;
+/// How often the actor is the first choice among the nodes that may crash, for the same reason.
+const SUSPECT_ACTOR_PERCENT: u64 = 50;
+/// How often a fork crashes a node. A crash shows that what the others know is not enough.
+const FORK_CRASH_PERCENT: u64 = 50;
+/// The same if the fork has new crashes of its own, or if the node would be a liar.
+const RARE_FORK_CRASH_PERCENT: u64 = 25;
+/// How often that node restarts, if it can. Other restarts are frequent, so it mostly stays down.
+const FORK_RESTART_PERCENT: u64 = 25;
+/// How often the liars go on as they are. So one run's lies meet a new timing.
+const KEEP_LIES_PERCENT: u64 = 25;
+/// How often a fork has no early timers if its run has had none. See [`EARLY`].
+const KEEP_TIMERS_PERCENT: u64 = 70;
+
+/// How likely each kind of fault is in one period, in per cent. Each has its table above.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Strengths {
+    single: u64,
+    class: u64,
+    isolation: u64,
+    loss: u64,
+    duplicate: u64,
+    pub(super) crash: u64,
+    pub(super) restart: u64,
+    early: u64,
+    /// Whether requests and replies are neither delayed nor lost.
+    spares_clients: bool,
+}
+
+impl Strengths {
+    fn new(checker: &Checker, random: &mut Random) -> Self {
+        let model = checker.model();
+        let crash: &[u64] = match model.faults {
+            FaultKind::Crash => &CRASH,
+            FaultKind::Restart => &CRASH_BESIDE_RESTARTS,
+            FaultKind::Byzantine => &CRASH_BESIDE_LIES,
+        };
+        let mut draw = |allowed, table: &[u64]| if allowed { random.one_of(table) } else { 0 };
+        let mut strengths = Self {
+            single: draw(is_unreliable(model), &SINGLE),
+            class: draw(is_unreliable(model), &CLASS),
+            isolation: draw(is_unreliable(model), &ISOLATION),
+            // A synchronous network can lose a message, but not delay it.
+            loss: if model.asynchronous { draw(model.lossy, &LOSS) } else { 100 },
+            duplicate: draw(model.lossy, &DUPLICATE),
+            crash: draw(true, crash),
+            restart: draw(model.faults == FaultKind::Restart, &RESTART),
+            // Only the timers of programs can be fired.
+            early: draw(model.asynchronous && checker.is_program(), &EARLY),
+            spares_clients: false,
+        };
+        let has_clients = checker.clients() > 0 && checker.base.n > 1;
+        if has_clients && is_unreliable(model) && random.chance(RARE_DELAYS_PERCENT) {
+            (strengths.single, strengths.class, strengths.isolation) = random.one_of(&RARE_DELAYS);
+            strengths.spares_clients = true;
+        }
+        strengths
+    }
+}
+
+/// Whether the network may delay or lose messages.
+pub(super) fn is_unreliable(model: &Model) -> bool {
+    model.asynchronous || model.lossy
+}
+
+/// Some nodes are cut off from the others.
+#[derive(Clone, Debug, Default)]
+struct Partition {
+    side: Vec<NodeId>,
+    until: Tick,
+}
+
+/// What a fork does with the messages that have not arrived when it begins.
+#[derive(Clone, Copy, Debug)]
+enum Pending {
+    /// They count as sent at that moment.
+    Redrawn,
+    /// They arrive when its faults end.
+    Held,
+    Lost,
+}
+
+/// A crash at a time, and not at a message. It hits any node that may crash.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct TimedCrash {
+    pub(super) tick: Tick,
+    pub(super) restarts: bool,
+}
+
+/// The faults of a period, and the state of its network.
+#[derive(Clone, Debug)]
+pub(super) struct Period {
+    /// Each message and each handler begins it anew. So one choice does not shift the later ones, and
+    /// a fork repeats its parent's run wherever it changes nothing.
+    pub(super) random: Random,
+    pub(super) seed: u64,
+    n: u32,
+    /// How many clients a program has. They never fail, and no partition cuts them off.
+    clients: u32,
+    pub(super) asynchronous: bool,
+    /// How long a message usually takes.
+    usual_delay: Tick,
+    pub(super) strengths: Strengths,
+    pub(super) start: Tick,
+    /// The stabilisation time (GST). From then on, only Byzantine nodes cause new faults.
+    pub(super) stable: Tick,
+    longest_delay: Tick,
+    /// The longest time until a restart.
+    pub(super) downtime: Tick,
+    grouping: Grouping,
+    /// The hashes of the contents that each node has sent.
+    sent: BTreeSet<(NodeId, u64)>,
+    partition: Partition,
+    /// Whether a partition of the period before goes on.
+    keeps_partition: bool,
+    pending: Pending,
+    /// For each node: a message that it was sent within so many ticks before `start` is still pending.
+    lags: Vec<Tick>,
+    /// The nodes that become faulty in place of those that have not crashed yet, the first choice first.
+    pub(super) suspects: Vec<NodeId>,
+    pub(super) timed_crash: Option<TimedCrash>,
+    early_left: u64,
+    pub(super) liars: Liars,
+}
+
+impl Period {
+    /// A period with new faults from the tick `start` on. `seed` is that of its classes and liars.
+    pub(super) fn new(
+        checker: &Checker,
+        case: &Case,
+        start: Tick,
+        seed: u64,
+        mut random: Random,
+    ) -> Self {
+        let n = checker.base.n;
+        let usual_delay = checker.base.network.delay;
+        let is_unreliable = is_unreliable(checker.model());
+        let strengths = Strengths::new(checker, &mut random);
+        let is_slowest = random.chance(SLOWEST_UNIT_PERCENT);
+        let unit = if is_slowest { checker.scale.slowest } else { checker.scale.usual };
+        let is_brief = is_unreliable && random.chance(BRIEF_UNIT_PERCENT);
+        let unit = unit.min(UNIT_MAX).div_ceil(if is_brief { BRIEF_DIVISOR } else { 1 });
+        let mut stable = start + unit * random.one_of(&LENGTHS);
+        let longest_delay = (unit * random.one_of(&LONGEST_DELAY_THIRDS)).div_ceil(3);
+
+        let mut partition = Partition::default();
+        let percent = if start == 0 { FIRST_PARTITION_PERCENT } else { FORK_PARTITION_PERCENT };
+        if is_unreliable && random.chance(percent) {
+            // Much later than the deadline, a node that catches up would use up its steps.
+            if start == 0 && random.chance(LONG_PARTITION_PERCENT) {
+                let usual = checker.scale.usual.min(UNIT_MAX);
+                stable = (DEADLINE_USUAL * usual).max(DEADLINE_SLOWEST * unit);
+            }
+            let side = (0..n).filter(|_| random.coin()).collect();
+            partition = Partition { side, until: stable };
+        }
+
+        // In half of the periods, one node has missed the last step or the last unit of time.
+        let lag_max = random.one_of(&[1, 1, STEP_DELAYS * usual_delay, unit]);
+        let mut lags = vec![0; n as usize];
+        let lagging = random.index(lags.len());
+        lags[lagging] = random.below(lag_max);
+        Self {
+            seed,
+            n,
+            clients: checker.clients(),
+            asynchronous: checker.model().asynchronous,
+            usual_delay,
+            strengths,
+            start,
+            stable,
+            longest_delay,
+            // Most restarts are at once, so that the node still gets the answers to what it has sent.
+            downtime: random.one_of(&[1, 1, longest_delay]),
+            grouping: random.one_of(&GROUPINGS),
+            sent: BTreeSet::new(),
+            partition,
+            keeps_partition: false,
+            pending: Pending::Redrawn,
+            lags,
+            suspects: Vec::new(),
+            timed_crash: None,
+            early_left: 1 + seed % EARLY_MAX,
+            liars: Liars::new(checker, case, seed, lies::COHERENT_PERCENT),
+            random,
+        }
+    }
+
+    /// The period that begins at `fork`, after the periods `earlier`.
+    pub(super) fn of_fork(checker: &Checker, case: &Case, fork: Fork, earlier: &[Self]) -> Self {
+        let model = checker.model();
+        let before = earlier.last().expect("a run has a first period");
+        let mut random = Random::of_run(checker.base.seed, fork.run, Stream::Fork);
+        let kind = if is_unreliable(model) { random.one_of(&FORK_KINDS) } else { ForkKind::Redraw };
+        let seed = random.below(u64::MAX);
+        let mut period = Self::new(checker, case, fork.tick, seed, Random::new(seed, &[fork.tick]));
+        match kind {
+            ForkKind::Redraw => {}
+            ForkKind::Prolong => period.prolong(before),
+            ForkKind::Freeze => period.freeze(checker, case, fork.actor, &mut random),
+        }
+        if kind != ForkKind::Redraw {
+            let loses = model.lossy && random.coin();
+            period.pending = if loses { Pending::Lost } else { Pending::Held };
+        }
+        if is_unreliable(model) && random.chance(CUT_OFF_ACTOR_PERCENT) {
+            period.partition = Partition { side: vec![fork.actor], until: period.stable };
+        }
+        if !earlier.iter().any(Self::has_early_timers) && random.chance(KEEP_TIMERS_PERCENT) {
+            period.strengths.early = 0;
+        }
+        if random.chance(KEEP_LIES_PERCENT) {
+            period.liars = before.liars.clone();
+        }
+        let is_rare = kind == ForkKind::Redraw || model.faults == FaultKind::Byzantine;
+        if random.chance(if is_rare { RARE_FORK_CRASH_PERCENT } else { FORK_CRASH_PERCENT }) {
+            period.plan_crash(model, &mut random);
+        }
+        if model.faults != FaultKind::Byzantine {
+            period.suspects = random.shuffled(checker.untrusted());
+            if random.chance(SUSPECT_ACTOR_PERCENT) {
+                period.suspects.sort_by_key(|&node| node != fork.actor);
+            }
+        }
+        period
+    }
+
+    /// See [`ForkKind::Prolong`].
+    fn prolong(&mut self, before: &Self) {
+        self.seed = before.seed;
+        self.strengths = before.strengths.clone();
+        self.grouping = before.grouping;
+        self.longest_delay = before.longest_delay;
+        self.partition = Partition::default();
+        self.keeps_partition = true;
+    }
+
+    /// See [`ForkKind::Freeze`].
+    fn freeze(&mut self, checker: &Checker, case: &Case, actor: NodeId, random: &mut Random) {
+        // What the actor sends in its handler belongs to the period before, so it can be pending.
+        self.start += 1;
+        self.strengths = Strengths { loss: self.strengths.loss, ..Strengths::default() };
+        self.partition = Partition::default();
+        self.keeps_partition = random.coin();
+        self.liars = Liars::new(checker, case, self.seed, lies::FROZEN_COHERENT_PERCENT);
+        if random.chance(ONLY_ACTOR_PERCENT) {
+            let in_flight = self.usual_delay * (1_000 + checker.base.network.jitter_pm) / 1_000;
+            for (node, lag) in (0..).zip(&mut self.lags) {
+                *lag = if node == actor { 0 } else { in_flight.max(*lag) };
+            }
+        }
+    }
+
+    /// A node crashes at once, within the next step, or at any time of the period.
+    fn plan_crash(&mut self, model: &Model, random: &mut Random) {
+        let within = random.one_of(&[1, STEP_DELAYS * self.usual_delay, self.stable - self.start]);
+        self.timed_crash = Some(TimedCrash {
+            tick: self.start + random.below(within),
+            restarts: model.faults == FaultKind::Restart && random.chance(FORK_RESTART_PERCENT),
+        });
+    }
+
+    /// Takes over from the period before it, when the run reaches its start.
+    pub(super) fn inherit(&mut self, before: Self) {
+        if self.keeps_partition && before.partition.until > self.start {
+            self.partition = Partition { until: self.stable, ..before.partition };
+        }
+        self.liars.inherit(before.liars);
+    }
+
+    pub(super) fn has_early_timers(&self) -> bool {
+        self.strengths.early > 0
+    }
+
+    /// For how many ticks the network delays `message`, beside its usual time.
+    pub(super) fn delay(&mut self, message: &Outgoing) -> Tick {
+        let Outgoing { now, id: MessageId { from, to, .. }, .. } = *message;
+        let is_client = |node| (self.n..self.n + self.clients).contains(&node);
+        let is_between_nodes = !is_client(from) && !is_client(to);
+        if now >= self.stable || (!is_between_nodes && self.strengths.spares_clients) {
+            return 0;
+        }
+        let content = content_hash(message);
+        if !is_client(from)
+            && self.sent.insert((from, content))
+            && self.random.chance(self.strengths.isolation)
+        {
+            let until = now + self.random.below(self.longest_delay);
+            self.partition = Partition { side: vec![from], until };
+        }
+        let class = match self.grouping {
+            Grouping::Broadcast => [content, from.into(), 0],
+            Grouping::Message => [content, from.into(), to.into()],
+            Grouping::Phase => [content, 0, to.into()],
+            Grouping::Link => [0, from.into(), to.into()],
+        };
+        let mut of_class = Random::new(!self.seed, &class);
+        let Partition { side, until } = &self.partition;
+        if is_between_nodes && now < *until && side.contains(&from) != side.contains(&to) {
+            until - now
+        } else if of_class.chance(self.strengths.class) {
+            of_class.below(self.longest_delay)
+        } else if self.random.chance(self.strengths.single) {
+            self.random.below(self.longest_delay)
+        } else {
+            0
+        }
+    }
+
+    /// The delay of `message` in ticks; `None` if it is lost.
+    pub(super) fn fate(&mut self, message: &Outgoing) -> Option<Tick> {
+        let delay = self.delay(message);
+        let is_lost = delay > 0 && self.random.chance(self.strengths.loss);
+        (!is_lost).then_some(delay)
+    }
+
+    /// The [fate](Self::fate) of a `message` that is sent before this period, and has had `fate` so far.
+    pub(super) fn revise(&mut self, message: &Outgoing, fate: Option<Tick>) -> Option<Tick> {
+        let lag = self.lags.get(message.id.to as usize).copied().unwrap_or(0);
+        let has_arrived = fate.is_some_and(|delay| message.now + delay + lag < self.start);
+        if has_arrived || !self.asynchronous {
+            return fate;
+        }
+        match self.pending {
+            Pending::Redrawn => {
+                let delay = self.fate(&Outgoing { now: self.start, ..*message })?;
+                Some(self.start - message.now + delay)
+            }
+            Pending::Held => fate.map(|_| self.stable - message.now),
+            Pending::Lost => None,
+        }
+    }
+
+    /// Perhaps a second copy of a message that is sent at `now`: right after the first, or much later.
+    pub(super) fn duplicate(&mut self, now: Tick) -> Option<MessageFault> {
+        if now >= self.stable || !self.random.chance(self.strengths.duplicate) {
+            return None;
+        }
+        let is_late = self.asynchronous && self.random.coin();
+        let delay = if is_late { self.random.below(self.longest_delay) } else { 0 };
+        Some(MessageFault::Duplicate(1 + delay))
+    }
+
+    /// Perhaps a timer that fires within a round trip. Until stabilisation, clocks run at any speed.
+    pub(super) fn early_timer(&mut self, now: Tick) -> Option<ScheduleEntry> {
+        if now >= self.stable || self.early_left == 0 || !self.random.chance(self.strengths.early) {
+            return None;
+        }
+        self.early_left -= 1;
+        let node = self.random.below(self.n.into()) as NodeId;
+        let tick = now + 1 + self.random.below(2 * self.usual_delay);
+        Some(ScheduleEntry::At(tick, Action::Timeout(node, String::new())))
+    }
+}
+
+/// A hash of a message's round, value, strings and whole numbers, also those in a ballot.
+fn content_hash(message: &Outgoing) -> u64 {
+    let start = DrawState::new(message.view.value.0.into(), message.view.key.round().into());
+    let text =
+        |hash, text: &str| text.bytes().fold(hash, |hash: DrawState, byte| hash.by(&[byte.into()]));
+    let field = |hash: DrawState, (_, data): &(String, Data)| match data {
+        Data::Int(int) => hash.by(&[int.cast_unsigned()]),
+        Data::Text(name) | Data::Name(name) => text(hash, name),
+        Data::Tuple(_) | Data::Instance(..) => text(hash, &data.to_string()),
+        _ => hash,
+    };
+    MessageContent::fields_of(message.message).iter().fold(start, field).bits()
+}

@@ -1,0 +1,59 @@
+//! The random choices of a search. All follow from its seed.
+
+use bivouac_sim::rng::{Draws, Purpose, below};
+
+/// The RNG streams of a run. A further draw from one of them does not shift the others.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Stream {
+    Inputs,
+    Faults,
+    /// The crashes that are planned before the run begins.
+    Crashes,
+    /// The earlier run that it forks from.
+    Parent,
+    Fork,
+    Length,
+}
+
+/// A stream of choices. Probabilities are in per cent.
+#[derive(Clone, Debug)]
+pub(super) struct Random(Draws);
+
+impl Random {
+    /// The same seed and counters give the same choices.
+    pub(super) fn new(seed: u64, counters: &[u64]) -> Self {
+        Self(Draws::new(seed, Purpose::SEARCH, counters))
+    }
+
+    /// A stream of the run with the number `run`, in the search with this `seed`.
+    pub(super) fn of_run(seed: u64, run: u32, stream: Stream) -> Self {
+        Self::new(seed, &[run.into(), stream as u64])
+    }
+
+    pub(super) fn below(&mut self, limit: u64) -> u64 {
+        below(limit, self.0.next_u64())
+    }
+
+    pub(super) fn index(&mut self, length: usize) -> usize {
+        self.below(length as u64) as usize
+    }
+
+    pub(super) fn chance(&mut self, percent: u64) -> bool {
+        percent > 0 && self.below(100) < percent
+    }
+
+    /// A fair coin.
+    pub(super) fn coin(&mut self) -> bool {
+        self.chance(50)
+    }
+
+    /// Each entry is equally likely, so a table repeats what it prefers.
+    pub(super) fn one_of<T: Clone>(&mut self, table: &[T]) -> T {
+        table[self.index(table.len())].clone()
+    }
+
+    pub(super) fn shuffled<T>(&mut self, mut all: Vec<T>) -> Vec<T> {
+        all.sort_by_cached_key(|_| self.0.next_u64());
+        all
+    }
+}
