@@ -6,6 +6,7 @@
 
 pub mod exhaustive;
 mod job;
+mod late;
 mod lies;
 mod novelty;
 mod period;
@@ -196,9 +197,10 @@ impl Checker {
         self.base.properties().iter().any(|property| property.kind == PropertyKind::Eventually)
     }
 
-    /// Whether the run with the number `run` has no faults. There is one such run for each value.
-    fn is_plain(&self, run: u32) -> bool {
-        run < self.base.values.into()
+    /// Whether the run with the number `run` has no random faults. One run for each value has no faults
+    /// at all, and a few have [`late`] ones.
+    fn is_fixed(&self, run: u32) -> bool {
+        run < self.base.values.into() || late::case(self, run).is_some()
     }
 
     /// The settings of a case, without its schedule.

@@ -131,7 +131,7 @@ impl Series {
 
     /// Where the run with the number `run` comes from.
     fn origin(&mut self, checker: &Checker, run: u32) -> Origin {
-        if self.tried < FRESH_RUNS || run.is_multiple_of(FRESH_EVERY) {
+        if self.tried < FRESH_RUNS || run.is_multiple_of(FRESH_EVERY) || checker.is_fixed(run) {
             return Origin::fresh(run);
         }
         let mut random = Random::of_run(checker.base.seed, run, Stream::Parent);
@@ -158,7 +158,10 @@ impl Series {
         let (run, violation) = checker.observe(&case, Some(swarm.into_factory()), goes_on);
         self.tried += 1;
         self.work += work(&*run);
-        self.archive.remember(origin, sightings);
+        // The forks of a fixed run would have no faulty nodes to choose.
+        if !checker.is_fixed(origin.first) {
+            self.archive.remember(origin, sightings);
+        }
         violation
     }
 }
@@ -167,7 +170,7 @@ impl Series {
 /// nothing. `None` if it has its full length.
 fn tail(checker: &Checker, run: u32) -> Option<Tick> {
     let mut random = Random::of_run(checker.base.seed, run, Stream::Length);
-    if checker.is_plain(run) || random.chance(FULL_LENGTH_PERCENT) {
+    if checker.is_fixed(run) || random.chance(FULL_LENGTH_PERCENT) {
         return None;
     }
     Some(checker.scale.usual * random.one_of(&TAILS))

@@ -3,7 +3,7 @@
 
 use super::period::{Period, TimedCrash, is_unreliable};
 use super::random::{Random, Stream};
-use super::{Case, Checker, Origin};
+use super::{Case, Checker, Origin, late};
 use bivouac_protocol::Speed;
 use bivouac_protocol::scenario::SourceFactory;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
@@ -105,20 +105,21 @@ impl Swarm {
     pub(super) fn draw(checker: &Checker, origin: &Origin) -> (Case, Self) {
         let base = &checker.base;
         let model = checker.model();
-        let mut case = without_faults(checker, origin.first);
+        let late = late::case(checker, origin.first);
+        let mut case = late.unwrap_or_else(|| without_faults(checker, origin.first));
         let mut random = Random::of_run(base.seed, origin.first, Stream::Faults);
         let mut faulty = random.shuffled(checker.untrusted());
         let most = model.t as usize;
         let count = if random.chance(MOST_FAULTY_PERCENT) { most } else { random.index(most + 1) };
-        let is_plain = checker.is_plain(origin.first);
-        faulty.truncate(if is_plain { 0 } else { count });
+        let is_fixed = checker.is_fixed(origin.first);
+        faulty.truncate(if is_fixed { 0 } else { count });
         faulty.sort_unstable();
         if model.faults == FaultKind::Byzantine {
             case.byzantine.clone_from(&faulty);
             case.strategy = random.one_of(&checker.strategies);
         }
         let mut periods = vec![Period::new(checker, &case, 0, case.seed, random)];
-        if is_plain {
+        if is_fixed {
             periods[0].stable = 0;
         }
         for &fork in &origin.forks {
@@ -135,7 +136,7 @@ impl Swarm {
                 _ => ENTRIES_MAX,
             },
         };
-        case.schedule = swarm.plan_crashes(checker, origin.first, faulty);
+        case.schedule.extend(swarm.plan_crashes(checker, origin.first, faulty));
         (case, swarm)
     }
 
