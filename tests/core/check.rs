@@ -2,7 +2,9 @@
 //! a paper, or which property it violates, by a run that was found by hand.
 
 use bivouac::check::exhaustive::Options;
-use bivouac::check::{Case, CheckReport, CheckResult, Checker, Origin, Series, Shrinker};
+use bivouac::check::{
+    Case, CheckReport, CheckResult, Checker, Origin, RUNS, SERIES_WORK, Series, Shrinker,
+};
 use bivouac::scenario::{Action, Allowed, MessageFault, MessageId, ScheduleEntry, Which, escape};
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, RunEnd, Violation};
@@ -549,7 +551,8 @@ fn a_run_that_goes_on_from_another_one_is_legal_and_replays() {
 #[test]
 fn the_story_names_the_change_that_causes_the_violation_and_its_line() {
     let program = fs::read_to_string("tests/data/real-bugs/wrong-raft-forget-vote.py").unwrap();
-    let story = check(&(text_of(&program) + "&seed=4"), 500).story;
+    let checker = Checker::new(&REGISTRY, &text_of(&program)).unwrap();
+    let story = search::first_report(&checker, RUNS).story;
     let erases = |change: &String| change.starts_with("voted_for") && change.ends_with("→ None");
     // Earlier terms have the same change, but it does no harm there.
     let mut steps = story.iter().rev().take(5).filter(|step| step.message.starts_with("append"));
@@ -585,24 +588,115 @@ fn details_are_printed_only_on_request() {
     assert!(lines(&["--verbose"]).contains("\nProperties: agreement, validity, termination.\n"));
 }
 
-/// The programs in `tests/data/real-bugs` have bugs of real projects. Each wrong one differs from a
-/// right one in the line that its second line describes. The long test gives each right program
-/// 2,000 runs, and each wrong one 20,000. It leaves out those in `MISSED`.
-#[test]
-fn bugs_of_real_projects_are_found() {
-    const MISSED: [&str; 3] = ["ballot-reuse", "stale-ack", "never-unlock"];
-    const QUICK: [&str; 2] = ["clock-not-updated", "duplicate-signers"];
-    let files: Vec<_> = fs::read_dir("tests/data/real-bugs").unwrap().flatten().collect();
-    assert_eq!(files.len(), 23);
+/// Checks the `count` programs in a folder of `tests/data`. Each wrong one differs from a right one in
+/// what its second line describes. The long test gives each right program 2,000 runs, and each wrong
+/// one those of a default check, unless it is `missed`. The short test has only the `quick` ones.
+fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: &[&str]) {
+    let files: Vec<_> = fs::read_dir(format!("tests/data/{folder}")).unwrap().flatten().collect();
+    assert_eq!(files.len(), count);
     files.par_iter().for_each(|file| {
         let name = file.file_name().into_string().unwrap();
         let is_among = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
-        if is_among(&QUICK) || (is_long() && !is_among(&MISSED)) {
+        if is_among(quick) || (is_long() && !is_among(missed)) {
             let checker =
                 Checker::new(&REGISTRY, &text_of(&fs::read_to_string(file.path()).unwrap()));
             let is_wrong = name.starts_with("wrong");
-            let found = first(&checker.unwrap(), if is_wrong { 20_000 } else { 2_000 });
+            let found = first(&checker.unwrap(), if is_wrong { RUNS } else { 2_000 });
             assert_eq!(found.is_some(), is_wrong, "{name}");
         }
     });
+}
+
+#[test]
+fn bugs_of_real_projects_are_found() {
+    let missed = ["ballot-reuse", "stale-ack", "never-unlock"];
+    only_wrong_programs_fail("real-bugs", 23, &["clock-not-updated", "duplicate-signers"], &missed);
+}
+
+/// Most of these need two rare events in one run.
+#[test]
+fn deep_bugs_are_found() {
+    let missed = ["old-changes", "old-forward"];
+    only_wrong_programs_fail("deep-bugs", 18, &["never-black", "no-ack"], &missed);
+}
+
+/// In both programs the invariant fails long after the usual time of a run, without any fault.
+#[test]
+fn what_a_run_without_faults_violates_late_is_found() {
+    for (problem, start, count) in
+        [("agreement stop=quiet", "me.decide('a')", 5), ("custom", "pass", 150)]
+    {
+        let program = format!(
+            "def start(me): me.x = 0; {start}; me.wake_in(100)\n\
+            def wake(me, name):\n me.x += 1\n if me.x < {count}: me.wake_in(100)\n\
+            def invariant_small(nodes): return all(node.x < {count} for node in nodes)"
+        );
+        let model = format!("n=2 f=0 faults=crash timing=sync problem={problem}");
+        assert_eq!(violated(&with_model(&model, &program), 1), "invariant_small", "{problem}");
+    }
+}
+
+/// The nodes decide at once. If one has crashed, the other fails after half a second.
+#[test]
+fn with_stop_quiet_a_run_with_faults_goes_on_after_termination() {
+    let program = "def start(me): me.heard = False; me.decide('a'); me.wake_in(100, 0)\n\
+        def receive(me, m): me.heard = m.sender != me.id or me.heard\n\
+        def wake(me, count):\n if count == 0: me.broadcast()\n \
+        if count < 4: me.wake_in(100, count + 1)\n else: assert me.heard";
+    let model = "n=2 f=1 faults=crash timing=sync problem=agreement stop=quiet";
+    assert_eq!(violated(&with_model(model, program), 200), "error");
+}
+
+/// A series that has tried all of `runs` runs, or has used up its work.
+fn searched(model: &str, program: &str, runs: u32) -> Series {
+    let checker = Checker::new(&REGISTRY, &with_model(model, program)).unwrap();
+    let mut series = Series::new(0..runs);
+    assert!(series.advance(&checker, u32::MAX));
+    series
+}
+
+const HEARTBEATS: &str = "def start(me): me.beats = 0; me.wake_in(50)\n\
+    def wake(me, name): me.beats += 1; me.broadcast(); me.wake_in(50)\n";
+
+/// The first run has no faults, and so its full length.
+#[test]
+fn most_runs_of_a_program_with_heartbeats_are_short() {
+    let model = format!("{CRASH} problem=custom");
+    let full = searched(&model, HEARTBEATS, 1).work;
+    assert!(searched(&model, HEARTBEATS, 200).work < 200 * full / 3);
+}
+
+/// A node notices a crash only after 80 heartbeats, which is later than a short run ends. The runs
+/// from 100 on have only random faults.
+#[test]
+fn some_runs_with_faults_keep_their_full_length() {
+    let program = format!(
+        "{HEARTBEATS}def receive(me, m):\n me.last = getattr(me, 'last', {{}}) | {{m.sender: me.beats}}\n \
+        assert me.beats - min(me.last.values()) < 80"
+    );
+    let text = with_model(&format!("{CRASH} problem=custom"), &program);
+    let mut series = Series::new(100..1_100);
+    series.advance(&Checker::new(&REGISTRY, &text).unwrap(), u32::MAX);
+    assert!(series.finding.is_some());
+}
+
+/// Nearly all steps are those of the invariant. Each copy of the string costs many steps and little time.
+#[test]
+fn a_series_ends_when_its_work_is_used_up_and_properties_count() {
+    let invariant = "def invariant_costly(nodes): return len('x' * 1_000_000) > nodes[0].beats";
+    let series =
+        searched(&format!("{CRASH} problem=custom"), &format!("{HEARTBEATS}{invariant}"), 5_000);
+    assert!(series.finding.is_none() && series.tried < 5_000, "{series:?}");
+    assert!((SERIES_WORK..2 * SERIES_WORK).contains(&series.work), "{series:?}");
+}
+
+/// No other lie has both the secret that the receiver has drawn and the signature of the sender.
+#[test]
+fn liars_send_an_honest_node_its_own_message_with_their_signature() {
+    let program = "import random\n\
+        def start(me): me.secret = random.randint(0, 10**9); me.broadcast(me.sign((me.id, me.secret)))\n\
+        def receive(me, m):\n \
+        assert m.sender == me.id or m.signers != [m.sender] or m.value != (me.id, me.secret)";
+    let model = "n=3 f=1 faults=byzantine timing=async signatures=on problem=custom";
+    assert_eq!(violated(&with_model(model, program), 200), "error");
 }

@@ -2,8 +2,9 @@
 //! are cheap. A program that gives up after some tries, or stops watching after some time, would pass
 //! them all.
 
-use super::swarm::{self, UNIT_MAX};
-use super::{Case, Checker};
+use super::period::UNIT_MAX;
+use super::setup::DEADLINE_USUAL;
+use super::{Case, Checker, swarm};
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which};
 use bivouac_sim::{NodeId, Tick};
@@ -12,7 +13,7 @@ use bivouac_sim::{NodeId, Tick};
 const FIRST_RUN: u32 = 40;
 /// When the network stabilises, in usual times of a run. That is the default deadline. Much later, a
 /// node that catches up would use up its steps.
-const STABILISATION: Tick = 100;
+const STABILISATION: Tick = DEADLINE_USUAL;
 /// How long after that nodes crash, in usual times of a run. The others have settled by then.
 const SETTLING: Tick = 5;
 /// Larger systems have no such runs, which would need an entry for each link and a run for each node.
@@ -70,5 +71,5 @@ fn victims(checker: &Checker) -> Vec<NodeId> {
     if !may_crash || checker.problem() != Some(ProblemKind::Custom) {
         return Vec::new();
     }
-    (0..checker.base.n).filter(|node| !model.trusted.contains(node)).collect()
+    checker.untrusted()
 }
