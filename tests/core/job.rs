@@ -1,6 +1,6 @@
 //! The job of a check: all its callers get the same result, and can stop it and go on.
 
-use bivouac::check::{self, CheckProgress, CheckResult, Checker, Job, SERIES_RUNS, Series};
+use bivouac::check::{self, CheckProgress, CheckResult, Checker, Job, Origin, SERIES_RUNS, Series};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, questions};
 use serde_json::{Value, json};
@@ -63,7 +63,7 @@ fn series_that_were_searched_before_the_job_give_the_same_report() {
     assert_eq!(one, two);
 }
 
-/// A run takes about two million steps, and fails only if many of its messages are lost.
+/// A run is slow, and fails only if many of its messages are lost.
 #[test]
 fn a_job_that_is_stopped_while_it_shrinks_ends_with_what_it_has() {
     let program = format!(
@@ -73,6 +73,8 @@ fn a_job_that_is_stopped_while_it_shrinks_ends_with_what_it_has() {
         def end_round(me, round):\n assert me.count > 150"
     );
     let checker = checker(&program);
+    checker.case(&Origin::fresh(0));
+    let of_one_run = checker.steps();
     let mut job =
         Job::new(checker.clone(), (0..100).map(|it| Series::new(it..it + 1)).collect(), None);
     while !matches!(job.progress(), CheckProgress::Shrinking) {
@@ -82,8 +84,8 @@ fn a_job_that_is_stopped_while_it_shrinks_ends_with_what_it_has() {
     let before = checker.steps();
     let report = job.finish().unwrap();
     assert_eq!((report.result, report.early_end), (CheckResult::Violated, Some("stopped")));
-    // To show that each of 50 losses is needed takes 50 runs, and far more steps.
-    assert!(checker.steps() - before < check::SERIES_WORK / 20, "{}", checker.steps() - before);
+    // To show that each of 50 losses is needed would take 50 runs.
+    assert!(checker.steps() - before < 10 * of_one_run, "{}", checker.steps() - before);
 }
 
 #[test]

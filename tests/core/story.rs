@@ -16,7 +16,7 @@ fn story(program: &str, settings: &str, faults: &str) -> Vec<StoryStep> {
 }
 
 fn wrong(name: &str) -> String {
-    fs::read_to_string(format!("tests/data/stories/wrong-{name}.py")).unwrap()
+    fs::read_to_string(format!("tests/data/deep-bugs/wrong-{name}.py")).unwrap()
 }
 
 #[track_caller]
