@@ -680,14 +680,26 @@ fn some_runs_with_faults_keep_their_full_length() {
     assert!(series.finding.is_some());
 }
 
-/// Nearly all steps are those of the invariant. Each copy of the string costs many steps and little time.
 #[test]
-fn a_series_ends_when_its_work_is_used_up_and_properties_count() {
-    let invariant = "def invariant_costly(nodes): return len('x' * 1_000_000) > nodes[0].beats";
-    let series =
-        searched(&format!("{CRASH} problem=custom"), &format!("{HEARTBEATS}{invariant}"), 5_000);
-    assert!(series.finding.is_none() && series.tried < 5_000, "{series:?}");
-    assert!((SERIES_WORK..2 * SERIES_WORK).contains(&series.work), "{series:?}");
+fn a_series_ends_when_its_work_is_used_up() {
+    let model = format!("{CRASH} problem=custom");
+    let checker = Checker::new(&REGISTRY, &with_model(&model, HEARTBEATS)).unwrap();
+    let mut series = Series::new(0..5_000);
+    series.work = SERIES_WORK - searched(&model, HEARTBEATS, 3).work;
+    assert!(series.advance(&checker, u32::MAX));
+    assert_eq!((series.tried, series.work), (3, SERIES_WORK));
+}
+
+/// The invariant is called after each of the 100 heartbeats of node 0.
+#[test]
+fn the_steps_of_properties_count_as_work() {
+    let work = |count: u32| {
+        let invariant = format!(
+            "def invariant_costly(nodes): return all(nodes[0].beats >= -i for i in range({count}))"
+        );
+        searched(&format!("{CRASH} problem=custom"), &format!("{HEARTBEATS}{invariant}"), 1).work
+    };
+    assert!(work(1_000) > work(1) + 100_000);
 }
 
 /// No other lie has both the secret that the receiver has drawn and the signature of the sender.

@@ -19,7 +19,9 @@ pub const SERIES_RUNS: u32 = 5_000;
 /// A series begins no run after this much [work](Series::work): 10 to 20 s of one core.
 pub const SERIES_WORK: u64 = 160_000_000;
 /// So many runs of a series begin afresh. They show which steps are usual.
-const FRESH_RUNS: u32 = 30;
+const FRESH_RUNS: u32 = 100;
+/// The most work of those runs. A costly program has too few runs to spare so many.
+const FRESH_WORK: u64 = SERIES_WORK / 32;
 /// After those, one run in so many does. Forks never change the inputs or the Byzantine nodes.
 const FRESH_EVERY: u32 = 4;
 /// The most runs after a finding. If termination is violated, they look for a violation of safety.
@@ -131,7 +133,8 @@ impl Series {
 
     /// Where the run with the number `run` comes from.
     fn origin(&mut self, checker: &Checker, run: u32) -> Origin {
-        if self.tried < FRESH_RUNS || run.is_multiple_of(FRESH_EVERY) || checker.is_fixed(run) {
+        let is_early = self.tried < FRESH_RUNS && self.work < FRESH_WORK;
+        if is_early || run.is_multiple_of(FRESH_EVERY) || checker.is_fixed(run) {
             return Origin::fresh(run);
         }
         let mut random = Random::of_run(checker.base.seed, run, Stream::Parent);
