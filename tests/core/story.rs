@@ -79,3 +79,15 @@ fn a_message_that_a_waiting_node_ignores_is_told() {
     let story = story(program, "n=2&f=0&faults=crash&timing=sync&problem=agreement", "seed=1");
     assert!(story.iter().any(|it| (&*it.message, it.ending) == ("go()", "ignored")), "{story:#?}");
 }
+
+/// Node 1 asks again and again. Node 0 ignores it, and its own messages are lost.
+#[test]
+fn an_ignored_request_of_a_waiting_node_is_told_and_a_repeated_loss_once() {
+    let program = "def start(me):\n if me.id == 0: me.decide('a')\n wake(me, 'again')\n\
+        def wake(me, name):\n me.send(1 - me.id, kind='ask')\n me.wake_in(100, name)\n\
+        def receive(me, m):\n if m.kind == 'Ask': me.decide('a')";
+    let model = "n=2&f=0&faults=crash&timing=sync&channels=lossy&problem=agreement&deadline=1s";
+    let story = story(program, model, "schedule=drop-0-to-1-from-0ms-until-2000ms");
+    assert_eq!(story.iter().filter(|it| it.code == "drop").count(), 1, "{story:#?}");
+    assert!(story.iter().any(|it| (it.node, it.ending) == (0, "ignored")), "{story:#?}");
+}

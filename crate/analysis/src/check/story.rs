@@ -17,7 +17,7 @@ use bivouac_sim::{NodeId, Tick, Value};
 use causes::{BY_REPEAT, Step};
 use serde::Serialize;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use text::{joined, message_in, name};
 
 /// The most steps of a story. The violation is one more.
@@ -112,6 +112,9 @@ fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
     let explains = violation.is_liveness() || steps.is_empty();
     let nearest = if explains { FAULT_IF_WAITING } else { FAULT_IF_UNSAFE };
     let faults = faults.into_values().rev().filter_map(|(code, event)| of_fault(run, code, event));
+    // Of equal faults on equal messages, the last one stands for all.
+    let mut told = BTreeSet::new();
+    let faults = faults.filter(|it| told.insert((it.code, it.node, it.peer, it.message.clone())));
     let mut all: Vec<_> = outline(run, violation).map(|it| Candidate::at_event(0, it)).collect();
     for (later, fault) in (0..).zip(faults) {
         all.push(Candidate::at_event(nearest + BY_REPEAT * later, fault));

@@ -22,8 +22,8 @@ const BY_VARIABLE: u32 = 3;
 const BY_SOURCE: u32 = 6;
 /// How far a step is from a cause that only passes something on. That one is not told.
 const BY_RELAY: u32 = 1;
-/// How far the violation is from the writer of a variable that the property reads, and from a message
-/// that a waiting node has ignored.
+/// How far the violation is from the writer of a variable that the property reads, and from an
+/// ignored message to or from a node that waits.
 const BY_PROPERTY: u32 = 2;
 /// The greatest distance of a step with a mark, for each step of the run that has this mark. So a
 /// unique mark is as near as a direct cause, and a common one has no effect.
@@ -107,8 +107,11 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
     for (_, &handler) in writers.iter().filter(|(variable, _)| is_read(variable)) {
         steps[indices[handler]].distance = Some(BY_PROPERTY);
     }
-    let waits = |node| violation.is_liveness() && violation.nodes.contains(&node);
-    let is_missed = |step: &Step| step.ignores() && waits(step.handler.node);
+    let is_missed = |step: &Step| {
+        let HandlerCall { node, argument: sender, .. } = &step.handler;
+        let takes_part = |&waiting: &NodeId| waiting == *node || *sender == Some(waiting.into());
+        violation.is_liveness() && step.ignores() && violation.nodes.iter().any(takes_part)
+    };
     for step in steps.iter_mut().filter(|step| is_missed(step)) {
         step.distance = Some(BY_PROPERTY);
     }
