@@ -167,16 +167,17 @@ fn spread(run: &Run, steps: &mut [Step]) {
 }
 
 /// The steps of the slice with their distances. Steps are alike if they run the same lines. Each gets
-/// further away by the nearer ones that are alike, and by the binary logarithm of their number.
+/// further away by the nearer ones that are alike, and by the binary logarithm of their number. An ignored
+/// message is spared the latter: a node may wait because it is ignored again and again.
 fn without_routine(steps: Vec<Step>) -> Vec<(u32, Step)> {
     let mut slice: Vec<_> = steps.into_iter().filter_map(|it| Some((it.distance?, it))).collect();
     slice.sort_by_key(|(distance, step)| (*distance, Reverse(step.handler.events)));
     let mut alike = BTreeMap::<_, Vec<&mut u32>>::new();
     for (distance, step) in slice.iter_mut().filter(|(distance, _)| *distance > 0) {
-        alike.entry(&step.handler.effects.executed).or_default().push(distance);
+        alike.entry((&step.handler.effects.executed, step.ignores())).or_default().push(distance);
     }
-    for distances in alike.into_values() {
-        let routine = distances.len().ilog2();
+    for ((_, ignores), distances) in alike {
+        let routine = if ignores { 0 } else { distances.len().ilog2() };
         for (nearer, distance) in (0..).zip(distances) {
             *distance += routine + BY_REPEAT * nearer;
         }
