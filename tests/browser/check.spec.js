@@ -7,7 +7,7 @@ import { expect, test } from './support/test.js';
 import { scenarioWith } from '../../www/trace/scenario.js';
 
 const py = readFileSync(
-  new URL('../data/corpus/wrong-paxos-own-value.py', import.meta.url),
+  new URL('../data/corpus/wrong-paxos-counts-duplicates.py', import.meta.url),
   'utf8',
 );
 
