@@ -2,11 +2,15 @@
 //! judges nothing itself: it reads the verdicts of each run. So a counterexample is an ordinary
 //! scenario, with the same verdicts wherever it runs.
 //!
-//! The runs of a search are divided into [`Series`], which workers may search in any order. The first
-//! series with a finding has the result. A [`Shrinker`] then advances in slices, too.
+//! A [`Job`] is a whole check. A [`Checker`] has what its parts share: the model, and a way to run a case.
 
 pub mod exhaustive;
+mod job;
+mod late;
 mod lies;
+mod novelty;
+mod period;
+mod random;
 mod report;
 mod series;
 mod setup;
@@ -15,8 +19,9 @@ mod story;
 mod swarm;
 mod vocabulary;
 
+pub use job::{CheckProgress, EXHAUSTIVE, Job, RUNS};
 pub use report::{CheckReport, CheckResult, ModelReport};
-pub use series::Series;
+pub use series::{SERIES_RUNS, SERIES_WORK, Series};
 pub use setup::complete;
 pub(crate) use setup::of_run;
 pub use shrink::Shrinker;
@@ -24,6 +29,7 @@ pub use story::StoryStep;
 
 use bivouac_interpreter::Data;
 use bivouac_programs::ProgramConfig;
+use bivouac_protocol::monitor::PropertyKind;
 use bivouac_protocol::scenario::{SourceFactory, scenario};
 use bivouac_protocol::violation::{RunEnd, Violation};
 use bivouac_protocol::{ProtocolRun, Scenario};
@@ -36,9 +42,8 @@ use bivouac_sim::{NodeId, Tick, Value};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use swarm::Swarm;
 
-/// How many runs are tried by default.
-pub const RUNS: u32 = 20_000;
 /// A message takes about as much time as so many steps of a program.
 const MESSAGE_STEPS: u64 = 20;
 
@@ -48,9 +53,21 @@ const MESSAGE_STEPS: u64 = 20;
 pub struct Origin {
     /// It begins like the run with this number.
     first: u32,
-    /// From each of these ticks on, its faults follow from another number.
-    #[cfg_attr(feature = "types", ts(type = "Array<[number, number]>"))]
-    forks: Vec<(Tick, u32)>,
+    /// Where its faults change, by time.
+    #[cfg_attr(feature = "types", ts(inline))]
+    forks: Vec<Fork>,
+}
+
+/// A moment from which on a run has other faults than the run that it begins like.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+struct Fork {
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    tick: Tick,
+    /// The node that has run a handler at that tick.
+    actor: NodeId,
+    /// The number of the run from which the new faults follow.
+    run: u32,
 }
 
 impl Origin {
@@ -61,7 +78,7 @@ impl Origin {
 
     /// The number of the run, from 0.
     pub fn run(&self) -> u32 {
-        self.forks.last().map_or(self.first, |fork| fork.1)
+        self.forks.last().map_or(self.first, |fork| fork.run)
     }
 }
 
@@ -110,37 +127,15 @@ impl Checker {
         self.property_steps.load(Relaxed)
     }
 
-    /// Searches so many runs, in one thread.
-    pub fn search(&self, runs: u32) -> Option<Origin> {
-        Series::all(runs).find_map(|mut series| {
-            series.advance(self, u32::MAX);
-            series.finding
-        })
-    }
-
-    /// The result of a search in `runs` runs that has this finding, with its counterexample shrunk.
-    ///
-    /// # Errors
-    /// Those of [`Self::report`].
-    ///
-    /// # Panics
-    /// If the run of the finding violates nothing.
-    pub fn conclude(
-        &self,
-        runs: u32,
-        finding: Option<Origin>,
-    ) -> Result<CheckReport, Vec<InputError>> {
-        let Some(finding) = finding else { return self.report(runs, None) };
-        let shrinker = Shrinker::new(self, self.case(&finding).0);
-        let mut shrinker = shrinker.expect("a run follows from its schedule");
-        while !shrinker.advance(self, u32::MAX) {}
-        self.report(finding.run() + 1, Some(shrinker.case()))
+    /// The work of all its runs so far, with that of their properties.
+    fn work(&self) -> u64 {
+        self.steps() + self.property_steps()
     }
 
     /// A run with its faults written down, and what it violates.
     pub fn case(&self, origin: &Origin) -> (Case, Option<Violation>) {
-        let (case, source) = swarm::draw(self, origin);
-        let (run, violation) = self.execute(&case, Some(source));
+        let (case, swarm) = Swarm::draw(self, origin);
+        let (run, violation) = self.execute(&case, Some(swarm.into_factory()));
         let entries = run.engine().faults().outcomes().map(|(entry, _)| entry);
         let schedule = entries.filter(|entry| !entry.is_request()).cloned().collect();
         (Case { schedule, ..case }, violation)
@@ -187,6 +182,27 @@ impl Checker {
         self.program().map(|program| program.problem)
     }
 
+    /// How many clients a program has.
+    fn clients(&self) -> u32 {
+        if self.is_program() { self.base.clients() } else { 0 }
+    }
+
+    /// The nodes that may be faulty, ascending.
+    fn untrusted(&self) -> Vec<NodeId> {
+        (0..self.base.n).filter(|node| !self.model.trusted.contains(node)).collect()
+    }
+
+    /// Whether something must hold eventually.
+    fn has_goal(&self) -> bool {
+        self.base.properties().iter().any(|property| property.kind == PropertyKind::Eventually)
+    }
+
+    /// Whether the run with the number `run` has no random faults. One run for each value has no faults
+    /// at all, and a few have [`late`] ones.
+    fn is_fixed(&self, run: u32) -> bool {
+        run < self.base.values.into() || late::case(self, run).is_some()
+    }
+
     /// The settings of a case, without its schedule.
     fn settings(&self, case: &Case) -> Settings {
         let mut settings = self.base.settings.clone();
@@ -215,21 +231,20 @@ impl Checker {
         case: &Case,
         source: Option<SourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
-        self.observe(case, source, |_| {})
+        self.observe(case, source, |_| true)
     }
 
-    /// Runs a case, and shows the run of a program to an observer after each event.
+    /// Runs a case, and asks `goes_on` after each event of a program whether the run should go on.
     fn observe(
         &self,
         case: &Case,
         source: Option<SourceFactory>,
-        mut observer: impl FnMut(&dyn ProtocolRun),
+        mut goes_on: impl FnMut(&dyn ProtocolRun) -> bool,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
-        let (is_random, (mut run, scenario)) = (source.is_some(), self.start(case, source));
+        let is_random = source.is_some();
+        let (mut run, scenario) = self.start(case, source);
         let events = if self.is_program() { 1 } else { u32::MAX };
-        while !run.has_failed() && !run.advance(events) {
-            observer(&*run);
-        }
+        while !run.has_failed() && !run.advance(events) && goes_on(&*run) {}
         let violation = run.judge(&scenario).failure().cloned();
         let violation = violation.filter(|it| self.is_program() || had_time(it, run.engine()));
         let violation = violation.filter(|it| !(is_random && may_be_slow(it, run.engine())));
