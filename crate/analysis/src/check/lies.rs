@@ -89,6 +89,13 @@ enum Proof {
     Own,
 }
 
+/// For how long a receiver gets only the messages of a node, or only those of its twin.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Split {
+    Period,
+    Round,
+}
+
 /// How likely each kind of lie is in one period, in per cent. Each has its table above.
 #[derive(Clone, Debug, Default)]
 struct Strengths {
@@ -127,10 +134,8 @@ pub(super) struct Liars {
     nodes: Vec<NodeId>,
     n: u32,
     pub(super) twins: Vec<Twin>,
-    /// Whether each receiver gets only the messages of a node, or only those of its twin.
-    splits: bool,
-    /// Whether this differs from round to round.
-    splits_by_round: bool,
+    /// `None` if each receiver gets the messages of both a node and its twin.
+    split: Option<Split>,
     strengths: Strengths,
     /// The value that coherent liars claim wherever they can, also in messages inside messages.
     claimed: Option<Data>,
@@ -177,13 +182,14 @@ impl Liars {
         }
         let values: Vec<Data> = (0..base.values).map(|index| table.data(Value(index))).collect();
         let proof = coherence.one_of(&[Proof::Current, Proof::Stale, Proof::Own]);
+        let splits = has_twins && random.coin();
+        let split = if random.coin() { Split::Round } else { Split::Period };
         Self {
             seed,
             nodes: case.byzantine.clone(),
             n: base.n,
             twins,
-            splits: has_twins && random.coin(),
-            splits_by_round: random.coin(),
+            split: splits.then_some(split),
             strengths,
             claimed: is_coherent.then(|| coherence.one_of(&values)),
             proof: if is_coherent { proof } else { Proof::Current },
@@ -200,7 +206,7 @@ impl Liars {
     /// Takes over from the liars of the same run so far. Coherent liars then claim the value that they
     /// have seen least, which is likely to contradict a decision.
     pub(super) fn inherit(&mut self, earlier: Self) {
-        self.splits &= !earlier.twins.is_empty();
+        self.split = self.split.filter(|_| !earlier.twins.is_empty());
         self.twins = earlier.twins;
         self.seen.extend(earlier.seen.into_iter().take(SEEN_MAX - self.seen.len()));
         if self.claimed.is_some() {
@@ -266,9 +272,9 @@ impl Liars {
     }
 
     fn is_withheld(&mut self, message: &Outgoing, of_twin: bool) -> bool {
-        let round = if self.splits_by_round { message.view.key.round() } else { 0 };
+        let round = if self.split == Some(Split::Round) { message.view.key.round() } else { 0 };
         let gets_twin = Random::new(self.seed, &[message.id.to.into(), round.into()]).coin();
-        (self.splits && gets_twin != of_twin) || self.random.chance(self.strengths.silence)
+        (self.split.is_some() && gets_twin != of_twin) || self.random.chance(self.strengths.silence)
     }
 
     fn lateness(&mut self) -> Tick {
