@@ -616,7 +616,7 @@ fn bugs_of_real_projects_are_found() {
 /// Most of these need two rare events in one run.
 #[test]
 fn deep_bugs_are_found() {
-    let missed = ["old-changes", "old-forward"];
+    let missed = ["old-forward"];
     only_wrong_programs_fail("deep-bugs", 18, &["never-black", "no-ack"], &missed);
 }
 
