@@ -217,7 +217,7 @@ fn what_does_not_go_with_clients_is_refused() {
 /// The program and the properties of the counter in the guide.
 #[test]
 fn clients_are_refused_if_the_problem_of_the_program_has_none() {
-    let errors = Run::begin(&REGISTRY, "alg=program&n=3&clients=2").err().expect("an error");
+    let errors = Run::begin(&REGISTRY, "alg=program&n=3&clients=2").expect_err("it has no clients");
     assert_eq!(errors[0].key, "clients");
 }
 
