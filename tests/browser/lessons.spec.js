@@ -261,8 +261,12 @@ test('the reader lets two proposers of Paxos outbid each other', async ({ page }
   await expect(page.locator('.outcome')).toContainText('Not yet', { timeout: 30_000 });
   await expect(page.locator('[data-timeout="0"]')).toBeDisabled();
   await page.locator('#timeline').getByRole('button', { name: 'To the start' }).click();
-  while (parseFloat((await position.getAttribute('aria-valuetext')) ?? '') < 18)
+  await expect(position).toHaveAttribute('aria-valuetext', /^0 ms/);
+  const moment = async () => (await position.getAttribute('aria-valuetext')) ?? '';
+  for (let shown = await moment(); parseFloat(shown) < 18; shown = await moment()) {
     await page.locator('#timeline').getByRole('button', { name: 'Next event' }).click();
+    await expect(position).not.toHaveAttribute('aria-valuetext', shown);
+  }
   await page.locator('[data-timeout="0"]').click();
   await page.locator('[data-action="to-end"]').click();
   await expect(page.locator('.outcome')).toContainText('Goal reached');
