@@ -261,11 +261,10 @@ test('the reader lets two proposers of Paxos outbid each other', async ({ page }
   await expect(page.locator('.outcome')).toContainText('Not yet', { timeout: 30_000 });
   await expect(page.locator('[data-timeout="0"]')).toBeDisabled();
   await page.locator('#timeline').getByRole('button', { name: 'To the start' }).click();
-  await expect(position).toHaveAttribute('aria-valuetext', /^0 ms/);
-  const moment = async () => (await position.getAttribute('aria-valuetext')) ?? '';
-  for (let shown = await moment(); parseFloat(shown) < 18; shown = await moment()) {
+  // The prepare of node 2 arrives at 18 ms.
+  for (const ms of [0, 8, 10, 18]) {
     await page.locator('#timeline').getByRole('button', { name: 'Next event' }).click();
-    await expect(position).not.toHaveAttribute('aria-valuetext', shown);
+    await expect(position).toHaveAttribute('aria-valuetext', new RegExp(`^${ms} ms`));
   }
   await page.locator('[data-timeout="0"]').click();
   await page.locator('[data-action="to-end"]').click();
