@@ -216,6 +216,9 @@ class TheGuideToSweeps(unittest.TestCase):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         env = {**os.environ, "PATH": f"{SCRIPTS}{os.pathsep}{os.environ['PATH']}"}
         for language, block in blocks:
+            if language == "python":
+                # The commands of the guide call its last block of Python by this name.
+                Path(folder, "minimum.py").write_text(block, encoding="utf-8")
             program = ["sh", "-ec"] if language == "sh" else [sys.executable, "-c"]
             subprocess.run([*program, block], cwd=folder, env=env, check=True, capture_output=True)
 
