@@ -9,7 +9,8 @@ import { paramsOf } from '../trace/scenario.js';
 const SIMULATED_MAX = 256;
 
 /**
- * Whether a link is from version 1, or Share has made it without a digest.
+ * Whether a link may be older than version 3.0. Such a link has no digest, and has either `v=1` or
+ * the checksum that the dialog Share adds.
  * @param {string} text
  * @param {Valid} valid
  */

@@ -198,7 +198,7 @@ pub struct LastHandler {
     pub node: NodeId,
     /// The lines that ran, ascending and each once. Only a run with a source of faults has them.
     pub lines: Vec<u32>,
-    /// The variables of the node after it, as numbers.
+    /// The variables of the node after the handler, as numbers.
     pub gauges: Vec<Gauge>,
 }
 

@@ -49,7 +49,8 @@ pub(super) const COHERENT_PERCENT: u64 = 20;
 pub(super) const FROZEN_COHERENT_PERCENT: u64 = 80;
 /// How often coherent liars echo. Their own program would not vote for what they have claimed.
 const ECHO_PERCENT: u64 = 80;
-/// How often other liars of a program have twins, whose lies are always well-formed.
+/// The probability that the Byzantine nodes of a program run as twins, unless they are coherent liars.
+/// A twin is a second copy of the node, so its lies are always well-formed.
 const TWINS_PERCENT: u64 = 60;
 /// How often liars begin with what honest nodes say in other runs. Few programs need that to fail.
 const VOCABULARY_PERCENT: u64 = 10;
@@ -134,7 +135,7 @@ pub(super) struct Liars {
     nodes: Vec<NodeId>,
     n: u32,
     pub(super) twins: Vec<Twin>,
-    /// `None` if each receiver gets the messages of both a node and its twin.
+    /// Which receivers hear a node, and which its twin. `None` if all hear both.
     split: Option<Split>,
     strengths: Strengths,
     /// The value that coherent liars claim wherever they can, also in messages inside messages.
@@ -293,7 +294,8 @@ impl Liars {
         (value.is_some() || !fields.is_empty()).then_some(MessageFault::Alter(value, fields))
     }
 
-    /// The entries that send a distorted `content` to the receiver of `beside`, `delay` ticks later.
+    /// Schedule entries that send an extra message with an altered `content`. It goes to the receiver
+    /// of the message `beside`, `delay` ticks later.
     fn inject(
         &mut self,
         beside: &Outgoing,

@@ -44,7 +44,7 @@ const EARLY: [u64; 5] = [0, 0, 10, 35, 35];
 /// The most timers that fire early in a period. Each causes handlers, which would fire further ones.
 const EARLY_MAX: u64 = 8;
 
-/// In so many per cent of the periods with clients, delays are rare. A stale read needs one slow
+/// With clients, the probability that a period delays only few messages. A stale read needs one slow
 /// phase or one isolated node while other commands complete. With frequent delays, few do.
 const RARE_DELAYS_PERCENT: u64 = 60;
 /// The strengths `single`, `class` and `isolation` of such a period.

@@ -79,7 +79,7 @@ struct Candidate {
 }
 
 impl Candidate {
-    /// A step that is an event of the trace, or else comes last.
+    /// Orders `step` by its event in the trace. A step without an event comes after all others.
     fn at_event(distance: u32, step: StoryStep) -> Self {
         Self { distance, place: step.event.map_or(u32::MAX, |event| event + 1), step }
     }

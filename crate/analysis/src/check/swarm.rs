@@ -38,8 +38,8 @@ const ABSENT_PERCENT: u64 = 75;
 /// How often the faulty nodes of `problem=custom` crash at fixed ticks. A property such as "there is
 /// a leader" must also survive a crash when no handler runs.
 const QUIET_CRASH_PERCENT: u64 = 30;
-/// How often a node crashes at any time before an unreliable network stabilises. Crashes at messages
-/// come early, before a partition has set the nodes apart.
+/// The probability that a crash comes at a random time before an unreliable network stabilises. A
+/// crash that is tied to a message comes early, before a partition has set the nodes apart.
 const TIMED_CRASH_PERCENT: u64 = 30;
 /// That a node still gets a broadcast in which the sender crashes: none does, or a random half.
 const REACHED: [u64; 2] = [0, 50];
