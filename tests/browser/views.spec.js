@@ -52,7 +52,12 @@ test('Details begins with a general, whose tree grows with time and selects mess
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await expect(page.locator('.reason')).toContainText('10 for attack and 16 for retreat');
   await expect(reports).not.toHaveCount(0);
-  await page.locator('svg.tree text', { hasText: 'C' }).last().click();
+  // The element under the pointer outlasts its highlight, or a quick click would be lost.
+  const report = reports.filter({ hasText: 'C' }).last();
+  const label = await report.getByText('C').elementHandle();
+  await label?.hover();
+  await expect(report.locator('[stroke-dasharray]')).toBeAttached();
+  await label?.click();
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(/The commander to General 2/);
 });
 

@@ -98,7 +98,10 @@ export function treePicture(scene, tree, most) {
     for (const report of reports) {
       const isLast = report.level === levels.at(-1);
       const r = isLast ? Math.min(10, 0.45 * row) : 10;
-      group(pen, report, () => drawReport(pen, scene, report, r, isLast));
+      group(pen, report, () => {
+        drawReport(pen, scene, report, r, isLast);
+        drawHighlight(pen, scene, report, r);
+      });
     }
   }
   return { size, draw };
@@ -120,6 +123,20 @@ function drawEdge(pen, { index }, { level, i, parent, x, y }) {
 }
 
 /**
+ * It comes last in its group. Otherwise it would replace the SVG element under the pointer, and a
+ * click that has begun on that element would be lost.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Report} report
+ * @param {number} r
+ */
+function drawHighlight(pen, scene, { level, i, x, y }, r) {
+  const message = level.message[i];
+  const highlight = message !== null && highlightOf(scene, 'message', message);
+  if (highlight) pen.ellipse(x, y, r + 4).paint(highlight);
+}
+
+/**
  * Draws one circle of the tree. With `rule=flat` it shows its own report, not a majority.
  * @param {Pen} pen
  * @param {Scene} scene
@@ -128,11 +145,9 @@ function drawEdge(pen, { index }, { level, i, parent, x, y }) {
  * @param {boolean} isLast nothing is drawn to its right
  */
 function drawReport(pen, scene, { level, i, parent, x, y }, r, isLast) {
-  const [heard, message] = [level.heard[i], level.message[i]];
+  const heard = level.heard[i];
   const isMajority = level.relays > 0 && !isFlat(scene);
   const value = isFlat(scene) ? heard : level.answer[i];
-  const highlight = message !== null && highlightOf(scene, 'message', message);
-  if (highlight) pen.ellipse(x, y, r + 4).paint(highlight);
   if ('ar'.includes(value)) {
     const isSure = !isMajority || level.complete[i] === '1';
     pen.ellipse(x, y, r).paint(isSure ? `sure.${value}` : `unsure.${value}`);
