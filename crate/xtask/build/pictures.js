@@ -1,5 +1,5 @@
 // Takes the pictures of README.md from the site in dist/. Each shows the run of the link around it.
-// A GIF shows that run as it plays, at its usual speed.
+// A GIF shows that run as it plays, at its usual speed. It also takes the preview of shared links.
 
 import { readFileSync } from 'node:fs';
 import sharp from 'sharp';
@@ -11,6 +11,11 @@ import { serve } from '../../../tests/browser/support/site.js';
 const STILL = { width: 1440, height: 900 };
 /** The window for a GIF, which shows only the column of the run. */
 const MOVING = { width: 1280, height: 800 };
+const PREVIEW = {
+  path: 'www/preview.png',
+  address: 'embed.html?controls=none#v=2&alg=om&n=7&t=2&at=154ms',
+  viewport: { width: 1200, height: 630 },
+};
 const FRAME_MS = 80;
 /** How long the last frame stays. */
 const END_MS = 4000;
@@ -69,15 +74,22 @@ async function photograph(page, path) {
     .toFile(path);
 }
 
+const linked = [...readme.matchAll(/\((docs\/\w+\.(?:png|gif))\)\]\[(\w+)\]/g)];
+const pictures = linked.map(([, path, link]) => ({
+  path,
+  address: addressOf(link),
+  viewport: path.endsWith('.gif') ? MOVING : STILL,
+}));
+
 const site = await serve();
 await inBrowser(async (browser) => {
-  for (const [, path, link] of readme.matchAll(/\((docs\/\w+\.(?:png|gif))\)\]\[(\w+)\]/g)) {
-    const isMoving = path.endsWith('.gif');
-    const page = await browser.newPage({ viewport: isMoving ? MOVING : STILL, locale: 'en-US' });
+  for (const { path, address, viewport } of [...pictures, PREVIEW]) {
+    const isMoving = viewport === MOVING;
+    const page = await browser.newPage({ viewport, locale: 'en-US' });
     if (isMoving) await page.clock.install();
-    await page.goto(site.url + addressOf(link));
+    await page.goto(site.url + address);
     await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
-    if (addressOf(link).includes('view=code')) await check(page);
+    if (address.includes('view=code')) await check(page);
     await (isMoving ? film : photograph)(page, path);
     await page.close();
     console.log(path);
