@@ -94,6 +94,7 @@ fn churn_that_would_never_end_stops_the_run_without_a_verdict() {
     let run = Run::begin(&REGISTRY, "alg=gossip&n=9&churn=0.5&delay=1us&interval=1000s&seed=2");
     let report = run.expect("a valid scenario").finish().report();
     assert_eq!(report.verdict["delivery"], bivouac::Verdict::Open);
+    assert_eq!(report.limit, Some(bivouac::Limit::Churn));
     assert_eq!(report.messages.sent, 1, "an ideal network has no greetings");
 }
 

@@ -324,6 +324,19 @@ fn a_run_waits_for_the_longest_timer() {
     assert_eq!(violated(&with_model(&model, slow), 300), "");
 }
 
+/// A run without faults takes 70 ms in the first program, and five times as long in the second.
+#[test]
+fn the_deadline_is_at_least_100_times_the_longest_timer_and_the_time_of_a_run() {
+    for (timers, least_ms) in [(1, 7_000), (5, 35_000)] {
+        let program = format!(
+            "def start(me): me.wake_in(70, 1)\n\
+            def wake(me, count): me.wake_in(70, count + 1) if count < {timers} else me.decide('a')"
+        );
+        let report = check(&with_model(&format!("{CRASH} problem=agreement"), &program), 1);
+        assert!(report.model.deadline >= Some(least_ms * 1_000), "{:?}", report.model);
+    }
+}
+
 #[test]
 fn a_run_that_uses_up_its_budget_is_reported() {
     let text = with_model(&format!("{CRASH} problem=custom"), "def start(me):\n while True: pass");
@@ -381,6 +394,32 @@ fn what_the_model_forbids_is_refused() {
         let answer = call(&["check", &format!("tests/data/corpus/{file}.py"), setting], "");
         assert!(answer.code == 2 && answer.err.contains(reason), "{answer:?}");
     }
+}
+
+#[test]
+fn built_in_algorithms_have_byzantine_nodes_and_are_synchronous_except_for_ben_or() {
+    for (algorithm, timing) in [
+        ("om", "sync"),
+        ("majority", "sync"),
+        ("neighbours", "sync"),
+        ("ben-or", "async"),
+        ("gossip", "sync"),
+        ("lottery", "sync"),
+    ] {
+        let model = check(&format!("alg={algorithm}&n=4"), 0).model;
+        assert_eq!((model.faults, model.timing), (Some("byzantine"), Some(timing)), "{algorithm}");
+    }
+}
+
+#[test]
+fn a_program_with_stop_agreed_is_refused_and_json_says_so() {
+    let model = format!("{CRASH} problem=consensus stop=agreed");
+    let text = with_model(&model, "def end_round(me, round): pass");
+    let answer = call(&["check", &text, "--format=json"], "");
+    assert_eq!(answer.code, 2, "{answer:?}");
+    let line: Value = serde_json::from_str(&answer.out).unwrap();
+    assert_eq!(line["result"], "refused");
+    assert_eq!(line["error"][0]["key"], "stop");
 }
 
 #[test]
@@ -507,6 +546,19 @@ fn liars_repeat_and_reorder_parts_and_change_values_within_strings() {
 }
 
 #[test]
+fn liars_change_no_other_words_of_a_string_and_no_kind_type_or_tag() {
+    let model = "n=3 f=1 faults=byzantine timing=async problem=custom";
+    for (field, expected) in [("its_kind", ""), ("its_type", ""), ("tag", ""), ("name", "error")] {
+        let program = format!(
+            "def start(me):\n \
+            for words in ('x a', 'y a'): me.broadcast(text='a banana', a_tag=words, {field}=words)\n\
+            def receive(me, m): assert m.text in ('a banana', 'b banana') and m.a_tag[0] == m.{field}[0]"
+        );
+        assert_eq!(violated(&with_model(model, &program), 300), expected, "{field}");
+    }
+}
+
+#[test]
 fn the_liars_of_the_exhaustive_search_flip_a_boolean() {
     let program = "def start(me): me.ok = True; me.broadcast(ok=True)\n\
         def receive(me, m): me.ok = me.ok and m.ok\n\
@@ -581,6 +633,22 @@ fn the_faults_of_a_link_are_joined_and_the_story_says_who_waits() {
     assert_eq!((last.code, last.node, last.peer), ("waits", 0, Some(1)));
 }
 
+/// Nodes disagree if only some of them hear node 3. One is enough.
+#[test]
+fn a_crash_within_a_broadcast_reaches_only_the_nodes_that_matter() {
+    let program = "def start(me): me.heard = set(); me.broadcast()\n\
+        def receive(me, m): me.heard.add(m.sender)\n\
+        def end_round(me, round): me.decide('b' if 3 in me.heard else 'a')";
+    let model = "n=4 f=1 faults=crash timing=sync problem=agreement";
+    let checker = Checker::new(&REGISTRY, &with_model(model, program)).unwrap();
+    let message = MessageId { from: 3, to: 0, count: 1 };
+    let crash = |reached| vec![ScheduleEntry::On(message.into(), MessageFault::Crash(reached))];
+    let case = Case { schedule: crash(vec![1, 2]), ..checker.case(&Origin::fresh(0)).0 };
+    let mut shrinker = Shrinker::new(&checker, case).unwrap();
+    while !shrinker.advance(&checker, 100) {}
+    assert_eq!(shrinker.case().schedule, crash(vec![1]));
+}
+
 #[test]
 fn details_are_printed_only_on_request() {
     let lines = |more: &[&str]| call(&[&["check", "floodset", "--runs=9"], more].concat(), "").out;
@@ -609,7 +677,7 @@ fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: 
 
 #[test]
 fn bugs_of_real_projects_are_found() {
-    let missed = ["ballot-reuse", "stale-ack", "never-unlock"];
+    let missed = ["ballot-reuse", "stale-ack"];
     only_wrong_programs_fail("real-bugs", 23, &["clock-not-updated", "duplicate-signers"], &missed);
 }
 

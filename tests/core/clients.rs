@@ -170,6 +170,70 @@ def request(me, command):
     assert_eq!(Command::all_of(&report)[0].result.to_string(), "[100, 200, 400, 800, 800]");
 }
 
+const ANSWERS: &str = "def request(me, command): me.reply(command, 'ok')\n";
+/// One node, and commands that may have any result.
+const PUTS: &str = "n=1&problem=store&operations=put&jitter=0";
+
+#[test]
+fn a_run_reads_the_settings_of_clients_from_the_first_line() {
+    let line = "# bivouac: problem=store clients=2 commands=3 operations=get";
+    let report = report(&scenario(&format!("{line}\n{ANSWERS}"), "n=1"));
+    assert_eq!(Command::all_of(&report).len(), 2 * 3);
+    assert!(Command::all_of(&report).iter().all(is_read));
+}
+
+#[test]
+fn a_client_takes_the_reply_that_arrives_first() {
+    let twice = "def request(me, command): me.reply(command, 1); me.reply(command, 2)";
+    for (delayed, result) in [(1, "2"), (2, "1")] {
+        let schedule = format!("schedule=delay-0-to-1-msg-{delayed}-by-1ms");
+        let report = report(&scenario(twice, &format!("{PUTS}&clients=1&{schedule}")));
+        assert_eq!(Command::all_of(&report)[0].result.to_string(), result);
+    }
+}
+
+/// The first reply is 900 ms late.
+#[test]
+fn without_retries_a_client_goes_on_after_its_time_out_and_a_late_reply_counts() {
+    let settings = "clients=1&commands=2&retry=off&schedule=delay-0-to-1-msg-1-by-900ms";
+    let report = report(&scenario(ANSWERS, &format!("{PUTS}&{settings}")));
+    let [first, second] = Command::all_of(&report) else { panic!("{report:?}") };
+    assert_eq!(first.answered, Some(first.requested + 920_000));
+    assert!((100_000..920_000).contains(&(second.requested - first.requested)));
+}
+
+#[test]
+fn no_command_has_to_be_answered_if_all_nodes_have_crashed() {
+    let report = report(&scenario(ANSWERS, &format!("{PUTS}&schedule=crash-0-at-0ms")));
+    assert_eq!(report.verdict["termination"], Verdict::Vacuous);
+}
+
+#[test]
+fn a_request_of_the_schedule_cannot_be_answered() {
+    let report = report(&scenario(ANSWERS, &format!("{PUTS}&schedule=request-0-at-1ms('x')")));
+    assert!(format!("{:?}", report.error).contains("NotACommand"), "{:?}", report.error);
+}
+
+/// By default three clients have five commands each.
+#[test]
+fn a_measure_gets_the_history_and_replies_count_as_sent() {
+    let measures = "
+def measure_commands(history): return len(history)
+def measure_sent(nodes): return nodes[0].sent";
+    let report = report(&scenario(&format!("{ANSWERS}{measures}"), PUTS));
+    assert_eq!(report.measures["measure_commands"], 15);
+    assert_eq!(report.measures["measure_sent"], 15);
+}
+
+#[test]
+fn a_store_and_a_custom_problem_have_no_log_agreement() {
+    let program = "def start(me): me.log, me.committed = [me.id], 1";
+    for problem in ["store", "custom"] {
+        let report = report(&scenario(program, &format!("n=2&problem={problem}&until=1ms")));
+        assert_eq!(report.verdict.get("log_agreement"), None, "{problem}");
+    }
+}
+
 #[test]
 fn a_command_fits_into_messages_sets_and_the_disk_and_clients_are_no_nodes() {
     let program = "
@@ -201,6 +265,8 @@ fn what_does_not_go_with_clients_is_refused() {
     for (text, key, allowed) in [
         (store("pass", "&faults=byzantine"), "clients", "faults=byzantine"),
         (store("def end_round(me, round): pass", ""), "clients", "end_round"),
+        (store("pass", "&stop=agreed"), "clients", "stop=agreed"),
+        (store("pass", "&requests=on"), "clients", "requests=on"),
         (store("pass", "&operations=get,cas"), "operations", "append"),
         (store("pass", "&schedule=crash-3-at-1ms"), "schedule", "from 0 to 2"),
         (store("pass", "&schedule=isolate-0-4-at-1ms"), "schedule", "from 0 to 2"),

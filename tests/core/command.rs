@@ -478,6 +478,16 @@ fn fields_states_and_timers_come_as_csv() {
 }
 
 #[test]
+fn csv_marks_the_sets_and_dictionaries_in_fields() {
+    for (value, json) in [("{1, 2}", r#"{"set":[1,2]}"#), ("{1: 'x'}", r#"{"dict":[[1,"x"]]}"#)] {
+        let text = scenario(&format!("def start(me): me.broadcast(field={value})"), "n=2");
+        let rows = call(&["run", &text, "--format=csv"], "").out;
+        // CSV doubles each quote.
+        assert!(rows.contains(&json.replace('"', "\"\"")), "{rows}");
+    }
+}
+
+#[test]
 fn the_trace_comes_as_csv_and_as_its_buffer() {
     let csv = call(&["run", "alg=om&n=4&t=1", "--format", "csv"], "").out;
     let heading = "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields";

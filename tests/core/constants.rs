@@ -61,6 +61,13 @@ fn an_unknown_constant_or_a_wrong_number_is_an_error_that_lists_the_constants() 
 }
 
 #[test]
+fn a_name_in_small_letters_is_no_constant() {
+    let answer = with_program("small-constant", "size = 2\nSIZE = 2", "run constants=size:3");
+    assert_eq!(answer.code, 2, "{answer:?}");
+    assert!(answer.err.contains("these constants: SIZE"), "{answer:?}");
+}
+
+#[test]
 fn a_sweep_varies_a_constant_and_has_a_column_for_each_measure() {
     let sweep = |more| {
         with_program("sweep-constant", PROGRAM, &format!("sweep --vary SIZE=2,3 --seeds 1 {more}"))
@@ -82,7 +89,10 @@ fn a_sweep_varies_a_constant_and_has_a_column_for_each_measure() {
 }
 
 #[test]
-fn a_measure_that_is_no_whole_number_is_an_error() {
-    let answer = with_program("wrong-measure", "def measure_share(nodes): return 0.5", "run");
-    assert!(answer.code > 0 && answer.err.contains("must return a whole number"), "{answer:?}");
+fn a_measure_that_is_no_whole_number_from_0_is_an_error() {
+    for result in ["0.5", "-1"] {
+        let program = format!("def measure_share(nodes): return {result}");
+        let answer = with_program("wrong-measure", &program, "run");
+        assert!(answer.code > 0 && answer.err.contains("must return a whole number"), "{answer:?}");
+    }
 }

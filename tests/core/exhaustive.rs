@@ -278,6 +278,59 @@ fn a_search_that_cannot_apply_or_finish_says_why() {
 }
 
 #[test]
+fn the_search_does_not_apply_to_fifo_channels_logs_or_properties_that_read_sent() {
+    let model = "n=2 f=0 faults=crash timing=sync";
+    let reads_sent = "def invariant_x(nodes): return nodes[0].sent == 0";
+    for (program, settings, name) in [
+        ("pass", "problem=custom channels=fifo", "channels=fifo"),
+        ("pass", "problem=log", "problem=log"),
+        (reads_sent, "problem=custom", "node.sent"),
+    ] {
+        assert_eq!(reason(program, &format!("{model} {settings}")), Some(Reason::Uses { name }));
+    }
+}
+
+#[test]
+fn the_search_applies_to_at_most_16_nodes() {
+    for (n, expected) in [(16, None), (17, Some(Reason::TooLarge))] {
+        let inputs = vec!["a"; n].join(",");
+        let model = format!("n={n} f=0 faults=crash timing=sync problem=consensus inputs={inputs}");
+        assert_eq!(reason("def start(me): me.decide('a')", &model), expected, "{n}");
+    }
+}
+
+/// Each node has one timer, and the invariant fails when all have fired.
+#[test]
+fn by_default_two_timers_fire_at_all_nodes_together() {
+    let program = "def start(me): me.woken = False; me.wake_in(5)\n\
+        def wake(me, name): me.woken = True\n\
+        def invariant_x(nodes): return not all(node.woken for node in nodes)";
+    for (n, result) in [(2, CheckResult::Violated), (3, CheckResult::Holds)] {
+        let model = format!("n={n} f=0 faults=crash timing=async problem=custom");
+        assert_eq!(search_with(program, &model, Options::DEFAULT).result, result, "{n}");
+    }
+}
+
+#[test]
+fn by_default_a_run_is_followed_for_four_times_n_plus_one_rounds() {
+    let counts_rounds = "def end_round(me, round): me.round = round\n\
+        def invariant_x(nodes): return True";
+    for (n, rounds) in [(2, 12), (3, 16)] {
+        let model = format!("n={n} f=0 faults=crash timing=sync problem=custom");
+        let report = search(counts_rounds, &model);
+        assert_eq!(report.exhaustive.unwrap().rounds, Some(rounds));
+    }
+}
+
+#[test]
+fn by_default_the_search_has_1000_megabytes() {
+    let help = command::call(&["check", "-h"], "").out;
+    let (_, rest) = help.split_once("--memory").expect(&help);
+    let (_, default) = rest.split_once("[default: ").expect(&help);
+    assert!(default.starts_with("1000]"), "{help}");
+}
+
+#[test]
 fn termination_is_not_claimed_of_endless_runs() {
     let echo = "def start(me):\n me.send(1 - me.id, 'a')\ndef receive(me, message):\n me.send(message.sender, 'a')";
     assert!(!holds(echo, "n=2 f=0 faults=crash timing=async problem=consensus deadline=100ms"));

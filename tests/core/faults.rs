@@ -585,6 +585,80 @@ fn a_path_chooses_one_report() {
     assert_eq!(changed, [(&[0, 2, 3][..], 1)]);
 }
 
+#[test]
+fn a_crash_comes_after_all_other_events_of_its_time() {
+    let text = "def start(me): me.wake_in(5)\ndef wake(me, name): print('awake')";
+    assert_eq!(printed(text, "schedule=crash-1-at-5ms"), ["5000 awake"]);
+    assert_eq!(printed(text, "schedule=crash-1-at-4.999ms"), [""; 0]);
+}
+
+/// Node 0 sends node 1 the numbers 1, 2 and 3, at 0, 20 and 40 ms.
+const THREE_NUMBERS: &str = "
+def start(me):
+    if me.id == 0: wake(me, 1)
+def wake(me, number):
+    me.send(1, number=number)
+    if number < 3: me.wake_in(20, number + 1)
+def receive(me, message): print(message.number)";
+
+/// The digits that node 1 gets. A message takes 10 ms.
+fn received_numbers(settings: &str) -> String {
+    let lines = printed(THREE_NUMBERS, &format!("jitter=0&stop=quiet&{settings}"));
+    lines.iter().filter_map(|line| line.chars().last()).collect()
+}
+
+#[test]
+fn a_partition_or_a_cut_loses_what_is_sent_or_would_arrive_before_it_heals() {
+    for fault in ["isolate-0", "cut-0-from-1"] {
+        for (begin, end, received) in [(0, 2, "23"), (1, 2, "123"), (9, 11, "23"), (9, 21, "3")] {
+            let schedule = format!("schedule={fault}-at-{begin}ms,heal-at-{end}ms");
+            assert_eq!(received_numbers(&schedule), received, "{schedule}");
+        }
+    }
+}
+
+#[test]
+fn the_number_of_a_message_counts_withheld_ones_but_no_duplicates_or_injected_ones() {
+    for (settings, received) in [
+        ("schedule=duplicate-0-to-1-msg-1-by-1ms", "113"),
+        ("schedule=inject-0-to-1-at-5ms(number=9)", "193"),
+        ("faulty=0&strategy=silent&schedule=restore-0-at-5ms", "3"),
+    ] {
+        let settings = format!("{settings},drop-0-to-1-msg-2");
+        assert_eq!(received_numbers(&settings), received, "{settings}");
+    }
+}
+
+#[test]
+fn entries_on_one_message_are_applied_from_left_to_right() {
+    let (seven, eight) = ("alter-0-to-1-msg-1(number=7)", "alter-0-to-1-msg-1(number=8)");
+    assert_eq!(received_numbers(&format!("schedule={seven},{eight}")), "823");
+    assert_eq!(received_numbers(&format!("schedule={eight},{seven}")), "723");
+}
+
+/// Node 0 signs only `a`.
+#[test]
+fn an_injected_message_is_rejected_if_it_forges_a_signature() {
+    let text = "
+def start(me):
+    if me.id == 0: me.send(3, me.sign('a'))
+def receive(me, message): print(message.value, message.signers)";
+    let heard = |value: &str| {
+        let entry = format!("inject-3-to-1-says-{value}-at-20ms(signers=[0, 3])");
+        printed(text, &format!("jitter=0&faulty=3&strategy=honest&schedule={entry}"))
+    };
+    assert_eq!(heard("a"), ["30000 a [0, 3]"]);
+    assert_eq!(heard("b"), [""; 0]);
+}
+
+#[test]
+fn a_fault_postpones_the_deadline_by_four_times_its_time() {
+    let beats = program("def start(me): wake(me, 0)\ndef wake(me, name): me.wake_in(5)");
+    let report = report(&format!("{beats}&deadline=100ms&schedule=crash-3-at-50ms"));
+    assert_eq!(report.verdict["termination"], Verdict::Violated);
+    assert_eq!(report.violations[0].tick, 100_000 + 4 * 50_000);
+}
+
 /// A run with a deadline waits for the network to become stable, but a dead link never is.
 #[test]
 fn a_fault_without_an_end_does_not_postpone_the_deadline() {

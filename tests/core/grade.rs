@@ -2,6 +2,7 @@
 //! other. Each counterexample is replayed by `bivouac run`, which knows nothing of assignments.
 
 use bivouac::REGISTRY;
+use bivouac::assignment::Assignment;
 use serde_json::{Value, json};
 use std::fs;
 
@@ -297,6 +298,15 @@ def start(me):
 }
 
 #[test]
+fn a_submission_cannot_pretend_to_have_crashed() {
+    let source = with_properties("def invariant_x(nodes): return not nodes[0].crashed");
+    let source = source.replace("f=1", "f=0");
+    let graded =
+        lines(&grade_by("pretends", &source, &["def start(me): me.crashed = True"], "json"));
+    assert_eq!(graded[0]["points"], 3, "{}", graded[0]);
+}
+
+#[test]
 fn a_broken_or_hostile_submission_fails_alone() {
     let solution = program("solutions/floodset");
     let slow =
@@ -384,6 +394,39 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
         assert!(answer.err.contains(&format!("a.toml:{expected}")), "{wrong}: {}", answer.err);
         assert_eq!((answer.code, &*answer.out), (2, ""));
     }
+}
+
+#[test]
+fn a_title_has_up_to_80_characters_and_a_budget_is_from_20_to_1000() {
+    let title = |length| format!("title = '{}'", "ä".repeat(length));
+    for (old, new, wrong_key) in [
+        ("title = 'T'", &*title(80), None),
+        ("title = 'T'", &*title(81), Some("title")),
+        ("budget = 20", "budget = 19", Some("budget")),
+        ("budget = 20", "budget = 20", None),
+        ("budget = 20", "budget = 1000", None),
+        ("budget = 20", "budget = 1001", Some("budget")),
+    ] {
+        let source = format!("{HEAD}{CASE}").replace(old, new);
+        let mistake = Assignment::read(&REGISTRY, &source).err();
+        assert_eq!(mistake.as_ref().map(|it| &*it.error.key), wrong_key, "{new}");
+    }
+}
+
+#[test]
+fn by_default_a_case_has_2000_runs_and_100_million_steps() {
+    let source = format!("title = 'T'\ntask = 'T'\nstart = 'pass'\n{CASE}");
+    let case = Assignment::read(&REGISTRY, &source).expect("an assignment").cases.remove(0);
+    assert_eq!((case.runs, case.budget), (2_000, 100));
+}
+
+/// The case has `n=3`, and no `values`.
+#[test]
+fn a_setting_of_a_case_wins_over_that_of_the_assignment() {
+    let invariant = "def invariant_x(nodes): return (nodes[0].n, len(nodes[0].values)) == (3, 4)";
+    let source = format!("model = 'n=5 values=4'\n{}", with_properties(invariant));
+    let graded = lines(&grade_by("case-wins", &source, &["pass"], "json"));
+    assert_eq!(graded[0]["points"], 3, "{}", graded[0]);
 }
 
 /// tests/page/assignment.test.js compares the page with the same file. `BLESS=1` writes it.

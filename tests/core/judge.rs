@@ -5,6 +5,7 @@ use bivouac::Verdict::{Held, Vacuous, Violated};
 use bivouac::assignment::{Assignment, GradeResult, Grader};
 use bivouac::check::exhaustive::{Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
+use bivouac::programs::Output;
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Report, Run, Scenario, ViolationReason};
 use serde_json::json;
@@ -88,6 +89,33 @@ fn the_first_line_names_the_problem_of_every_run() {
     let errors =
         Scenario::parse(&REGISTRY, &scenario("# bivouac: problem=brodcast", "n=1")).unwrap_err();
     assert_eq!((&*errors[0].key, &*errors[0].got), ("problem", "brodcast"));
+}
+
+#[test]
+fn a_reliable_broadcast_of_a_crashed_sender_is_decided_by_all_or_none() {
+    let run = |deciders: &str, schedule: &str| {
+        let program = format!("def start(me):\n if me.id in {deciders}: me.decide('b')");
+        report(&program, &format!("n=3&inputs=a,a,a&problem=reliable-broadcast{schedule}"))
+    };
+    for (deciders, terminates) in [("[]", true), ("[1]", false), ("[1, 2]", true)] {
+        let verdict = run(deciders, "&schedule=crash-0-at-0ms").verdict;
+        assert_eq!(verdict["validity"], Vacuous, "{deciders}");
+        assert_eq!(verdict["termination"] != Violated, terminates, "{deciders}");
+    }
+    assert_eq!(run("[]", "").verdict["termination"], Violated, "the sender is correct");
+}
+
+#[test]
+fn an_error_in_a_byzantine_node_stops_only_that_node() {
+    let program = "
+def start(me):
+    me.wake_in(5)
+    assert me.id != 2
+def wake(me, name): me.decide('a')";
+    let byzantine = report(program, "n=3&faulty=2&strategy=honest");
+    assert_eq!(byzantine.error, None);
+    assert_eq!(byzantine.decisions, [Some("a".into()), Some("a".into()), None]);
+    assert!(report(program, "n=3").error.is_some());
 }
 
 #[test]
@@ -258,4 +286,20 @@ fn a_message_makes_one_hop_in_a_round() {
         grader.grade().result == GradeResult::Passed
     });
     assert_eq!(grades.collect::<Vec<_>>(), [true, false, false, false]);
+}
+
+#[test]
+fn with_stop_agreed_an_answer_arrives_before_the_round_ends() {
+    let program = "
+def start(me):
+    if me.id == 0: me.send(1)
+def receive(me, message):
+    me.send(0) if me.id == 1 else print('answer')
+def end_round(me, round):
+    if me.id == 0 and round == 1: print('end')";
+    for (stop, order) in [("decided", ["end", "answer"]), ("agreed", ["answer", "end"])] {
+        let report = report(program, &format!("n=2&inputs=a,b&rounds=2&stop={stop}"));
+        let printed = Output::of(&report).unwrap().printed.iter().map(|line| &line.text);
+        assert_eq!(printed.collect::<Vec<_>>(), order, "{stop}");
+    }
 }

@@ -93,6 +93,13 @@ fn programs_that_are_nested_too_deeply_are_refused() {
 }
 
 #[test]
+fn about_100_calls_may_be_nested() {
+    let nested = |depth: u32| format!("def g(x): return g(x - 1) if x else 0\ndef f(): g({depth})");
+    assert_eq!(run(&nested(95), 1), Ok(()));
+    ends_with(&nested(105), &Problem::TooDeep);
+}
+
+#[test]
 fn the_memory_of_a_node_is_limited() {
     let grows = "kept = []\ndef f():\n    kept.extend(range(2000))\n";
     assert_eq!(run(grows, 5), Ok(()));

@@ -47,6 +47,17 @@ fn inputs_reach_the_program_the_report_and_the_link() {
 }
 
 #[test]
+fn shuffled_inputs_repeat_beyond_250() {
+    let report = report("print(me.input)", "n=251&inputs=shuffled");
+    let mut inputs: Vec<u32> = printed(&report).iter().map(|it| it.parse().unwrap()).collect();
+    assert_eq!(inputs.len(), 251);
+    assert!(!inputs.is_sorted());
+    inputs.sort_unstable();
+    inputs.dedup();
+    assert!(inputs.into_iter().eq(1..=250));
+}
+
+#[test]
 fn wrong_inputs_and_lies_are_refused() {
     let many = (0..251).map(|number| number.to_string()).collect::<Vec<_>>().join(",");
     for wrong in ["1,2,3", "a,1", "A,B", "a,c", "[None,1]", "[[1],2]", "[x,y]", "[1,2],3", &many] {
@@ -232,6 +243,33 @@ def wake(me, name): print(time.time(), str(name)[14], name)";
         lines[0] != lines[1] && lines.iter().all(|line| line.starts_with("1.5 4 ")),
         "{lines:?}"
     );
+}
+
+#[test]
+fn after_random_seed_the_numbers_depend_only_on_its_argument() {
+    let draw = |argument: u32, seed: u32| {
+        let line = format!("import random; random.seed({argument}); print(random.random())");
+        printed(&report(&line, &format!("n=2&seed={seed}")))
+    };
+    let of_nodes = draw(5, 1);
+    assert_eq!(of_nodes[0], of_nodes[1]);
+    assert_eq!(of_nodes, draw(5, 2));
+    assert_ne!(of_nodes, draw(6, 1));
+}
+
+#[test]
+fn secrets_draws_from_the_seed_separately_for_each_node() {
+    let line = "import secrets; print(secrets.randbits(60))";
+    let draw = |seed: u32| printed(&report(line, &format!("n=2&seed={seed}")));
+    let of_nodes = draw(1);
+    assert_ne!(of_nodes[0], of_nodes[1]);
+    assert_eq!(of_nodes, draw(1));
+    assert_ne!(of_nodes, draw(2));
+}
+
+#[test]
+fn the_name_of_the_module_is_program() {
+    assert_eq!(printed(&report("print(__name__)", "n=1")), ["program"]);
 }
 
 #[test]

@@ -116,11 +116,50 @@ fn what_no_handler_has_changed_can_still_be_read() {
 fn the_random_numbers_and_the_clock_of_a_node_are_not_those_of_a_property() {
     for (top, read, expected) in [
         ("import random\nMINE = random.random()", "MINE >= 0", "changed_by_handler"),
+        ("import random", "random.random() >= 0", "unsupported"),
         ("import time", "time.time() == 0", "unsupported"),
     ] {
         let run = report(&program(top, "pass", "pass", &format!("return {read}")), MODEL);
         assert_eq!(outcome(&run), expected);
     }
+}
+
+#[test]
+fn a_property_reads_the_time_from_a_node() {
+    let text = program("", "me.x = 0", "me.x = 1", "return not nodes[0].x or nodes[0].now < 10");
+    for (delay, expected) in [("9ms", "held"), ("10ms", "violated")] {
+        let run = report(&text, &format!("{MODEL}&jitter=0&delay={delay}"));
+        assert_eq!(outcome(&run), expected, "{delay}");
+    }
+}
+
+#[test]
+fn a_variable_of_the_program_hides_sent_decision_and_crashed_from_its_own_property() {
+    for name in ["sent", "decision", "crashed"] {
+        let start = format!("me.{name} = 'mine'");
+        let invariant = format!("return nodes[0].{name} == 'mine'");
+        let run = report(&program("", &start, "me.decide('a')", &invariant), MODEL);
+        assert_eq!(outcome(&run), "held", "{name}");
+    }
+}
+
+/// The work is done 100 times, and takes at least 20,000 steps each time.
+#[test]
+fn steps_max_limits_the_steps_of_handlers_and_not_those_of_properties() {
+    let run = |in_handler: &str, in_property: &str| {
+        let text = format!(
+            "def work(): return sum(i for i in range(20_000))
+def start(me): me.ticks = 0; me.wake_in(1)
+def wake(me, name):
+    me.ticks += 1
+    if me.ticks < 100: me.wake_in(1, {in_handler})
+def invariant_x(nodes): return nodes[0].ticks + {in_property} >= 0"
+        );
+        report(&text, "n=1&problem=custom&steps_max=1")
+    };
+    assert_eq!(outcome(&run("0", "work()")), "held");
+    let error = json!(run("work()", "0").error.expect("too many steps").error);
+    assert_eq!(error["allowed"]["problem"], json!({ "type": "run_steps", "millions": 1 }));
 }
 
 #[test]

@@ -5,6 +5,7 @@ use bivouac::trace::EventKind;
 use bivouac::{Limit, REGISTRY, Run, Tick, Verdict};
 
 use crate::support::command;
+use crate::support::program::scenario;
 use crate::support::scenarios::Pick;
 use crate::support::sweeps::cell;
 
@@ -134,6 +135,16 @@ fn a_run_that_waits_for_a_restart_after_until_is_open() {
 /// With lost messages the engine runs it, and a ring needs far more rounds than fit.
 const ENDLESS: &str = "alg=neighbours&n=2001&graph=ring&update=sync&tie=random&loss=0.01";
 
+/// Only the silent node is likely to mine. A block takes a second on average.
+#[test]
+fn a_lottery_is_limited_to_100_times_the_time_of_its_blocks_after_the_last_fault() {
+    let base = "alg=lottery&n=2&blocks=2&power=1,1000000&faulty=1&strategy=silent";
+    for (schedule, seconds) in [("", 200), ("&schedule=crash-1-at-500s", 700)] {
+        let report = finish(&format!("{base}{schedule}")).report();
+        assert_eq!(report.limit, Some(Limit::Until { tick: seconds * 1_000_000 }), "{schedule}");
+    }
+}
+
 /// The limit falls into a round, whose other votes no node may take for silence.
 #[test]
 fn the_limit_of_messages_ends_a_vote_at_once_and_leaves_it_open() {
@@ -169,4 +180,18 @@ fn the_command_and_a_sweep_name_the_limit_that_ends_a_run() {
     assert!(sweep(&["--format=table"]).contains("rounds: 2"));
     assert!(sweep(&["--format=csv"]).lines().last().is_some_and(|it| it.starts_with("2,0,0,2,")));
     assert!(sweep(&["--format=json", "--each=run"]).contains(r#""limit":"rounds""#));
+}
+
+/// Without the limit in the report, a reader would see an open verdict and no reason for it.
+#[test]
+fn a_program_that_never_decides_names_the_limit_that_ends_it() {
+    let limit = |keys: &str, program: &str| {
+        finish(&scenario(program, &format!("n=2&{keys}"))).report().limit
+    };
+    let timer = "def start(me): me.wake_in(7)\ndef wake(me, tag): me.wake_in(7)";
+    assert_eq!(limit("delay=1ms", timer), Some(Limit::Until { tick: 2_000_000 }));
+    assert_eq!(limit("deadline=1s", timer), None);
+    let rounds = "def start(me): pass\ndef end_round(me, round):\n  if round == 3: me.decide('a')";
+    assert_eq!(limit("rounds=2", rounds), Some(Limit::Rounds { rounds: 2 }));
+    assert_eq!(limit("rounds=3", rounds), None);
 }

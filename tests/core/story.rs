@@ -70,6 +70,16 @@ fn a_command_is_written_as_a_tuple() {
     assert!(step.changes[0].starts_with("seen += [(2, 1, ('get', "), "{step:?}");
 }
 
+#[test]
+fn a_client_is_not_called_a_node() {
+    let program = "def request(me, command): me.reply(command, 'never written')";
+    let model = "n=1&f=0&faults=crash&timing=async&channels=lossy&problem=store&clients=1&\
+        operations=get&deadline=1s";
+    let story = story(program, model, "schedule=drop-0-to-1-msg-1");
+    let lost = story.iter().find(|step| step.code == "drop").unwrap();
+    assert_eq!((lost.node_kind, lost.peer_kind), ("node", "client"));
+}
+
 /// Node 1 waits for a `go` that it has dropped.
 #[test]
 fn a_message_that_a_waiting_node_ignores_is_told() {

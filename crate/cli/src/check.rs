@@ -37,7 +37,7 @@ const EXIT_INTERRUPTED: u8 = 130;
 /// Whether the user has pressed Ctrl+C.
 static INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
-/// The sentences about an exhaustive search that name no bound.
+/// The sentences about an exhaustive search that only `--verbose` prints.
 const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
 
 /// What to check.
@@ -237,7 +237,7 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     let mut steps: Vec<_> = report.story.iter().collect();
     if verbose {
         steps.extend(&report.folded);
-        steps.sort_by_key(|step| (step.tick, step.event));
+        steps.sort_by_key(|step| step.tick);
     } else if !report.folded.is_empty() {
         head.push(filled("check", "folded", &Value::Null));
     }

@@ -64,7 +64,7 @@ pub(crate) const STEPS_MAX: u64 = 100_000;
 const LIVE_MEGABYTES_MAX: u32 = 4;
 const LIVE_BYTES_MAX: usize = LIVE_MEGABYTES_MAX as usize * 1_000_000;
 /// For a run, it is a step to allocate this many bytes, as for a message that has arrived.
-const BYTES_PER_STEP: u64 = 64;
+const ALLOCATED_BYTES_PER_STEP: u64 = 64;
 
 impl Machine {
     /// Runs the program once from top to bottom, which defines its functions. The node begins with
@@ -251,13 +251,13 @@ impl Machine {
             let mut data = |value| evaluator.export(value).map_err(|_| evaluator.preview(value));
             fields.into_iter().map(|(name, value)| (name, data(value))).collect()
         });
-        *steps += STEPS_MAX - evaluator.steps + self.heap.bytes() / BYTES_PER_STEP;
+        *steps += STEPS_MAX - evaluator.steps + self.heap.bytes() / ALLOCATED_BYTES_PER_STEP;
         shown.at(self.program.location_of(SHOW)).map_err(|error| *error)
     }
 
     /// Removes unused values after a call, and counts its steps and what is left.
     fn count(&mut self, steps: u64) -> Result<()> {
-        self.budget.spend(steps + (self.heap.bytes() - self.counted) / BYTES_PER_STEP)?;
+        self.budget.spend(steps + (self.heap.bytes() - self.counted) / ALLOCATED_BYTES_PER_STEP)?;
         if self.heap.has_cleanup {
             self.refuse_dropped_cleanup()?;
         }
@@ -276,7 +276,7 @@ impl Machine {
     /// must not drop a generator whose closing would run code.
     #[cold]
     fn refuse_dropped_cleanup(&mut self) -> Result<()> {
-        self.budget.spend(self.heap.bytes() / BYTES_PER_STEP)?;
+        self.budget.spend(self.heap.bytes() / ALLOCATED_BYTES_PER_STEP)?;
         let Some(line) = self.heap.dropped_cleanup(self.roots()) else { return Ok(()) };
         error(Location { line, column: 1 }, unsupported("GeneratorExit"))
     }

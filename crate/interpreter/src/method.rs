@@ -1,5 +1,5 @@
 //! The methods of built-in types that are implemented in Rust. The parser finds the method of a
-//! call, so the evaluator compares no names.
+//! call, so a call needs no search for it.
 
 use crate::value::Builtin;
 

@@ -8,8 +8,23 @@ use crate::error::Location;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The methods that change a collection.
-const MUTATORS: [&str; 8] =
-    ["add", "append", "discard", "extend", "pop", "remove", "setdefault", "update"];
+const MUTATORS: &[&str] = &[
+    "add",
+    "append",
+    "clear",
+    "difference_update",
+    "discard",
+    "extend",
+    "insert",
+    "intersection_update",
+    "pop",
+    "popitem",
+    "remove",
+    "reverse",
+    "setdefault",
+    "sort",
+    "update",
+];
 
 /// The attributes and the constant keys that the statements of one line name.
 #[derive(Debug, Default)]

@@ -49,7 +49,7 @@ pub use clients::COMMAND_CLASS;
 pub use content::{MessageContent, write_fields};
 pub use history::Command;
 pub use output::{Output, Printed, ProgramPart};
-pub use params::{CONSTANTS_KEY, ProgramConfig, Stop};
+pub use params::{CONSTANTS_KEY, PROGRAM_MAX, ProgramConfig, Stop};
 pub use supervisor::{GRACE_ROUNDS, USUAL_DELAYS, grace};
 pub use table::InternTable;
 pub use watch::{CallHistory, HandlerCall, ProgramCall, Variable, history, last_call};

@@ -21,6 +21,9 @@ pub(crate) const KEY: &str = "py";
 /// The key that sets constants of the program, as in `constants=TIMEOUT:200,RETRIES:3`.
 pub const CONSTANTS_KEY: &str = "constants";
 
+/// The most characters of a program.
+pub const PROGRAM_MAX: usize = 32_768;
+
 /// How many clients a store has by default, and how many commands each client.
 const STORE_CLIENTS: u32 = 3;
 const COMMANDS: u32 = 5;
@@ -176,7 +179,7 @@ const PARAMS: &[Param] = &[
         .needs(&[("problem", &["generals"])]),
     param("disk", Algorithm, ParamType::Text { max: 4_096 }, Nothing),
     param(CONSTANTS_KEY, Algorithm, ParamType::Text { max: 1_024 }, Nothing),
-    param(KEY, Code, ParamType::Program { max: 32_768 }, Nothing).guesses(&["program", "code"]),
+    param(KEY, Code, ParamType::Program { max: PROGRAM_MAX }, Nothing).guesses(&["program", "code"]),
     graph("complete"),
 ];
 

@@ -27,9 +27,9 @@ use std::sync::Arc;
 /// The key of the properties that a scenario gives.
 pub(crate) const GIVEN: &str = "properties";
 /// How the names of properties begin.
-pub(crate) const WORDS: [&str; 2] = ["invariant", "eventually"];
+const WORDS: [&str; 2] = ["invariant", "eventually"];
 /// How the names of measures begin.
-pub(crate) const MEASURE: &str = "measure_";
+const MEASURE: &str = "measure_";
 /// The functions that draw the operations of clients, and that specify their results.
 const OPERATION: &str = "operation";
 const APPLY: &str = "apply";

@@ -272,7 +272,7 @@ impl TracedRun for ProgramRun {
             None => ProtocolReport::of_trace(scenario, engine.trace()),
         };
         ProtocolReport {
-            limit: Limit::of(scenario, engine),
+            limit: Limit::of(scenario, engine).or(self.judge.borrow().limit(engine)),
             error: output.error.clone(),
             measures: self.judge.borrow().measures.clone(),
             part: Part::new(ProgramPart {

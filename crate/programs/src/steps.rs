@@ -839,10 +839,8 @@ impl Steps {
     /// The lines that no handler has run, without those of properties and of `show`.
     pub fn unused_lines(&self) -> Vec<u32> {
         let program = &self.scenario.config::<ProgramConfig>().program;
-        let is_other = |name: &str| {
-            name.starts_with(python::MEASURE) || python::WORDS.iter().any(|it| name.starts_with(it))
-        };
-        let lines = program.lines_of_functions(|name| name != "show" && !is_other(name));
+        let is_searched = |name: &str| name != "show" && !PropertyModule::calls(name, false);
+        let lines = program.lines_of_functions(is_searched);
         lines.into_iter().filter(|&line| self.lines.get(line as usize) == Some(&false)).collect()
     }
 

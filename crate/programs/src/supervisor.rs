@@ -9,6 +9,7 @@ use crate::properties::{RunState, properties};
 use crate::python::PythonProperties;
 use crate::run::Shared;
 use bivouac_protocol::Scenario;
+use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Judgement, Monitor, PropertyKind, Verdict};
 use bivouac_protocol::properties::FaultStatus;
 use bivouac_protocol::report::Measures;
@@ -21,8 +22,6 @@ use std::rc::Rc;
 
 /// The time that a program has if nothing else is known, in delays of a message.
 pub const USUAL_DELAYS: Tick = 2_000;
-/// The time that a program has if nothing else is known, in its longest timers.
-const USUAL_TIMERS: Tick = 100;
 /// With a deadline, a run goes on for so many rounds after termination.
 pub const GRACE_ROUNDS: Round = 2;
 /// A run without rounds goes on for this part of its deadline.
@@ -44,11 +43,10 @@ pub(crate) struct Judge {
     /// The roles before the start.
     first_roles: Vec<FaultStatus>,
     client: Option<LogClient>,
-    /// The `timeout` that the scenario gives itself, and its `delay`.
-    timeout: Option<Tick>,
-    delay: Tick,
-    /// Whether the run gets a limit of time although the scenario has none.
-    may_be_endless: bool,
+    /// The key `until`, if the scenario has it.
+    until: Option<Tick>,
+    /// The time that the run has if it may be endless, and the scenario does not limit it.
+    usual_time: Option<Tick>,
     /// When a node has decided first.
     first_decision: Option<Tick>,
     /// Since when all has happened that must happen eventually, if anything must.
@@ -84,15 +82,16 @@ impl Judge {
         let config = shared.borrow().config.clone();
         let state = RunState::new(scenario, shared);
         let has_timers = config.program.defines("wake") && !config.has_rounds();
+        let may_be_endless = has_timers || config.has_client || config.workload.is_some();
+        let is_limited = scenario.until.is_some() || config.deadline.is_some();
         Self {
             monitor: Monitor::new(properties(scenario)),
             first_roles: state.decisions.roles.clone(),
             state,
             client: config.has_client.then(|| LogClient::new(scenario)),
-            timeout: scenario.until.filter(|_| scenario.settings.has("until")),
-            delay: scenario.network.delay,
-            may_be_endless: scenario.until.is_none()
-                && (has_timers || config.has_client || config.workload.is_some()),
+            until: scenario.until.filter(|_| scenario.settings.has("until")),
+            usual_time: (may_be_endless && !is_limited)
+                .then(|| USUAL_DELAYS * scenario.network.delay),
             first_decision: None,
             terminated: None,
             has_begun: false,
@@ -230,13 +229,23 @@ impl Judge {
             {
                 return engine.halt();
             }
-            (None, _) if self.may_be_endless => {
-                let usual = (USUAL_DELAYS * self.delay).max(USUAL_TIMERS * engine.longest_timer());
-                self.after(usual, engine)
-            }
-            (None, _) => return,
+            (None, _) => match self.usual_time {
+                Some(ticks) => self.after(ticks, engine),
+                None => return,
+            },
         };
-        engine.end_before(end.min(self.timeout.unwrap_or(end)));
+        engine.end_before(end.min(self.until.unwrap_or(end)));
+    }
+
+    /// The limit that has ended the run, of those that [`Limit::of`] does not know.
+    pub(crate) fn limit(&self, engine: &Engine) -> Option<Limit> {
+        let rounds = self.config.rounds;
+        let ended = engine.observation().map_or(engine.rounds_ended(), |seen| seen.rounds);
+        if ended >= rounds && !self.monitor.judgement.terminated {
+            return Some(Limit::Rounds { rounds });
+        }
+        let tick = self.after(self.usual_time?, engine);
+        (engine.now() >= tick).then_some(Limit::Until { tick })
     }
 
     /// Judges the last state of the run.
@@ -265,7 +274,7 @@ impl Judge {
             return seen.reached.map(|_| RunEnd::Stop).or(is_last.then_some(last_round));
         }
         let due = self.config.deadline.map(|deadline| self.after(deadline, engine));
-        let due = due.filter(|&due| self.timeout.is_none_or(|timeout| due <= timeout));
+        let due = due.filter(|&due| self.until.is_none_or(|until| due <= until));
         if engine.is_open() && !faults.awaits_request() && !faults.awaits_recovery() {
             Some(if engine.announces_rounds() { last_round } else { RunEnd::Rest })
         } else if due.is_some_and(|due| engine.is_open() || due <= engine.now()) {

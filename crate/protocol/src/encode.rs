@@ -119,7 +119,7 @@ pub struct Table {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Column {
-    /// The width of its numbers: `u8`, `u16`, `u32` or `f64`.
+    /// The width of its numbers: `u8`, `u16`, `u32`, `i32` or `f64`.
     #[serde(rename = "type")]
     pub width: &'static str,
     /// Where it starts, in bytes from the start of the data.

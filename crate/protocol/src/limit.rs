@@ -16,7 +16,7 @@ pub enum Limit {
         /// How many rounds.
         rounds: Round,
     },
-    /// The scenario's `until`. In OM(m) and in gossip it is a deadline.
+    /// The scenario's `until`, or its default. In OM(m) and in gossip it is a deadline.
     Until {
         /// The time. It is written in milliseconds.
         #[serde(rename = "ms", serialize_with = "as_milliseconds")]

@@ -7,7 +7,6 @@ use crate::monitor::PropertyInfo;
 use crate::run::refusal;
 use crate::{Family, Part, Registry, Scenario};
 use bivouac_scenario::{InputError, Notice, Source};
-use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -193,7 +192,7 @@ fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
 /// The settings that were given, but have no effect because another setting overrides them.
 fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let settings = &scenario.settings;
-    let is_random = matches!(scenario.graph, Graph::Random { .. } | Graph::Regular { .. });
+    let is_random = scenario.graph.is_random();
     let has_jitter = settings.has("latency") || scenario.network.regions.is_none();
     settings.params().filter(|param| settings.has(param.key)).filter_map(move |param| {
         let by = match param.key {

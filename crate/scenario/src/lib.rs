@@ -47,5 +47,5 @@ pub use param_types::{ParamType, ParamValue};
 pub use schedule::text as entry_text;
 pub use settings::Settings;
 pub use text::{Source, TEXT_MAX, checksum, escape, repaired, unescape};
-pub use value_table::{ValueName, ValueTable};
+pub use value_table::{SHUFFLED, ValueName, ValueTable};
 pub use values::{ATTACK, Alphabet, RETREAT};

@@ -17,7 +17,7 @@ const SENT_MAX: usize = 125;
 /// The most characters of a value, as Python writes it.
 const LENGTH_MAX: usize = 200;
 /// In place of a list: the numbers from 1 to n, in random order.
-pub(crate) const SHUFFLED: &str = "shuffled";
+pub const SHUFFLED: &str = "shuffled";
 
 /// The name of a value in reports: a letter, or a literal of Python such as `7` or `'yes'`.
 pub type ValueName = Cow<'static, str>;

@@ -76,7 +76,7 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     now: Tick,
     /// Whether no round ends once the run is cut off. If `false`, all rounds that are left end at
     /// that moment, so that nodes stop waiting.
-    until_ends_rounds: bool,
+    no_rounds_after_cut: bool,
     queue: Queue<Queued>,
     /// What a node asks for. It is kept between events so that its memory can be used again.
     effects: Vec<Effect>,
@@ -117,7 +117,7 @@ impl Engine {
             observer: setup.observer,
             hooks: Hooks::new(setup.source, setup.supervisor),
             now: 0,
-            until_ends_rounds: false,
+            no_rounds_after_cut: false,
             queue: Queue::new(),
             effects: Vec::new(),
             open: true,
@@ -327,7 +327,7 @@ impl Engine {
     /// Cuts off all messages that are on their way. No more are sent.
     fn cut(&mut self) {
         self.open = false;
-        if self.until_ends_rounds {
+        if self.no_rounds_after_cut {
             self.limit_rounds(0);
         }
         let mut left = self.queue.drain();

@@ -660,19 +660,22 @@ core-story =
     .byzantines = Die Knoten { $value } sind byzantinisch.
     .strategy = Die byzantinische Strategie ist { $value }.
     .crash = Knoten { $node } stürzt ab.
-    .crash_before = Knoten { $node } stürzt ab, kurz bevor er an Knoten { $peer } sendet.
+    .crash_before = Knoten { $node } stürzt ab, kurz bevor er an { core-story.peer } sendet.
     .crash_within = Knoten { $node } stürzt beim Senden ab. Seine übrigen Nachrichten gehen nur
         an: { $value }.
-    .inject = Knoten { $node } sendet zusätzlich { $message } an Knoten { $peer }.
-    .alter = Knoten { $node } belügt Knoten { $peer }: Er sendet { $message }.
-    .duplicate = Die Nachricht { $message } von Knoten { $node } an Knoten { $peer } wird verdoppelt.
-    .delay = Die Nachricht { $message } von Knoten { $node } an Knoten { $peer } wird verzögert.
-    .drop = Die Nachricht { $message } von Knoten { $node } an Knoten { $peer } geht verloren.
-    .withhold = Knoten { $node } hält { $message } an Knoten { $peer } zurück.
+    .inject = Knoten { $node } sendet zusätzlich { $message } an { core-story.peer }.
+    .alter = Knoten { $node } belügt { core-story.peer }: Er sendet { $message }.
+    .duplicate = Die Nachricht { $message } von { core-story.sender } an { core-story.peer }
+        wird verdoppelt.
+    .delay = Die Nachricht { $message } von { core-story.sender } an { core-story.peer }
+        wird verzögert.
+    .drop = Die Nachricht { $message } von { core-story.sender } an { core-story.peer }
+        geht verloren.
+    .withhold = Knoten { $node } hält { $message } an { core-story.peer } zurück.
     .start = Knoten { $node } startet{ core-story.ending }
     .restart = Knoten { $node } startet nach einem Absturz neu{ core-story.ending }
-    .wake = Der Timer { $value } von Knoten { $node } läuft ab{ core-story.ending }
-    .fire = Der Timer { $value } von Knoten { $node } läuft vorzeitig ab{ core-story.ending }
+    .wake = Der Timer { $value } von { core-story.sender } läuft ab{ core-story.ending }
+    .fire = Der Timer { $value } von { core-story.sender } läuft vorzeitig ab{ core-story.ending }
     .request = Ein Client fordert { $value } bei Knoten { $node } an{ core-story.ending }
     .end_round = Knoten { $node } beendet Runde { $value }{ core-story.ending }
     .receive = Knoten { $node } empfängt { $fault ->
@@ -681,7 +684,15 @@ core-story =
             [alter] die Lüge { $message }
             [inject] die Lüge { $message }
            *[none] { $message }
-        } von Knoten { $peer }{ core-story.ending }
+        } von { core-story.peer }{ core-story.ending }
+    .sender = { $node_kind ->
+            [client] Client
+           *[node] Knoten
+        } { $node }
+    .peer = { $peer_kind ->
+            [client] Client
+           *[node] Knoten
+        } { $peer }
     .ending = { $ending ->
             [changes] : { $changes }.
             [line] : { $changes } (Zeile { $lines }).
@@ -690,7 +701,7 @@ core-story =
            *[none] {"."}
         }
     .decide = Knoten { $node } entscheidet sich für { $value }.
-    .waits = Knoten { $node } wartet. Zuletzt hat er { $message } von Knoten { $peer } empfangen.
+    .waits = Knoten { $node } wartet. Zuletzt hat er { $message } von { core-story.peer } empfangen.
     .waits_unheard = Knoten { $node } wartet. Er hat von anderen Knoten nichts empfangen.
 
 core-violation =

@@ -616,19 +616,22 @@ core-story =
     .byzantines = The nodes { $value } are Byzantine.
     .strategy = The Byzantine strategy is { $value }.
     .crash = Node { $node } crashes.
-    .crash_before = Node { $node } crashes just before it sends to node { $peer }.
+    .crash_before = Node { $node } crashes just before it sends to { core-story.peer }.
     .crash_within = Node { $node } crashes while it sends. Its remaining messages go only to:
         { $value }.
-    .inject = Node { $node } sends an extra { $message } to node { $peer }.
-    .alter = Node { $node } lies to node { $peer }: it sends { $message }.
-    .duplicate = The message { $message } from node { $node } to node { $peer } is duplicated.
-    .delay = The message { $message } from node { $node } to node { $peer } is delayed.
-    .drop = The message { $message } from node { $node } to node { $peer } is lost.
-    .withhold = Node { $node } withholds { $message } from node { $peer }.
+    .inject = Node { $node } sends an extra { $message } to { core-story.peer }.
+    .alter = Node { $node } lies to { core-story.peer }: it sends { $message }.
+    .duplicate = The message { $message } from { core-story.sender } to { core-story.peer }
+        is duplicated.
+    .delay = The message { $message } from { core-story.sender } to { core-story.peer }
+        is delayed.
+    .drop = The message { $message } from { core-story.sender } to { core-story.peer }
+        is lost.
+    .withhold = Node { $node } withholds { $message } from { core-story.peer }.
     .start = Node { $node } starts{ core-story.ending }
     .restart = Node { $node } restarts after a crash{ core-story.ending }
-    .wake = The timer { $value } of node { $node } fires{ core-story.ending }
-    .fire = The timer { $value } of node { $node } fires early{ core-story.ending }
+    .wake = The timer { $value } of { core-story.sender } fires{ core-story.ending }
+    .fire = The timer { $value } of { core-story.sender } fires early{ core-story.ending }
     .request = A client requests { $value } at node { $node }{ core-story.ending }
     .end_round = Node { $node } ends round { $value }{ core-story.ending }
     .receive = Node { $node } receives { $fault ->
@@ -637,7 +640,15 @@ core-story =
             [alter] the lie { $message }
             [inject] the lie { $message }
            *[none] { $message }
-        } from node { $peer }{ core-story.ending }
+        } from { core-story.peer }{ core-story.ending }
+    .sender = { $node_kind ->
+            [client] client
+           *[node] node
+        } { $node }
+    .peer = { $peer_kind ->
+            [client] client
+           *[node] node
+        } { $peer }
     .ending = { $ending ->
             [changes] : { $changes }.
             [line] : { $changes } (line { $lines }).
@@ -646,7 +657,7 @@ core-story =
            *[none] {"."}
         }
     .decide = Node { $node } decides { $value }.
-    .waits = Node { $node } waits. It has last received { $message } from node { $peer }.
+    .waits = Node { $node } waits. It has last received { $message } from { core-story.peer }.
     .waits_unheard = Node { $node } waits. It has received nothing from other nodes.
 
 # How a property is violated. For one that must hold eventually, one of core-end follows.

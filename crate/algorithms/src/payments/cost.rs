@@ -77,7 +77,7 @@ fn payments(gossip: &GossipConfig, duration: Tick) -> u128 {
 /// How many copies follow from one that a node sends to `first` others, if each receiver sends it
 /// on to `fanout` others, up to `hops` times.
 fn passed_on(first: f64, fanout: f64, hops: u32) -> f64 {
-    (0..=hops).map(|hop| first * fanout.powi(hop.cast_signed())).sum()
+    (0..=hops).map(|hop| first * libm::pow(fanout, hop.into())).sum()
 }
 
 /// How many copies of a payment are sent.

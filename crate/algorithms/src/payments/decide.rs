@@ -1,16 +1,12 @@
 //! Gossip may leave honest nodes with different versions of a payment. An ordinary run of another
 //! algorithm can decide between them: its inputs are the versions that the nodes hold.
 
+use super::ledger::{A, B};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::ParamValue;
 use bivouac_scenario::params::Role;
-use bivouac_sim::network::topology::Graph;
 use bivouac_sim::{TAMPERED, Value};
 use std::collections::BTreeMap;
-
-/// The two versions of a payment.
-const A: Value = Value(0);
-const B: Value = Value(1);
 
 /// The inputs of a decision; `None` unless correct nodes hold both versions. A node without a
 /// genuine version starts with the one that more of them hold, and on a tie with a.
@@ -35,7 +31,7 @@ pub(super) fn scenarios(gossip: &Scenario, inputs: &[Value]) -> BTreeMap<&'stati
         + &pair("faulty", ParamValue::Ids(gossip.faulty.clone()))
         + &pair("names", ParamValue::Texts(names));
     let votes = pair("inputs", ParamValue::Values(inputs.to_vec()));
-    let is_fixed = !matches!(gossip.graph, Graph::Random { .. } | Graph::Regular { .. });
+    let is_fixed = !gossip.graph.is_random();
     let graph = gossip.settings.params().filter(|it| it.role == Role::Graph);
     let graph = graph.filter(|it| !(is_fixed && it.key == "graph_seed"));
     let graph: String =

@@ -11,7 +11,7 @@ use serde::Serialize;
 
 /// The papers assume that blocks arrive at once. Here the time between two blocks is at least this
 /// many times the delay.
-const DELAYS: u64 = 100;
+const IDEAL_DELAYS_PER_BLOCK: u64 = 100;
 /// The papers assume a race without end. This is the chance of a win that a run may cut off.
 const CUT_OFF_MAX: f64 = 0.005;
 /// A selfish miner's last blocks are still secret when a run ends. They matter little in a run of
@@ -47,7 +47,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let blocks = f64::from(lottery.blocks);
     // The honest miners alone reach the last block in half of the time.
     let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
-    let is_fast = lottery.block_time >= DELAYS * scenario.network.delay;
+    let is_fast = lottery.block_time >= IDEAL_DELAYS_PER_BLOCK * scenario.network.delay;
     let is_ideal = scenario.is_reliable() && !gossip.is_course && gossip.service == Service::Flood;
     let is_fair = (lottery.mining, lottery.leader) == (Mining::Exponential, Leader::Any);
     if !(is_ideal && is_fair && complete && is_fast && has_time) {

@@ -22,6 +22,11 @@ const NTH_BITS: u32 = 16;
 /// The most payments that one client, or blocks that one node, can make.
 pub(crate) const NTH_MAX: u32 = (1 << NTH_BITS) - 1;
 
+/// The version of a payment that a cheating client sends to the first half of its neighbours.
+pub(crate) const A: Value = Value(0);
+/// The version for the others, which the client records.
+pub(crate) const B: Value = Value(1);
+
 /// The id of a payment or a block.
 pub(crate) fn number(creator: NodeId, sequence: u32) -> SubjectId {
     (creator << NTH_BITS) | sequence.min(NTH_MAX)
@@ -56,7 +61,7 @@ pub struct Payment {
 }
 
 impl Payment {
-    /// Whether it is a payment of a plain client, which costs nothing.
+    /// Whether it is a payment of `Client::Honest`, which costs nothing.
     pub fn is_plain(&self) -> bool {
         self.amount == 0
     }

@@ -55,13 +55,14 @@ pub(super) fn measures(scenario: &Scenario, nodes: &[PaymentNode], engine: &Engi
     let mut measures = Measures::new();
     let config: &PaymentsConfig = scenario.config();
     traffic(&mut measures, scenario, trace);
-    if !ledger::payments(trace).is_empty() {
+    let payments = ledger::payments(trace);
+    if !payments.is_empty() {
         let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
         let honest: Vec<&PaymentNode> = honest.map(|(node, _)| node).collect();
-        shares(&mut measures, &honest, &ledger::payments(trace));
+        shares(&mut measures, &honest, &payments);
         let until = config.until(&scenario.schedule);
-        spreading(&mut measures, until, &honest, &ledger::payments(trace));
-        money(&mut measures, &ledger::payments(trace));
+        spreading(&mut measures, until, &honest, &payments);
+        money(&mut measures, &payments);
     }
     if let Some(lottery) = &config.lottery {
         chains(&mut measures, scenario, nodes, engine);

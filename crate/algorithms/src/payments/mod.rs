@@ -33,7 +33,7 @@ use config::PaymentsConfig;
 use serde::Serialize;
 
 /// The most messages of a run. It may send more than was estimated, up to this limit.
-pub const NETWORK_MESSAGES_MAX: u128 = 4_000_000;
+const NETWORK_MESSAGES_MAX: u128 = 4_000_000;
 
 /// The steps that belong to types of message.
 const MESSAGE_STEPS: [AlgorithmStep; 4] = [

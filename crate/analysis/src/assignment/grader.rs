@@ -3,12 +3,10 @@
 
 use super::AssignmentCase;
 use crate::check::{CheckProgress, CheckReport, CheckResult, Checker, Job, Series};
+use bivouac_programs::PROGRAM_MAX;
 use bivouac_protocol::Registry;
 use bivouac_scenario::{Allowed, InputError, ParamType, escape};
 use serde::Serialize;
-
-/// The most bytes of a program.
-const PROGRAM_MAX: usize = 32_768;
 
 /// How a case ends. Only the first earns points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -70,7 +68,7 @@ impl Grader {
     /// Begins to grade a program, which may be any text.
     pub fn new(registry: &'static Registry, case: &AssignmentCase, program: &str) -> Self {
         let program = bivouac_interpreter::source_text(program);
-        let checker = if program.len() > PROGRAM_MAX {
+        let checker = if program.chars().count() > PROGRAM_MAX {
             Err(vec![InputError::too_long("py", program.len(), PROGRAM_MAX)])
         } else if program.trim_start_matches('\u{feff}').trim().is_empty() {
             // A scenario without a program would run the default one.

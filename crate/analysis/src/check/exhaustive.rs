@@ -51,6 +51,7 @@ use alphabet::{Alphabet, LIES_MAX};
 use bivouac_programs::GRACE_ROUNDS;
 use bivouac_programs::steps::{KnownReads, Refusal, Steps};
 use bivouac_protocol::monitor::PropertyKind;
+use bivouac_scenario::SHUFFLED;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::network::Messengers;
 use bivouac_sim::{NodeId, Round, Value};
@@ -326,7 +327,7 @@ impl Exhaustive {
     fn all_inputs(&self, byzantine: &[NodeId]) -> Result<Vec<Vec<Value>>, Reason> {
         let base = &self.checker.base;
         let given = &base.inputs[..base.n as usize];
-        let is_shuffled = base.settings.string("inputs").is_some_and(|text| text == "shuffled");
+        let is_shuffled = base.settings.string("inputs").is_some_and(|text| text == SHUFFLED);
         if base.settings.has("inputs") && !is_shuffled {
             return Ok(vec![given.to_vec()]);
         }
@@ -483,6 +484,7 @@ impl Exhaustive {
     }
 
     /// What the nodes have decided together in some state, for the sets of faults that are done.
+    /// Tests compare this with another model checker.
     pub fn decisions(&self) -> &BTreeSet<Vec<Option<Value>>> {
         &self.decisions
     }

@@ -10,7 +10,7 @@ use bivouac_protocol::monitor::Name;
 use bivouac_protocol::report::as_optional_milliseconds;
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::{Violation, ViolationReason};
-use bivouac_scenario::{Allowed, InputError};
+use bivouac_scenario::{Allowed, InputError, SHUFFLED};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -163,7 +163,7 @@ impl Checker {
             n: base.n,
             t: model.t,
             trusted: model.trusted.clone(),
-            inputs: inputs.filter(|text| text != "shuffled"),
+            inputs: inputs.filter(|text| text != SHUFFLED),
             faults: base.settings.word("faults"),
             timing: base.settings.word("timing"),
             channels: base.settings.word("channels"),

@@ -10,8 +10,9 @@ use bivouac_protocol::violation::Violation;
 use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, first_line, with_first_line};
 use bivouac_scenario::params::{Role, TICKS_MAX};
-use bivouac_scenario::{Allowed, InputError, ParamType, ParamValue, Settings, Source, unescape};
-use bivouac_sim::network::topology::Graph;
+use bivouac_scenario::{
+    Allowed, InputError, ParamType, ParamValue, SHUFFLED, Settings, Source, unescape,
+};
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
@@ -140,8 +141,8 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
         Some((key, param.kind.read(key, &given.derived(key)?).ok()?))
     });
     let defaults = usual.chain([("order", ParamValue::Word("random"))]);
-    let inputs = is_election.then(|| ("inputs", ParamValue::Text("shuffled".into())));
-    let is_random = matches!(given.graph, Graph::Random { .. } | Graph::Regular { .. });
+    let inputs = is_election.then(|| ("inputs", ParamValue::Text(SHUFFLED.into())));
+    let is_random = given.graph.is_random();
     let graph = is_random.then_some(ParamValue::Int(given.graph_seed));
     for (key, value) in defaults.chain(inputs).chain(graph.map(|seed| ("graph_seed", seed))) {
         if settings.knows(key) && !settings.has(key) {

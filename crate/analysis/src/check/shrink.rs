@@ -15,8 +15,8 @@ enum Reduction {
     Entries(Range<usize>),
     /// The entry at this index takes the place of all on its link, and lasts until the violation.
     Link(usize),
-    /// The further receivers of a crash within a broadcast.
-    Receivers(usize),
+    /// These of the further receivers of the crash within a broadcast at this index.
+    Receivers(usize, Range<usize>),
     /// The Byzantine node at this index is honest.
     Liar(usize),
     /// Byzantine nodes do only what the schedule says.
@@ -68,7 +68,12 @@ impl Shrinker {
         let length = self.case.schedule.len();
         let mut all: Vec<_> = (0..self.case.byzantine.len()).map(Reduction::Liar).collect();
         all.push(Reduction::Strategy);
-        all.extend((0..length).map(Reduction::Receivers));
+        for (index, entry) in self.case.schedule.iter().enumerate() {
+            if let ScheduleEntry::On(_, MessageFault::Crash(ids)) = entry {
+                all.extend((0..ids.len()).map(|at| Reduction::Receivers(index, at..at + 1)));
+                all.push(Reduction::Receivers(index, 0..ids.len()));
+            }
+        }
         all.extend((0..length).map(Reduction::Link));
         for size in (0..=length.next_power_of_two().ilog2()).map(|power| 1_usize << power) {
             let starts = (0..length).step_by(size.div_ceil(2));
@@ -97,10 +102,14 @@ impl Shrinker {
                 schedule.push(ScheduleEntry::On(Selector { which, ..own }, fault));
                 schedule.sort_by_key(ScheduleEntry::order);
             }
-            Reduction::Receivers(index) => match schedule.get_mut(index)? {
-                ScheduleEntry::On(_, MessageFault::Crash(ids)) if !ids.is_empty() => ids.clear(),
-                _ => return None,
-            },
+            Reduction::Receivers(index, range) => {
+                let ScheduleEntry::On(_, MessageFault::Crash(ids)) = schedule.get_mut(index)?
+                else {
+                    return None;
+                };
+                ids.get(range.clone()).filter(|ids| !ids.is_empty())?;
+                ids.drain(range);
+            }
             Reduction::Strategy if case.strategy == "honest" => return None,
             Reduction::Strategy => case.strategy = "honest",
             Reduction::Liar(index) => _ = case.byzantine.remove(index),

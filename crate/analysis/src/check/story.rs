@@ -54,6 +54,10 @@ pub struct StoryStep {
     pub node: NodeId,
     /// The receiver of its message, or the sender of the message that it receives.
     pub peer: Option<NodeId>,
+    /// Whether `node` is a `node` or a `client`.
+    pub node_kind: &'static str,
+    /// The same for `peer`.
+    pub peer_kind: &'static str,
     /// That message, such as `accept(a, ballot=3)`.
     pub message: String,
     /// The decision, the timer, the command, the round, the inputs, the strategy or some nodes.
@@ -93,7 +97,15 @@ pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<Story
     all.truncate(STEPS_MAX + FOLDED_MAX);
     let opening = opening(run, case);
     let folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
-    [opening.into_iter().chain(by_time(all)).collect(), by_time(folded).collect()]
+    let told = opening.into_iter().chain(by_time(all));
+    let with_kinds = |step| with_kinds(run, step);
+    [told.map(with_kinds).collect(), by_time(folded).map(with_kinds).collect()]
+}
+
+/// Clients have the ids after those of the nodes.
+fn with_kinds(run: &Run, step: StoryStep) -> StoryStep {
+    let kind = |id| if id < run.scenario().n { "node" } else { "client" };
+    StoryStep { node_kind: kind(step.node), peer_kind: step.peer.map_or("", kind), ..step }
 }
 
 fn by_time(mut all: Vec<Candidate>) -> impl Iterator<Item = StoryStep> {
@@ -266,5 +278,6 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
         changes,
         lines: effects.lines.into_iter().collect(),
         ending,
+        ..StoryStep::default()
     }
 }

@@ -6,6 +6,7 @@ use super::random::{Random, Stream};
 use super::{Case, Checker, Origin, late};
 use bivouac_protocol::Speed;
 use bivouac_protocol::scenario::SourceFactory;
+use bivouac_scenario::SHUFFLED;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
@@ -55,7 +56,7 @@ pub(super) fn without_faults(checker: &Checker, run: u32) -> Case {
     let mut random = Random::of_run(base.seed, run, Stream::Inputs);
     let given: Vec<Value> = base.inputs.iter().copied().take(base.n as usize).collect();
     let values: Vec<Value> = (0..base.values).map(Value).collect();
-    let inputs = if base.settings.string("inputs").is_some_and(|text| text == "shuffled") {
+    let inputs = if base.settings.string("inputs").is_some_and(|text| text == SHUFFLED) {
         random.shuffled(given)
     } else if base.settings.has("inputs") {
         given

@@ -80,7 +80,7 @@ impl FieldComparison<'_> {
         };
         match (self.heap.get(handle), data) {
             (Object::Str(one), Data::Text(other)) => {
-                self.steps += other.len() as u64 / super::BYTES_PER_STEP;
+                self.steps += other.len() as u64 / super::ALLOCATED_BYTES_PER_STEP;
                 **one == **other
             }
             (Object::List(values), Data::List(items))

@@ -2,7 +2,7 @@
 //! handler. So its global variables and class attributes are those of a node only until a handler
 //! changes them. From then on it is an error to read them.
 
-use super::{Argument, BYTES_PER_STEP, Machine};
+use super::{ALLOCATED_BYTES_PER_STEP, Argument, Machine};
 use crate::error::{Error, Result};
 use crate::evaluator::Copies;
 use crate::heap::{Distinctions, Encoder, Handle, Object};
@@ -173,7 +173,7 @@ impl Machine {
     /// Encodes the global state, and guards it against changes. The steps count in `budget`.
     fn guard_globals(&mut self, budget: &Budget) -> GlobalState {
         self.heap.set_guard(self.globals);
-        let _ = budget.spend(self.heap.bytes() / BYTES_PER_STEP);
+        let _ = budget.spend(self.heap.bytes() / ALLOCATED_BYTES_PER_STEP);
         let constants = self.program.constants.len();
         let mut encoder = Encoder::new(&self.heap, constants, Distinctions::default());
         // A function leads to all global variables, and an instance to its class. They have their

@@ -160,8 +160,7 @@ impl Engine {
             }
             Effect::Chance => self.note_chance(id),
             Effect::Decide(value, round) => {
-                let honest = self.faults.is_correct(id);
-                self.decided += u32::from(honest);
+                self.decided += u32::from(self.faults.is_correct(id));
                 trace.note(now, EventKind::DECIDE, id, value, round, cause);
             }
             Effect::Report(event) => trace.report(now, id, &event, cause),

@@ -433,7 +433,7 @@ impl Engine {
     /// `counted` says that it was correct until now.
     fn mark_faulty(&mut self, node: NodeId, counted: bool) {
         if let Some(observer) = &mut self.observer {
-            observer.honest.retain(|&id| id != node);
+            observer.correct.retain(|&id| id != node);
             observer.repeats &=
                 observer.constant_lies || self.faults.is_byzantine_now(node) != Some(true);
         }

@@ -125,7 +125,7 @@ impl Engine {
     /// run is cut off.
     pub fn end_before(&mut self, tick: Tick) {
         self.until = Some(tick);
-        self.until_ends_rounds = true;
+        self.no_rounds_after_cut = true;
     }
 
     /// Lets at most `further` more rounds end.

@@ -1,4 +1,4 @@
-//! An observer outside the nodes. At the end of each round it sees the values of all honest nodes.
+//! An observer outside the nodes. At the end of each round it sees the values of all correct nodes.
 //! It ends a run that has converged, will never converge, or has reached the limit of rounds.
 
 use crate::{NodeId, Round, Tick, Value};
@@ -9,9 +9,9 @@ pub(super) const ABSENT: Value = Value(252);
 /// An observer: what it waits for, and what it has seen so far.
 #[derive(Clone, Debug)]
 pub struct Observer {
-    /// The honest nodes that count.
-    pub honest: Vec<NodeId>,
-    /// The inputs of the nodes in `honest`, each as the number in its `Value`.
+    /// The nodes that count.
+    pub correct: Vec<NodeId>,
+    /// The inputs of the nodes in `correct`, each as the number in its `Value`.
     pub start: Vec<u8>,
     /// When the first round is over.
     pub first: Tick,
@@ -19,7 +19,7 @@ pub struct Observer {
     pub every: Tick,
     /// The most rounds.
     pub rounds: Round,
-    /// Whether the run ends when all honest nodes have decided, rather than when all hold one value.
+    /// Whether the run ends when all correct nodes have decided, rather than when all hold one value.
     pub until_decided: bool,
     /// How many more rounds the run has after the nodes have converged or decided.
     pub after: Round,
@@ -38,11 +38,11 @@ pub struct Observer {
 pub struct Observation {
     /// How many rounds are over.
     pub rounds: Round,
-    /// The first round after which all honest nodes held one value, and that value.
+    /// The first round after which all correct nodes held one value, and that value.
     pub unanimous: Option<(Round, Value)>,
-    /// The round in which the honest converged or decided.
+    /// The round in which they converged or decided.
     pub reached: Option<Round>,
-    /// In how many rounds after `unanimous` not all honest nodes held its value.
+    /// In how many rounds after `unanimous` not all correct nodes held its value.
     pub lost: Round,
     /// The period of a state that repeats without unanimity, and the round since which it does: 0
     /// for the start. A period of 1 is a fixed point, 2 a cycle of two.
@@ -55,18 +55,18 @@ pub struct Observation {
 
 /// The result of a look at the nodes.
 pub struct Look {
-    /// The value that all honest nodes hold for the first time, and the round.
+    /// The value that all correct nodes hold for the first time, and the round.
     pub unanimous: Option<(Value, Round)>,
     /// The ticks until the next look; `None` if the run ends now.
     pub again: Option<Tick>,
 }
 
 impl Observer {
-    /// An observer that looks every `round_ticks`, until all honest nodes hold one value.
-    pub fn new(honest: Vec<NodeId>, inputs: &[Value], round_ticks: Tick, rounds: Round) -> Self {
+    /// An observer that looks every `round_ticks`, until all correct nodes hold one value.
+    pub fn new(correct: Vec<NodeId>, inputs: &[Value], round_ticks: Tick, rounds: Round) -> Self {
         Self {
-            start: honest.iter().map(|&node| inputs[node as usize].0).collect(),
-            honest,
+            start: correct.iter().map(|&node| inputs[node as usize].0).collect(),
+            correct,
             first: round_ticks,
             every: round_ticks,
             rounds,
@@ -87,10 +87,10 @@ impl Observer {
     /// nodes that have decided.
     pub fn look(&mut self, held: &[Value], decided: u32) -> Look {
         // Without indices this is a plain copy. Sweeps of large votes depend on that.
-        let state: Vec<u8> = if self.honest.len() == held.len() {
+        let state: Vec<u8> = if self.correct.len() == held.len() {
             held.iter().map(|value| value.0).collect()
         } else {
-            self.honest.iter().map(|&node| held[node as usize].0).collect()
+            self.correct.iter().map(|&node| held[node as usize].0).collect()
         };
         let seen = &mut self.observation;
         seen.rounds += 1;
@@ -105,7 +105,7 @@ impl Observer {
             _ => {}
         }
         let goal = if self.until_decided {
-            decided as usize == self.honest.len()
+            decided as usize == self.correct.len()
         } else {
             seen.unanimous.is_some()
         };

@@ -177,6 +177,11 @@ pub enum Graph {
 }
 
 impl Graph {
+    /// Whether its edges depend on the seed.
+    pub fn is_random(&self) -> bool {
+        matches!(self, Self::Random { .. } | Self::Regular { .. })
+    }
+
     /// How many edges it has among `n` nodes, at most; of a random graph, the expected number.
     pub fn edges(&self, n: u32) -> u128 {
         let n = u128::from(n);

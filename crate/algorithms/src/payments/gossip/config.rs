@@ -173,6 +173,6 @@ pub(crate) const PARAMS: &[Param] = &[
     param("client", Algorithm, choice(Client::NAMES), Value("honest")).prominent(),
     param("signatures", Model, choice(SWITCH), Value("on"))
         .defaults_with(&[("network", P2PSIMPY, "off")]),
-    Param { default: Derived("the last payment + 200 * interval"), ..UNTIL }
+    Param { default: Derived("the last payment + 200ms + 200 * interval"), ..UNTIL }
         .defaults_with(&[("network", P2PSIMPY, "5.2s")]),
 ];

@@ -70,7 +70,7 @@ impl KnownIds {
 /// The sizes of a message, a payment and a block without their data, in bytes.
 const BASE: u32 = 20;
 const PAYMENT: u32 = 250;
-const BLOCK: u32 = 100;
+const BLOCK: u32 = 350;
 /// The size of a block's id.
 const BLOCK_ID: u32 = 8;
 /// The size of a payment's data as text, without the digits of its balance: a hash of twenty
@@ -230,7 +230,7 @@ fn id_bytes(id: PaymentId) -> u32 {
 }
 
 fn block_bytes(block: &Block) -> u32 {
-    PAYMENT + BLOCK + block.payments.iter().map(payment_bytes).sum::<u32>()
+    BLOCK + block.payments.iter().map(payment_bytes).sum::<u32>()
 }
 
 fn payment_bytes(payment: &Payment) -> u32 {

@@ -163,7 +163,7 @@ impl<M: BlockProducer> Node for GossipNode<M> {
                 self.answer(from, &known.ids(), cx);
             }
             Content::KnownIds(known) => self.compare(from, &known.ids(), cx),
-            Content::News(ids) => self.request(from, &ids, cx),
+            Content::News(ids) => self.request_missing(from, &ids, cx),
             Content::Request(ids) => self.respond(from, &ids, cx),
             Content::Response(payments) => {
                 for &payment in payments.iter() {
@@ -379,11 +379,16 @@ impl<M> GossipNode<M> {
         if !news.is_empty() {
             self.send(&[from], 1, &Content::News(news.into()), cx);
         }
-        self.request(from, theirs, cx);
+        self.request_missing(from, theirs, cx);
     }
 
     /// Asks for the payments that it does not have.
-    fn request(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
+    fn request_missing(
+        &mut self,
+        from: NodeId,
+        theirs: &[PaymentId],
+        cx: &mut Context<GossipMessage>,
+    ) {
         let lacking: Vec<PaymentId> = if self.gossip.service == Service::Ranged {
             for &id in theirs {
                 self.store.note_id(id);

@@ -2,15 +2,10 @@
 //! each payment (the exercise of the course, 2020).
 
 use super::config::{BALANCE, Client, ClientConfig};
-use crate::payments::ledger::PAYMENT_DRAWS;
-use crate::payments::ledger::{NTH_MAX, Payment, PaymentVersions, number};
+use crate::payments::ledger::{A, B, NTH_MAX, PAYMENT_DRAWS, Payment, PaymentVersions, number};
 use bivouac_sim::rng::{Purpose, below};
 use bivouac_sim::{NodeId, Tick, Value};
 
-/// The version for the first half of the neighbours.
-const A: Value = Value(0);
-/// The version for the others, which the client records.
-const B: Value = Value(1);
 /// The most that a payment can be.
 const AMOUNT_MAX: u64 = 9;
 

@@ -140,7 +140,7 @@ impl Chain {
         Added::Grown((self.head() != old).then(|| self.left(old)))
     }
 
-    /// Makes the chain up to a block count, which is as long as the one that counted.
+    /// Changes to the chain that ends in `id`, which is as long as the present one.
     pub(crate) fn change_to(&mut self, id: BlockId) -> Added {
         let old = self.head();
         self.recount(id);

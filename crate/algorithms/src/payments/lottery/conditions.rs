@@ -6,7 +6,7 @@ use bivouac_protocol::conditions::Condition;
 
 /// A block should take this many times as long as a message. Then about one height in ten has a
 /// fork.
-const DELAYS: u64 = 10;
+const SAFE_DELAYS_PER_BLOCK: u64 = 10;
 
 /// The conditions of a lottery.
 pub(crate) fn conditions(scenario: &Scenario, lottery: &LotteryConfig) -> Vec<Condition> {
@@ -24,6 +24,6 @@ pub(crate) fn conditions(scenario: &Scenario, lottery: &LotteryConfig) -> Vec<Co
     let delay = scenario.network.delay;
     vec![
         Condition::at_least("honest_power>faulty_power", power(true), power(false) + 1),
-        Condition::at_least("block_gap>=10*delay", block_time, DELAYS * delay),
+        Condition::at_least("block_gap>=10*delay", block_time, SAFE_DELAYS_PER_BLOCK * delay),
     ]
 }

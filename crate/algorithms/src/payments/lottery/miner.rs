@@ -55,8 +55,9 @@ pub(crate) struct Miner {
     /// The blocks of its private chain, and the public block before them.
     private: Vec<Rc<Block>>,
     base: BlockId,
-    /// A selfish miner: the length of the public chain, and where its own was as long.
+    /// The greatest height that a selfish miner knows to be public.
     public: u32,
+    /// The height at which it last published a chain that was only as long as the public one.
     race: Option<u32>,
     /// How many blocks it has made.
     made: u32,
@@ -188,7 +189,7 @@ impl Miner {
         let elsewhere = parent != self.chain.head();
         let before = |payment: &Payment| {
             let mut earlier = self.chain.back(parent).flat_map(|block| &block.payments);
-            elsewhere && earlier.any(|other| other.id == payment.id)
+            earlier.any(|other| other.id == payment.id)
         };
         let stored =
             store.ids().iter().filter_map(|&id| store.get(id)).map(|stored| stored.payment);
