@@ -110,6 +110,11 @@ test('a srcdoc shows the run that the name of its frame asks for @firefox', asyn
   const frame = await host(page, srcdoc(`?controls=basic#${FOUR}`));
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
   await expect(frame.locator('#panel')).toBeHidden();
+
+  // It has no address, so Share offers only files.
+  await openShare(await host(page, srcdoc(`#${FOUR}`)), 'export');
+  await expect(frame.locator('#dialog summary')).toHaveText(['Save as a file']);
+  await expect(frame.locator('#share-link')).toHaveCount(0);
   expect(wrong).toEqual([]);
 });
 
@@ -234,7 +239,9 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   expect(wrong).toEqual([]);
 });
 
-test('a frame far down a page plays only while it is seen', async ({ page }) => {
+test('a frame far down a page plays only while it is seen, and not with less motion', async ({
+  page,
+}) => {
   const above = '<canvas height="2800"></canvas>';
   await page.route('**/far.html', (route) =>
     route.fulfill({
@@ -251,6 +258,13 @@ test('a frame far down a page plays only while it is seen', async ({ page }) => 
   await expect(play).toHaveAttribute('aria-label', 'Pause');
   await page.evaluate(() => window.scrollTo(0, 0));
   await expect(play).toHaveAttribute('aria-label', 'Play');
+
+  // With less motion it waits.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`./embed.html?autoplay=on#${FOUR}`);
+  await expect(shown(page)).toHaveAttribute('data-digest', FOUR_DIGEST);
+  await expect(page.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
+  await expect(time(page)).toHaveAttribute('aria-valuenow', '0');
 });
 
 for (const [target, tag] of [

@@ -100,6 +100,22 @@ test('with less motion, a step waits at its start, and does not tell its end', a
   await expect(page.locator('[data-action=lesson-again]')).toBeVisible();
 });
 
+test('a presenter has the keys M, B, F and Page Up', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#lesson=raft-log.3');
+  const narration = page.locator('#narration');
+  await expect(narration).toContainText('nodes 0 and 1 have y');
+  await page.keyboard.press('m');
+  await expect(narration).not.toContainText('nodes 0 and 1 have y');
+  await page.keyboard.press('b');
+  await expect(page.locator('body')).toContainClass('blank');
+  await page.keyboard.press('PageUp');
+  await expect(page).toHaveURL(/#lesson=raft-log\.2$/);
+  await expect(page.locator('body')).not.toContainClass('blank');
+  await page.keyboard.press('f');
+  await expect(page.locator(':fullscreen')).toHaveCount(1);
+});
+
 test('the reader changes the value of a neighbour, and the lesson stays', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#lesson=neighbours.2');

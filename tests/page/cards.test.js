@@ -115,8 +115,18 @@ test('in a lesson on a phone, the legend gives way to the cards', () => {
   assert.ok(layOut(at(0, load(scenario(5))), { width: 390, height: 280 }));
 });
 
-test('many nodes are dots', () => {
-  assert.equal(layOut(at(0, load(scenario(12))), SIZES[0]), null);
+test('up to nine nodes are cards, and more are dots', () => {
+  assert.ok(layOut(at(0, load(scenario(9))), SIZES[0]));
+  assert.equal(layOut(at(0, load(scenario(10))), SIZES[0]), null);
+});
+
+test('a leader, a primary and a coordinator have a crown', () => {
+  const hasCrown = (/** @type {string} */ role) => {
+    const py = encodeURIComponent(`def start(me): me.role = '${role}'`);
+    return cardOf(at(0, load(`v=2&alg=program&n=1&py=${py}`)), 0).isLeader;
+  };
+  const roles = ['leader', 'primary', 'coordinator', 'follower'];
+  assert.deepEqual(roles.filter(hasCrown), ['leader', 'primary', 'coordinator']);
 });
 
 test('idle time passes quickly, and messages keep their speed', () => {

@@ -15,6 +15,7 @@ import { noticesOfParameters } from '../../www/app/frame.js';
 import { lessonAddress, lessonIn } from '../../www/store/link.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { typeset } from '../../www/markdown/parse.js';
+import { readSource } from '../../www/markdown/source.js';
 import { LessonError, parseLesson } from '../../www/lessons/parse.js';
 import { answerTo, isAnswer } from '../../www/lessons/tasks.js';
 import { createProgress } from '../../www/lessons/progress.js';
@@ -195,6 +196,34 @@ for (const [name, [text, message]] of Object.entries(SLOW)) {
     assert.throws(() => parseLesson(BEGIN + text), { message });
   });
 }
+
+test('a lesson and a paragraph may reach each limit of the guide, but not exceed it', () => {
+  /** @type {[string, string, number][]} what is limited, one of its units, and the limit */
+  const limits = [
+    ['text', 'a', 32_768],
+    ['text', '\na', 2000],
+    ['text', '- a\n', 1000],
+    ['text', '*', 3000],
+    ['paragraph', 'a', 5000],
+    ['paragraph', '\na', 100],
+    ['paragraph', '- ', 100],
+    ['paragraph', '*', 200],
+  ];
+  for (const [what, unit, most] of limits) {
+    const error = RegExp(`${what} has .* at\\smost\\s${most.toLocaleString('en')}\\.`);
+    const isRefused = (/** @type {number} */ count) =>
+      readSource(unit.repeat(count).trim()).problems.some(({ problem }) => error.test(problem));
+    assert.deepEqual([most, most + 1].map(isRefused), [false, true], `${what}: ${most}`);
+  }
+});
+
+test('a lesson may have 99 steps, and 750,000 characters with its pictures', () => {
+  const withSteps = (/** @type {number} */ count) => BEGIN + '## S\n\n'.repeat(count - 1);
+  assert.deepEqual([99, 100].map(withSteps).map(wrongLines), [[], [1]]);
+  const withPicture = (/** @type {number} */ length) =>
+    `${BEGIN}[a]: data:image/png;base64,`.padEnd(length, 'A');
+  assert.deepEqual([750_000, 750_001].map(withPicture).map(wrongLines), [[], [1]]);
+});
 
 test('a part may have a space before its name', () => {
   const [step] = parseLesson(

@@ -284,6 +284,7 @@ test('mistakes in what a step shows are named', async () => {
     ['::show{parts="ids all"}', /“all”. Allowed: ids, /],
     ['::world[A]{with="n=2000"}', /2000/],
     ['::remark{node="1"}', /0 characters. Allowed: 1 to 200/],
+    [`::remark[${'a'.repeat(201)}]`, /201 characters. Allowed: 1 to 200/],
     ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],
     ['::remark[A]{with="rule=dice"}', /dice/],
     ['::remark[A]{from="5"}', /“5”. Allowed: 0ms/],

@@ -71,6 +71,15 @@ test('a violation shows from the first wrong decision on', () => {
   assert.equal(run.index.verdict(tick, 'validity').verdict, 'violated');
 });
 
+test('a link can name the first and the last decision', () => {
+  const py = encodeURIComponent(`
+def start(me): me.wake_in(10 * (me.id + 1), 'decide')
+def wake(me, name): me.decide('a')`);
+  const run = load(`v=2&alg=program&n=3&py=${py}`);
+  assert.equal(momentOf(run, 'first-decision'), tickOf({ ms: 10 }));
+  assert.equal(momentOf(run, 'last-decision'), tickOf({ ms: 30 }));
+});
+
 test('a story uses the names that the scenario gives', () => {
   const story = storyTexts(load('v=2&alg=om&n=4&t=1&names=,Bob,Eve')).join(' ');
   assert.match(story, /General Bob/);

@@ -5,6 +5,7 @@ import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
 import { supportedLanguage } from '../i18n/preference.js';
 import { isFramed, reducesMotion } from '../platform/browser.js';
+import { clipped } from '../trace/fields.js';
 import { VIEW_NAMES } from '../views/index.js';
 import { THEMES } from './theme.js';
 
@@ -12,11 +13,16 @@ import { THEMES } from './theme.js';
 /** @import { Notice, State } from '../store/state.js' */
 
 /** The values of the parameters that are meant for frames. The first is the default. */
-export const FRAME_PARAMETERS = {
+const FRAME_PARAMETERS = {
   controls: ['full', 'basic', 'none'],
   autoplay: ['off', 'on'],
   slide: ['play', 'hold'],
 };
+/**
+ * With `view`, which also the whole page has.
+ * @type {Record<string, string[]>}
+ */
+export const FRAME_CHOICES = { ...FRAME_PARAMETERS, view: VIEW_NAMES };
 /** An error shows at most so many characters of a value. */
 const GOT_MAX = 40;
 
@@ -33,8 +39,7 @@ const hasFewControls = (query) => ['basic', 'none'].includes(query.get('controls
  */
 export function noticesOfParameters(query) {
   const choices = {
-    ...FRAME_PARAMETERS,
-    view: VIEW_NAMES,
+    ...FRAME_CHOICES,
     theme: /** @type {string[]} */ (THEMES),
     lang: Object.keys(LANGUAGES),
   };
@@ -42,7 +47,7 @@ export function noticesOfParameters(query) {
     const text = query.get(key);
     if (text === null || values.includes(text)) return [];
     if (key === 'lang' && supportedLanguage(text)) return [];
-    const got = text.length > GOT_MAX ? `${text.slice(0, GOT_MAX)}…` : text;
+    const got = clipped(text, GOT_MAX);
     const message = t('frame-bad-value', { key, got, allowed: values.join(', ') });
     return { code: 'PARAMETER', key, message };
   });

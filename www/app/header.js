@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../i18n/core.js';
 import { t } from '../i18n/index.js';
-import { isFramed } from '../platform/browser.js';
+import { hasAddress, isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
 import { linkTo } from '../store/link.js';
 import { groupBy } from '../trace/binary-search.js';
@@ -114,12 +114,12 @@ function preferences({ state, dispatch }, languageMenu) {
 }
 
 /**
- * The link out of a frame. A `srcdoc` has no address to link to.
+ * The link out of a frame.
  * @param {State} state
  * @param {string} href
  */
 function wholePageLink(state, href) {
-  const link = isFramed() && !href.startsWith('about:') && linkTo(href, state);
+  const link = isFramed() && hasAddress() && linkTo(href, state);
   if (!link) return nothing;
   return html`<a class="frame-open" href=${link} target="_blank" rel="noopener"
     title=${t('header-frame-open-title')}>${t('header-frame-open')}</a>`;

@@ -109,20 +109,19 @@ function guessButton({ value, label }, { guess, phase, answer }, control) {
  * @param {LessonControl} control
  */
 function numberField({ name, step, guess, phase }, control) {
-  // This is no form, because a frame in a sandbox cannot submit one.
-  const send = (/** @type {Event} */ event) => {
+  const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
-    const field = /** @type {HTMLElement} */ (event.target).closest('p')?.querySelector('input');
-    if (field?.reportValidity()) control.answer(field.value.trim());
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
+    control.answer(String(form.get('number')).trim());
   };
   return keyed(
     `${name} ${step}`,
-    html`<p class="number-answer"><input class="field" required pattern=${NUMBER} autocomplete="off"
+    html`<form class="number-answer" @submit=${submit}>
+    <input class="field" name="number" required pattern=${NUMBER} autocomplete="off"
       aria-labelledby="lesson-question" title=${t('lesson-number.hint')} .value=${guess ?? ''}
-      ?readonly=${phase !== 'asking'}
-      @keydown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && send(event)}>
+      ?readonly=${phase !== 'asking'}>
     <button class="primary" data-action="answer-number" ?disabled=${phase !== 'asking'}
-      @click=${send}>${t('lesson-number.send')}</button></p>`,
+      >${t('lesson-number.send')}</button></form>`,
   );
 }
 

@@ -2,6 +2,7 @@
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
+import { lineOf } from '../markdown/parse.js';
 import { SHOW_ALL, STEP_PARTS } from '../store/lesson-state.js';
 import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { VIEW_NAMES } from '../views/index.js';
@@ -81,7 +82,7 @@ export function remarkOf(node, report) {
     settings: paramsOf(given.with ?? ''),
     from: given.from ? time('from', given.from) : null,
     until: given.until ? time('until', given.until) : null,
-    line: node.position?.start.line ?? 1,
+    line: lineOf(node),
   };
 }
 
@@ -94,7 +95,7 @@ export function remarkOf(node, report) {
  * @returns {Show}
  */
 export function withDirective(step, node, report) {
-  const line = node.position?.start.line ?? 1;
+  const line = lineOf(node);
   const show = step.show.line > step.line ? step.show : { ...SHOW_ALL, parts: [], line };
   const { given, oneOf, number } = attributesOf(node, report);
   if (node.name === 'show') {

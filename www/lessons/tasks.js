@@ -8,10 +8,7 @@ import { parseTime, writeTime } from '../trace/time.js';
 /** @import { Goal, Question } from './parse.js' */
 /** @import { Core } from './check.js' */
 
-// The settings that a reader changes to reach a goal, as text such as `n=7&m=2`, and the run with
-// them. The setting `line` is not a parameter of a scenario. It replaces the first `pass` in the
-// program of the run.
-
+/** This setting is no key of a scenario. It replaces the first `pass` in the run's program. */
 export const MISSING_LINE = 'line';
 const GAP = /^( *)pass$/m;
 

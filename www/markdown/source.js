@@ -2,6 +2,7 @@
 // nesting and the size of a paragraph, so these are checked first, in linear time.
 
 import { t } from '../i18n/index.js';
+import { clipped } from '../trace/fields.js';
 
 /** @import { Problem } from '../store/lesson-state.js' */
 
@@ -28,8 +29,7 @@ const markersOf = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.exec
  * @param {string} text
  * @returns {string} short enough for an error
  */
-export const shortened = (text) =>
-  text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
+export const shortened = (text) => clipped(text, SHOWN_MAX);
 
 /** @param {string} text */
 const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);

@@ -26,9 +26,11 @@ export function attempt(use) {
 /** Whether the page is in a frame of another page. */
 export const isFramed = () => window.parent !== window;
 
-/** A `srcdoc` has no address, so the name of its frame holds the query and the fragment. */
-export const addressOfPage = () =>
-  location.protocol === 'about:' ? `about:srcdoc${window.name}` : location.href;
+/** A `srcdoc` has no address, so no link can lead to it. */
+export const hasAddress = () => location.protocol !== 'about:';
+
+/** In a `srcdoc`, the name of the frame holds the query and the fragment. */
+export const addressOfPage = () => (hasAddress() ? location.href : `about:srcdoc${window.name}`);
 
 /**
  * @param {string} text

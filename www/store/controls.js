@@ -3,6 +3,7 @@
 
 import { formatNumber, formatPercent, t } from '../i18n/index.js';
 import { amountOf } from '../trace/scenario.js';
+import { MS, SECOND } from '../trace/time.js';
 
 /** @import { Valid } from '../pkg/types.js' */
 /** @import { Changes } from '../trace/scenario.js' */
@@ -22,7 +23,6 @@ const LOSSES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
 const DELAYS = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '500ms'];
 /** The value of the delay where it depends on the regions of the nodes. */
 const BY_REGION = 'regions';
-const TICKS_PER_SECOND = 1_000_000;
 
 /**
  * @param {number} first
@@ -37,9 +37,9 @@ export const wholeNumbers = (first, last) =>
  * @returns {string} in the reader's language
  */
 export function durationText(time) {
-  const seconds = amountOf(time) / TICKS_PER_SECOND;
-  const amount = formatNumber(seconds < 1 ? seconds * 1000 : seconds);
-  return t(seconds < 1 ? 'control-time.milliseconds' : 'control-time.seconds', { amount });
+  const ticks = amountOf(time);
+  if (ticks < SECOND) return t('name-milliseconds', { ms: formatNumber(ticks / MS) });
+  return t('name-seconds', { seconds: formatNumber(ticks / SECOND) });
 }
 
 /** @param {string} share such as `0.05` */

@@ -15,6 +15,8 @@ import folders from '../pkg/library.json' with { type: 'json' };
 
 /** How every scenario with a reader's program starts. */
 export const PROGRAM = 'v=2&alg=program';
+/** The scenario of a program that has none of its own. */
+export const DEFAULT_SCENARIO = `${PROGRAM}&n=4`;
 
 export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */ (folders));
 

@@ -2,8 +2,8 @@
 // the first line of their program.
 
 import { FIRST_LINE } from './fault-model.js';
-import { PROGRAM } from './library.js';
-import { decodeValue, encodeValue, isEditable, withParams } from '../trace/scenario.js';
+import { DEFAULT_SCENARIO } from './library.js';
+import { decodeValue, encodeValue, isEditable } from '../trace/scenario.js';
 
 /** @import { Documents, Draft } from '../platform/documents.js' */
 /** @import { Client } from '../worker/client.js' */
@@ -23,7 +23,7 @@ async function converted(draft, client) {
   return {
     ...draft,
     text: draft.text.replace(FIRST_LINE, (old) => line ?? old),
-    base: valid?.has_program ? valid.scenario : withParams(PROGRAM, { n: 4 }),
+    base: valid?.has_program ? valid.scenario : DEFAULT_SCENARIO,
   };
 }
 

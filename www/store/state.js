@@ -3,6 +3,7 @@
 
 import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
+import { clamp } from '../trace/clamp.js';
 
 /** @import { CheckReport, InputError, Preview, Progress, Description } from '../pkg/types.js' */
 /** @import { Assignment, Grade } from '../pkg/types.js' */
@@ -204,5 +205,5 @@ export function sameTarget(a, b) {
  * @returns {number} the nearest tick of the run
  */
 export function clampTick(state, tick) {
-  return Math.min(Math.max(Math.round(tick), 0), state.ticks);
+  return clamp(Math.round(tick), 0, state.ticks);
 }

@@ -4,6 +4,7 @@
 
 import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
+import { clamp } from './clamp.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
@@ -78,9 +79,9 @@ function linear(times, heights) {
    * @param {number} at
    */
   const across = (from, to, at) => {
-    const i = Math.min(Math.max(upperBound(from, at), 1), from.length - 1);
+    const i = clamp(upperBound(from, at), 1, from.length - 1);
     const u = (at - from[i - 1]) / (from[i] - from[i - 1]);
-    return to[i - 1] + (to[i] - to[i - 1]) * Math.min(Math.max(u, 0), 1);
+    return to[i - 1] + (to[i] - to[i - 1]) * clamp(u, 0, 1);
   };
   return {
     length: heights[heights.length - 1],

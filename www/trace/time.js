@@ -2,9 +2,10 @@
 
 /** One tick is a microsecond of simulated time. */
 export const MS = 1000;
+export const SECOND = 1000 * MS;
 
 /** @type {Record<string, number>} */
-const UNITS = { us: 1, ms: MS, s: 1000 * MS, min: 60_000 * MS };
+const UNITS = { us: 1, ms: MS, s: SECOND, min: 60 * SECOND };
 
 /**
  * @param {{ ms: number }} moment of a report
@@ -26,4 +27,4 @@ export function parseTime(text = '') {
  * @returns {string} as the core writes it in a scenario
  */
 export const writeTime = (ticks) =>
-  ticks >= UNITS.s && ticks % MS === 0 ? `${ticks / UNITS.s}s` : `${ticks / MS}ms`;
+  ticks >= SECOND && ticks % MS === 0 ? `${ticks / SECOND}s` : `${ticks / MS}ms`;

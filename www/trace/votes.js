@@ -2,6 +2,7 @@
 // tosses. It reads the events and does not count votes again.
 
 import { upperBound, groupItems, lastUpTo } from './binary-search.js';
+import { clamp } from './clamp.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { EventsByKind } from './events-by-kind.js' */
@@ -115,7 +116,7 @@ export function voteHistory(trace, kinds) {
     hasRounds,
     rounds: ends.length - 1,
     deciders: correct.filter((id) => id !== sender),
-    endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
+    endOf: (round) => ends[clamp(round, 0, ends.length - 1)],
     roundAt: (tick) => upperBound(ends, tick) - 1,
     held: (tick, node) => upTo(events.time, tick, node),
     heldAfter: (round, node) => upTo(rounds, round, node),

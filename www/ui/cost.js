@@ -5,6 +5,7 @@ import { errorText } from '../i18n/core.js';
 import { labelOf } from './fields.js';
 import * as icons from './icons.js';
 import { formatNumber, t } from '../i18n/index.js';
+import { MS } from '../trace/time.js';
 
 /** @import { Valid, Condition, Preview } from '../pkg/types.js' */
 
@@ -36,7 +37,7 @@ const countArgs = (count) => ({ count: formatCount(count), single: count === '1'
  * @param {Condition} condition
  */
 export function condition({ name, left, right, holds }) {
-  const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / 1000));
+  const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / MS));
   const args = { left, right, leftMs, rightMs, below: right - 1 };
   return html`<li class="condition ${holds ? 'condition-holds' : 'condition-broken'}"
     data-condition=${name}>${holds ? icons.verdict.held : icons.verdict.violated}

@@ -5,6 +5,7 @@ import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
 import { capitalize, formatList, formatNumber, has, idFor, t, tFor } from '../i18n/index.js';
 import { isClient } from '../trace/clients.js';
 import { memoizeWeak } from '../trace/memoize.js';
+import { MS, SECOND } from '../trace/time.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Header } from '../pkg/types.js' */
@@ -87,7 +88,7 @@ export function messageName({ header, messages }, id) {
 }
 
 /** From this tick on, a time is written in seconds. */
-const SECONDS_FROM = 10_000_000;
+const SECONDS_FROM = 10 * SECOND;
 
 /**
  * @param {number} tick
@@ -95,10 +96,10 @@ const SECONDS_FROM = 10_000_000;
  */
 export function timeText(tick) {
   if (tick >= SECONDS_FROM) {
-    const seconds = formatNumber(tick / 1_000_000, { maximumFractionDigits: 2 });
+    const seconds = formatNumber(tick / SECOND, { maximumFractionDigits: 2 });
     return t('name-seconds', { seconds });
   }
-  const ms = formatNumber(tick / 1000, { maximumFractionDigits: tick < 100_000 ? 1 : 0 });
+  const ms = formatNumber(tick / MS, { maximumFractionDigits: tick < 100 * MS ? 1 : 0 });
   return t('name-milliseconds', { ms });
 }
 

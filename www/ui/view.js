@@ -5,6 +5,7 @@ import { render } from 'lit';
 import { canvasPen } from '../draw/canvas.js';
 import { readPalette } from '../draw/palette.js';
 import { show, svgPen } from '../draw/svg.js';
+import { sameTarget } from '../store/state.js';
 
 /** @import { Picture } from './picture.js' */
 /** @import { Target, State } from '../store/state.js' */
@@ -198,8 +199,7 @@ export function selectionAt({ target }) {
 export function selectClicked(store, event) {
   const clicked = selectionAt(event);
   if (!clicked) return;
-  const { selection } = store.state();
-  const isSelected = selection?.kind === clicked.kind && selection.id === clicked.id;
+  const isSelected = sameTarget(store.state().selection, clicked);
   const isButton = /** @type {Element} */ (event.target).closest('button') !== null;
   store.dispatch({ type: 'select', target: isSelected && isButton ? null : clicked });
 }

@@ -9,6 +9,7 @@ import { nextSeed } from '../store/controls.js';
 import { exampleOf, EXAMPLES } from '../store/examples.js';
 import { usableSettings } from '../store/state.js';
 import { amountOf } from '../trace/scenario.js';
+import { clamp } from '../trace/clamp.js';
 import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
@@ -30,7 +31,7 @@ import { defineView, inputValue } from '../ui/view.js';
  */
 function stepper({ name, label, value, positions }, move) {
   const [least, most] = [Number(positions[0]), Number(positions.at(-1))];
-  const within = (/** @type {number} */ number) => String(Math.min(Math.max(number, least), most));
+  const within = (/** @type {number} */ number) => String(clamp(number, least, most));
   const less = positions.findLast((position) => +position < +value);
   const more = positions.find((position) => +position > +value);
   /**

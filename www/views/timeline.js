@@ -9,6 +9,7 @@ import { placeLabels } from '../draw/text-layout.js';
 import { t } from '../i18n/index.js';
 import { spreadOut } from '../trace/time-scale.js';
 import { MS } from '../trace/time.js';
+import { clamp } from '../trace/clamp.js';
 import { storyOf } from './story/shown.js';
 import { stepFrom } from './story/step.js';
 
@@ -66,7 +67,7 @@ function positionLabels(el) {
 function seekTo(store, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
-  const along = Math.min(Math.max((event.clientX - left) / Math.max(width, 1), 0), 1);
+  const along = clamp((event.clientX - left) / Math.max(width, 1), 0, 1);
   store.dispatch({ type: 'seek', now: scaleOf(store).moment(along) });
 }
 

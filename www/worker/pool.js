@@ -2,6 +2,7 @@
 // in the order of the tasks.
 
 import { EngineError, stopped, SupervisedWorker } from './supervised-worker.js';
+import { clamp } from '../trace/clamp.js';
 
 /** @import { Request } from '../pkg/bivouac_wasm.js' */
 /** @import { WorkerEnvironment } from './supervised-worker.js' */
@@ -34,7 +35,7 @@ const WORKERS_MAX = 8;
  * @returns {number} how many workers to start
  */
 export function workerCountFor({ hardwareConcurrency }) {
-  return Math.min(Math.max(Math.floor(hardwareConcurrency || 1), 1), WORKERS_MAX);
+  return clamp(Math.floor(hardwareConcurrency || 1), 1, WORKERS_MAX);
 }
 
 export class Pool {

@@ -38,7 +38,7 @@ export async function runSettings(page, values) {
 }
 
 /**
- * @param {Page} page
+ * @param {Page | FrameLocator} page
  * @param {'qr' | 'export' | 'embed'} part
  */
 export async function openShare(page, part) {

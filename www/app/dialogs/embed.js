@@ -7,17 +7,15 @@ import { addressOf } from '../../store/link.js';
 import { options } from '../../ui/fields.js';
 import { titleOf } from '../../ui/names.js';
 import { inputValue } from '../../ui/view.js';
-import { VIEW_NAMES, viewTitle } from '../../views/index.js';
-import { FRAME_PARAMETERS } from '../frame.js';
+import { viewTitle } from '../../views/index.js';
+import { FRAME_CHOICES } from '../frame.js';
 
 /** @import { Store } from '../../store/store.js' */
 
-/**
- * The HTML leaves out a parameter that has this value.
- * @type {Record<string, string>}
- */
-const DEFAULTS = { controls: 'full', view: 'stage', autoplay: 'off' };
 const SANDBOX = 'allow-scripts allow-popups allow-downloads';
+
+/** @param {string} key */
+const defaultOf = (key) => FRAME_CHOICES[key][0];
 
 /**
  * @param {string} address
@@ -35,28 +33,25 @@ const iframeOf = (address, title) => `<iframe src="${escapeXml(address)}"
  */
 export function embedPart(store, redraw, copyField) {
   /** @type {Record<string, string>} */
-  const chosen = { ...DEFAULTS, controls: 'basic' };
+  const chosen = { controls: 'basic' };
 
-  /**
-   * @param {string} key
-   * @param {string[]} values
-   */
-  function choice(key, values, nameOf = (/** @type {string} */ one) => t(`embed-${key}.${one}`)) {
+  /** @param {string} key */
+  function choice(key, nameOf = (/** @type {string} */ one) => t(`embed-${key}.${one}`)) {
     const choose = (/** @type {Event} */ event) => {
       chosen[key] = inputValue(event);
       redraw();
     };
     return html`<label class="control"><span>${t(`embed-${key}`)}</span>
       <select class="field" data-embed-key=${key} @change=${choose}
-        >${options(values, chosen[key], nameOf)}</select></label>`;
+        >${options(FRAME_CHOICES[key], chosen[key] ?? defaultOf(key), nameOf)}</select></label>`;
   }
 
   return (home, text) => {
     const state = store.state();
-    const changed = Object.entries(chosen).filter(([key, value]) => value !== DEFAULTS[key]);
+    const changed = Object.entries(chosen).filter(([key, value]) => value !== defaultOf(key));
     const address = addressOf(new URL('embed.html', home).href, text, Object.fromEntries(changed));
-    return html`<div class="control-row">${choice('controls', FRAME_PARAMETERS.controls)}
-        ${choice('view', VIEW_NAMES, (name) => viewTitle(state, name))}${choice('autoplay', FRAME_PARAMETERS.autoplay)}</div>
+    return html`<div class="control-row">${choice('controls')}
+        ${choice('view', (name) => viewTitle(state, name))}${choice('autoplay')}</div>
       ${copyField(iframeOf(address ?? '', titleOf(state)), t('embed-code'), 'embed-code')}
       <p class="small"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a> ·
         <a href="./docs/embedding.html" target="_blank" rel="noopener">${t('embed-guide')}</a></p>`;

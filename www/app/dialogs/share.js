@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { copyText } from '../../platform/browser.js';
+import { copyText, hasAddress } from '../../platform/browser.js';
 import { addressOf, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
 import { shareText } from '../../store/share-link.js';
 import { scenarioToShare } from '../../store/commands/edit-program.js';
@@ -45,7 +45,9 @@ export function shareDialog(store, { href }, redraw) {
   const files = exportPart(store, redraw);
   const embed = embedPart(store, redraw, copyField);
   const linkOf = (/** @type {State} */ state) =>
-    addressOf(href(), fragmentOf(store), state.lesson ? {} : viewOptionsOf(state));
+    hasAddress()
+      ? addressOf(href(), fragmentOf(store), state.lesson ? {} : viewOptionsOf(state))
+      : null;
 
   /** @param {string | null} text */
   async function copy(text) {
@@ -82,7 +84,10 @@ export function shareDialog(store, { href }, redraw) {
       const state = store.state();
       const link = linkOf(state);
       const digest = store.run()?.report.digest;
-      return html`${link ? linkPart(link) : html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`}
+      const noLink = hasAddress()
+        ? html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`
+        : nothing;
+      return html`${link ? linkPart(link) : noLink}
         ${state.lesson ? nothing : section('export', files())}
         ${link && section('embed', embed(href(), fragmentOf(store)))}
         ${

@@ -16,7 +16,6 @@ runs-requests = In diesen Läufen sendet ein Client Befehle, und alle müssen bi
 runs-strategy = { $who } in diesen Läufen: { $does }. Wenn sie etwas anderes tun, kann es schlechter ausgehen.
 runs-chart = Ergebnisse. Wähle eines, um seine Läufe zu sehen.
 runs-logarithmic = { $label } (logarithmische Skala)
-runs-ms = { $value } ms
 runs-legend =
     .held = ✓ in allen Läufen erfüllt. Sonst: in wie vielen.
     .unproven = ? in diesen Läufen erfüllt, aber jenseits der Schranke ist nichts garantiert

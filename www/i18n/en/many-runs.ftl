@@ -15,7 +15,6 @@ runs-requests = In these runs a client sends commands, and all must be committed
 runs-strategy = { $who } in these runs: { $does }. If they do something else, the results can be worse.
 runs-chart = Results. Choose one to see its runs.
 runs-logarithmic = { $label } (logarithmic scale)
-runs-ms = { $value } ms
 runs-legend =
     .held = ✓ held in all runs. Otherwise: in how many it held.
     .unproven = ? held in these runs, but nothing is guaranteed beyond the bound

@@ -8,7 +8,7 @@ import { LINK_MAX } from '../link.js';
 import { programOf } from '../state.js';
 import { paramsOf, withoutSize, withParams } from '../../trace/scenario.js';
 import { EXAMPLES } from '../examples.js';
-import { programIn } from '../library.js';
+import { DEFAULT_SCENARIO, programIn } from '../library.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { EditedProgram, Opened, State } from '../state.js' */
@@ -131,7 +131,7 @@ function followRuns(store, drafts, openRun) {
 
   return {
     show,
-    scenario: () => scenario || 'v=2&alg=program&n=4',
+    scenario: () => scenario || DEFAULT_SCENARIO,
     /**
      * Opens a run, and leaves the text as it is.
      * @param {string} text

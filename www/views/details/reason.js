@@ -15,8 +15,8 @@ import { valueText } from '../../ui/values.js';
 
 /** @typedef {{ from: number, value: number }} Vote */
 
-/** The most characters of a timer's name. */
-const NAME_MAX = 32;
+/** The most characters of the name of a timer or a field. */
+export const NAME_MAX = 32;
 
 /**
  * @param {Vote[]} votes

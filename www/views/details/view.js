@@ -19,12 +19,15 @@ import {
 import { hasStates, stateAt } from '../../trace/node-state.js';
 import { neighboursOf } from '../../trace/run.js';
 import { valueName } from '../../trace/votes.js';
+import { MS } from '../../trace/time.js';
+import { clamp } from '../../trace/clamp.js';
 import { messageName, namesIn, nodeName, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { sentences, signersText } from '../../ui/events.js';
 import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
 import { defineView, inputValue, switchView } from '../../ui/view.js';
 import { fact, facts, note, section, shownNode, timeLink } from './parts.js';
+import { NAME_MAX } from './reason.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { FamilyView } from '../../store/family.js' */
@@ -35,8 +38,8 @@ import { fact, facts, note, section, shownNode, timeLink } from './parts.js';
 
 /** The most entries of each list. */
 const [NEIGHBOURS_MAX, TIMERS_MAX] = [40, 8];
-/** The most characters of a field's name and value. */
-const [NAME_MAX, VALUE_MAX] = [32, 1000];
+/** The most characters of a field's value. */
+const VALUE_MAX = 1000;
 
 /** Among more nodes, the reader types a number: so long a list would take a second to build. */
 const LISTED_NODES_MAX = 1000;
@@ -51,7 +54,7 @@ function nodeChoice({ store, run }, node) {
   const { name } = nodeNamesOf(header);
   /** @param {Event} event */
   const choose = (event) => {
-    const id = Math.min(Math.max(Math.round(Number(inputValue(event))), 0), header.n - 1);
+    const id = clamp(Math.round(Number(inputValue(event))), 0, header.n - 1);
     store.dispatch({ type: 'select', target: { kind: 'node', id } });
   };
   if (header.n > LISTED_NODES_MAX) {
@@ -151,7 +154,7 @@ function nodeState({ state, run: { trace } }, node) {
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
       t('details-timer', { name: clipped(name, NAME_MAX) }),
-      t('details-timer.due', { ms: Math.ceil(Math.max(0, due - state.now) / 1000) }),
+      t('details-timer.due', { ms: Math.ceil(Math.max(0, due - state.now) / MS) }),
     );
   const own = stateAt(trace, state.now, node);
   if (!own) return null;

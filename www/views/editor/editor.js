@@ -24,6 +24,7 @@ import {
 import { tags } from '@lezer/highlight';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
+import { clamp } from '../../trace/clamp.js';
 import { complete } from './completion.js';
 
 /** @import { Diagnostic } from '@codemirror/lint' */
@@ -99,7 +100,7 @@ function positionOf({ doc }, line, column) {
 function diagnosticsOf(state, error) {
   if (error?.allowed.type !== 'program_error') return [];
   const from = positionOf(state, error.allowed.line, error.allowed.column);
-  const to = Math.min(Math.max(state.wordAt(from)?.to ?? 0, from + 1), state.doc.lineAt(from).to);
+  const to = clamp(state.wordAt(from)?.to ?? 0, from + 1, state.doc.lineAt(from).to);
   return [{ from, to, severity: 'error', message: errorText(error) }];
 }
 

@@ -8,6 +8,7 @@ import { programOf } from '../../store/state.js';
 import { nodeNamesOf, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
+import { hasCome } from '../../trace/timeline.js';
 
 /** @import { InputError, ProgramCall, RunError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
@@ -101,8 +102,8 @@ export function variables({ node, variables: all }, run) {
  * @param {State} state
  * @param {Run} run
  */
-export function printed({ now, ticks }, run) {
-  const lines = run.report.output?.printed.filter((line) => Math.min(tickOf(line), ticks) <= now);
+export function printed({ now }, run) {
+  const lines = run.report.output?.printed.filter((line) => hasCome(run.trace.header, line, now));
   if (!lines?.length) return nothing;
   const { name } = nodeNamesOf(run.trace.header);
   const items = () =>

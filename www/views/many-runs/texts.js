@@ -48,7 +48,7 @@ export const shownName = (fact, marked) =>
 export function axisValue({ values, unit }, position) {
   const value = values[position];
   if (unit === 'share') return formatPercent(value);
-  return unit === 'ms' ? t('runs-ms', { value }) : formatNumber(value);
+  return unit === 'ms' ? t('name-milliseconds', { ms: value }) : formatNumber(value);
 }
 
 /**

@@ -9,8 +9,9 @@ import { t } from '../../i18n/index.js';
 import { isClient } from '../../trace/clients.js';
 import { programKindOf } from '../../trace/fields.js';
 import { valueName } from '../../trace/votes.js';
+import { clamp } from '../../trace/clamp.js';
 import { halfThickness } from './history.js';
-import { boxAt, clamp, placeOf, pointAt } from './layout.js';
+import { boxAt, placeOf, pointAt } from './layout.js';
 import { focused, lastDrawn } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */

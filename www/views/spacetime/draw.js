@@ -7,6 +7,7 @@ import { boxAround, fitted, overlap, wrapText } from '../../draw/text-layout.js'
 import { t } from '../../i18n/index.js';
 import { isClient } from '../../trace/clients.js';
 import { valueName } from '../../trace/votes.js';
+import { clamp } from '../../trace/clamp.js';
 import { timeText } from '../../ui/names.js';
 import {
   countIn,
@@ -20,7 +21,7 @@ import {
   segment,
 } from './arrows.js';
 import { drawHistory } from './history.js';
-import { boxAt, clamp, NAME_ROW, NAME_ROWS, placeOf, pointAt } from './layout.js';
+import { boxAt, NAME_ROW, NAME_ROWS, placeOf, pointAt } from './layout.js';
 import { drawMarks, drawNotes, drawSteps, placeNotes } from './marks.js';
 import { bandsOf } from './phases.js';
 import { focused, formatOf, lastDrawn } from './scene.js';

@@ -3,6 +3,7 @@
 // lanes, in px. The whole run may be much longer than the picture, so only a window is laid out.
 
 import { stretched, timeScaleOf } from '../../trace/time-scale.js';
+import { clamp } from '../../trace/clamp.js';
 import { phasesOf } from './phases.js';
 
 /** @import { Box, Point, Size } from '../../draw/pen.js' */
@@ -42,13 +43,6 @@ const DOWNWARD = { head: 54, padding: 18, gutter: 60, phaseGutter: 88, end: 12 }
 const SIDEWAYS = { head: 46, padding: 36 };
 /** Marks and texts grow when the lanes and the picture are wider than this, up to `most` times. */
 const SCALE = { lane: 70, width: 620, most: 1.4 };
-
-/**
- * @param {number} value
- * @param {number} least
- * @param {number} most
- */
-export const clamp = (value, least, most) => Math.min(Math.max(value, least), most);
 
 /**
  * @param {Run} run

@@ -6,8 +6,9 @@ import { textWidth } from '../../draw/pen.js';
 import { boxAround, overlap } from '../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../draw/values.js';
 import { valueName } from '../../trace/votes.js';
+import { clamp } from '../../trace/clamp.js';
 import { ARROWS_MAX } from './arrows.js';
-import { clamp, pointAt } from './layout.js';
+import { pointAt } from './layout.js';
 import { formatOf, lastDrawn } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */

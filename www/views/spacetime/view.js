@@ -4,6 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
+import { clamp } from '../../trace/clamp.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
 import { drawSpacetime, hitTest } from './draw.js';
@@ -173,7 +174,7 @@ export const mount = defineView((host) => {
     if (!run || event.ctrlKey || event.metaKey || event.altKey || !(step || zoom)) return;
     event.preventDefault();
     event.stopPropagation();
-    if (zoom) setScale({ zoom: Math.min(Math.max(scale.zoom + zoom, leastZoom(run)), ZOOM_MAX) });
+    if (zoom) setScale({ zoom: clamp(scale.zoom + zoom, leastZoom(run), ZOOM_MAX) });
     const id = step ? nextMessage(sceneOf(store, run), step) : null;
     if (id === null) return;
     store.dispatch({ type: 'select', target: { kind: 'message', id } });

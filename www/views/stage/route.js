@@ -1,6 +1,8 @@
 // The route of a message between two nodes: straight, or bent around the city. It lies a little to
 // the right, so that each direction has a lane.
 
+import { clamp } from '../../trace/clamp.js';
+
 /** @import { Ellipse, Pen, Point } from '../../draw/pen.js' */
 
 /**
@@ -119,7 +121,7 @@ export function straightRoute(from, to, r, center) {
     bend,
     to: end,
     at: (share) => {
-      const part = Math.min(Math.max(share, 0), 1);
+      const part = clamp(share, 0, 1);
       return {
         x: start.x + part * (end.x - start.x),
         y: start.y + part * (end.y - start.y),
@@ -215,7 +217,7 @@ export function measure(from, bend, to) {
     last = next;
   }
   return (share) => {
-    const part = Math.min(Math.max(share, 0), 1);
+    const part = clamp(share, 0, 1);
     const goal = part * lengths[STEPS];
     // One frame needs the positions of thousands of messengers, and this first guess is nearly
     // right for most.

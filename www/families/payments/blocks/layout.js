@@ -7,6 +7,7 @@ import { GENESIS } from '../chain.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { minersOf } from '../miners.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { clamp } from '../../../trace/clamp.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { faultOf, highlightOf, sum } from '../../../views/stage/scene.js';
 import { chainIn, columnsOf, steadyTick, treeOf } from './tree.js';
@@ -29,13 +30,6 @@ const DISCS_MAX = 6;
 const ROOMY = { width: 560, height: 420 };
 /** From this height on, a double spend on a smaller stage has short labels. */
 const LABELS_FROM = 280;
-
-/**
- * @param {number} value
- * @param {number} least
- * @param {number} most
- */
-const clamp = (value, least, most) => Math.min(most, Math.max(least, value));
 
 /**
  * The tree moves, so nothing but the size is known in advance.

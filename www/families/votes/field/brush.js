@@ -5,6 +5,7 @@ import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { setInputs } from '../../../store/fault-schedule.js';
 import { valueNames } from '../../../trace/votes.js';
+import { clamp } from '../../../trace/clamp.js';
 import { nodeNamesOf } from '../../../ui/names.js';
 import { letterLabel } from '../../../ui/values.js';
 import { sceneOf } from '../../../views/stage/scene.js';
@@ -31,7 +32,7 @@ export function nodesUnder({ nodes, r, square }, from, to) {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   return [...nodes.keys()].filter((id) => {
     const [x, y] = [nodes[id].x - from.x, nodes[id].y - from.y];
-    const along = Math.min(Math.max((x * dx + y * dy) / (dx * dx + dy * dy || 1), 0), 1);
+    const along = clamp((x * dx + y * dy) / (dx * dx + dy * dy || 1), 0, 1);
     return Math.hypot(x - along * dx, y - along * dy) <= radius;
   });
 }

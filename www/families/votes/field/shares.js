@@ -6,6 +6,7 @@ import { formatShortPercent, t } from '../../../i18n/index.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { valueNames } from '../../../trace/votes.js';
+import { clamp } from '../../../trace/clamp.js';
 import { sum } from '../../../views/stage/scene.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -54,7 +55,7 @@ export function drawShares(pen, { run, trace, index, now }, box) {
   const round = index.votes.roundAt(now);
   const total = sum(census[round].counts);
   if (total === 0) return;
-  const steps = Math.min(Math.max(round, 1), POINTS_MAX);
+  const steps = clamp(round, 1, POINTS_MAX);
   const points = Array.from({ length: steps + 1 }, (_, step) => ({
     x: box.x + (box.width * step) / steps,
     counts: census[Math.round((round * step) / steps)].counts,
