@@ -1,4 +1,4 @@
-# A tag such as v2.0.0 makes a release with the files that `cargo xtask release` packs, if they
+# A tag such as v3.0.0 makes a release with the files that `cargo xtask release` packs, if they
 # pass their tests. These use the Python and the Chromium of the runner.
 name: Release
 
