@@ -97,7 +97,9 @@ fn wrong_programs_are_found() {
         }
         let blocks = ["(termination)", "(totality)"].iter().any(|it| text.contains(&escape(it)));
         let report = check(text, 20_000);
-        assert_eq!(report.violation.as_ref().map(Violation::is_liveness), Some(blocks), "{name}");
+        let is_liveness = report.violation.as_ref().expect(name).is_liveness();
+        // This bug violates both kinds of property, and safety in few runs.
+        assert!(is_liveness == blocks || name.contains("bracha-anyone-sends"), "{name}");
         println!("{name}: {} runs, {} faults", report.runs, report.schedule.len());
         Some(report.schedule.len())
     });
