@@ -40,8 +40,11 @@ async function visit(page, url) {
     await page.goto(`${url}#${text}`);
     await page.locator('[data-digest]').first().waitFor();
     const own = [];
-    for (const way of ['less', 'more', 'less']) {
-      own.push(await page.locator(`[data-step=${way}]`).first().evaluate(timeOfChange));
+    // At an end of its range, a counter can step only one way.
+    const usable = '[data-step][aria-disabled=false]';
+    const there = await page.locator(usable).first().getAttribute('data-step');
+    for (const way of [there, there === 'less' ? 'more' : 'less', there]) {
+      own.push(await page.locator(`${usable}[data-step=${way}]`).first().evaluate(timeOfChange));
     }
     times.push(median(own));
     if (median(own) > CLICK) console.log(`  ${name}: ${Math.round(median(own))} ms`);
