@@ -110,7 +110,8 @@ tools' code is in \`tests/bench/peers\` and \`tests/core/exhaustive/models.rs\`.
 ## How time and memory grow
 
 The processor time of one run, and the peak resident memory of the command. \`bivouac run\` records a trace, which may
-have a million messages. \`bivouac sweep\` records none; its figures are for one thread.
+have a million messages. \`bivouac sweep\` records none; its figures are for one thread. Neighbour majority with more than
+256 nodes is computed round by round, and its trace has only the changes of values.
 ${[...new Set(growth.map(({ algorithm }) => algorithm))]
   .map((name) => growth.filter(({ algorithm }) => algorithm === name))
   .map(
