@@ -111,7 +111,7 @@ test('a srcdoc shows the run that the name of its frame asks for @firefox', asyn
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
   await expect(frame.locator('#panel')).toBeHidden();
 
-  // It has no address, so Share offers only files.
+  // A srcdoc frame has no address, so Share offers only files.
   await openShare(await host(page, srcdoc(`#${FOUR}`)), 'export');
   await expect(frame.locator('#dialog summary')).toHaveText(['Save as a file']);
   await expect(frame.locator('#share-link')).toHaveCount(0);

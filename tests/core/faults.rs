@@ -631,7 +631,8 @@ fn the_number_of_a_message_counts_withheld_ones_but_no_duplicates_or_injected_on
 
 #[test]
 fn entries_on_one_message_are_applied_from_left_to_right() {
-    let (seven, eight) = ("alter-0-to-1-msg-1(number=7)", "alter-0-to-1-msg-1(number=8)");
+    let seven = "alter-0-to-1-msg-1(number=7)";
+    let eight = "alter-0-to-1-msg-1(number=8)";
     assert_eq!(received_numbers(&format!("schedule={seven},{eight}")), "823");
     assert_eq!(received_numbers(&format!("schedule={eight},{seven}")), "723");
 }

@@ -1,5 +1,5 @@
-//! The methods of built-in types that are implemented in Rust. The parser finds the method of a
-//! call, so a call needs no search for it.
+//! The methods of built-in types that are implemented in Rust. The parser resolves the name of a
+//! method, so there is no lookup by name at run time.
 
 use crate::value::Builtin;
 

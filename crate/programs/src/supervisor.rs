@@ -237,7 +237,8 @@ impl Judge {
         engine.end_before(end.min(self.until.unwrap_or(end)));
     }
 
-    /// The limit that has ended the run, of those that [`Limit::of`] does not know.
+    /// The limit of rounds or the default limit of time, if it has ended the run. [`Limit::of`] reports
+    /// the other limits.
     pub(crate) fn limit(&self, engine: &Engine) -> Option<Limit> {
         let rounds = self.config.rounds;
         let ended = engine.observation().map_or(engine.rounds_ended(), |seen| seen.rounds);

@@ -24,7 +24,7 @@ pub(crate) const NTH_MAX: u32 = (1 << NTH_BITS) - 1;
 
 /// The version of a payment that a cheating client sends to the first half of its neighbours.
 pub(crate) const A: Value = Value(0);
-/// The version for the others, which the client records.
+/// The version of a payment that a cheating client records, and sends to its other neighbours.
 pub(crate) const B: Value = Value(1);
 
 /// The id of a payment or a block.
