@@ -83,16 +83,12 @@ fn on_corpus<T: Send>(prefix: &str, test: impl Fn(&str, &str) -> T + Sync) -> Ve
     jobs.into_par_iter().map(run).collect()
 }
 
-fn is_long() -> bool {
-    long::cases(10) == 10
-}
-
 /// With `--nocapture` it prints how long the counterexamples are.
 #[test]
 fn wrong_programs_are_found() {
     assert_eq!(corpus("wrong-").len(), 26);
     let lengths = on_corpus("wrong-", |name, text| {
-        if !is_long() && HARD.iter().any(|hard| name.contains(hard)) {
+        if !long::is_on() && HARD.iter().any(|hard| name.contains(hard)) {
             return None;
         }
         let blocks = ["(termination)", "(totality)"].iter().any(|it| text.contains(&escape(it)));
@@ -112,7 +108,7 @@ fn wrong_programs_are_found() {
 fn right_programs_are_not_accused() {
     assert_eq!(corpus("right-").len(), 9);
     on_corpus("right-", |name, text| {
-        assert_eq!(check(text, if is_long() { 3_000 } else { 200 }).scenario, None, "{name}");
+        assert_eq!(check(text, if long::is_on() { 3_000 } else { 200 }).scenario, None, "{name}");
     });
 }
 
@@ -667,7 +663,7 @@ fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: 
     files.par_iter().for_each(|file| {
         let name = file.file_name().into_string().unwrap();
         let is_among = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
-        if is_among(quick) || (is_long() && !is_among(missed)) {
+        if is_among(quick) || (long::is_on() && !is_among(missed)) {
             let checker =
                 Checker::new(&REGISTRY, &text_of(&fs::read_to_string(file.path()).unwrap()));
             let is_wrong = name.starts_with("wrong");

@@ -10,16 +10,13 @@ use bivouac::{REGISTRY, Run};
 use std::fs;
 
 use crate::support::command;
+use crate::support::long;
 use crate::support::search;
 
 /// How many nodes the models for stateright have.
 const NODES: usize = 3;
 const PAXOS: &str = include_str!("../data/exhaustive/paxos.py");
 const ELECTION: &str = include_str!("../data/exhaustive/election.py");
-
-fn is_long() -> bool {
-    std::env::var_os("LONG_TESTS").is_some()
-}
 
 fn library(name: &str) -> String {
     fs::read_to_string(format!("www/content/programs/{name}/program.py")).unwrap()
@@ -77,7 +74,10 @@ fn floodset_needs_one_round_more_than_there_are_crashes() {
 
 #[test]
 fn phase_king_needs_more_than_four_nodes_for_each_fault() {
-    assert!(holds(&library("phase-king"), if is_long() { "n=5" } else { "n=5 trusted=1,2,3,4" }));
+    assert!(holds(
+        &library("phase-king"),
+        if long::is_on() { "n=5" } else { "n=5 trusted=1,2,3,4" }
+    ));
     assert_ne!(violated(&library("phase-king"), "n=4"), "error");
 }
 
@@ -85,7 +85,7 @@ fn phase_king_needs_more_than_four_nodes_for_each_fault() {
 fn eig_needs_more_than_three_nodes_for_each_fault() {
     assert!(holds(
         &library("eig"),
-        if is_long() { "n=4" } else { "n=4 inputs=a,a,a,b trusted=0,1,2" }
+        if long::is_on() { "n=4" } else { "n=4 inputs=a,a,a,b trusted=0,1,2" }
     ));
     assert_ne!(violated(&library("eig"), "n=3"), "error");
 }
@@ -93,7 +93,7 @@ fn eig_needs_more_than_three_nodes_for_each_fault() {
 #[test]
 fn brachas_broadcast_needs_its_amplification() {
     let (bracha, settings) =
-        (library("reliable-broadcast"), if is_long() { "" } else { "trusted=1,2,3" });
+        (library("reliable-broadcast"), if long::is_on() { "" } else { "trusted=1,2,3" });
     assert!(holds(&bracha, settings));
     let mutant = changed(&bracha, " or len(me.readies[value]) > me.f", "");
     assert_eq!(violated(&mutant, settings), "termination");
@@ -108,7 +108,7 @@ fn two_phase_commit_blocks_but_is_safe() {
 
 #[test]
 fn paxos_is_safe_with_three_ballots_and_its_mutants_are_not() {
-    let settings = if is_long() { "" } else { "inputs=a,b,b" };
+    let settings = if long::is_on() { "" } else { "inputs=a,b,b" };
     assert!(!holds(PAXOS, settings));
     let forgetful = changed(PAXOS, "'accept' and ballot >= me.promised", "'accept'");
     assert_eq!(violated(&forgetful, settings), "agreement");
@@ -347,7 +347,7 @@ fn compare_with_random(program: &str, settings: &str, megabytes: u32) -> Option<
     let report = search::exhaustive(&checker, Options { megabytes, ..Options::DEFAULT }).ok()?;
     let covered = report.exhaustive?;
     if report.result == CheckResult::Holds && covered.timers.is_none() && covered.rounds.is_none() {
-        let found = search::best(&checker, if is_long() { 2_000 } else { 200 });
+        let found = search::best(&checker, if long::is_on() { 2_000 } else { 200 });
         let is_judged = covered.properties.iter().any(|it| it == "termination");
         assert!(
             found.is_none_or(|it| checker.case(&it).1.unwrap().is_liveness() && !is_judged),
@@ -363,7 +363,7 @@ fn no_program_of_the_corpus_holds_against_the_random_search() {
         let path = file.unwrap().path();
         let program = fs::read_to_string(&path).unwrap();
         let settings = if program.contains("faults=restart") { "faults=crash" } else { "" };
-        let result = compare_with_random(&program, settings, if is_long() { 60 } else { 3 });
+        let result = compare_with_random(&program, settings, if long::is_on() { 60 } else { 3 });
         println!("{}: {result:?}", path.display());
         assert!(
             !(program.contains("# RIGHT") && result == Some(CheckResult::Violated)),
@@ -403,7 +403,7 @@ fn mutants(program: &str) -> Vec<String> {
 fn no_mutant_holds_against_the_random_search() {
     let mut programs =
         vec![("floodset", "n=3 f=1"), ("two-phase-commit", "trusted=0"), ("chang-roberts", "n=3")];
-    if is_long() {
+    if long::is_on() {
         programs.extend([
             ("three-phase-commit", "n=3 f=2"),
             ("leader", "f=1"),

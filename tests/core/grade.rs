@@ -458,7 +458,7 @@ fn submissions(folder: &str, name: &str) -> Vec<String> {
 /// An ordinary run of the tests tries the right ones only in the first case.
 #[test]
 fn all_styles_get_full_marks_and_no_cheat_on_one_assignment_does() {
-    let is_long = long::cases(10) == 10;
+    let is_long = long::is_on();
     for (name, _) in bivouac::assignment::SHIPPED {
         let (right, cheats) = (submissions("solutions", name), submissions("cheats", name));
         assert!(right.len() >= 2 && !cheats.is_empty(), "{name}");
@@ -496,7 +496,7 @@ fn programs_that_give_up_after_some_time_fail() {
         ("raft-election", "stops-saving", "4"),
         ("replicated-store", "forty-tries", "5"),
     ];
-    let count = if long::cases(10) == 10 { cheats.len() } else { 2 };
+    let count = if long::is_on() { cheats.len() } else { 2 };
     for (name, cheat, case) in &cheats[..count] {
         let files = [format!("tests/data/assignments/cheats/{name}-{cheat}.py")];
         let graded = lines(&grade(name, &files, &["--format=json", "--case", case]));

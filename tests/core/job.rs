@@ -8,6 +8,7 @@ use std::fs;
 use std::process::{Command, Stdio};
 
 use crate::support::command::call;
+use crate::support::long;
 
 const STORED: &str = "tests/data/checks/results.json";
 const MODEL: &str = "# bivouac: n=2 f=0 faults=crash timing=sync";
@@ -26,7 +27,7 @@ fn report_of(arguments: &[&str]) -> Value {
 fn the_command_and_a_lesson_give_the_stored_results() {
     let mut stored: Value = serde_json::from_str(&fs::read_to_string(STORED).unwrap()).unwrap();
     let programs = [("random", "no"), ("right", "yes"), ("rare", "no"), ("clock", "unknown")];
-    let count = if std::env::var_os("LONG_TESTS").is_some() { programs.len() } else { 2 };
+    let count = if long::is_on() { programs.len() } else { 2 };
     for &(name, answer) in &programs[..count] {
         let path = format!("tests/data/checks/{name}.py");
         let report = report_of(&[&path, "--threads=3"]);

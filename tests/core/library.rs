@@ -25,7 +25,7 @@ fn expectation(name: &str) -> Value {
 
 #[test]
 fn each_program_gets_its_expected_result_in_its_model() {
-    let runs = if long::cases(10) == 10 { 5_000 } else { 200 };
+    let runs = if long::is_on() { 5_000 } else { 200 };
     for name in bivouac::describe().library.keys() {
         assert_eq!(violated(&format!("alg={name}"), runs), expectation(name)["violates"], "{name}");
     }

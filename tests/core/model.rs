@@ -7,6 +7,7 @@ use bivouac::votes::neighbours::Vote;
 use bivouac::{ATTACK, NodeId, Path, REGISTRY, Scenario, StepKey, Value};
 use stateright::{Checker, Model};
 
+use crate::support::long;
 use crate::support::world::{CheckedNode, State, World};
 
 impl CheckedNode for BenOrNode {
@@ -48,8 +49,7 @@ fn agreed_and_valid(_: &World<BenOrNode>, state: &State<BenOrNode>) -> bool {
 #[test]
 fn ben_or_a_is_safe_in_every_state_of_three_nodes_and_a_crash() {
     // Two starts take a few seconds. `cargo xtask test --long` checks all.
-    let long = std::env::var_os("LONG_TESTS").is_some();
-    let starts = if long { &STARTS[..] } else { &STARTS[..2] };
+    let starts = if long::is_on() { &STARTS[..] } else { &STARTS[..2] };
     let world = World {
         starts: starts.iter().map(|inputs| peers(inputs)).collect(),
         crashes: 1,

@@ -7,6 +7,7 @@ use bivouac::check::{CheckResult, Checker};
 use bivouac::scenario::escape;
 use rayon::prelude::*;
 
+use crate::support::long;
 use crate::support::scenarios::Pick;
 use crate::support::search;
 
@@ -181,7 +182,7 @@ fn compare(number: u64) -> (CheckResult, Option<String>) {
 
 #[test]
 fn no_random_program_holds_against_the_random_search() {
-    let count = if std::env::var_os("LONG_TESTS").is_some() { LONG_PROGRAMS } else { PROGRAMS };
+    let count = if long::is_on() { LONG_PROGRAMS } else { PROGRAMS };
     let (results, objections): (Vec<_>, Vec<_>) = (0..count).into_par_iter().map(compare).unzip();
     let objections: Vec<String> = objections.into_iter().flatten().collect();
     let counts = [CheckResult::Holds, CheckResult::Violated, CheckResult::NotFound]

@@ -122,7 +122,7 @@ fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
     let files = fs::read_dir("tests/data/corpus").unwrap().map(|file| file.unwrap().path());
     let is_chosen = |name: &str| {
         let is_hard = name.contains("raft") || name.contains("pbft");
-        name.contains("wrong-") && (!is_hard || long::cases(10) == 10)
+        name.contains("wrong-") && (!is_hard || long::is_on())
     };
     let files: Vec<_> = files.filter(|path| is_chosen(path.to_str().unwrap())).collect();
     let counterexample = |path| {
@@ -143,7 +143,7 @@ fn random_runs_with_faults_have_the_same_verdicts_everywhere() {
     let algorithms: Vec<String> =
         BUILT_IN.map(String::from).into_iter().chain(library).chain([own]).collect();
     assert_eq!(algorithms.len(), bivouac::describe().algorithms.len());
-    let count = if long::cases(10) == 10 { 200 } else { 3 };
+    let count = if long::is_on() { 200 } else { 3 };
     algorithms.par_iter().for_each(|text| {
         let checker = Checker::new(&REGISTRY, text).unwrap();
         // Some schedules are too long for a text.

@@ -9,6 +9,7 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
+use crate::support::long;
 use crate::support::written;
 
 fn path(name: &str) -> PathBuf {
@@ -121,8 +122,7 @@ fn snippets_give_the_same_as_in_python_or_are_refused_by_name() {
 
 #[test]
 fn the_stored_results_are_those_of_the_installed_python() {
-    let long = std::env::var_os("LONG_TESTS").is_some();
-    if let Some(results) = long.then(|| of_python(&snippets())).flatten() {
+    if let Some(results) = long::is_on().then(|| of_python(&snippets())).flatten() {
         assert_eq!(results, stored());
     }
 }
@@ -139,7 +139,7 @@ fn twelve_decimals(text: &str) -> String {
 /// A random program that runs here to its end prints the same in Python.
 #[test]
 fn random_programs_print_the_same_as_in_python() {
-    let count = if std::env::var_os("LONG_TESTS").is_some() { 20_000 } else { 2000 };
+    let count = if long::is_on() { 20_000 } else { 2000 };
     let mut number = 1_u64;
     let mut byte = || {
         number = number.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
