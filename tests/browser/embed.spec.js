@@ -110,9 +110,13 @@ test('a srcdoc shows the run that the name of its frame asks for @firefox', asyn
   const frame = await host(page, srcdoc(`?controls=basic#${FOUR}`));
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
   await expect(frame.locator('#panel')).toBeHidden();
+  expect(wrong).toEqual([]);
+});
 
-  // A srcdoc frame has no address, so Share offers only files.
-  await openShare(await host(page, srcdoc(`#${FOUR}`)), 'export');
+test('a srcdoc has no address, so Share offers only files', async ({ page }) => {
+  const wrong = troubles(page);
+  const frame = await host(page, srcdoc(`#${FOUR}`));
+  await openShare(frame, 'export');
   await expect(frame.locator('#dialog summary')).toHaveText(['Save as a file']);
   await expect(frame.locator('#share-link')).toHaveCount(0);
   expect(wrong).toEqual([]);

@@ -159,8 +159,8 @@ fn any_network(seed: u64) -> String {
 
 #[test]
 fn a_network_without_a_trace_equals_a_run_with_one() {
-    for seed in 0..2_000 {
-        let text = any_network(seed);
+    for seed in 0..long::cases(2_000) {
+        let text = any_network(seed.into());
         let fast = RunResult::of(parse(&text)).expect("a small run");
         let whole = bivouac::Run::begin(&REGISTRY, &text).expect("a small run").finish().report();
         assert_eq!(
