@@ -171,7 +171,7 @@ def request(me, command):
 }
 
 const ANSWERS: &str = "def request(me, command): me.reply(command, 'ok')\n";
-/// One node, and commands that may have any result.
+/// A store with one node, whose clients only write. Any reply to a `put` is valid.
 const PUTS: &str = "n=1&problem=store&operations=put&jitter=0";
 
 #[test]
@@ -192,7 +192,7 @@ fn a_client_takes_the_reply_that_arrives_first() {
     }
 }
 
-/// The first reply is 900 ms late.
+/// The schedule delays the reply to the first command by 900 ms, beyond the time-out.
 #[test]
 fn without_retries_a_client_goes_on_after_its_time_out_and_a_late_reply_counts() {
     let settings = "clients=1&commands=2&retry=off&schedule=delay-0-to-1-msg-1-by-900ms";

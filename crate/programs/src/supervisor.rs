@@ -45,9 +45,9 @@ pub(crate) struct Judge {
     client: Option<LogClient>,
     /// The key `until`, if the scenario has it.
     until: Option<Tick>,
-    /// The time that the run has if it may be endless, and the scenario does not limit it.
+    /// The default time limit, if the run may never end and the scenario sets no limit.
     usual_time: Option<Tick>,
-    /// When a node has decided first.
+    /// The time of the first decision of any node.
     first_decision: Option<Tick>,
     /// Since when all has happened that must happen eventually, if anything must.
     pub(crate) terminated: Option<Tick>,

@@ -94,7 +94,7 @@ The tools do not work in the same way:
 * **Blocks** are sent over 4,000 random links. The event loop uses \`heapq\`, and simpy has a timeout for each message.
   Both only pass blocks on, while Bivouac also keeps each node's chain. The graphs and delays are drawn from the same
   distributions, and the numbers of messages differ by less than those of one block.
-* **Handlers** are the same Python text, and must print the same. One program sends itself 100,000 votes, and counts
+* **Handlers** are Python programs that Bivouac and CPython both run, with equal output. One sends itself 100,000 votes, and counts
   them with classes, sets and lists. The other three call a handler in the style of Raft 300,000 times. Bivouac
   interprets them, counts their steps and memory, and simulates the network. CPython has a list in place of the network.
 * **A grid** of 32 by 32 nodes votes until it freezes, one node after the other. The plain loop knows only this graph and

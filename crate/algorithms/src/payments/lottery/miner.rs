@@ -55,7 +55,7 @@ pub(crate) struct Miner {
     /// The blocks of its private chain, and the public block before them.
     private: Vec<Rc<Block>>,
     base: BlockId,
-    /// The greatest height that a selfish miner knows to be public.
+    /// The height of the public chain, as far as a selfish miner knows it.
     public: u32,
     /// The height at which it last published a chain that was only as long as the public one.
     race: Option<u32>,
