@@ -1,22 +1,56 @@
+# Tests pull requests. Pages calls this workflow for the branch main, and Release for a tag. Each
+# Monday, it runs the long tests.
 name: Tests
 
 on:
-  push:
-    branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_call:
+  workflow_dispatch:
+    inputs:
+      long:
+        description: Run the long tests
+        type: boolean
 
 permissions:
   contents: read
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/setup
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.11"
+          cache: pip
+          cache-dependency-path: crate/*/*requirements.txt
+      - run: cargo xtask test
+
+  lints-and-all-browsers:
     runs-on: ubuntu-latest
     # A Debian where the build driver may install the browsers.
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
+      - uses: ./.github/actions/setup
+      # Firefox does not start as root if HOME belongs to another user.
+      - run: chown root "$HOME"
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
+
+  deny:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: EmbarkStudios/cargo-deny-action@v2
+        with:
+          rust-version: "1.95.0"
+          arguments: --workspace
+          command: check bans licenses sources

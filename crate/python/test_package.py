@@ -187,7 +187,7 @@ class LongWork(unittest.TestCase):
         with self.assertRaisesRegex(bivouac.BivouacError, "traitors"):
             bivouac.sweep(SPLIT, traitors=1, executor=executor)
 
-    @unittest.skipUnless(sys.platform == "linux", "it looks for processes in /proc")
+    @unittest.skipUnless(sys.platform == "linux", "it needs /proc. Run it on Linux.")
     def test_it_shows_progress_and_ctrl_c_ends_the_command(self):
         # A process that a shell has started in the background ignores the signal.
         listen = "import signal; signal.signal(signal.SIGINT, signal.default_int_handler)"
@@ -286,7 +286,7 @@ class ThePackage(unittest.TestCase):
             self.assertEqual(columns, {own[name]} if name in own else set())
 
     def test_the_examples_of_the_readme_run(self):
-        blocks = re.findall(r"```python\n(.*?)```", README.read_text(), re.DOTALL)
+        blocks = re.findall(r"```python\n(.*?)```", README.read_text("utf-8"), re.DOTALL)
         self.assertEqual(len(blocks), 1)
         exec(blocks[0], {})
 

@@ -34,7 +34,8 @@ NOTEBOOK = ROOT / "docs" / "notebooks" / "agreement.ipynb"
 SCRIPTS = Path(sysconfig.get_path("scripts"))
 PORT = 8920
 ADDRESS = f"http://127.0.0.1:{PORT}"
-SERVER = ["lab", "--no-browser", "--allow-root", "--ip=127.0.0.1", "--IdentityProvider.token="]
+SERVER = ["--no-browser", "--allow-root", "--ip=127.0.0.1", "--IdentityProvider.token="]
+needs_shell = unittest.skipIf(os.name == "nt", "it needs a Unix shell. Run it in WSL.")
 
 
 def new_page(test):
@@ -64,10 +65,13 @@ class WithoutRustAndNode(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        # On Windows, a kernel that is still ending locks its files.
+        folder = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
+        cls.folder = Path(cls.enterClassContext(folder))
         venv.create(cls.folder / "venv", with_pip=True)
+        cls.scripts = cls.folder / "venv" / SCRIPTS.name
         own = dict.fromkeys(["JUPYTER_DATA_DIR", "JUPYTER_CONFIG_DIR"], str(cls.folder))
-        cls.env = {**os.environ, **own, "PATH": str(cls.folder / "venv/bin")}
+        cls.env = {**os.environ, **own, "PATH": str(cls.scripts)}
         [wheel] = RELEASE.glob("*.whl")
         cls.printed("pip", "install", "--no-compile", wheel, JUPYTERLAB)
         shutil.copy(
@@ -76,15 +80,17 @@ class WithoutRustAndNode(unittest.TestCase):
         cls.start_jupyterlab()
 
     @classmethod
-    def printed(cls, *words, code=0):
+    def printed(cls, program, *arguments, code=0):
         """The output of a program of the environment, which must end with this code."""
-        done = subprocess.run(words, cwd=cls.folder, env=cls.env, capture_output=True, text=True)
+        # Windows does not look for a program on the path of `env`.
+        words = [cls.scripts / program, *arguments]
+        done = subprocess.run(words, cwd=cls.folder, env=cls.env, capture_output=True)
         assert done.returncode == code, done.stderr
-        return done.stdout
+        return done.stdout.decode(errors="replace")
 
     @classmethod
     def start_jupyterlab(cls):
-        words = ["jupyter", *SERVER, f"--port={PORT}", "--ServerApp.port_retries=0"]
+        words = [cls.scripts / "jupyter-lab", *SERVER, f"--port={PORT}", "--port-retries=0"]
         server = subprocess.Popen(words, cwd=cls.folder, env=cls.env, stderr=subprocess.DEVNULL)
         cls.addClassCleanup(server.wait)
         cls.addClassCleanup(server.terminate)
@@ -112,7 +118,7 @@ class WithoutRustAndNode(unittest.TestCase):
 
     def test_neither_rust_nor_node_is_found(self):
         for tool in ("cargo", "rustc", "node", "npm"):
-            self.assertRaises(FileNotFoundError, self.printed, tool, "--version")
+            self.assertIsNone(shutil.which(tool, path=self.env["PATH"]))
 
     def test_a_run_that_is_the_last_value_of_a_cell_plays(self):
         cell = self.run_cell("run.ipynb", "bivouac.run(alg='om', n=7, t=2)")
@@ -133,6 +139,7 @@ class WithoutRustAndNode(unittest.TestCase):
         page.goto(self.printed("python", "-c", script).strip())
         see_the_end(page, "violated")
 
+    @needs_shell
     def test_the_command_checks_a_wrong_program_and_opens_its_counterexample(self):
         # This browser writes down which address it gets.
         browser, address = self.folder / "browser", self.folder / "address"
@@ -165,7 +172,7 @@ class WithoutRustAndNode(unittest.TestCase):
 
 class TheCommand(unittest.TestCase):
     def test_it_gives_the_stored_digests_although_it_is_optimised_more(self):
-        lines = (ROOT / "tests/data/golden/digests.tsv").read_text().splitlines()
+        lines = (ROOT / "tests/data/golden/digests.tsv").read_text("utf-8").splitlines()
         self.assertGreater(len(lines), 20)
         for name, digest, scenario in (line.split("\t") for line in lines):
             if digest != "-":
@@ -174,7 +181,8 @@ class TheCommand(unittest.TestCase):
     def test_its_zip_has_the_same_file_as_the_wheel(self):
         [path] = RELEASE.glob(f"bivouac-{bivouac.__version__}-*.zip")
         with zipfile.ZipFile(path) as release:
-            self.assertTrue(release.read("bivouac") == Path(executable()).read_bytes())
+            command = Path(executable())
+            self.assertTrue(release.read(command.name) == command.read_bytes())
             self.assertRegex(release.read("LICENSES.txt").decode(), r"\n  clap \d")
 
 
@@ -202,13 +210,14 @@ class OnDask(unittest.TestCase):
         table = self.enterContext(ThreadPoolExecutor()).submit(self.sweep)
         while not (busy := [name for name, tasks in self.client.processing().items() if tasks]):
             self.assertFalse(table.done(), "no worker was seen at work")
-        os.kill(workers[busy[0]], signal.SIGKILL)
+        os.kill(workers[busy[0]], signal.SIGTERM if os.name == "nt" else signal.SIGKILL)
         self.assertFalse(table.done(), "the sweep was over before the worker was killed")
         self.assert_has_the_commands_rows(table.result())
         self.assertNotIn(workers[busy[0]], self.client.run(os.getpid).values())
 
 
 class TheGuideToSweeps(unittest.TestCase):
+    @needs_shell
     def test_its_python_reads_what_its_commands_wrote(self):
         guide = (ROOT / "docs/sweeps.md").read_text()
         blocks = re.findall(r"```(sh|python)\n(.*?)```", guide, re.DOTALL)
@@ -227,13 +236,14 @@ class TheZipOfTheSite(unittest.TestCase):
     def test_it_contains_the_site_that_the_tests_in_browsers_open(self):
         site = ROOT / "dist"
         files = {
-            str(path.relative_to(site)): path.read_bytes()
+            path.relative_to(site).as_posix(): path.read_bytes()
             for path in site.rglob("*")
             if path.is_file()
         }
         [path] = RELEASE.glob("bivouac-site-*.zip")
         with zipfile.ZipFile(path) as release:
             self.assertEqual({name: release.read(name) for name in release.namelist()}, files)
+        self.assertTrue((RELEASE / "embed.html").read_bytes() == files["embed.html"])
 
 
 def texts(notebook):

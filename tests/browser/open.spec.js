@@ -3,10 +3,11 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { get } from 'node:http';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from './support/test.js';
 import { built } from './support/site.js';
 
-const PROGRAM = new URL('../data/corpus/right-paxos.py', import.meta.url).pathname;
+const PROGRAM = fileURLToPath(new URL('../data/corpus/right-paxos.py', import.meta.url));
 
 for (const words of [
   ['seven-generals', 'loss=5%'],

@@ -2,18 +2,7 @@
 // slow on a small machine.
 
 import { defineConfig } from '@playwright/test';
-
-const chromiumFlags = [
-  '--no-sandbox',
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  // Else the headless shell crashes when WebAssembly reads outside its memory.
-  '--js-flags=--wasm-enforce-bounds-checks',
-];
+import { chromiumOptions, find } from '../../crate/xtask/build/browsers.js';
 
 // A reader's Firefox does not let a page that was opened as a file load its neighbours, so the
 // tests must not either.
@@ -22,7 +11,6 @@ const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.js',
-  outputDir: '../../target/playwright/results',
   globalSetup: './support/site.js',
   workers: 2,
   forbidOnly: true,
@@ -35,23 +23,22 @@ export default defineConfig({
   projects: [
     {
       name: 'chromium',
+      outputDir: '../../target/playwright/chromium',
       use: {
         browserName: 'chromium',
-        launchOptions: {
-          executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
-          args: chromiumFlags,
-        },
+        launchOptions: chromiumOptions(),
       },
     },
     {
       name: 'firefox',
+      outputDir: '../../target/playwright/firefox',
       // These can differ between browsers: digests, workers, frames, storage and input.
       grep: /@firefox/,
       use: {
         browserName: 'firefox',
         channel: 'moz-firefox',
         launchOptions: {
-          executablePath: process.env.FIREFOX ?? '/usr/bin/firefox-esr',
+          executablePath: find('firefox'),
           firefoxUserPrefs: firefoxPreferences,
         },
       },

@@ -36,7 +36,7 @@ async function write(page, text) {
   await expect(editor).toHaveText('sxeg1');
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
 }
 
 test('a program is written, corrected, run, watched, broken and shared', async ({
@@ -173,7 +173,7 @@ test('a run that ends late does not replace a newer program in the editor', asyn
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/py=def/);
   await page.keyboard.insertText('# newer');
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await expect(page).toHaveURL(/newer/);
   await hasRun(page);
   await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText('# newer');

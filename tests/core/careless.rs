@@ -15,8 +15,8 @@ fn refused(arguments: &[&str], code: i32, sentence: &str) {
 }
 
 /// If the disk is full, every subcommand fails.
-#[cfg(target_os = "linux")]
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs /dev/full. Run it on Linux.")]
 fn output_that_cannot_be_written_is_an_error() {
     use std::process::{Command, Stdio};
     for arguments in [&["describe"][..], &["run", FOUR], &["sweep", FOUR]] {

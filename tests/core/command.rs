@@ -219,6 +219,7 @@ fn list_prints_the_keys_or_the_program_of_one_algorithm() {
 }
 
 #[test]
+#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
 fn bash_completes_subcommands_and_names() {
     let script = call(&["completions", "bash"], "").out;
     for (words, expected) in [("swe", "sweep\n"), ("open phase-king-h", "phase-king-holds\n")] {
@@ -614,18 +615,19 @@ fn a_link_of_version_1_is_converted_before_settings_replace_its_own() {
 }
 
 /// What a shell prints for the command that follows these words in an output.
-#[cfg(unix)]
 fn followed(out: &str, before: &str) -> String {
     let arguments = out.split_once(before).and_then(|it| it.1.lines().next()).expect(out);
-    let command = format!("'{}' run {arguments}", env!("CARGO_BIN_EXE_bivouac"));
-    let output = std::process::Command::new("sh").args(["-c", &command]).output().expect("a shell");
+    let command = format!("\"$0\" run {arguments}");
+    let mut shell = std::process::Command::new("sh");
+    let output =
+        shell.args(["-c", &command, env!("CARGO_BIN_EXE_bivouac")]).output().expect("a shell");
     assert!(output.status.success(), "{command}: {}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("text")
 }
 
 /// Only a lie with a field violates the invariant, so the schedule has quotes and parentheses.
-#[cfg(unix)]
 #[test]
+#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
 fn a_shell_repeats_a_counterexample_by_the_printed_command() {
     let program = "# bivouac: n=2 f=1 faults=byzantine timing=async problem=custom\n\
         def start(me): me.ok = True; me.send(1 - me.id, kind='x' if me.id else 'y')\n\
@@ -641,8 +643,8 @@ fn a_shell_repeats_a_counterexample_by_the_printed_command() {
     }
 }
 
-#[cfg(unix)]
 #[test]
+#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
 fn the_report_of_gossip_says_how_to_decide_a_contested_payment() {
     let out = call(&["run", "gossip", "n=9", "client=conflicting"], "").out;
     let decision = followed(&out, "bivouac run ");

@@ -49,6 +49,7 @@ fn follow(name: &str, guide: &str) {
 }
 
 #[test]
+#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
 fn the_commands_of_the_guides_print_their_output() {
     follow("readme", include_str!("../../README.md"));
     follow("tutorial", include_str!("../../docs/tutorial.md"));
@@ -59,6 +60,7 @@ fn the_commands_of_the_guides_print_their_output() {
 }
 
 #[test]
+#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
 fn the_programs_of_the_guide_run_with_its_command() {
     let guide = include_str!("../../docs/programs.md");
     let folder = Folder::new("programs");
@@ -96,6 +98,7 @@ fn a_program_meets_the_limits_that_its_guide_states() {
 }
 
 #[test]
+#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
 fn the_guide_to_assignments_grades_its_starting_code() {
     let (guide, folder) = (include_str!("../../docs/assignments.md"), Folder::new("assignments"));
     let source = blocks(guide, &["toml"])[0].1;

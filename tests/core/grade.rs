@@ -333,10 +333,11 @@ fn a_broken_or_hostile_submission_fails_alone() {
 }
 
 #[test]
-#[cfg(unix)]
+#[cfg_attr(windows, ignore = "it needs symbolic links. Run it in WSL.")]
 fn a_link_to_another_submission_is_not_read() {
     let folder = Folder::new("link");
     let mut files = write(&folder, &[program("solutions/floodset")]);
+    #[cfg(unix)]
     std::os::unix::fs::symlink(&files[0], folder.file("copy.py")).expect("a link");
     files.extend([folder.file("copy.py"), folder.file("missing.py")]);
     let graded = lines(&grade("floodset", &files, &["--format=json", "--case=1"]));

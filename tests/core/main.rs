@@ -8,7 +8,6 @@ mod clients;
 mod command;
 mod constants;
 mod determinism;
-#[cfg(unix)]
 mod docs;
 mod evaluation;
 mod exhaustive;

@@ -168,20 +168,25 @@ fn the_table_for_the_terminal_tells_runs_without_an_end_from_violations() {
     assert!(head.contains(&"termination_held") && head.contains(&"termination_open"), "{out}");
 }
 
-/// `script` runs a command in a terminal of its own.
-#[cfg(target_os = "linux")]
 #[test]
+#[cfg_attr(windows, ignore = "it needs a Unix terminal. Run it in WSL.")]
 fn a_terminal_gets_the_table_for_the_terminal() {
-    let sweep = "sweep 'v=2&alg=ben-or&n=6&strategy=split' --vary t=0..1 --seeds 200";
-    let sweep = format!("{} {sweep}", env!("CARGO_BIN_EXE_bivouac"));
+    #[cfg(unix)]
     for (no_color, heading) in
         [("1", "t  runs  agreement_held  "), ("", "\u{1b}[1magreement_held\u{1b}[0m  ")]
     {
-        let mut script = std::process::Command::new("script");
-        script
-            .args(["-qec", &sweep, "/dev/null"])
-            .envs([("TERM", "xterm"), ("NO_COLOR", no_color)]);
-        let out = String::from_utf8(script.output().expect("script is there").stdout).unwrap();
+        let terminal = nix::pty::openpty(None, None).expect("a pseudoterminal");
+        let mut child = std::process::Command::new(env!("CARGO_BIN_EXE_bivouac"))
+            .args(["sweep", "v=2&alg=ben-or&n=6&strategy=split", "--vary=t=0..1", "--seeds=200"])
+            .envs([("TERM", "xterm"), ("NO_COLOR", no_color)])
+            .stdout(terminal.slave)
+            .spawn()
+            .expect("the command starts");
+        let mut bytes = Vec::new();
+        // Linux reports the end of a terminal's output as an error.
+        let _ = std::io::copy(&mut std::fs::File::from(terminal.master), &mut bytes);
+        assert!(child.wait().expect("the command ends").success());
+        let out = String::from_utf8_lossy(&bytes);
         assert!(out.contains(heading) && !out.contains("agreement_held,"), "{out}");
     }
 }

@@ -146,6 +146,11 @@ fn a_file_is_only_replaced_by_a_complete_one() {
     let answer = call(&["run", "alg=om&n=4", "--out", &nowhere], "");
     assert_eq!(answer.code, 1);
     assert!(answer.err.contains(&nowhere), "{}", answer.err);
+}
+
+#[test]
+#[cfg_attr(windows, ignore = "it needs /dev/null. Run it in WSL.")]
+fn a_device_is_not_replaced_by_a_file() {
     assert_eq!(call(&["run", "alg=om&n=4", "--out", "/dev/null"], "").code, 0);
     assert!(!fs::metadata("/dev/null").expect("it is still there").is_file());
 }

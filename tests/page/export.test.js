@@ -2,8 +2,8 @@
 // and as PNG.
 
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
 import { test } from 'node:test';
+import sharp from 'sharp';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { csvOf } from '../../www/trace/csv.js';
@@ -66,17 +66,14 @@ test('the stage of every kind of run is a file with a caption', async () => {
 /**
  * Draws a file with librsvg, as many programs do.
  * @param {string} input
- * @returns {Buffer}
+ * @returns {Promise<Buffer>} a PNG
  */
-const drawnElsewhere = (input) => execFileSync('rsvg-convert', { input, maxBuffer: 1e8 });
-const missing = spawnSync('rsvg-convert', ['--version']).error
-  ? 'rsvg-convert is missing: apt-get install librsvg2-bin'
-  : false;
+const drawnElsewhere = (input) => sharp(Buffer.from(input)).png().toBuffer();
 
-test('an exported picture opens in another program', { skip: missing }, async () => {
+test('an exported picture opens in another program', async () => {
   const picture = stage.picture(storeAt(GENERALS), SIZE);
   assert.ok(picture);
-  const png = drawnElsewhere(await asSvg(picture, 'caption', LIGHT).text());
+  const png = await drawnElsewhere(await asSvg(picture, 'caption', LIGHT).text());
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [900, 826]);
 });
 

@@ -25,7 +25,8 @@ const SIZES = [
 const FLIGHT = 0.42;
 
 for (const [name, text] of scenarios()) {
-  test(`nothing covers a text in ${name}`, { skip: UNSENT.includes(name) }, () => {
+  if (UNSENT.includes(name)) continue;
+  test(`nothing covers a text in ${name}`, () => {
     for (const share of [0, FLIGHT, 1]) {
       const store = storeAt(text, share);
       const found = SIZES.flatMap(([width, height]) => {

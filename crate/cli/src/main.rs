@@ -119,6 +119,13 @@ fn completions(shell: Shell) -> io::Result<u8> {
 }
 
 fn main() -> ExitCode {
+    // On Windows, the stack of the main thread has only 1 MB.
+    let thread = std::thread::Builder::new().stack_size(threads::STACK_BYTES).spawn(execute);
+    let result = thread.expect("the system starts a thread").join();
+    result.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+}
+
+fn execute() -> ExitCode {
     let result = words().and_then(|words| match parse(words)? {
         Command::Open(arguments) => open::open(&arguments),
         Command::List(arguments) => list::list(&arguments),

@@ -3,8 +3,8 @@
 use clap::value_parser;
 use std::io;
 
-/// The stack of a thread. Programs may recurse as deeply as on the main thread.
-const STACK_BYTES: usize = 16 << 20;
+/// The stack of each thread that runs programs, which may recurse deeply.
+pub(crate) const STACK_BYTES: usize = 16 << 20;
 
 /// The option `--threads`.
 #[derive(clap::Args)]

@@ -3,7 +3,7 @@
 // files give the same bytes on every machine.
 
 import { createHash } from 'node:crypto';
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { zipSync } from 'fflate';
 
@@ -63,6 +63,7 @@ function checksum(name) {
 const command = { [basename(COMMAND)]: COMMAND, [basename(LICENCES)]: LICENCES };
 zip(`bivouac-site-${version}.zip`, below(join(ROOT, 'dist')));
 zip(`bivouac-${version}-${PLATFORM}.zip`, command, 0o755);
+copyFileSync(join(ROOT, 'dist/embed.html'), join(FOLDER, 'embed.html'));
 const sums = readdirSync(FOLDER).sort().map(checksum).join('');
 writeFileSync(join(FOLDER, 'SHA256SUMS'), sums);
 writeFileSync(join(FOLDER, 'NOTES.md'), notes());

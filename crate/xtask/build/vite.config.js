@@ -69,9 +69,9 @@ export const page = {
       output: {
         codeSplitting: {
           groups: [
-            { name: 'main', test: /\/www\/main\.js$/, priority: 2 },
-            { name: 'i18n', test: /\/www\/i18n\/preference\.js$/, priority: 1 },
-            { name: 'site', test: /\/www\/app\/site\.js$/ },
+            { name: 'main', test: /www[\\/]main\.js$/, priority: 2 },
+            { name: 'i18n', test: /www[\\/]i18n[\\/]preference\.js$/, priority: 1 },
+            { name: 'site', test: /www[\\/]app[\\/]site\.js$/ },
           ],
         },
       },

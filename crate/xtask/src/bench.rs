@@ -5,8 +5,7 @@ use std::fs;
 
 use anyhow::Result;
 
-use crate::browsers::{self, CHROMIUM};
-use crate::{bindings, build, python, shell};
+use crate::{bindings, build, python, setup, shell};
 
 const PEERS: &str = "tests/bench/requirements.txt";
 
@@ -15,7 +14,7 @@ const PEERS: &str = "tests/bench/requirements.txt";
 pub(crate) fn all(only: Option<&str>) -> Result<()> {
     build::site(bindings::Profile::Full, None)?;
     shell::run(&["cargo", "build", "--quiet", "--release", "--package", "bivouac-cli"])?;
-    browsers::install()?;
+    setup::browser("chromium")?;
     let target = shell::target_dir()?;
     let python = python::with(PEERS)?;
     let rows = target.join("bench.jsonl");
@@ -23,14 +22,14 @@ pub(crate) fn all(only: Option<&str>) -> Result<()> {
     let node = |words: &[&str]| {
         let mut node = shell::command(&["node"]);
         node.env("BIVOUAC", target.join("release/bivouac")).env("PEERS_PYTHON", &python);
-        shell::complete(node.env("CHROMIUM", CHROMIUM.path()?).env("BENCH_ROWS", &rows).args(words))
+        shell::complete(node.env("BENCH_ROWS", &rows).args(words))
     };
     if let Some(name) = only {
         return node(&[&format!("tests/bench/{name}.js")]);
     }
     for script in shell::scripts("tests/bench", ".js")? {
-        println!("\n== {}", script.display());
-        node(&[shell::text(&script)?])?;
+        println!("\n== {script}");
+        node(&[&script])?;
     }
     node(&["tests/bench/support/page.js", shell::text(&rows)?, "docs"])
 }

@@ -2,24 +2,31 @@
 //! it, and adds the version and the licences of what the site contains.
 
 use std::fs::{self, File};
-use std::path::PathBuf;
+use std::path::Path;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 
 use crate::bindings::{self, Profile};
-use crate::browsers::{self, CHROMIUM};
-use crate::{notices, setup, shell};
+use crate::{notices, out_folder, setup, shell};
 
 /// Builds the site into `out` (a path from where the command was called), or `dist/`.
 pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
-    let folder = folder(out)?;
+    // The bundler empties its folder, so it never gets a folder of the user.
+    let folder = match out {
+        Some(_) => shell::target_dir()?.join("site"),
+        None => shell::root().join("dist"),
+    };
     let _lock = lock()?;
     core(profile)?;
     println!("Bundling the page");
     shell::run(&["node", "crate/xtask/build/site.js", shell::text(&folder)?])?;
     notices::of_site(&folder)?;
     fs::write(folder.join("version.txt"), version()).context("cannot write version.txt")?;
-    println!("The site is in {}", folder.display());
+    if let Some(out) = out {
+        out_folder::update(Path::new(out), &folder)
+            .with_context(|| format!("cannot put the site into {out}"))?;
+    }
+    println!("The site is in {}", out.unwrap_or(shell::text(&folder)?));
     Ok(())
 }
 
@@ -36,9 +43,8 @@ pub(crate) fn dev(port: u16) -> Result<()> {
 /// `cargo xtask pictures`: takes the pictures of the README from a new site.
 pub(crate) fn pictures() -> Result<()> {
     site(Profile::Preview, None)?;
-    browsers::install()?;
-    let mut node = shell::command(&["node", "crate/xtask/build/pictures.js"]);
-    shell::complete(node.env("CHROMIUM", CHROMIUM.path()?))
+    setup::browser("chromium")?;
+    shell::run(&["node", "crate/xtask/build/pictures.js"])
 }
 
 /// Puts the compiled core into `www/pkg`. npm downloads its packages while Rust compiles.
@@ -51,16 +57,6 @@ fn core(profile: Profile) -> Result<()> {
         packages.join().expect("npm is started without a panic").and(compiled)
     })?;
     bindings::generate(&compiled, profile)
-}
-
-/// The folder of the site. The build empties it first, so it must be new, empty or an earlier site.
-fn folder(out: Option<&str>) -> Result<PathBuf> {
-    let Some(out) = out else { return Ok(shell::root().join("dist")) };
-    let folder = std::path::absolute(out).with_context(|| format!("\"{out}\" is not a path"))?;
-    let is_empty = !folder.exists() || fs::read_dir(&folder)?.next().is_none();
-    let is_site = folder.join("version.txt").exists();
-    ensure!(is_empty || is_site, "{out} has other files in it: use a new or an empty folder");
-    Ok(folder)
 }
 
 /// Makes a second build wait until this file is closed, because two builds at once would overwrite

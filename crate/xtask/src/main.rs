@@ -2,9 +2,9 @@
 
 mod bench;
 mod bindings;
-mod browsers;
 mod build;
 mod notices;
+mod out_folder;
 mod package;
 mod python;
 mod release;
@@ -27,8 +27,9 @@ cargo xtask build --quick        builds a larger and slower site in dist/, in le
 cargo xtask dev [--port N]       serves the page on this machine, and reloads it after each change
 cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
-cargo xtask test [--long]        runs all checks and tests, in three browsers too; --long tests the
-                                 optimised site, a release, and all cases instead of a sample
+cargo xtask test                 tests the core, the command, the package and the page, in one browser
+                 [--all]         adds the lints, Firefox and WebKit; a skipped test is a failure
+                 [--long]        tests the optimised site, a release, and all cases instead of a sample
 cargo xtask release              packs the site, the command and the wheel for Python into
                                  target/release-files/, and tests them as people install them
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
@@ -54,8 +55,10 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["dev", "--port", port] => build::dev(port.parse().context("--port takes 0 to 65535")?),
         ["format"] => style::format(),
         ["lint"] => run_steps(|tally| tally.parallel(style::of_rust, style::of_scripts)),
-        ["test"] => run_steps(|tally| test::everything(tally, false)),
-        ["test", "--long"] => run_steps(|tally| test::everything(tally, true)),
+        ["test", flags @ ..] => {
+            let options = test::Options::parse(flags)?;
+            run_steps(|tally| test::run(tally, options))
+        }
         ["release"] => build::site(Profile::Full, None).and_then(|()| run_steps(release::make)),
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),

@@ -3,25 +3,28 @@
 
 use std::path::PathBuf;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 
 use crate::shell;
 
 /// The requirements file of maturin and ruff.
 pub(crate) const TOOLS: &str = "crate/xtask/requirements.txt";
-/// Why Python cannot be used, if it cannot.
-pub(crate) const MISSING: &str = "there is no python3 of version 3.11 or newer, with venv and pip";
 
-/// Whether this machine has a Python that the packages support.
-pub(crate) fn is_present() -> bool {
+/// The name of a Python that the packages support. The error says how to get one.
+pub(crate) fn find() -> Result<&'static str> {
     let check = "import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))";
-    shell::command(&["python3", "-c", check]).output().is_ok_and(|it| it.status.success())
+    let is_supported = |name: &&str| {
+        shell::command(&[name, "-c", check]).output().is_ok_and(|it| it.status.success())
+    };
+    ["python3", "python", "py"].into_iter().find(is_supported).context(
+        "no Python 3.11 or newer with venv and pip was found. \
+         Install one; on Debian: apt-get install python3-venv",
+    )
 }
 
 /// A Python with the packages that a file of the repository lists. pip uses the network only if
 /// one is missing.
 pub(crate) fn with(requirements: &str) -> Result<PathBuf> {
-    ensure!(is_present(), MISSING);
     let name = requirements.replace(['/', '.'], "-");
     let folder = shell::target_dir()?.join("python").join(name);
     let python = folder.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });
@@ -29,7 +32,7 @@ pub(crate) fn with(requirements: &str) -> Result<PathBuf> {
     let pip = python.with_file_name("pip").with_extension(std::env::consts::EXE_EXTENSION);
     if !python.exists() || !pip.exists() {
         println!("installing the packages of {requirements}");
-        shell::run(&["python3", "-m", "venv", "--clear", shell::text(&folder)?])?;
+        shell::run(&[find()?, "-m", "venv", "--clear", shell::text(&folder)?])?;
     }
     let pip = ["-m", "pip", "install", "--quiet", "--no-compile", "--disable-pip-version-check"];
     shell::run(&[&[shell::text(&python)?], &pip[..], &["--requirement", requirements]].concat())

@@ -1,15 +1,14 @@
 //! `cargo xtask release`: makes and tests the files that people download. These are the site as a
-//! zip for any web host, the command for this platform, the wheel for Python, checksums and notes.
+//! zip for any web host, embed.html, the command and the wheel for this platform, checksums and notes.
 
 use std::fs;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result};
 
-use crate::browsers::{self, CHROMIUM};
 use crate::shell::{self, text};
 use crate::tally::{self, Tally};
-use crate::{notices, package};
+use crate::{notices, package, setup};
 
 /// Makes a release of the site in `dist/`, and tests it.
 pub(crate) fn make(tally: &mut Tally) {
@@ -18,8 +17,8 @@ pub(crate) fn make(tally: &mut Tally) {
         tally::printed(package::installed(&folder()?)?.arg("test_package.py"), tally::unittest)
     });
     let name = "the release as people use it";
-    match browsers::install().and_then(|()| CHROMIUM.path()) {
-        Err(reason) => tally.skip(name, &reason.to_string()),
+    match setup::browser("chromium") {
+        Err(reason) => tally.skip(name, &reason),
         Ok(chromium) => tally.count(name, || {
             let mut test = package::installed(&folder()?)?;
             tally::printed(test.arg("test_release.py").env("CHROMIUM", chromium), tally::unittest)

@@ -1,7 +1,7 @@
-//! Installs what a build needs beside Rust and Node: the wasm target and the locked packages. They
-//! are installed only if they are missing, so a second build does not use the network.
+//! Installs what a build needs beside Rust and Node: the wasm target, the locked packages and
+//! browsers. Only what is missing is installed, so a second build does not use the network.
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use crate::shell;
 
@@ -33,6 +33,16 @@ pub(crate) fn packages() -> Result<()> {
     }
     shell::run(&["npm", "ci", "--no-audit", "--no-fund"])
         .context("the page needs the packages of package-lock.json, which could not be installed")
+}
+
+/// The path of a program that `crate/xtask/build/browsers.js` lists. A missing one is installed, if
+/// that is possible. The error gives the reason and the cure.
+pub(crate) fn browser(name: &str) -> Result<String> {
+    let mut script = shell::command(&["node", "crate/xtask/build/get-browser.js", name]);
+    let (output, is_found) = shell::tee(&mut script)?;
+    let answer = output.trim().to_owned();
+    ensure!(is_found, answer);
+    Ok(answer)
 }
 
 /// Whether the installed packages are as new as the lock file. npm keeps its own copy of that file.

@@ -30,7 +30,9 @@ pub(crate) fn text(path: &Path) -> Result<&str> {
 /// A command that starts in the root, from words: the program and its arguments.
 pub(crate) fn command(words: &[&str]) -> Command {
     let (program, rest) = words.split_first().expect("a command has a program");
-    let mut command = Command::new(program);
+    // On Windows, `Command` finds only names that end in .exe, but npm is npm.cmd.
+    let path = which::which(program).unwrap_or_else(|_| program.into());
+    let mut command = Command::new(path);
     command.args(rest).current_dir(root());
     command
 }
@@ -74,17 +76,15 @@ fn cannot_start(command: &Command) -> String {
     format!("cannot start {}: is it installed?", command.get_program().display())
 }
 
-/// The scripts of a folder with this ending, sorted by name. They are listed here because versions
-/// of Node find different files.
-pub(crate) fn scripts(folder: &str, ending: &str) -> Result<Vec<PathBuf>> {
+/// The scripts of a folder with this ending, as sorted paths from the root. They are listed here
+/// because versions of Node find different files.
+pub(crate) fn scripts(folder: &str, ending: &str) -> Result<Vec<String>> {
     let entries = root().join(folder).read_dir();
     let mut files = Vec::new();
     for entry in entries.with_context(|| format!("cannot read {folder}"))? {
-        let path = entry?.path();
-        if path.to_string_lossy().ends_with(ending) {
-            files.push(path);
-        }
+        files.push(format!("{folder}/{}", entry?.file_name().display()));
     }
+    files.retain(|file| file.ends_with(ending));
     files.sort();
     Ok(files)
 }

@@ -21,8 +21,8 @@ pub(crate) fn of_rust(tally: &mut Tally) {
 /// Checks the format and the lints of JavaScript, CSS and Python.
 pub(crate) fn of_scripts(tally: &mut Tally) {
     tally.check("Prettier and ESLint", || shell::run(&["npm", "run", "lint"]));
-    if !python::is_present() {
-        return tally.skip("ruff", python::MISSING);
+    if let Err(reason) = python::find() {
+        return tally.skip("ruff", &reason);
     }
     tally.check("ruff", || ruff(&["format", "--check"]).and(ruff(&["check"])));
 }

@@ -1,28 +1,32 @@
-//! Counts of what passed and failed, and how each runner's output is read. A runner that fails
-//! without naming a failed test counts as one failure, so that nothing fails silently.
+//! Counts of what passed, failed and was skipped, read from the output of each runner. A runner that
+//! fails without naming a failed test counts as one failure, so that nothing fails silently.
 
 use std::path::Path;
 use std::process::Command;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Error, Result, ensure};
 use serde_json::Value;
 
 use crate::shell;
 
-/// How many tests passed and failed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// How many tests passed and failed, and which were skipped.
+#[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Counts {
-    pub(crate) passed: u64,
-    pub(crate) failed: u64,
+    passed: u64,
+    failed: u64,
+    /// The name of each skipped test or step, with the reason.
+    skipped: Vec<String>,
 }
 
 impl Counts {
-    const PASSED: Self = Self { passed: 1, failed: 0 };
-    const FAILED: Self = Self { passed: 0, failed: 1 };
+    fn new(passed: u64, failed: u64) -> Self {
+        Self { passed, failed, skipped: Vec::new() }
+    }
 
-    /// Both together.
-    pub(crate) fn and(self, other: Self) -> Self {
-        Self { passed: self.passed + other.passed, failed: self.failed + other.failed }
+    fn add(&mut self, other: Self) {
+        self.passed += other.passed;
+        self.failed += other.failed;
+        self.skipped.extend(other.skipped);
     }
 }
 
@@ -31,13 +35,12 @@ impl Counts {
 pub(crate) struct Tally {
     counts: Counts,
     failures: Vec<String>,
-    skipped: Vec<String>,
 }
 
 impl Tally {
     /// Runs a step that counts as one test.
     pub(crate) fn check(&mut self, name: &str, step: impl FnOnce() -> Result<()>) {
-        self.count(name, || step().map(|()| Counts::PASSED));
+        self.count(name, || step().map(|()| Counts::new(1, 0)));
     }
 
     /// Runs a step that counts its own tests. An error is printed and counts as one failure.
@@ -47,19 +50,24 @@ impl Tally {
         let start = std::time::Instant::now();
         let counts = step().unwrap_or_else(|error| {
             println!("{error:#}");
-            Counts::FAILED
+            Counts::new(0, 1)
         });
         println!("== {name}: {} s", start.elapsed().as_secs());
-        self.counts = self.counts.and(counts);
         if counts.failed > 0 {
             self.failures.push(name.to_owned());
         }
+        self.counts.add(counts);
     }
 
     /// Notes a step that cannot run on this machine. [`Self::finish`] lists it.
-    pub(crate) fn skip(&mut self, name: &str, reason: &str) {
-        println!("\n== {name}\nskipped: {reason}");
-        self.skipped.push(format!("{name}: {reason}"));
+    pub(crate) fn skip(&mut self, name: &str, reason: &Error) {
+        self.counts.skipped.push(format!("{name}: {reason}"));
+    }
+
+    /// Counts all that was skipped so far as failed.
+    pub(crate) fn fail_skipped(&mut self) {
+        self.counts.failed += self.counts.skipped.len() as u64;
+        self.failures.append(&mut self.counts.skipped);
     }
 
     /// Runs two sequences of steps at the same time.
@@ -73,9 +81,8 @@ impl Tally {
             scope.spawn(|| second(&mut other));
             first(self);
         });
-        self.counts = self.counts.and(other.counts);
+        self.counts.add(other.counts);
         self.failures.extend(other.failures);
-        self.skipped.extend(other.skipped);
     }
 
     /// Prints the sum. If a test failed, the sum is the error.
@@ -84,11 +91,15 @@ impl Tally {
         for name in &self.failures {
             println!("failed: {name}");
         }
-        for name in &self.skipped {
+        let Counts { passed, failed, skipped } = &self.counts;
+        for name in skipped {
             println!("skipped: {name}");
         }
-        let sum = format!("{} passed, {} failed", self.counts.passed, self.counts.failed);
-        ensure!(self.counts.failed == 0, sum);
+        let mut sum = format!("{passed} passed, {failed} failed");
+        if !skipped.is_empty() {
+            sum += &format!(", {} skipped", skipped.len());
+        }
+        ensure!(*failed == 0, sum);
         println!("{sum}");
         Ok(())
     }
@@ -108,7 +119,7 @@ pub(crate) fn reported(command: &mut Command, report: &Path) -> Result<Counts> {
     let number = |key: &str| stats[key].as_u64().unwrap_or(0);
     // A test that passes only when repeated counts as failed.
     let failed = number("unexpected") + number("flaky");
-    Ok(with_status(Counts { passed: number("expected"), failed }, success))
+    Ok(with_status(Counts::new(number("expected"), failed), success))
 }
 
 /// Adds one failure if the runner failed without a failed test, or ran no test at all.
@@ -117,16 +128,21 @@ fn with_status(counts: Counts, success: bool) -> Counts {
     Counts { failed: counts.failed + u64::from(silent), ..counts }
 }
 
+/// The name and the reason of each skipped test. A runner prints `marker` between the two.
+fn skipped(text: &str, marker: &str) -> Vec<String> {
+    let tests = text.lines().filter_map(|line| line.split_once(marker));
+    tests.map(|(name, reason)| format!("{name}: {reason}")).collect()
+}
+
 /// Reads every `test result: ok. 3 passed; 0 failed; ...` of `cargo test`.
 pub(crate) fn cargo(text: &str) -> Counts {
-    let results = text.lines().filter_map(|line| line.strip_prefix("test result: "));
-    results.fold(Counts::default(), |sum, line| {
-        let number = |word: &str| {
-            let part = line.split([';', '.']).find(|part| part.ends_with(word));
-            part.and_then(|part| part.trim().strip_suffix(word)?.trim().parse().ok()).unwrap_or(0)
-        };
-        sum.and(Counts { passed: number("passed"), failed: number("failed") })
-    })
+    let number = |word: &str| {
+        let results = text.lines().filter_map(|line| line.strip_prefix("test result: "));
+        let parts = results.flat_map(|line| line.split([';', '.']));
+        parts.filter_map(|part| part.strip_suffix(word)?.trim().parse::<u64>().ok()).sum()
+    };
+    let skipped = skipped(text, " ... ignored, ");
+    Counts { passed: number("passed"), failed: number("failed"), skipped }
 }
 
 /// Reads `# pass 3` and `# fail 0` of Node's runner; its other reporter writes an i in a circle.
@@ -136,7 +152,7 @@ pub(crate) fn node(text: &str) -> Counts {
         let number = |line: &str| line.trim().strip_prefix(word)?.trim().parse::<u64>().ok();
         lines.filter_map(number).sum()
     };
-    Counts { passed: number("pass"), failed: number("fail") + number("cancelled") }
+    Counts::new(number("pass"), number("fail") + number("cancelled"))
 }
 
 /// Reads `Ran 4 tests in 3.2s` and `FAILED (failures=1, errors=1)` of Python's unittest.
@@ -148,7 +164,8 @@ pub(crate) fn unittest(text: &str) -> Counts {
     let ran = text.lines().filter_map(|line| line.strip_prefix("Ran ")?.split(' ').next());
     let ran: u64 = ran.filter_map(|count| count.parse::<u64>().ok()).sum();
     let failed = number("failures=") + number("errors=");
-    Counts { passed: ran.saturating_sub(failed + number("skipped=")), failed }
+    let passed = ran.saturating_sub(failed + number("skipped="));
+    Counts { passed, failed, skipped: skipped(text, " ... skipped ") }
 }
 
 #[cfg(test)]
@@ -159,7 +176,7 @@ mod tests {
     fn every_result_of_cargo_is_summed() {
         let text = "running 2 tests\ntest result: ok. 2 passed; 0 failed; 1 ignored; 0 measured\n\
                     test result: FAILED. 39 passed; 1 failed; 0 ignored; 0 measured\n";
-        assert_eq!(cargo(text), Counts { passed: 41, failed: 1 });
+        assert_eq!(cargo(text), Counts::new(41, 1));
     }
 
     #[test]
@@ -173,25 +190,38 @@ mod tests {
     }
 
     #[test]
+    fn skipped_tests_are_read_with_their_reasons() {
+        assert_eq!(cargo("test a ... ignored, no shell\r\n").skipped, ["test a: no shell"]);
+        assert_eq!(unittest("test_b ... skipped 'no shell'\n").skipped, ["test_b: 'no shell'"]);
+    }
+
+    #[test]
+    fn a_skipped_step_fails_only_on_request() {
+        let mut tally = Tally::default();
+        tally.skip("the page", &anyhow::anyhow!("no browser"));
+        assert!(tally.finish().is_ok());
+        tally.fail_skipped();
+        assert_eq!(tally.finish().expect_err("a skip fails").to_string(), "0 passed, 1 failed");
+    }
+
+    #[test]
     fn both_reporters_of_node_are_read() {
-        let counts = Counts { passed: 5, failed: 1 };
+        let counts = Counts::new(5, 1);
         assert_eq!(node("# tests 6\n# pass 5\n# fail 1\n# cancelled 0\n"), counts);
         assert_eq!(node("ℹ tests 6\nℹ pass 5\nℹ fail 0\nℹ cancelled 1\n"), counts);
     }
 
     #[test]
     fn what_unittest_ran_and_failed_is_read() {
-        let counts = |passed, failed| Counts { passed, failed };
-        assert_eq!(unittest("Ran 4 tests in 3.2s\n\nOK\n"), counts(4, 0));
+        assert_eq!(unittest("Ran 4 tests in 3.2s\n\nOK\n"), Counts::new(4, 0));
         let text = "Ran 5 tests in 3.2s\n\nFAILED (failures=1, errors=2, skipped=1)\n";
-        assert_eq!(unittest(text), counts(1, 3));
+        assert_eq!(unittest(text), Counts::new(1, 3));
     }
 
     #[test]
     fn a_runner_that_breaks_or_finds_no_test_has_failed() {
-        let some = Counts { passed: 3, failed: 0 };
-        assert_eq!(with_status(some, true), some);
-        assert_eq!(with_status(some, false), Counts { passed: 3, failed: 1 });
-        assert_eq!(with_status(Counts::default(), true), Counts { passed: 0, failed: 1 });
+        assert_eq!(with_status(Counts::new(3, 0), true), Counts::new(3, 0));
+        assert_eq!(with_status(Counts::new(3, 0), false), Counts::new(3, 1));
+        assert_eq!(with_status(Counts::default(), true), Counts::new(0, 1));
     }
 }

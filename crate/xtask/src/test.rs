@@ -1,54 +1,61 @@
-//! `cargo xtask test`: style, types, and every test from the core to the three browsers. Each
-//! runner's tests are counted, and the last line is the sum: `N passed, N failed`.
+//! `cargo xtask test`: the tests of the core, the command, the package and the page. Each runner's
+//! tests are counted, and the last line is the sum: `N passed, N failed`.
 
 use std::process::Command;
 
-use anyhow::Result;
+use anyhow::{Result, bail};
 
 use crate::bindings::{self, Profile};
-use crate::browsers::{self, CHROMIUM, FIREFOX, WEBKIT, XVFB};
 use crate::tally::{self, Counts, Tally};
-use crate::{build, package, python, release, shell, style};
+use crate::{build, package, python, release, setup, shell, style};
 
-/// Runs every step, also after a failure. Two sequences of steps run at a time, because many steps
-/// use only one core. Without `long` some tests run a sample of their cases, the site is the quick
-/// build, and no release is made.
-pub(crate) fn everything(tally: &mut Tally, long: bool) {
-    let profile = if long { Profile::Full } else { Profile::Preview };
-    tally.parallel(
-        |tally| {
-            style::of_rust(tally);
-            native(tally, long);
-            tally.check("the types of the core", bindings::types);
-        },
-        |tally| {
-            tally.check("the browsers can be installed", browsers::install);
-            tally.check("the site builds", || build::site(profile, None));
-            tally.check("a core that fails on purpose builds", bindings::sabotaged);
-            style::of_scripts(tally);
-            tally.count("tests in WebKit", || webkit(long));
-        },
-    );
-    tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
-    tally.parallel(
-        |tally| tally.count("tests under Node", || under_node(long)),
-        |tally| match (python::is_present(), long) {
-            (false, _) => tally.skip("tests in Python", python::MISSING),
-            (true, false) => tally.count("the Python package", package::test_sources),
-            (true, true) => release::make(tally),
-        },
-    );
-    tally.count("tests in Chromium and Firefox", || playwright(long));
+const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
+
+/// The flags of the command.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Options {
+    /// Adds the lints, Firefox and WebKit, and counts a skipped test as failed.
+    all: bool,
+    /// Tests all cases instead of a sample, the optimised site, and a release.
+    long: bool,
 }
 
-fn native(tally: &mut Tally, long: bool) {
-    let profile = if long { "long" } else { "test" };
-    tally.count("tests of the core and the command", || {
-        tally::printed(all_cases(&mut cargo(&["--profile", profile]), long), tally::cargo)
-    });
-    tally.count("tests of the build driver", || {
-        tally::printed(&mut cargo(&["--package", "xtask", "--profile", "dev"]), tally::cargo)
-    });
+impl Options {
+    /// Reads the arguments after `test`.
+    pub(crate) fn parse(flags: &[&str]) -> Result<Self> {
+        let mut options = Self::default();
+        for &flag in flags {
+            match flag {
+                "--all" => options.all = true,
+                "--long" => options.long = true,
+                _ => bail!("test has no option \"{flag}\". Allowed: --all, --long"),
+            }
+        }
+        Ok(options)
+    }
+}
+
+/// Runs every step, also after a failure. Two sequences of steps run at a time, because many steps
+/// use only one core.
+pub(crate) fn run(tally: &mut Tally, Options { all, long }: Options) {
+    tally.parallel(|tally| build_native(tally, long), |tally| build_page(tally, long));
+    tally.parallel(
+        |tally| native(tally, long),
+        |tally| {
+            in_python(tally, long);
+            tally.count("tests under Node", || under_node(long));
+        },
+    );
+    in_browser(tally, "chromium", long);
+    if all {
+        tally.parallel(lints, |tally| in_webkit(tally, long));
+        in_browser(tally, "firefox", long);
+        tally.fail_skipped();
+    }
+}
+
+fn build_native(tally: &mut Tally, long: bool) {
+    tally.check("the tests build", || shell::complete(cargo_test(long).arg("--no-run")));
     if long {
         // The later tests start it. With the example, the types need no further build.
         let build = ["cargo", "build", "--profile=test", "--bin=bivouac", "--example=types"];
@@ -56,44 +63,86 @@ fn native(tally: &mut Tally, long: bool) {
     }
 }
 
+fn build_page(tally: &mut Tally, long: bool) {
+    let profile = if long { Profile::Full } else { Profile::Preview };
+    tally.check("the site builds", || build::site(profile, None));
+    tally.check("a core that fails on purpose builds", bindings::sabotaged);
+}
+
+fn lints(tally: &mut Tally) {
+    style::of_rust(tally);
+    style::of_scripts(tally);
+    tally.check("the types of the core", bindings::types);
+    tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
+}
+
+fn native(tally: &mut Tally, long: bool) {
+    tally.count("tests of the core and the command", || {
+        tally::printed(&mut cargo_test(long), tally::cargo)
+    });
+    tally.count("tests of the build driver", || {
+        let words = ["cargo", "test", "--package=xtask", "--profile=dev"];
+        tally::printed(&mut shell::command(&words), tally::cargo)
+    });
+}
+
+fn cargo_test(long: bool) -> Command {
+    let profile = if long { "long" } else { "test" };
+    runner(&["cargo", "test", "--no-fail-fast", "--profile", profile], long)
+}
+
+fn in_python(tally: &mut Tally, long: bool) {
+    let name = "the Python package";
+    match python::find() {
+        Err(reason) => tally.skip(name, &reason),
+        Ok(_) if long => release::make(tally),
+        Ok(_) => tally.count(name, package::test_sources),
+    }
+}
+
 fn under_node(long: bool) -> Result<Counts> {
-    let files = shell::scripts("tests/page", ".test.js")?;
-    let mut command = shell::command(&["node"]);
+    let mut command = runner(&NODE_TEST, long);
     // By itself, Node leaves one core unused.
     let cores = std::thread::available_parallelism()?;
-    node(all_cases(&mut command, long)).arg(format!("--test-concurrency={cores}"));
-    tally::printed(command.args(files), tally::node)
+    command.arg(format!("--test-concurrency={cores}"));
+    tally::printed(command.args(shell::scripts("tests/page", ".test.js")?), tally::node)
 }
 
-/// Sets the variable that makes long tests run all their cases instead of a sample.
-fn all_cases(command: &mut Command, long: bool) -> &mut Command {
-    if long { command.env("LONG_TESTS", "1") } else { command }
+/// Runs the specs in the Playwright project that is named after this browser.
+fn in_browser(tally: &mut Tally, browser: &str, long: bool) {
+    let name = format!("tests in {browser}");
+    if let Err(reason) = setup::browser(browser) {
+        return tally.skip(&name, &reason);
+    }
+    tally.count(&name, || {
+        let report = shell::target_dir()?.join("playwright/report.json");
+        // Without this, the report of an earlier run could be read for this one.
+        let _ = std::fs::remove_file(&report);
+        let mut command = runner(&["npm", "run", "test:browser", "--", "--project", browser], long);
+        command.env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
+        tally::reported(english(&mut command), &report)
+    });
 }
 
-fn cargo(words: &[&str]) -> Command {
-    shell::command(&[&["cargo", "test", "--quiet", "--no-fail-fast"], words].concat())
+fn in_webkit(tally: &mut Tally, long: bool) {
+    let name = "tests in webkit";
+    match setup::browser("webkit").and_then(|_| setup::browser("xvfb")) {
+        Err(reason) => tally.skip(name, &reason),
+        Ok(xvfb) => tally.count(name, || {
+            let mut command = runner(&[&xvfb, "--auto-servernum"], long);
+            command.args(NODE_TEST).arg("tests/browser/webkit.test.js");
+            tally::printed(english(&mut command), tally::node)
+        }),
+    }
 }
 
-/// Runs the specs. The config reads the paths of the browsers from variables.
-fn playwright(long: bool) -> Result<Counts> {
-    let report = shell::target_dir()?.join("playwright/report.json");
-    // Without this, the report of an earlier run could be read for this one.
-    let _ = std::fs::remove_file(&report);
-    let mut command = shell::command(&["npm", "run", "test:browser"]);
-    command.env("CHROMIUM", CHROMIUM.path()?).env("FIREFOX", FIREFOX.path()?);
-    all_cases(&mut command, long).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
-    tally::reported(english(&mut command), &report)
-}
-
-fn webkit(long: bool) -> Result<Counts> {
-    WEBKIT.path()?;
-    let mut command = shell::command(&[shell::text(&XVFB.path()?)?, "--auto-servernum", "node"]);
-    node(all_cases(english(&mut command), long)).arg("tests/browser/webkit.test.js");
-    tally::printed(&mut command, tally::node)
-}
-
-fn node(command: &mut Command) -> &mut Command {
-    command.args(["--test", "--test-reporter", "spec"])
+/// The command of a test runner. With `long`, its tests run all their cases.
+fn runner(words: &[&str], long: bool) -> Command {
+    let mut command = shell::command(words);
+    if long {
+        command.env("LONG_TESTS", "1");
+    }
+    command
 }
 
 /// Under the locale C one browser reports a language that its own number formats refuse.

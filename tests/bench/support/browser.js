@@ -1,11 +1,11 @@
 // Chromium, as the browser tests start it.
 
 import { chromium } from '@playwright/test';
-import config from '../../browser/playwright.config.js';
+import { chromiumOptions } from '../../../crate/xtask/build/browsers.js';
 
 /** @import { Browser } from '@playwright/test' */
 
-export const LAUNCH = config.projects?.[0].use?.launchOptions ?? {};
+export const LAUNCH = chromiumOptions();
 
 /** @param {(browser: Browser) => Promise<void>} work */
 export async function inBrowser(work) {

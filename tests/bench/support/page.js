@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
+import { find } from '../../../crate/xtask/build/browsers.js';
 import { BIVOUAC, PYTHON } from './command.js';
 
 /** @import { Cost, Row } from './rows.js' */
@@ -164,7 +165,7 @@ ${lines(ratios.map(({ what, ratio }) => [what, short(ratio)]))}
 
 ${cpus()[0].model} with ${availableParallelism()} cores. Its load average was ${short(loadavg()[1], 2)} in the last five minutes of the bench.
 ${version(BIVOUAC)}, ${version('rustc')}, Node ${process.versions.node}, \
-${version(PYTHON)}, ${version(process.env.CHROMIUM ?? 'chromium')}.
+${version(PYTHON)}, ${version(String(find('chromium')))}.
 `;
 
 writeFileSync(join(folder, 'speed.svg'), picture());

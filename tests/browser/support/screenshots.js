@@ -3,6 +3,7 @@
 // tests/browser/support/screenshots.js [a part of the names wanted]...
 
 import { mkdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import { scenarios } from '../../page/support/scenarios.js';
 import config from '../playwright.config.js';
@@ -106,7 +107,7 @@ const isCurrent = (name) => wanted.length === 0 || wanted.some((word) => name.in
  */
 async function take(page, name) {
   await page.waitForTimeout(250);
-  await page.screenshot({ path: new URL(`${name}.png`, OUT).pathname });
+  await page.screenshot({ path: fileURLToPath(new URL(`${name}.png`, OUT)) });
 }
 
 /**

@@ -3,11 +3,12 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { preview } from 'vite';
 
 /** @import { Plugin } from 'vite' */
 
-const root = new URL('../../../www', import.meta.url).pathname;
+const root = fileURLToPath(new URL('../../../www', import.meta.url));
 const BASE = '/under/a/path/';
 const HOSTS = new URL('hosts/', import.meta.url);
 const CORE = new URL('../../../www/pkg/', import.meta.url);

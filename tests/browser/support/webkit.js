@@ -4,6 +4,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
+import { find } from '../../../crate/xtask/build/browsers.js';
 
 const PATIENCE_MS = 60_000;
 const STEP_MS = 100;
@@ -69,7 +70,7 @@ async function call(url, method, body) {
  */
 export async function launch() {
   const port = await freePort();
-  const driver = spawn('WebKitWebDriver', [`--port=${port}`], { stdio: 'ignore' });
+  const driver = spawn(String(find('webkit')), [`--port=${port}`], { stdio: 'ignore' });
   const host = `http://127.0.0.1:${port}`;
   const options = { binary: program(), args: ['--automation'] };
   const alwaysMatch = {
