@@ -49,7 +49,7 @@ async function moveTo(field, end) {
 }
 
 for (const algorithm of BUILT_IN) {
-  test(`each end of each control of ${algorithm} gives a run without an error`, async ({
+  test(`each end of each control of ${algorithm} gives a run without an error @audit`, async ({
     page,
   }) => {
     await open(page, 'v=2&alg=leader&n=3');

@@ -8,6 +8,12 @@ import { chromiumOptions, find } from '../../crate/xtask/build/browsers.js';
 // tests must not either.
 const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
 
+/** Audits try one rule on many pages, controls or inputs. Only `cargo xtask test --all` runs them. */
+const AUDITS = /@audit|\b(axe|every-use|hostile|idle|overlap|random-moves)\.spec/;
+
+const RESULTS = '../../target/playwright';
+const chromium = { launchOptions: chromiumOptions() };
+
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.js',
@@ -21,17 +27,11 @@ export default defineConfig({
   reporter: process.env.PLAYWRIGHT_JSON_OUTPUT_FILE ? [['list'], ['json']] : [['list']],
   use: { baseURL: process.env.SITE, locale: 'en-US' },
   projects: [
-    {
-      name: 'chromium',
-      outputDir: '../../target/playwright/chromium',
-      use: {
-        browserName: 'chromium',
-        launchOptions: chromiumOptions(),
-      },
-    },
+    { name: 'chromium', outputDir: `${RESULTS}/chromium`, grepInvert: AUDITS, use: chromium },
+    { name: 'audits', outputDir: `${RESULTS}/audits`, grep: AUDITS, use: chromium },
     {
       name: 'firefox',
-      outputDir: '../../target/playwright/firefox',
+      outputDir: `${RESULTS}/firefox`,
       // These can differ between browsers: digests, workers, frames, storage and input.
       grep: /@firefox/,
       use: {

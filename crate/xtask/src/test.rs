@@ -14,7 +14,7 @@ const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
 /// The flags of the command.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Options {
-    /// Adds the lints, Firefox and WebKit, and counts a skipped test as failed.
+    /// Adds the lints, the audits, Firefox and WebKit, and counts a skipped test as failed.
     all: bool,
     /// Tests all cases instead of a sample, the optimised site, and a release.
     long: bool,
@@ -46,10 +46,11 @@ pub(crate) fn run(tally: &mut Tally, Options { all, long }: Options) {
             tally.count("tests under Node", || under_node(long));
         },
     );
-    in_browser(tally, "chromium", long);
+    let projects: &[&str] = if all { &["chromium", "audits"] } else { &["chromium"] };
+    in_browser(tally, "chromium", projects, long);
     if all {
         tally.parallel(lints, |tally| in_webkit(tally, long));
-        in_browser(tally, "firefox", long);
+        in_browser(tally, "firefox", &["firefox"], long);
         tally.fail_skipped();
     }
 }
@@ -108,8 +109,8 @@ fn under_node(long: bool) -> Result<Counts> {
     tally::printed(command.args(shell::scripts("tests/page", ".test.js")?), tally::node)
 }
 
-/// Runs the specs in the Playwright project that is named after this browser.
-fn in_browser(tally: &mut Tally, browser: &str, long: bool) {
+/// Runs some projects of Playwright, which need this browser.
+fn in_browser(tally: &mut Tally, browser: &str, projects: &[&str], long: bool) {
     let name = format!("tests in {browser}");
     if let Err(reason) = setup::browser(browser) {
         return tally.skip(&name, &reason);
@@ -118,8 +119,8 @@ fn in_browser(tally: &mut Tally, browser: &str, long: bool) {
         let report = shell::target_dir()?.join("playwright/report.json");
         // Without this, the report of an earlier run could be read for this one.
         let _ = std::fs::remove_file(&report);
-        let mut command = runner(&["npm", "run", "test:browser", "--", "--project", browser], long);
-        command.env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
+        let mut command = runner(&["npm", "run", "test:browser", "--", "--project"], long);
+        command.args(projects).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
         tally::reported(english(&mut command), &report)
     });
 }
