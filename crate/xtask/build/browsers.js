@@ -59,6 +59,8 @@ export const find = (name) => env[name.toUpperCase()] ?? PROGRAMS[name].paths.fi
 /** How Playwright starts Chromium. */
 export const chromiumOptions = () => ({
   executablePath: find('chromium'),
+  // On Linux, a download into a path beyond ASCII needs an installed locale with UTF-8.
+  env: process.platform === 'linux' ? { ...env, LC_ALL: 'C.UTF-8' } : env,
   args: [
     ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     '--disable-gpu',

@@ -62,6 +62,7 @@ fn build_native(tally: &mut Tally, long: bool) {
         let build = ["cargo", "build", "--profile=test", "--bin=bivouac", "--example=types"];
         tally.check("the command builds", || shell::run(&build));
     }
+    tally.check("the types of the core", bindings::types);
 }
 
 fn build_page(tally: &mut Tally, long: bool) {
@@ -73,7 +74,6 @@ fn build_page(tally: &mut Tally, long: bool) {
 fn lints(tally: &mut Tally) {
     style::of_rust(tally);
     style::of_scripts(tally);
-    tally.check("the types of the core", bindings::types);
     tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
 }
 
