@@ -275,7 +275,9 @@ for (const [target, tag] of [
   ['index.html', ''],
   ['embed.html', ' @firefox'],
 ]) {
-  test(`the policy stops six attacks on ${target}, and nothing else @audit${tag}`, async ({ page }) => {
+  test(`the policy stops six attacks on ${target}, and nothing else @audit${tag}`, async ({
+    page,
+  }) => {
     await page.addInitScript(WATCH);
     await page.goto(`./${target}#${FOUR}`);
     await expect(shown(page)).toBeVisible();

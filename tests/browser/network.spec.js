@@ -76,7 +76,7 @@ test('an offline node is marked, and the end has its sentence', async ({ page })
 
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await expect.poll(() => playhead(page)).toBe(trace.header.ticks);
-  await expect(page.locator('.narration-text')).toContainText('The correct nodes received');
+  await expect(page.locator('.narration-text')).toContainText('The honest nodes received');
   await expect(page.locator('[data-verdict-name=convergence]')).toHaveAttribute(
     'data-verdict',
     'violated',

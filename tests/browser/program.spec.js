@@ -122,7 +122,7 @@ test('a program decides about a double spend, and the log shows what it prints',
   await hasRun(page);
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await openView(page, 'events');
-  await expect(page.locator('.log-list')).toContainText(/Node \d prints “got [ab]”/);
+  await expect(page.locator('.log-list')).toContainText(/Node \d printed “got [ab]”/);
 });
 
 test('a program of the library is explained, and an edit makes it your own', async ({ page }) => {

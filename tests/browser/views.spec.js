@@ -27,10 +27,10 @@ test('the search in Events finds an event, and the playhead moves there', async 
   await open(page);
   await openView(page, 'events');
   const field = page.getByRole('searchbox', { name: 'Find an event' });
-  await field.fill('general 2 decides');
+  await field.fill('general 2 decided');
   await field.press('Enter');
   const found = page.locator('.event-found');
-  await expect(found).toContainText('General 2 decides to retreat.');
+  await expect(found).toContainText('General 2 decided to retreat.');
   await expect(found).toBeInViewport();
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await expect(found).toContainText(`${Math.round((await playhead(page)) / 1000)} ms`);

@@ -183,7 +183,9 @@ fn each_name_of_the_list_is_a_scenario() {
     let list = call(&["list"], "").out;
     let names = list.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
     let names: Vec<&str> = names.collect();
-    assert!(names.contains(&"raft") && names.contains(&"raft-holds") && names.contains(&"slots"));
+    assert!(
+        names.contains(&"raft") && names.contains(&"raft-holds") && names.contains(&"blockchain")
+    );
     for name in &names {
         assert_eq!(names.iter().filter(|it| *it == name).count(), 1, "{name} has two meanings");
         // This part of a sweep has no run, so the scenario is only read.

@@ -120,6 +120,26 @@ fn a_selfish_miner_gets_as_many_blocks_as_theory_says() {
     }
 }
 
+/// Rivals with the same power together would be far below both curves, and honest miners, too.
+#[test]
+fn a_pool_does_as_well_as_one_attacker_with_its_power() {
+    for t in [1, 2, 4] {
+        for power in [0.2, 0.3, 0.4] {
+            let pool = format!("alg=lottery&n={}&t={t}&power={power}&delay=1us", t + 2);
+            let private = format!("{pool}&strategy=private&confirmations=2&blocks=100");
+            let runs = long::cases(2_000);
+            let robbed = mean(&cell(&private, runs), "shipped_lost");
+            assert!(near(robbed, rosenfeld(power, 2), runs.into()), "{private}: {robbed}");
+
+            let selfish = format!("{pool}&strategy=selfish&blocks=400");
+            let runs = long::cases(300);
+            let share = mean(&cell(&selfish, runs), "faulty_blocks") / 400.0;
+            let tolerance = 0.005 + 3.0 * 0.06 / f64::from(runs).sqrt();
+            assert!((share - selfish_share(power, 0.0)).abs() < tolerance, "{selfish}: {share}");
+        }
+    }
+}
+
 /// Gossip leaves two versions of each payment, and the chain keeps one.
 /// Seed rows 47, 51.
 #[test]

@@ -326,3 +326,50 @@ fn a_run_ends_and_says_so_when_a_miner_cannot_go_on() {
         assert_eq!((report.measures["blocks"], report.limit), (blocks, Some(Limit::Draws)));
     }
 }
+
+#[test]
+fn an_attacker_goes_on_after_its_published_chain_is_overtaken() {
+    let report = report("n=8&t=1&strategy=private&power=0.6&block_time=10ms&seed=26");
+    assert_eq!(report.verdict["no_double_spend"], Violated);
+}
+
+/// Forks slow the honest chain, so less than half of the power can catch up.
+#[test]
+fn an_attack_that_has_failed_with_long_delays_stays_so_with_ten_times_the_blocks() {
+    let verdict = |keys: &str| report(keys).verdict["no_double_spend"];
+    assert_eq!(verdict("n=8&t=1&strategy=private&power=0.3&delay=3s&seed=33"), Open);
+    let attacks = (0..).map(|seed: usize| {
+        let power = [0.15, 0.2, 0.25, 0.3, 0.35][seed % 5];
+        let delay = ["500ms", "1s", "2s", "3s"][seed % 4];
+        format!("n=8&t=1&strategy=private&power={power}&delay={delay}&seed={seed}")
+    });
+    let count = if long::is_on() { 2_000 } else { 20 };
+    let held = attacks.filter(|keys| verdict(&format!("{keys}&blocks=40")) == Held).take(count);
+    let wrong: Vec<_> =
+        held.filter(|keys| verdict(&format!("{keys}&blocks=400")) == Violated).collect();
+    println!("{} of {count} are violated later", wrong.len());
+    assert!(wrong.len() <= count / 200, "{wrong:?}");
+}
+
+/// Each miner wins every slot, and so never leaves its own chain.
+#[test]
+fn miners_that_confirm_different_blocks_violate_finality() {
+    assert_eq!(report("n=4&draw=slots&winners=4").verdict["finality"], Violated);
+    assert_eq!(report("n=4&draw=slots&winners=4&blocks=5").verdict["finality"], Held);
+}
+
+/// Node 2 has no power of its own. It gets that of node 1 while both are faulty.
+#[test]
+fn a_miner_joins_and_leaves_the_pool_during_a_run() {
+    let pool = "n=3&faulty=2&power=1,1,0&strategy=selfish&until=60s";
+    for leaving in [1, 2] {
+        let run = finish(&format!("{pool}&schedule=corrupt-1-at-20s,restore-{leaving}-at-40s"));
+        let thirds = |node| {
+            let mut thirds: Vec<_> =
+                mined_by(&run, node).iter().map(|it| it / (20 * SECOND)).collect();
+            thirds.dedup();
+            thirds
+        };
+        assert_eq!((thirds(1), thirds(2)), (vec![0, 2], vec![1]), "{leaving} leaves");
+    }
+}

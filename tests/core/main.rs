@@ -46,6 +46,7 @@ mod story;
 mod support;
 mod sweep;
 mod tables;
+mod unused_keys;
 mod verdicts;
 mod vote_evaluation;
 mod votes;

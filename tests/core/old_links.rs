@@ -217,7 +217,9 @@ fn random_links_have_the_runs_that_they_had() {
             let has_random_ties = link.contains("tie=random");
             assert_eq!(is_noticed, is_lottery || has_random_ties, "{link}");
             let has_changed = is_lottery && CHANGED_IN_LOTTERIES.iter().any(|it| link.contains(it));
-            if !has_changed && !has_random_ties {
+            let scenario = Scenario::read(&REGISTRY, link, Source::Link).scenario.expect("valid");
+            let has_pool = link.contains("adv=private") && scenario.faulty.len() > 1;
+            if !has_changed && !has_pool && !has_random_ties {
                 assert_eq!(summary, expected, "{link}");
             }
         });

@@ -167,14 +167,17 @@ fn a_partition_that_does_not_heal_leaves_two_chains() {
 }
 
 #[test]
-fn a_replaced_block_that_was_confirmed_violates_finality_for_good() {
+fn two_confirmed_blocks_at_one_height_violate_finality_for_good() {
     let run = finish(
         "alg=lottery&n=6&block_time=100ms&confirmations=1&blocks=40\
          &schedule=isolate-0-1-2-at-500ms,heal-at-3s&seed=5",
     );
-    let (t, node, _) = events(&run, ledger::REORGANISE)[0];
-    let expected = [(0, Held, vec![]), (t, Violated, vec![node])];
-    assert_eq!(changes(&run, "finality"), expected);
+    let changes = changes(&run, "finality");
+    let [(0, Held, _), (tick, Violated, nodes)] = &changes[..] else { panic!("{changes:?}") };
+    // Each side of the partition has confirmed its own block, long before one is replaced.
+    let (replaced, _, _) = events(&run, ledger::REORGANISE)[0];
+    assert!((500_000..3_000_000).contains(tick) && *tick < replaced, "{changes:?}");
+    assert_ne!(nodes[0] <= 2, nodes[1] <= 2, "{changes:?}");
 }
 
 #[test]

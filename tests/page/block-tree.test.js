@@ -167,7 +167,7 @@ test('a verdict says whether the merchant is paid, also for a payment without an
   const badge = (text, tick) =>
     badges(load(text), tick).find(({ name }) => name === 'no_double_spend');
   assert.equal(badge(DOUBLE_SPEND, 0)?.verdict, 'held');
-  assert.match(badge(DOUBLE_SPEND, Infinity)?.help ?? '', /The merchant has shipped, and loses/);
+  assert.match(badge(DOUBLE_SPEND, Infinity)?.help ?? '', /The merchant had already shipped/);
   assert.equal(badge(`${PRIVATE}&power=50,49,1`, Infinity)?.verdict, 'held');
   assert.equal(badge(`${PRIVATE}&power=15,15,70`, Infinity)?.verdict, 'violated');
 });
@@ -175,7 +175,7 @@ test('a verdict says whether the merchant is paid, also for a payment without an
 test('the end names all violated properties', () => {
   const run = load(`${PRIVATE}&power=15,15,70&confirmations=1`);
   const sentence = sentenceAt(run, run.trace.header.ticks);
-  assert.match(sentence, /A confirmed block was lost\. A coin was spent twice\.$/);
+  assert.match(sentence, /A confirmed block was not final\. A coin was spent twice\.$/);
 });
 
 test('a lottery is shown as its tree, unless the reader chooses the network', () => {

@@ -94,8 +94,8 @@ test('a screen reader and the story tell what a card shows', () => {
     /^Node 0, PRIMARY, view 1, log: 1 x, 1 of 1 committed, in a partition with 1,/,
   );
   assert.match(describeNode(at(620_000), 2), /empty log, isolated/);
-  assert.match(sentenceAt(RUN, 500_000), /Node 0 becomes PRIMARY in view 1\./);
-  assert.equal(sentenceAt(RUN, 620_000), 'Node 0 commits its log up to entry 1.');
+  assert.match(sentenceAt(RUN, 500_000), /Node 0 became PRIMARY in view 1\./);
+  assert.equal(sentenceAt(RUN, 620_000), 'Node 0 committed its log up to entry 1.');
 });
 
 test('five cards fit on each screen', () => {

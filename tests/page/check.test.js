@@ -17,7 +17,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
 import { buttonText, result } from '../../www/views/check.js';
-import { stepsOf } from '../../www/views/spacetime/steps.js';
+import { shownEntry, storyOf } from '../../www/views/story/shown.js';
 import { runCheck } from '../../www/worker/checker.js';
 import { ask, call, describe, memoryBytes, parse, run } from './support/core.js';
 import { markupOf } from './support/template.js';
@@ -162,10 +162,12 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
   await page.check();
   assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
   assert.ok(showsCounterexample(page.state()) && isChecked(page.state()));
-  const steps = stepsOf(page.state(), page.run());
-  assert.match(steps.find(({ isCurrent }) => isCurrent)?.wrong ?? '', /^Validity is violated\./);
+  assert.match(shownEntry(page.state(), page.run())?.wrong ?? '', /^Validity is violated\./);
+  const story = storyOf(page.state(), page.run()).map(({ text }) => text);
+  assert.match(story.join(), /General \d is a traitor/);
+  assert.doesNotMatch(story.join(), /Node|relay|Byzantine/);
   await page.openRun(base);
-  assert.deepEqual(stepsOf(page.state(), page.run()), []);
+  assert.ok(!showsCounterexample(page.state()));
 });
 
 test('after a counterexample, Run returns to the run that the reader had set up', async () => {

@@ -46,7 +46,7 @@ test('the commands that no order explains are marked from the wrong answer on', 
 test('the story tells these commands, in the order of time', () => {
   assert.match(
     storyTexts(stale).join(' '),
-    /requests “put x moe”.*gets “moe” for “get x”.*4 requests “get x”.*“None”.*Not linearizable\./,
+    /requested “put x moe”.*got “moe” for “get x”.*4 requested “get x”.*“None”.*Not linearizable\./,
   );
 });
 

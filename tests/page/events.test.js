@@ -15,18 +15,18 @@ test('a message without a kind or a value is named by its fields', () => {
   const py = 'def start(me):\n    me.send(1 - me.id, origin=me.id)\n';
   const run = load(`v=2&alg=program&n=2&py=${encodeURIComponent(py)}`);
   const all = Array.from(run.trace.events.time, (_, event) => plainText(eventText(run, event)));
-  assert.ok(all.includes('Node 0 sends “origin=0” to node 1.'), all.join('\n'));
+  assert.ok(all.includes('Node 0 sent “origin=0” to node 1.'), all.join('\n'));
 });
 
 test('a search finds the next and the previous event, and continues at the other end', () => {
   const { length } = SEVEN.trace.events;
   const all = Array.from({ length }, (_, event) => event).filter((event) =>
-    sentence(event).toLowerCase().includes('general 2 decides'),
+    sentence(event).toLowerCase().includes('general 2 decided'),
   );
   assert.equal(all.length, 1);
   for (const from of [0, all[0], all[0] + 1, length - 1, length, -1]) {
     for (const step of /** @type {const} */ ([1, -1])) {
-      const found = findEvent(SEVEN, ' GENERAL 2 Decides', { from, step });
+      const found = findEvent(SEVEN, ' GENERAL 2 Decided', { from, step });
       assert.equal(found.event, all[0], `${from} by ${step}`);
     }
   }

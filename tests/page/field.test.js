@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nodesUnder } from '../../www/families/votes/field/brush.js';
 import { heardBy, hearingText } from '../../www/families/votes/field/hearing.js';
+import { lastTurn } from '../../www/families/votes/turns.js';
 import { censusOf } from '../../www/families/votes/field/shares.js';
 import { field } from '../../www/families/votes/field/skin.js';
 import { setInputs } from '../../www/store/fault-schedule.js';
@@ -114,10 +115,14 @@ test('a node hears what a full trace delivers to it, apart from lies', () => {
       ...vote,
       value: faulty.includes(vote.from) ? null : vote.value,
     }));
-    assert.deepEqual(heardBy(large, ticks, node), known, `node ${node}`);
+    const tick = lastTurn(full, ticks, node)?.tick ?? 0;
+    assert.deepEqual(heardBy(large, tick, node), known, `node ${node}`);
+    const change = lastTurn(large, ticks, node);
+    if (change)
+      assert.deepEqual(change, { ...lastTurn(full, change.tick, node), heard: [], missing: [] });
   }
   const corner = load('v=2&alg=neighbours&n=400&faulty=1&shares=1,0');
-  assert.equal(hearingText(corner, 0, 0), 'It hears 1\u00a0×\u00a0A, 1 faulty node.');
+  assert.equal(hearingText(corner, 0, 0), 'It hears 1\u00a0×\u00a0A, 1 liar.');
 });
 
 test('a stroke changes the starting values under it, and no others', () => {

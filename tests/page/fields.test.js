@@ -38,7 +38,7 @@ const log = (run) =>
 test('a message without a value shows its kind and fields everywhere', () => {
   const { store, run, trace } = open(program("me.send(1 - me.id, kind='Ask', last=(1, 'x'))"), 0.3);
   assert.deepEqual(fieldsOf(trace, 0), [['last', { tuple: [1, 'x'] }]]);
-  assert.match(log(run), /sends “Ask” to Node 1\. Also in the message: last=\(1, 'x'\)\./i);
+  assert.match(log(run), /sent “Ask” to Node 1\. Also in the message: last=\(1, 'x'\)\./i);
   assert.doesNotMatch(log(run), /\?/);
   const card = inspect(store, { kind: 'message', id: 0 });
   assert.match(card, /<code>Ask<\/code>.*<dt>last<\/dt>.*<code>\(1, 'x'\)<\/code>/s);

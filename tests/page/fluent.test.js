@@ -148,7 +148,7 @@ test('every id that the page uses is defined', () => {
 });
 
 /** The families and algorithms that have sentences of their own. */
-const OWNERS = [...Object.keys(FAMILIES), 'lottery'];
+const OWNERS = [...Object.keys(FAMILIES), 'om', 'neighbours', 'lottery'];
 
 /**
  * Such a sentence is used where the one that it replaces is.

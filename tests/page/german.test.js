@@ -25,10 +25,10 @@ test('every event of every shipped run is a German sentence', () => {
 test('the commander has an article in every case, a general has none', () => {
   const events = eventsOf('v=2&alg=om&n=4&m=2&faulty=2');
   for (const sentence of [
-    'General 2 hat vom Befehlshaber Angriff gehört, sagt General 3 aber Rückzug.',
-    'General 2 hat von General 1 Angriff gehört, sagt General 3 aber Rückzug.',
-    'Ein Bote reitet vom Befehlshaber zu General 3 mit Angriff.',
-    'General 3 hört Angriff vom Befehlshaber.',
+    'General 2 hat vom Befehlshaber Angriff gehört, sagte General 3 aber Rückzug.',
+    'General 2 hat von General 1 Angriff gehört, sagte General 3 aber Rückzug.',
+    'Ein Bote ritt vom Befehlshaber zu General 3 mit Angriff.',
+    'General 3 hörte Angriff vom Befehlshaber.',
   ]) {
     assert.ok(events.includes(sentence), sentence);
   }

@@ -147,8 +147,8 @@ test('each remark is shown at some moment of a run of its step', () => {
 /** By lesson and step: for each remark, the blocks that were mined so far, as height and miner. */
 const MINED = /** @type {const} */ ([
   ['lottery', 0, ['', '1:1']],
-  ['lottery', 2, ['', '1:1 2:3 3:1', '1:1 2:3 3:1 3:3', '1:1 2:3 3:1 3:3']],
-  ['lottery', 4, ['', '1:0 1:2 2:0', '1:0 1:2 2:0']],
+  ['lottery', 2, ['1:1 2:3', '1:1 2:3 3:1', '1:1 2:3 3:1 3:3', '1:1 2:3 3:1 3:3']],
+  ['lottery', 4, ['1:0 1:2', '1:0 1:2 2:0', '1:0 1:2 2:0']],
   ['attacks', 0, ['1:3', '1:3 2:3', '1:3 2:3 1:0', '1:3 2:3 1:0 2:1', '1:3 2:3 1:0 2:1 3:3']],
   ['attacks', 3, ['', '1:1 2:2', '1:1 2:2 3:2', '1:1 2:2 3:2 2:1']],
 ]);
@@ -309,4 +309,16 @@ test('the liar of the first program withholds the message that the remark names'
   const { report } = run(ask(question?.ask ?? '', scenario).scenario ?? '');
   assert.equal(paramsOf(report.scenario).schedule, 'drop-0-to-1-msg-1');
   assert.deepEqual(report.decisions.slice(1), ['a', 'b', 'b']);
+});
+
+test('no remark claims the time before the moment at which its step opens', () => {
+  for (const language of Object.keys(LANGUAGES)) {
+    for (const name of lessonNames()) {
+      for (const step of lessonText(name, language).split('\n## ')) {
+        const opens = parseTime(step.match(/^::run.*&at=(\d+m?s)/m)?.[1] ?? '0ms');
+        for (const [remark, from] of step.matchAll(/^::remark.*from="(.*?)"/gm))
+          assert.ok(Number(parseTime(from)) >= Number(opens), `${language}/${name}: ${remark}`);
+      }
+    }
+  }
 });

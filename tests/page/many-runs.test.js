@@ -224,5 +224,36 @@ test('a share of runs is told in a sentence, with the words of the controls', as
   assert.match(cellText('A', runs), /^A\. \d of 4 runs: the property “convergence” holds\.$/);
   const { valid, axes } = await planFor(text, chosen);
   const control = (await FAMILIES.votes()).default.controls(valid).find(({ name }) => name === 't');
-  for (const label of [control?.label, axes[0].label]) assert.match(label ?? '', /^faulty/i);
+  for (const label of [control?.label, axes[0].label]) assert.match(label ?? '', /^liars/i);
+});
+
+test('a depth that the scenario has chosen stays, and the flat rule has no bound', async () => {
+  const cells = await cellsFor('v=2&alg=om&n=4&m=0&faulty=0&strategy=split', null, 20);
+  assert.ok(cells['Generals: 4, traitors: 1'].values.includes('violated'));
+  for (const n of [3, 4])
+    assert.equal(sample(`v=2&alg=om&n=${n}&t=1&rule=flat`, 'all', 1).beyond, 'rule=recursive');
+});
+
+test('the placement of liars stays, and is named', async () => {
+  const planWith = (/** @type {string} */ keys, axis = 't') =>
+    planFor(`v=2&alg=neighbours&n=25${keys}`, { show: 'rounds', keys: [axis] });
+  assert.equal((await planWith('&t=5')).placement, 'last');
+  assert.equal((await planWith('&t=5&faulty=random')).placement, 'random');
+  assert.equal((await planWith('')).placement, 'random');
+  assert.equal(paramsOf((await planWith('&faulty=1,2', 'n')).sweep.text).faulty, '1,2');
+});
+
+test('a race that was cut off is open, and a slow network is beyond no bound', async () => {
+  const cells = await cellsFor('v=2&alg=lottery&n=2&t=1&strategy=private&power=0.51', null, 20);
+  const majority = cells[Object.keys(cells).find((name) => name.includes('51')) ?? ''];
+  assert.deepEqual(new Set(majority.values), new Set(['1', 'open']));
+  assert.match(cellText('', majority), /the merchant loses; still open: \d/);
+  assert.doesNotMatch(cellText('', sample('v=2&alg=lottery&n=3&delay=1s', 'stale', 1)), /bound/);
+});
+
+test('two versions of a payment take more blocks to settle if blocks come quickly', async () => {
+  const cells = await cellsFor('v=2&alg=lottery&n=4&client=conflicting&delay=100ms', null, 20);
+  const means = Object.values(cells).map(({ mean }) => Number(mean));
+  assert.equal(Object.values(cells)[0].fact, 'settled_blocks');
+  assert.ok(means[0] > means[means.length - 1] + 1, `${means}`);
 });

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setInputs, toggleEdge } from '../../www/store/fault-schedule.js';
-import { turnAt, turnTicks } from '../../www/families/votes/turns.js';
+import { nextTurn, turnAt } from '../../www/families/votes/turns.js';
 import { describeNode } from '../../www/views/stage/frame.js';
 import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -22,14 +22,16 @@ for (const update of ['sync', 'in_place']) {
       const { votes } = run.index;
       assert.ok(votes && votes.rounds > 1);
       for (const node of votes.correct) {
-        turnTicks(run)[node].forEach((tick, i) => {
+        let tick = 0;
+        for (let i = 0; i < votes.rounds; i++) {
+          tick = nextTurn(run, tick, node)?.tick ?? Infinity;
           const { round, heard = [], before, after } = turnAt(run, tick, node) ?? {};
           const values = heard.map((id) => run.trace.messages.value[id]);
           const counts = values.map((value) => values.filter((one) => one === value).length);
           const winner = values[counts.indexOf(Math.max(...counts))] ?? before;
           assert.deepEqual([round, after], [i + 1, winner], `peer ${node}`);
           assert.deepEqual([before, after], [votes.held(tick - 1, node), votes.held(tick, node)]);
-        });
+        }
       }
     });
   }

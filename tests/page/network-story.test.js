@@ -40,7 +40,7 @@ test('the sentence about the end has the numbers of the run', () => {
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
   assert.match(endingOf(realIndex(IDEAL)), /They agreed on 3 of 3 payments\./);
-  assert.match(endingOf(realIndex(LOTTERY)), /correct miners have the same chain, up to block \d+/);
+  assert.match(endingOf(realIndex(LOTTERY)), /honest miners have the same chain, up to block \d+/);
 });
 
 test('the sentence about the end of a lottery agrees with the table', () => {
@@ -116,7 +116,7 @@ test('no chain holds both versions of a payment', () => {
 test('a lottery without a correct node says so', () => {
   for (const strategy of ['selfish', 'private']) {
     const run = load(`v=2&alg=lottery&n=3&t=3&strategy=${strategy}`);
-    assert.match(endingOf(run), /^There is no correct miner\./);
+    assert.match(endingOf(run), /^There is no honest miner\./);
   }
 });
 

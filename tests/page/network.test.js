@@ -78,12 +78,12 @@ test('the bar under the network says how many of the loyal hold each value', () 
   );
 });
 
-test('the legend names Byzantine nodes', () => {
+test('the legend names liars', () => {
   const scene = {
     ...sceneOf('v=2&alg=neighbours&n=9&graph=random&t=2&update=sync&rounds=4'),
     now: 4000,
   };
-  assert.ok(draw(scene).text.includes('Byzantine'));
+  assert.ok(draw(scene).text.includes('>liar<'));
 });
 
 test('a node that only crashes has a cross and no mask, and the legend says which is which', () => {

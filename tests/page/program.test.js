@@ -108,16 +108,16 @@ test('a commander need not decide, and the others hold no value before they do',
       [1, 1, 1],
     ],
   );
-  assert.ok(log(run).includes('Node 1 decides B in round 2.'));
-  assert.match(endingOf(run), /^All correct nodes agree on B/);
+  assert.ok(log(run).includes('Node 1 decided B in round 2.'));
+  assert.match(endingOf(run), /^All honest nodes agreed on B/);
 });
 
 test('the log has each printed line once, also if nothing else happens at its moment', () => {
   const lines = "print('early')\n    me.wake_in(5)\ndef wake(me, name):\n    print('late')";
   const run = /** @type {Run} */ (storeAt(scenario(lines, 'n=2&inputs=a,b'), 1).run());
   assert.deepEqual(log(run), [
-    'Node 0 starts with value A. Node 0 prints “early”.',
-    'Node 1 starts with value B. Node 1 prints “early”. Node 0 prints “late”. ' +
-      'Node 1 prints “late”.',
+    'Node 0 started with value A. Node 0 printed “early”.',
+    'Node 1 started with value B. Node 1 printed “early”. Node 0 printed “late”. ' +
+      'Node 1 printed “late”.',
   ]);
 });

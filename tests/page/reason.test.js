@@ -10,38 +10,16 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { groupBy } from '../../www/trace/binary-search.js';
 import { eventOf } from '../../www/ui/events.js';
 import { timeText } from '../../www/ui/names.js';
-import { plainText } from '../../www/ui/values.js';
-import { call, parse } from './support/core.js';
+import { parse } from './support/core.js';
 import { LONG } from './support/long.js';
-import { inspect, load, storeAt } from './support/store.js';
+import { chooser, coverage } from './support/random.js';
+import { inspect, load, reasonAt, storeAt } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
-/** @typedef {<T>(...choices: T[]) => T} Pick */
+/** @import { Pick } from './support/random.js' */
 
 const RUNS = LONG ? 1000 : 100;
 const NODES = 5;
-
-/**
- * @param {Run} run
- * @param {number} now
- * @param {number} node
- */
-function reasonAt(run, now, node) {
-  const context = /** @type {any} */ ({ state: { ...INITIAL_STATE, now }, run, ask: call });
-  return plainText(run.family.details.node(context, node).reason ?? '');
-}
-
-/**
- * @param {number} seed
- * @returns {Pick}
- */
-function chooser(seed) {
-  let state = Math.imul(seed, 0x9e3779b1);
-  return (...choices) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return choices[(state >>> 16) % choices.length];
-  };
-}
 
 /**
  * @param {Pick} pick
@@ -84,19 +62,6 @@ function* reasons(settingsOf, runs = RUNS) {
       }
     }
   }
-}
-
-/**
- * Notes which of some phrases a test has met, so that it cannot pass without them.
- * @param {...string} phrases
- */
-function coverage(...phrases) {
-  const missing = new Set(phrases);
-  return {
-    note: (/** @type {string} */ text) =>
-      phrases.filter((one) => text.includes(one)).forEach((one) => missing.delete(one)),
-    check: () => assert.deepEqual([...missing], []),
-  };
 }
 
 /**
@@ -240,8 +205,7 @@ test('the votes that a node names lead to its value, and are those on the stage'
     met.note(text);
     checkVote(reason);
     const { header, messages } = run.trace;
-    const isOnTime = run.index.faults.all.every(({ kind }) => /^(drop|corrupt)$/.test(kind));
-    const turn = isOnTime && header.algorithm === 'neighbours' && turnAt(run, now, node);
+    const turn = header.algorithm === 'neighbours' && turnAt(run, now, node);
     if (!turn || !text.startsWith(`In round ${turn.round},`)) continue;
     const drawn = turn.heard.map((id) => [messages.from[id], header.values[messages.value[id]]]);
     assert.deepEqual(votesIn(text), drawn, where);
@@ -365,7 +329,7 @@ def wake(me, name): me.decide('a')`;
   const [first, second, third, fourth] = [0, 1, 2, 3].map((node) => reasonAt(run, 40_000, node));
   assert.match(first, /^It has decided B at [\d.]+ ms\. The cause: Node 0 .*B from node 3/);
   assert.equal(second, 'It has decided A at 30 ms. Its timer “late” fired at that moment.');
-  assert.match(third, /value A at 15 ms\. The cause: Node 2 restarts\. It has not decided\.$/);
+  assert.match(third, /value A at 15 ms\. The cause: Node 2 restarted\. It has not decided\.$/);
   assert.equal(fourth, 'It has started with B. It has not decided.');
 });
 

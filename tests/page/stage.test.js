@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { messagesPerBrick } from '../../www/families/generals/camps/tally.js';
+import { votesPerBrick } from '../../www/families/generals/camps/tally.js';
 import { picture, selectionAfter } from '../../www/views/stage/view.js';
 import { load, storeAt } from './support/store.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
@@ -152,21 +152,18 @@ test('once a general has decided by OM(2), its blocks are the votes of that deci
   const store = storeAt('v=2&alg=om&n=7&faulty=0&m=2&strategy=split', 1);
   // General 1 heard "attack" 15 times and "retreat" 11 times, and retreats: three votes are a tie.
   assert.deepEqual(store.run()?.index.heard(store.state().now, 1), [11, 15]);
-  assert.deepEqual(/** @type {any} */ (store.run()).report.votes[1], [3, 3]);
   const { pen, tree } = svgPen(SIZE, LIGHT);
   picture(store, SIZE)?.draw(pen);
   const text = serialize(tree);
   assert.doesNotMatch(text, />15</);
   assert.match(text, />=</);
-  assert.match(text, /blocks: messages heard, then votes/);
+  assert.match(text, /blocks: votes/);
 });
 
 test('a block stands for one, two or five times a power of ten', () => {
-  const worth = (/** @type {number} */ mostHeard) => {
-    const scene = sceneOf('v=2&alg=om&n=4&m=1&faulty=3&order=attack');
-    return messagesPerBrick({ ...scene, index: { ...scene.index, mostHeard } });
-  };
-  assert.deepEqual([0, 16, 17, 33, 81, 161, 2000].map(worth), [1, 1, 2, 5, 10, 20, 200]);
+  // With OM(1) and no traitor, each lieutenant has n - 1 equal votes.
+  const worth = (/** @type {number} */ n) => votesPerBrick(sceneOf(`v=2&alg=om&n=${n}&m=1`));
+  assert.deepEqual([3, 17, 18, 34, 82].map(worth), [1, 1, 2, 5, 10]);
 });
 
 test('arrow keys select the next camp, and Escape selects nothing', () => {

@@ -307,5 +307,5 @@ test('General 1 camps at the left, as it stands in the worlds', () => {
 test('a sentence about payments has neither their ids nor the letter of a forgery', () => {
   const run = load(stepsOf('gossip')[1].scenario);
   const sentence = sentenceAt(run, run.trace.header.ticks - 1);
-  assert.match(sentence, /^Payment 1 has reached .*forged ×\d/);
+  assert.match(sentence, /^Payment 1 had reached .*forged ×\d/);
 });

@@ -45,10 +45,7 @@ for (const text of [
 
 test('after a step, the sentence tells that event', () => {
   const store = stepped(storeAt('v=2&alg=om&n=4&t=1', 0.9), 1);
-  assert.match(
-    sentenceIn(store),
-    /^General 3 heard attack from the commander, but tells General 2/,
-  );
+  assert.match(sentenceIn(store), /^General 3 heard attack from the commander, but told General 2/);
 });
 
 const GREETINGS = ['hello', 'ping', 'pong', 'bye', 'known', 'news'];

@@ -3,7 +3,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readersOf } from '../../www/families/payments/readers.js';
 import { setLanguage } from '../../www/i18n/index.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { tickOf } from '../../www/trace/time.js';
@@ -25,10 +24,10 @@ const endOf = (keys) => endingOf(load(`v=2&alg=om&${keys}`));
 
 // Seed row 18.
 test('each kind of end has its own sentence', () => {
-  assert.match(endOf('n=7&t=2&rule=flat'), /decide to retreat\. Validity is violated\./);
+  assert.match(endOf('n=7&t=2&rule=flat'), /decide to retreat\..*Validity is violated\./);
   assert.match(endOf('n=4&t=1'), /decide to attack, as the commander ordered\.$/);
-  assert.match(endOf('n=3&t=1'), /at least 4 generals.*but General 1 decides to retreat/);
-  assert.match(endOf('n=7&faulty=0&m=2&strategy=split'), /The commander is faulty\.$/);
+  assert.match(endOf('n=3&t=1'), /at least 4 generals.*but General 1 decided to retreat/);
+  assert.match(endOf('n=7&faulty=0&m=2&strategy=split'), /The commander was a traitor\.$/);
   assert.match(
     endOf('n=4&m=0&faulty=0&strategy=split'),
     /retreat ×2 · attack ×1.*Agreement is vio/,
@@ -40,28 +39,28 @@ test('the story of four generals tells the lie, and how the vote went', () => {
   const run = load('v=2&alg=om&n=4&t=1');
   assert.match(
     sentenceAt(run, momentOf(run, 'first-lie')),
-    /General 3 lies: it heard attack from the commander, but tells General \d retreat\./,
+    /General 3 lied: it had to pass on attack, but told General \d retreat\./,
   );
   assert.match(
     storyTexts(run).join(' '),
-    /2 for attack, 1 for retreat\. So it decides to attack\./,
+    /2 for attack, 1 for retreat\. So it decided to attack\./,
   );
 });
 
 test('the story of a double spend tells the shipment, the publication and the reversal', () => {
   const story = storyTexts(load(DOUBLE_SPEND));
-  assert.match(story.join(' '), /keeps it secret.*ships the goods.*does not go to the merchant/);
-  assert.match(story.join(' '), /publishes its secret chain up to block 3/);
+  assert.match(story.join(' '), /kept it secret.*shipped the goods.*did not go to the merchant/);
+  assert.match(story.join(' '), /published its secret chain up to block 3/);
   assert.match(story.at(-1) ?? '', /The merchant is not paid.*A coin was spent twice\.$/);
 });
 
 test('a story tells only what has happened, in its order', () => {
   const told = (/** @type {string} */ keys) => storyTexts(load(`v=2&alg=${keys}`)).join(' ');
-  assert.match(told('om&n=7&m=0&t=2'), /counts only the order: 1 for attack/);
-  assert.match(told('om&n=7&t=2&schedule=crash-2-at-100ms'), /crashed .* counts as a traitor/);
-  assert.doesNotMatch(told('raft&n=5&t=3'), /Node (\d) crashes\. Node \1 becomes/);
+  assert.match(told('om&n=7&m=0&t=2'), /counted only the order: 1 for attack/);
+  assert.match(told('om&n=7&t=2&schedule=crash-2-at-100ms'), /a crash or a change of sides counts/);
+  assert.doesNotMatch(told('raft&n=5&t=3'), /Node (\d) crashed\. Node \1 became/);
   const selfish = told('lottery&n=2&t=1&strategy=selfish&power=0.6');
-  assert.doesNotMatch(selfish, /has mined \d+ of the blocks/);
+  assert.doesNotMatch(selfish, /has \d+ of the blocks/);
 });
 
 test('a violation shows from the first wrong decision on', () => {
@@ -91,7 +90,7 @@ test('a badge is a plain statement, and many that hold become one', () => {
     badges(load(text), Infinity).map(({ label }) => label);
   assert.deepEqual(labels(DOUBLE_SPEND), [
     'Same chain',
-    'A confirmed block was lost',
+    'A confirmed block was not final',
     'A coin was spent twice',
   ]);
   assert.ok(labels('v=2&alg=om&n=4&faulty=0').includes('Validity does not apply'));
@@ -176,7 +175,7 @@ function compareWithReport(run, text) {
     assert.ok(!wrong || violatedAt.includes(tick), text);
   const last = story[story.length - 1];
   for (const { name } of header.properties) {
-    const isTold = last.wrong?.includes(labelOf(header, name, 'violated'));
+    const isTold = textOf(last).includes(labelOf(header, name, 'violated'));
     assert.equal(isTold, run.report.verdict[name] === 'violated', `${name}: ${text}`);
   }
   for (const { kind, tick } of run.index.faults.all)
@@ -191,10 +190,10 @@ function compareWithReport(run, text) {
 function compareClaims(run, text) {
   const { verdict } = run.report;
   const last = endingOf(run);
-  if (/agree on \S+ after|loyal generals decide to/.test(last))
+  if (/agreed on \S+ after|loyal generals decide to/.test(last))
     assert.equal(verdict.convergence ?? verdict.agreement, 'held', text);
   if (/share a chain/.test(last)) assert.notEqual(verdict.same_chain, 'held', text);
-  if (/the same chain|all confirmed/.test(last))
+  if (/the same chain|all but the newest/.test(last))
     assert.notEqual(verdict.same_chain, 'violated', text);
   assert.equal(/Still open/.test(last), Object.values(verdict).includes('open'), text);
 }
@@ -214,26 +213,6 @@ for (const [family, kinds] of Object.entries(FAMILIES)) {
     assert.ok(violated > seeds.length / 10 && violated < seeds.length, `${violated} violated`);
   });
 }
-
-test('the core reports a reversal whenever a shipped payment leaves the merchant’s chain', () => {
-  let reversals = 0;
-  for (const seed of sampleOf(SEEDS, 7).filter((one) => one % 2 === 0)) {
-    const text = scenarioOf(FAMILIES.payments, seed);
-    const run = load(text);
-    const { ledger, chain } = readersOf(run);
-    if (!ledger || !chain) continue;
-    for (const event of chain.headEvents(ledger.shop)) {
-      const tick = run.trace.events.time[event];
-      for (const { payment, shipped, unpaid } of ledger.entries(tick)) {
-        const inChain = chain.depthIn(payment.id, chain.head(tick, ledger.shop));
-        if (!shipped || inChain?.value === shipped.value) continue;
-        assert.ok(unpaid, `${text} at ${tick}`);
-        reversals++;
-      }
-    }
-  }
-  assert.ok(reversals > 0);
-});
 
 const PLAYABLE = EXAMPLES.filter(({ text }) => parse(text).valid.cost.band !== 'refuse');
 

@@ -171,10 +171,10 @@ test('the last sentence claims nothing about inputs that differ or are tied', ()
   const sent = open(
     program("def start(me):\n    me.decide('a')", 'n=4&inputs=a,a,a,b&problem=broadcast'),
   );
-  assert.equal(sent.ending, 'All correct nodes agree on A.');
+  assert.equal(sent.ending, 'All honest nodes agree on A.');
   const tied = open('v=2&alg=majority&n=6&t=0&inputs=a,a,a,b,b,b&rule=plurality&tie=lowest');
   assert.equal(tied.shown(tied.end).validity, 'held');
-  assert.equal(tied.ending, 'All correct nodes agree on A after 1 round.');
+  assert.match(tied.ending, /^All honest nodes agreed on A after 1 round\. An observer[^.]*\.$/);
 });
 
 test('a mere limit leaves termination open, and a deadline after the last event decides it', () => {

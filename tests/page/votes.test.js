@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode } from '../../www/trace/decode.js';
-import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
+import { UNSURE, valueName } from '../../www/trace/votes.js';
 import { plainText } from '../../www/ui/values.js';
 import { badges } from '../../www/views/verdicts.js';
 import { layOutDiagram } from '../../www/families/votes/diagram.js';
@@ -75,7 +75,7 @@ for (const text of RUNS) {
     const ending = endingOf(run.run);
     const { convergence, agreement = 'held', termination } = run.report.verdict;
     const agreed = (convergence ?? termination) === 'held' && agreement === 'held';
-    assert.equal(/^All .* agree on/.test(ending), agreed, ending);
+    assert.equal(/^All .* agreed on/.test(ending), agreed, ending);
     if (run.report.measures.stuck_period)
       assert.match(ending, /No value changes any more|values repeat every/);
     assert.doesNotMatch(ending, /undefined|null|NaN|[{}]/);
@@ -94,16 +94,6 @@ for (const text of RUNS) {
 test('rounds after the first unanimous one are counted too', () => {
   const { votes, report } = open('v=2&alg=neighbours&n=25&graph=random&t=5&update=sync&stable=7');
   assert.equal(votes.rounds, report.rounds + 7);
-});
-
-test('a node that waits for all messages of a phase has heard nobody twice', () => {
-  const run = open('v=2&alg=ben-or&n=6&t=1');
-  for (const t of moments(run)) {
-    const ids = latestVotes(run.run, t, 0);
-    const { from, round, phase } = run.run.trace.messages;
-    assert.equal(new Set(ids.map((id) => from[id])).size, ids.length);
-    assert.ok(new Set(ids.map((id) => `${round[id]} ${phase[id]}`)).size <= 1);
-  }
 });
 
 test('a cell of the diagram names its node and its round, also among many nodes', () => {

@@ -368,7 +368,7 @@ function runsPart(sets, { opened }, { watch }) {
  * @param {Store} store
  */
 const remarks = (story, store) =>
-  story.length > 1 && story.some(({ isRemark }) => isRemark) ? storyList(store, story) : nothing;
+  story.filter(({ isRemark }) => isRemark).length > 1 ? storyList(store, story) : nothing;
 
 /** @type {Mount<LessonControl>} */
 export const mount = defineView(({ el, store }, control) => {

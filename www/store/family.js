@@ -4,6 +4,7 @@
 /** @import { Size } from '../draw/pen.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { EventWords, RunEvent } from '../ui/events.js' */
+/** @import { Picture } from '../ui/picture.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Details } from '../views/details/parts.js' */
 /** @import { Entry } from '../views/story/entries.js' */
@@ -16,6 +17,7 @@
  * @typedef {{ id: string, on: string[], file: string, change?: Record<string, string> }} Question
  *   stands `on` the pages of some algorithms, and opens the example in `file`
  */
+/** @typedef {{ text: string, picture: (size: Size) => Picture }} ShownResult */
 /** @typedef {Mount<{ commands: Commands }>} FamilyView */
 
 /**
@@ -39,6 +41,8 @@
  *   needs beside the usual
  * @property {(run: Run, state: State, commands: Commands) => unknown} [next] buttons after the end
  * @property {(state: State) => FamilyView | null} [beside] what a lesson shows beside the stage
+ * @property {(valid: import('../pkg/types.js').Valid) => ShownResult | null} [resultWithoutRun] of
+ *   a scenario with too many messages, if the core knows it
  * @property {WorldParts} [world] how a lesson shows runs side by side
  * @property {number} [epilogue] a lesson plays on after the end, for this share of the run's time
  */

@@ -65,6 +65,16 @@ export function groupItems(items, groupOf, count) {
 }
 
 /**
+ * The rows of a table of the trace, grouped by its column `node`.
+ * @param {{ length: number, node: Numbers }} table
+ * @param {number} n the number of nodes
+ */
+export function rowsByNode({ length, node }, n) {
+  const rows = new Uint32Array(length).map((_, row) => row);
+  return groupItems(rows, node, n);
+}
+
+/**
  * The items of a group whose key is at most `limit`, such as the events of a node up to a tick.
  * @param {Groups} groups
  * @param {number} group

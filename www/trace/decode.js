@@ -37,6 +37,11 @@
  * @typedef {{length: number, time: Column, node: Column, kind: Column}} Changes
  */
 /**
+ * From `tick` on, partitions put `node` into `group`. A node without a row is in group 0. One with
+ * an empty `group` reaches all groups.
+ * @typedef {{length: number, tick: Column, node: Column, group: Column}} PartitionGroups
+ */
+/**
  * Where texts start and end in a table of UTF-8 bytes.
  * @typedef {{length: number, start: Column, end: Column}} Texts
  * @typedef {{length: number, byte: Column}} Bytes
@@ -47,7 +52,7 @@
  * @typedef {{header: Header, buffer: ArrayBuffer, start: number, events: Events,
  *   messages: Messages, hops: Hops, fields: Texts, fields_utf8: Bytes, changes: Changes,
  *   change_names: Texts, change_names_utf8: Bytes, change_values: Texts,
- *   change_values_utf8: Bytes, signatures: Signatures}} Trace
+ *   change_values_utf8: Bytes, signatures: Signatures, groups: PartitionGroups}} Trace
  */
 
 const MAGIC = 'BIVOUAC1';
@@ -96,6 +101,7 @@ const COLUMNS = {
   change_values: ['start', 'end'],
   change_values_utf8: ['byte'],
   signatures: ['message', 'node'],
+  groups: ['tick', 'node', 'group'],
 };
 
 /**

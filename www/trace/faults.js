@@ -2,7 +2,8 @@
 // to messages in transit. Each fault is an event of the trace.
 
 import { present } from './decode.js';
-import { groupBy } from './binary-search.js';
+import { memoizeLast } from './memoize.js';
+import { groupBy, lastUpTo, rowsByNode } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kind, EventsByKind } from './events-by-kind.js' */
@@ -18,6 +19,7 @@ import { groupBy } from './binary-search.js';
  * @property {(tick: number, node: number) => boolean} faulty  at a moment
  * @property {(tick: number, node: number) => boolean} byzantine  a faulty node that does more than
  *   crash
+ * @property {boolean} hasCrash  whether any node of the run crashes
  * @property {(node: number) => boolean} everFaulty
  * @property {(tick: number, node: number) => boolean} crashed  it has crashed and not restarted
  * @property {(tick: number, node: number) => boolean} offline  it has crashed, or is away for a
@@ -56,7 +58,8 @@ const LINKS_MAX = 300;
  * @param {EventsByKind} kinds
  * @returns {Faults}
  */
-export function faultsOf({ header, events, messages }, kinds) {
+export function faultsOf(trace, kinds) {
+  const { header, events, messages } = trace;
   const all = Array.from(kinds.events(...KINDS), (event) => ({
     event,
     kind: /** @type {Kind} */ (header.kinds[events.kind[event]]),
@@ -102,52 +105,61 @@ export function faultsOf({ header, events, messages }, kinds) {
     faulty,
     byzantine: (tick, node) => faulty(tick, node) && (liars?.has(node) ?? true),
     everFaulty: (node) => ever.has(node),
+    hasCrash: crashes.size > 0,
     crashed,
     offline,
-    ...cutsOf(header, all, (event) => details.get(event)?.side ?? []),
+    ...cutsOf(trace, all),
     isExtra: (message) => extra.has(message),
     to: (message) => all.filter((fault) => fault.message === message),
   };
 }
 
 /**
- * @param {Trace['header']} header
+ * @param {Trace} trace
  * @param {AppliedFault[]} all
- * @param {(event: number) => number[]} sideOf
  * @returns {Pick<Faults, 'partitioned' | 'isCut' | 'groups' | 'cutLinks'>}
  */
-function cutsOf({ n, edges }, all, sideOf) {
-  const heals = all.filter(({ kind }) => kind === 'heal');
-  const cuts = all
-    .filter(({ kind }) => kind === 'cut_link' || kind === 'partition')
-    .map((cut) => {
-      const side = new Set(sideOf(cut.event));
-      /** @type {(one: number, two: number) => boolean} */
-      const separates = (one, two) =>
-        cut.peer === null
-          ? side.has(one) !== side.has(two)
-          : Math.min(one, two) === cut.node && Math.max(one, two) === cut.peer;
-      /** @type {[number, number][]} */
-      const links =
-        cut.peer === null ? edges.filter((edge) => separates(...edge)) : [[cut.node, cut.peer]];
-      for (const one of edges.length === 0 ? side : []) {
-        for (let two = 0; two < n && links.length < LINKS_MAX; two++) {
-          if (!side.has(two)) links.push([one, two]);
-        }
+function cutsOf({ header: { n, edges }, groups: table }, all) {
+  const rows = rowsByNode(table, n);
+  /** @type {(tick: number, node: number) => number | null} */
+  function groupOf(tick, node) {
+    const row = lastUpTo(rows, node, table.tick, tick);
+    return row === undefined ? 0 : present(table.group, row);
+  }
+  const changes = all.filter(({ kind }) => ['cut_link', 'partition', 'heal'].includes(kind));
+  const inForce = memoizeLast((/** @type {number} */ tick) => {
+    const past = changes.filter((change) => change.tick <= tick);
+    return past.slice(past.findLastIndex(({ kind }) => kind === 'heal') + 1);
+  });
+  /** @type {Faults['isCut']} */
+  function isCut(tick, one, two) {
+    if (inForce(tick).length === 0) return false;
+    const ends = [groupOf(tick, one), groupOf(tick, two)];
+    if (ends[0] !== ends[1] && !ends.includes(null)) return true;
+    return inForce(tick).some(
+      ({ node, peer }) => node === Math.min(one, two) && peer === Math.max(one, two),
+    );
+  }
+  /** @type {Faults['groups']} */
+  function groups(tick) {
+    const byGroup = groupBy(Array(n).keys(), (node) => groupOf(tick, node));
+    byGroup.delete(null);
+    return [...byGroup.values()].sort((a, b) => b.length - a.length);
+  }
+  /** @type {Faults['cutLinks']} */
+  function cutLinks(tick) {
+    if (inForce(tick).length === 0) return [];
+    if (edges.length > 0) return edges.filter((edge) => isCut(tick, ...edge)).slice(0, LINKS_MAX);
+    /** @type {[number, number][]} */
+    const links = inForce(tick).flatMap(({ node, peer }) => (peer === null ? [] : [[node, peer]]));
+    const [larger, ...smaller] = groups(tick);
+    for (const group of smaller) {
+      for (const one of group) {
+        if (links.length < LINKS_MAX) for (const two of larger) links.push([one, two]);
       }
-      const until = heals.find(({ event }) => event > cut.event)?.tick ?? Infinity;
-      return { from: cut.tick, until, side, separates, links: links.slice(0, LINKS_MAX) };
-    });
-  const at = (/** @type {number} */ tick) =>
-    cuts.filter(({ from, until }) => from <= tick && tick < until);
-  return {
-    partitioned: (tick) => at(tick).length > 0,
-    isCut: (tick, one, two) => at(tick).some(({ separates }) => separates(one, two)),
-    groups: (tick) => {
-      const now = at(tick);
-      const sidesOf = (/** @type {number} */ node) => now.map(({ side }) => side.has(node)).join();
-      return [...groupBy(Array(n).keys(), sidesOf).values()].sort((a, b) => b.length - a.length);
-    },
-    cutLinks: (tick) => at(tick).flatMap(({ links }) => links),
-  };
+      larger.push(...group);
+    }
+    return links.slice(0, LINKS_MAX);
+  }
+  return { partitioned: (tick) => inForce(tick).length > 0, isCut, groups, cutLinks };
 }

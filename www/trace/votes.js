@@ -181,28 +181,3 @@ function decisionRounds({ header, events }, list, roundOf) {
   for (const event of list) rounds[events.node[event]] ??= roundOf[event];
   return (node) => rounds[node];
 }
-
-/**
- * The votes that count for a node, newest first: the last one of each sender, and where rounds have
- * phases, only those of the newest phase. Clients send, but do not vote.
- * @param {import('./run.js').Run} run
- * @param {number} tick
- * @param {number} node
- * @returns {number[]} messages
- */
-export function latestVotes({ trace: { header, events, messages }, index }, tick, node) {
-  const arrivals = index.arrivals(tick, node);
-  const hasPhases = index.votes.phases === 2;
-  /** @type {Map<number, number>} */
-  const bySender = new Map();
-  let newest = 0;
-  for (let i = arrivals.length - 1; i >= 0; i--) {
-    const id = events.message[arrivals[i]];
-    const phase = hasPhases ? 2 * messages.round[id] + messages.phase[id] : 0;
-    if (hasPhases ? phase < newest - 2 : bySender.size >= header.n) break;
-    if (phase > newest) bySender.clear();
-    newest = Math.max(newest, phase);
-    if (phase === newest && !bySender.has(messages.from[id])) bySender.set(messages.from[id], id);
-  }
-  return [...bySender.values()];
-}

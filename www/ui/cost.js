@@ -14,6 +14,7 @@ import { MS } from '../trace/time.js';
  * @type {Record<string, string>}
  */
 const CONDITIONS = {
+  'rule=recursive': 'rule',
   'n>=3m+1': 'generals',
   'm>=traitors': 'depth',
   'n>=2f+1': '2f',

@@ -1,8 +1,9 @@
-// What stands in the place of the stage while there is no run: its progress, or what to do next.
+// What stands in the place of the stage while there is no run: its progress, what to do next, or
+// the result of a run that is too large.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { defineView } from '../ui/view.js';
+import { defineView, paint } from '../ui/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { State } from '../store/state.js' */
@@ -22,15 +23,34 @@ function progressBar({ progress }, commands) {
   </div>`;
 }
 
+/**
+ * The result of a scenario whose only error is its number of messages, if the core knows it.
+ * @param {State} state
+ */
+export function knownResult({ phase, preview, family }) {
+  if (phase !== 'refused' || !preview?.valid) return null;
+  if (preview.errors.some(({ code }) => code !== 'E_COST')) return null;
+  return family?.resultWithoutRun?.(preview.valid) ?? null;
+}
+
 /** @type {Mount<{ commands: Commands }>} */
-export const mount = defineView(({ store }, { commands }) => ({
-  reads: ['phase', 'progress'],
+export const mount = defineView(({ store, query }, { commands }) => ({
+  reads: ['phase', 'progress', 'preview'],
+  responsive: true,
+  updated(state) {
+    const result = knownResult(state);
+    if (!result) return;
+    const svg = query('.known-result');
+    paint(svg, result.picture({ width: svg.clientWidth, height: svg.clientHeight }));
+  },
   render(state) {
     const { phase } = state;
     if (['starting', 'ready', 'invalid'].includes(phase)) return nothing;
     if (phase === 'running') return progressBar(state, commands);
     if (phase === 'refused') {
-      return html`<button class="primary" data-action="repair"
+      const result =
+        knownResult(state) && html`<svg class="known-result" aria-hidden="true"></svg>`;
+      return html`${result}<button class="primary" data-action="repair"
         @click=${() => store.dispatch({ type: 'dialog', dialog: 'settings' })}
         >${t('settings-repair')}</button>`;
     }

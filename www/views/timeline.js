@@ -10,7 +10,7 @@ import { t } from '../i18n/index.js';
 import { spreadOut } from '../trace/time-scale.js';
 import { MS } from '../trace/time.js';
 import { clamp } from '../trace/clamp.js';
-import { storyOf } from './story/shown.js';
+import { listedEntries, storyOf } from './story/shown.js';
 import { stepFrom } from './story/step.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -83,7 +83,7 @@ function slider(state, store) {
   const page = (/** @type {number} */ sign) =>
     store.dispatch({ type: 'seek', now: moment(share(state.now) + sign * PAGE_STEP) });
   const x = percent(state.now);
-  const story = storyOf(state, run);
+  const story = listedEntries(storyOf(state, run));
   const lines = story.map(
     ({ tick }) => svg`<line class="mark"
     x1=${percent(tick)} x2=${percent(tick)} y1="12" y2="24" />`,

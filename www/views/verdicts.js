@@ -10,6 +10,7 @@ import { markedValue, plainText } from '../ui/values.js';
 import { failureText, sentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
+import { knownResult } from './placeholder.js';
 
 /** @import { Header, PropertyInfo, Verdict, Violation } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
@@ -118,10 +119,14 @@ export function badges(run, tick) {
  * @param {State} state
  * @param {Run | null} run
  */
-export function verdicts({ now, preview }, run) {
+export function verdicts(state, run) {
+  const { now, preview } = state;
+  const known = knownResult(state) && preview?.valid?.result?.verdict;
   const all = run
     ? badges(run, now)
-    : (preview?.valid?.properties ?? []).map((property) => badgeOf(property, 'open'));
+    : (preview?.valid?.properties ?? []).map((property) =>
+        badgeOf(property, known?.[property.name] ?? 'open'),
+      );
   const items = joined(joined(all, 'held'), 'open').map(
     ({ name, verdict, label, help }) => html`<li class="verdict-item verdict-${verdict}"
       data-verdict-name=${name} data-verdict=${verdict} title=${help}>

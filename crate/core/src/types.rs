@@ -27,7 +27,7 @@ pub fn declarations() -> String {
 /// The parts that protocols add to the shared types, and these types with all parts that the page
 /// may find in them. It asks for [`om::Generals`] by itself.
 fn parts(text: &mut Vec<String>) {
-    declare!(text, om::GeneralsPreview);
+    declare!(text, om::GeneralsPreview, om::ResultWithoutRun);
     declare!(text, payments::PaymentsPart, payments::PaymentsHeader);
     declare!(text, programs::ProgramPart, programs::ProgramHeader, programs::ProgramPreview);
     text.extend([
@@ -94,6 +94,7 @@ fn results(text: &mut Vec<String>) {
         protocol::violation::ViolationReason,
         protocol::violation::RunEnd,
         protocol::limit::Limit,
+        protocol::assumptions::Assumption,
         protocol::monitor::PropertyKind,
         protocol::monitor::PropertyInfo,
         protocol::monitor::Verdict,
@@ -102,6 +103,7 @@ fn results(text: &mut Vec<String>) {
         protocol::report::NodeReport,
         om::Generals,
         payments::PaymentReport,
+        payments::Settlement,
         protocol::report::FaultReport,
         bivouac_sim::trace::FaultDetail,
         bivouac_sim::trace::Missed,

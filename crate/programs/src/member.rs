@@ -55,9 +55,9 @@ impl Node for Member {
         }
     }
 
-    fn set_byzantine(&mut self, byzantine: bool) {
+    fn set_byzantine(&mut self, now: Tick, byzantine: bool) {
         if let Self::Node(node) = self {
-            node.set_byzantine(byzantine);
+            node.set_byzantine(now, byzantine);
         }
     }
 

@@ -463,7 +463,7 @@ impl Node for ProgramNode {
         self.outbox.holds_back = false;
     }
 
-    fn set_byzantine(&mut self, byzantine: bool) {
+    fn set_byzantine(&mut self, _now: Tick, byzantine: bool) {
         self.is_byzantine = true;
         let faulty = &mut self.outbox.signatures.borrow_mut().faulty;
         if byzantine {

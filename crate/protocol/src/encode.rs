@@ -5,6 +5,7 @@
 //! there and are multiples of eight, too. A number whose bits are all 1 stands for no value. Ticks
 //! are u32, or f64 (exact up to 2^53) if the run is too long for that.
 
+use crate::assumptions::{Assumption, FaultsBefore};
 use crate::monitor::{PropertyInfo, VerdictEvent};
 use crate::run::Run;
 use crate::{Family, Part, Scenario};
@@ -74,6 +75,8 @@ pub struct Header {
     pub properties: Vec<PropertyInfo>,
     /// Each change of a verdict, by time.
     pub verdicts: Vec<VerdictEvent>,
+    /// The assumptions of the algorithm that were broken up to the last violation.
+    pub broken_assumptions: Vec<Assumption>,
     /// The names of the values, by number: letters, or literals of Python.
     pub values: Vec<ValueName>,
     /// How many of them the scenario has. A program computed the others.
@@ -132,9 +135,9 @@ pub struct Column {
 /// # Panics
 /// Never: a header is plain data.
 pub fn encode(run: &Run, out: &mut impl Sink) {
-    let scenario = run.scenario();
     let mut columns = shared_columns(run.trace());
-    columns.extend(scenario.protocol.columns(scenario, run.trace()));
+    columns.extend(crate::partitions::columns(run));
+    columns.extend(run.columns());
     let (tables, size) = layout(&columns);
     let header = serde_json::to_vec(&header(run, tables));
     join(&header.expect("a header is plain data"), &columns, size, out);
@@ -207,6 +210,9 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
     let scenario = run.scenario();
     let trace = run.trace();
     let regions = scenario.network.regions.as_ref();
+    let judgement = run.judgement();
+    let faults = FaultsBefore::violation(scenario, trace, &judgement);
+    let broken = faults.map(|it| scenario.protocol.broken_assumptions(scenario, trace, &it));
     Header {
         version: VERSION,
         scenario: scenario.text(),
@@ -228,7 +234,8 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         rounds: trace.tally().rounds.into(),
         round_spans: run.rounds(),
         properties: scenario.properties(),
-        verdicts: run.judgement().events,
+        verdicts: judgement.events,
+        broken_assumptions: broken.unwrap_or_default(),
         values: run.value_names(),
         scenario_values: scenario.values,
         kinds: &scenario.registry.event_names,
@@ -316,8 +323,17 @@ pub enum Cells<'a> {
 
 impl<'a> Cells<'a> {
     /// Ticks within a run: in 32 bits, unless `trace` is too long for them.
-    pub fn ticks(ticks: Cow<'a, Ticks>, trace: &Trace) -> Self {
+    fn ticks(ticks: Cow<'a, Ticks>, trace: &Trace) -> Self {
         if trace.ticks() < Tick::from(NONE) { Self::Ticks(ticks) } else { Self::WideTicks(ticks) }
+    }
+
+    /// A column of ticks. Later ones become the tick of the last event, where the playhead stops.
+    pub fn of_ticks(all: impl IntoIterator<Item = Tick>, trace: &Trace) -> Self {
+        let mut column = Ticks::default();
+        for tick in all {
+            column.push(tick.min(trace.ticks()));
+        }
+        Self::ticks(Cow::Owned(column), trace)
     }
 
     fn length(&self) -> usize {
@@ -379,6 +395,11 @@ fn numbers<T, const N: usize>(
 
 /// A column: the name of its table, its own name, and its cells.
 pub type NamedColumn<'a> = (&'static str, &'static str, Cells<'a>);
+
+/// One cell for each row.
+pub fn each<Row, T: Clone>(rows: &[Row], cell: impl Fn(&Row) -> T) -> Cow<'static, [T]> {
+    rows.iter().map(cell).collect()
+}
 
 /// A column of texts as two tables: where each text starts and ends, and the bytes of all.
 fn texts<'a>(table: &'static str, utf8: &'static str, of: &'a Texts) -> [NamedColumn<'a>; 3] {

@@ -28,12 +28,14 @@
 //! ```
 
 mod algorithm;
+pub mod assumptions;
 pub mod conditions;
 pub mod cost;
 pub mod encode;
 pub mod limit;
 pub mod monitor;
 mod part;
+mod partitions;
 pub mod preview;
 pub mod properties;
 mod registry;
@@ -51,9 +53,9 @@ pub use report::ProtocolReport;
 pub use run::{EngineRun, ProtocolRun, TracedRun};
 pub use scenario::Scenario;
 
+use crate::assumptions::{Assumption, FaultsBefore};
 use crate::conditions::Condition;
 use crate::cost::{Cost, MESSAGES_MAX};
-use crate::encode::NamedColumn;
 use crate::monitor::{Name, PropertyInfo};
 use crate::run_result::RunResult;
 use bivouac_scenario::params::Param;
@@ -128,6 +130,11 @@ pub trait Protocol: Sync {
         Vec::new()
     }
 
+    /// Which of its assumptions a run with a violation has broken.
+    fn broken_assumptions(&self, _: &Scenario, _: &Trace, _: &FaultsBefore) -> Vec<Assumption> {
+        Vec::new()
+    }
+
     /// The value of `key` as text, if its default follows from other keys.
     fn derived(&self, _scenario: &Scenario, _key: &str) -> Option<String> {
         None
@@ -165,11 +172,6 @@ pub trait Protocol: Sync {
     /// The fields that it adds to the header of an encoded trace.
     fn header_part(&self, _scenario: &Scenario) -> Part {
         Part::default()
-    }
-
-    /// The columns that it adds to an encoded trace.
-    fn columns(&self, _scenario: &Scenario, _trace: &Trace) -> Vec<NamedColumn<'static>> {
-        Vec::new()
     }
 }
 

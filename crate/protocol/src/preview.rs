@@ -6,7 +6,7 @@ use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::monitor::PropertyInfo;
 use crate::run::refusal;
 use crate::{Family, Part, Registry, Scenario};
-use bivouac_scenario::{InputError, Notice, Source};
+use bivouac_scenario::{InputError, Notice, ParamValue, Source};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -183,10 +183,19 @@ fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
         if param.key == "faulty" && settings.word("faulty").is_some() && !settings.has("t") {
             return Some(Notice::Unused { key: param.key, needs: vec!["t".into()] });
         }
+        if param.key == "power" && excludes_miners(scenario) {
+            return None;
+        }
         let (key, choices) = param.needs.iter().find(|(key, choices)| !chosen(key, choices))?;
         let needs = choices.iter().map(|choice| format!("{key}={choice}")).collect();
         Some(Notice::Unused { key: param.key, needs })
     })
+}
+
+/// Whether `power` leaves a miner without any. Such a miner never wins, whatever `draw` is.
+fn excludes_miners(scenario: &Scenario) -> bool {
+    let Some(ParamValue::Weights(weights)) = scenario.settings.get("power") else { return false };
+    weights.contains(&0) || weights == [bivouac_sim::MILLION]
 }
 
 /// The settings that were given, but have no effect because another setting overrides them.

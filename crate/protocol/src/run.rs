@@ -2,6 +2,7 @@
 //! depend on the budgets.
 
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
+use crate::encode::NamedColumn;
 use crate::limit::Limit;
 use crate::monitor::Judgement;
 use crate::report::{Report, report};
@@ -113,6 +114,11 @@ impl Run {
         if self.trace().keeps_all() { self.running.rounds(&self.scenario) } else { Vec::new() }
     }
 
+    /// The columns that the protocol adds to the encoded trace.
+    pub(crate) fn columns(&self) -> Vec<NamedColumn<'static>> {
+        self.running.columns(&self.scenario)
+    }
+
     /// The report on the run.
     pub fn report(&self) -> Report {
         report(&self.scenario, &*self.running)
@@ -154,6 +160,11 @@ pub trait TracedRun {
     /// The names of the values so far, by number.
     fn value_names(&self, scenario: &Scenario) -> Vec<ValueName> {
         scenario.value_names()
+    }
+    /// The columns that the protocol adds to the encoded trace. They state what follows from its
+    /// rules, such as the votes that a node has counted. The digest does not cover them.
+    fn columns(&self, _scenario: &Scenario) -> Vec<NamedColumn<'static>> {
+        Vec::new()
     }
     /// The period of each round, if the trace keeps all events.
     fn rounds(&self, scenario: &Scenario) -> Vec<RoundSpan> {
@@ -210,6 +221,8 @@ pub struct EngineRun {
     pub judge: fn(&Scenario, &Engine) -> Judgement,
     /// See [`TracedRun::report`]. A limit that the engine has reached is added to it.
     pub report: fn(&Scenario, &Engine, &Judgement) -> ProtocolReport,
+    /// See [`TracedRun::columns`].
+    pub columns: fn(&Scenario, &Engine) -> Vec<NamedColumn<'static>>,
 }
 
 impl ProtocolRun for EngineRun {
@@ -238,6 +251,10 @@ impl TracedRun for EngineRun {
     fn report(&self, scenario: &Scenario, judgement: &Judgement) -> ProtocolReport {
         let report = (self.report)(scenario, &self.engine, judgement);
         ProtocolReport { limit: Limit::of(scenario, &self.engine).or(report.limit), ..report }
+    }
+
+    fn columns(&self, scenario: &Scenario) -> Vec<NamedColumn<'static>> {
+        (self.columns)(scenario, &self.engine)
     }
 }
 

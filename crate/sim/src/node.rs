@@ -119,7 +119,7 @@ pub trait Node {
 
     /// The node becomes a Byzantine node, or honest. The adversary changes its messages; this is
     /// for Byzantine nodes that also act differently.
-    fn set_byzantine(&mut self, _byzantine: bool) {}
+    fn set_byzantine(&mut self, _now: Tick, _byzantine: bool) {}
 
     /// A message in the name of this node, for the fault schedule. `None` if the protocol has no
     /// such message, or if the message cannot be forged.

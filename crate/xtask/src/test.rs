@@ -14,7 +14,7 @@ const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
 /// The flags of the command.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Options {
-    /// Adds the lints, the audits, Firefox and WebKit, and counts a skipped test as failed.
+    /// Adds the lints, the audits and two more browsers, and counts a skipped test as failed.
     all: bool,
     /// Tests all cases instead of a sample, the optimised site, and a release.
     long: bool,

@@ -5,7 +5,7 @@ import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
-import { call, parse, run } from './core.js';
+import { parse, run } from './core.js';
 import { markupOf } from './template.js';
 import { plainText } from '../../../www/ui/values.js';
 import { card } from '../../../www/views/details/view.js';
@@ -76,13 +76,14 @@ export function storeAt(text, share = 0.5, change = {}) {
  * @param {State['selection']} selection
  */
 export const inspect = (store, selection) =>
-  markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({}), call));
+  markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({})));
 
 /**
- * @param {{ text: string, wrong?: string }} entry of a story
+ * @param {{ text: string, wrongBefore?: string, wrong?: string }} entry of a story
  * @returns {string}
  */
-export const textOf = ({ text, wrong }) => plainText(sentences(text, wrong));
+export const textOf = ({ text, wrongBefore, wrong }) =>
+  plainText(sentences(text, wrongBefore, wrong));
 
 /**
  * The entries of a run's story, as texts.
@@ -122,3 +123,14 @@ export const sentenceIn = (store) => textOf(sentenceOf(store.state(), store.run(
  */
 export const momentOf = (known, name) =>
   known.family.story(known).find(({ names }) => names?.includes(name))?.tick ?? NaN;
+
+/**
+ * The reason with which Details begins.
+ * @param {Run} run
+ * @param {number} now
+ * @param {number} node
+ */
+export function reasonAt(run, now, node) {
+  const context = /** @type {any} */ ({ state: { ...INITIAL_STATE, now }, run });
+  return plainText(run.family.details.node(context, node).reason ?? '');
+}

@@ -34,12 +34,12 @@ example-three-miners = Drei ehrliche Miner
 example-lottery-forks = Blockchain: zu viele Blöcke
     .text = Die Knoten schürfen Blöcke fast so schnell, wie das Netz sie weitergeben kann. Es gibt
         viele Forks, und fast die Hälfte der Blöcke ist verloren.
-example-slots = Blockchain: zwei Blöcke pro Sekunde
-    .text = Jede Sekunde schürfen zwei Knoten gleichzeitig einen Block. Darum hat die Kette jede
-        Sekunde einen Fork.
 example-blockchain = Eine Blockchain ordnet Zahlungen
     .text = Der Zufall entscheidet, welcher Knoten den nächsten Block schürft. Wenn zwei Knoten
         gleichzeitig schürfen, hat die Kette einen Fork.
+example-lottery-rounds = Wie viele Runden der Lotterie?
+    .text = Ein Client sendet zwei Versionen einer Zahlung an 25 Miner. Wie viele Blöcke dauert es,
+        bis alle dieselbe behalten?
 example-double-spend = Double Spend: Der Händler verliert
     .text = Der Händler liefert die Ware nach zwei Blöcken. Dann veröffentlicht ein Angreifer eine
         längere Kette ohne die Zahlung. Der Händler bekommt kein Geld.

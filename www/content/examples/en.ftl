@@ -33,12 +33,12 @@ example-three-miners = Three honest miners
 example-lottery-forks = Blockchain: too many blocks
     .text = The nodes mine blocks almost as fast as the network can pass them on. There are many
         forks, and almost half of the blocks are lost.
-example-slots = Blockchain: two blocks every second
-    .text = Each second, two nodes mine a block at the same time. So the chain has a fork each
-        second.
 example-blockchain = A blockchain orders payments
     .text = Chance decides which node mines the next block. When two nodes mine at the same time,
         the chain has a fork.
+example-lottery-rounds = How many rounds of the lottery?
+    .text = A client sends two versions of one payment to 25 miners. How many blocks does it take
+        until all keep the same one?
 example-double-spend = Double spend: the merchant loses
     .text = The merchant ships the goods after two blocks. Then an attacker publishes a longer
         chain without the payment. The merchant gets no money.

@@ -1,13 +1,15 @@
 ## Many runs.
 
 runs-question-generals = Wie viele Generäle halten wie viele Verräter aus?
+    .depth = Wie viele Generäle vertragen mit OM({ $m }) wie viele Verräter?
 runs-question-loss = Wie oft einigen sich die Generäle, wenn Boten verloren gehen?
 runs-setting-generals = Generäle
 runs-setting-traitors = Verräter
 runs-setting-depth = Tiefe m, mit 3m + 1 Generälen
 runs-fact-heard_attack = Nachrichten „Angriff“
 runs-fact-heard_retreat = Nachrichten „Rückzug“
-runs-bound-n-3m-1 = mehr als drei Generäle je Verräter
+runs-bound-n-3m-1 = mehr als drei Generäle je Verräter, der vertragen werden soll
+runs-bound-rule-recursive = der Satz gilt nur für die Regel von OM(m)
 runs-bound-m-traitors = höchstens m Verräter bei OM(m)
 
 ## The controls above the stage.
@@ -96,10 +98,11 @@ generals-name-run =
     }
 generals-violation =
     .disagreement =
-        { CAPITALIZE($first) } entscheidet sich für { $one }, aber { $last } für { $other }.
+        { CAPITALIZE($first) } entschied sich für { $one }, aber { $last } für { $other }.
     .not_order =
-        Der loyale Befehlshaber hat { $other } befohlen, aber { $first } entscheidet sich für
+        Der Befehlshaber war loyal und befahl { $other }, aber { $first } entschied sich für
         { $one }.
+    .undecided = { CAPITALIZE($first) } hat sich nicht entschieden.
 generals-world =
     .agreement =
         { $verdict ->
@@ -121,22 +124,22 @@ generals-stage-lie-label =
             [1] plant { $held }
            *[other] hörte { $held }
         }
-generals-event-send = { CAPITALIZE($node) } befiehlt { INFLECT($peer, "dem") }: { $value }.
-    .relay = { CAPITALIZE($node) } sagt { INFLECT($peer, "dem") }: „{ CAPITALIZE($claim) }“.
+generals-event-send = { CAPITALIZE($node) } befahl { INFLECT($peer, "dem") }: { $value }.
+    .relay = { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: „{ CAPITALIZE($claim) }“.
     .named = { event-send.named }
-generals-event-depart = Ein Bote reitet { INFLECT($node, "von") } { INFLECT($peer, "zu") } mit { $value }.
+generals-event-depart = Ein Bote ritt { INFLECT($node, "von") } { INFLECT($peer, "zu") } mit { $value }.
     .false-order =
-        { CAPITALIZE($node) } ist ein Verräter und befiehlt { INFLECT($peer, "dem") }: { $value }.
+        { CAPITALIZE($node) } ist ein Verräter und befahl { INFLECT($peer, "dem") }: { $value }.
     .false-relay =
-        { CAPITALIZE($node) } hat { INFLECT($source, "von") } { $held } gehört, sagt
+        { CAPITALIZE($node) } hat { INFLECT($source, "von") } { $held } gehört, sagte
         { INFLECT($peer, "dem") } aber { $value }.
 generals-event-arrive = { event-arrive }
-    .relay = { CAPITALIZE($node) } hört { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
-generals-event-decide = { CAPITALIZE($node) } entscheidet sich für { $value }.
-    .commander = { CAPITALIZE($node) } wählt { $value }.
-generals-event-cut = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kommt zu spät.
-generals-event-corrupt = { CAPITALIZE($node) } wird zum Verräter.
-generals-event-restore = { CAPITALIZE($node) } wird loyal.
+    .relay = { CAPITALIZE($node) } hörte { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
+generals-event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
+    .commander = { CAPITALIZE($node) } wählte { $value }.
+generals-event-cut = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kam zu spät.
+generals-event-corrupt = { CAPITALIZE($node) } wurde zum Verräter.
+generals-event-restore = { CAPITALIZE($node) } wurde loyal.
 generals-event-lie = { event-lie }
     .false-order = Das ist eine Lüge: Der Befehl ist { $held }.
     .false-relay = Das ist eine Lüge: { CAPITALIZE($sender) } hat { $held } gehört.
@@ -203,9 +206,11 @@ stage-mixed = mehrere Nachrichten, mit beiden Befehlen
     .short = mehrere Nachrichten
 stage-queued = wartet auf den Boten
 stage-returning = reitet zurück
-stage-bricks = 1 Block = { stage-messages }
-    .each = Blöcke: gehörte Nachrichten
-    .deep = Blöcke: Nachrichten, dann Stimmen
+stage-bricks =
+    { $count ->
+        [one] Blöcke: Stimmen
+       *[other] 1 Block = { $count } Stimmen
+    }
 
 worlds-lie = Lüge
 worlds-two-orders = ungleiche Befehle
@@ -282,40 +287,42 @@ generals-story-faulty =
        *[other] sind Verräter.
     }
 generals-story-lie =
-    { CAPITALIZE($node) } lügt: Er hat { INFLECT($source, "von") } { $held } gehört, sagt
-    { INFLECT($peer, "dem") } aber { $value }.
+    { CAPITALIZE($node) } log: Er sollte { $held } weitergeben, sagte { INFLECT($peer, "dem") } aber
+    { $value }.
 generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts }.
+om-story-decided = Die loyalen Generäle ohne den Befehlshaber haben entschieden: { $counts }.
+story-computed = Eine Rechnung zeigt das Ende: { $a } × { $attack }, { $r } × { $retreat }.
 story-generals = Entscheiden die loyalen Generäle am Ende gleich?
     .nobody = Kein loyaler General ist übrig, der entscheidet.
-    .bound =
-        { $m ->
-            [0] Ohne Weitersagen verträgt das Verfahren keinen Verräter.
-           *[other] { $m }-mal Weitersagen verträgt nur { $m } Verräter, unter mindestens { $n } Generälen.
-        }
-    .changed = Wer abgestürzt oder übergelaufen ist, zählt als Verräter.
     .agreed =
-        { $validity ->
-            [held] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber
+        { $commander ->
+            [obeyed] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber
                 befohlen hat.
-            [vacuous] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
-                fehlerhaft.
-           *[other] Die loyalen Generäle entscheiden sich für { $value }.
+            [disobeyed] Nur der Befehlshaber will { $order }. Die anderen loyalen Generäle entscheiden
+                sich für { $value }.
+            [traitor] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber war ein
+                Verräter.
+            [turned] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber wurde im
+                Lauf zum Verräter.
+            [crashed] Die anderen loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
+                ausgefallen.
+           *[none] Die loyalen Generäle entscheiden sich für { $value }.
         }
-story-order = Der Befehlshaber schickt an { $nodes } den Befehl { $value }.
-    .all = Der Befehlshaber befiehlt allen { $value }.
-    .split = Die Befehle sind verschieden.
+story-order = Der Befehlshaber schickte an { $nodes } den Befehl { $value }.
+    .all = Der Befehlshaber befahl allen { $value }.
+    .split = Die Befehle waren verschieden.
 story-relay =
     { $round ->
-        [2] Runde 2: Jeder General sagt den anderen, was ihm der Befehlshaber gesagt hat.
-       *[other] Runde { $round }: Jeder General gibt weiter, was er in der Runde davor gehört hat.
+        [2] Runde 2: Die Generäle sagen einander, was ihnen der Befehlshaber gesagt hat.
+       *[other] Runde { $round }: Die Generäle geben weiter, was sie in der Runde davor gehört haben.
     }
 story-vote =
-    { CAPITALIZE($node) } zählt { $rule ->
+    { CAPITALIZE($node) } zählte { $rule ->
         [flat] jede Nachricht als Stimme
         [order] nur den Befehl
         [deep] den Befehl und für jeden anderen General, was die meisten Berichte über ihn sagen
        *[recursive] den Befehl und eine Stimme für jeden anderen General
     }: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->
-        [true] Das ist ein Gleichstand, also
+        [true] Das war ein Gleichstand, also
        *[false] Also
-    } entscheidet er sich für { $value }.
+    } entschied er sich für { $value }.

@@ -1,13 +1,15 @@
 ## Many runs.
 
 runs-question-generals = How many generals tolerate how many traitors?
+    .depth = How many generals tolerate how many traitors with OM({ $m })?
 runs-question-loss = How often do the generals agree if messengers get lost?
 runs-setting-generals = generals
 runs-setting-traitors = traitors
 runs-setting-depth = depth m, with 3m + 1 generals
 runs-fact-heard_attack = messages “attack”
 runs-fact-heard_retreat = messages “retreat”
-runs-bound-n-3m-1 = more than three generals for each traitor
+runs-bound-n-3m-1 = more than three generals for each traitor to tolerate
+runs-bound-rule-recursive = the theorem is only about the rule of OM(m)
 runs-bound-m-traitors = at most m traitors for OM(m)
 
 ## The controls above the stage.
@@ -96,8 +98,9 @@ generals-name-run =
        *[other] { $faulty } traitors
     }
 generals-violation =
-    .disagreement = { CAPITALIZE($first) } decides to { $one }, but { $last } decides to { $other }.
-    .not_order = The loyal commander ordered { $other }, but { $first } decides to { $one }.
+    .disagreement = { CAPITALIZE($first) } decided to { $one }, but { $last } decided to { $other }.
+    .not_order = The commander was loyal and ordered { $other }, but { $first } decided to { $one }.
+    .undecided = { CAPITALIZE($first) } has not decided.
 generals-world =
     .agreement =
         { $verdict ->
@@ -119,20 +122,20 @@ generals-stage-lie-label =
             [1] plans { $held }
            *[other] heard { $held }
         }
-generals-event-send = { CAPITALIZE($node) } orders { $peer } to { $value }.
-    .relay = { CAPITALIZE($node) } tells { $peer }: “{ CAPITALIZE($claim) }”.
+generals-event-send = { CAPITALIZE($node) } ordered { $peer } to { $value }.
+    .relay = { CAPITALIZE($node) } told { $peer }: “{ CAPITALIZE($claim) }”.
     .named = { event-send.named }
-generals-event-depart = A messenger rides from { $node } to { $peer } with { $value }.
-    .false-order = { CAPITALIZE($node) } is a traitor and orders { $peer } to { $value }.
+generals-event-depart = A messenger set out from { $node } to { $peer } with { $value }.
+    .false-order = { CAPITALIZE($node) } is a traitor and ordered { $peer } to { $value }.
     .false-relay =
-        { CAPITALIZE($node) } heard { $held } from { $source }, but tells { $peer } { $value }.
+        { CAPITALIZE($node) } heard { $held } from { $source }, but told { $peer } { $value }.
 generals-event-arrive = { event-arrive }
-    .relay = { CAPITALIZE($node) } hears from { $peer }: “{ CAPITALIZE($claim) }”.
-generals-event-decide = { CAPITALIZE($node) } decides to { $value }.
-    .commander = { CAPITALIZE($node) } chooses { $value }.
-generals-event-cut = The message from { $node } to { $peer } comes too late.
-generals-event-corrupt = { CAPITALIZE($node) } becomes a traitor.
-generals-event-restore = { CAPITALIZE($node) } becomes loyal.
+    .relay = { CAPITALIZE($node) } heard from { $peer }: “{ CAPITALIZE($claim) }”.
+generals-event-decide = { CAPITALIZE($node) } decided to { $value }.
+    .commander = { CAPITALIZE($node) } chose { $value }.
+generals-event-cut = The message from { $node } to { $peer } came too late.
+generals-event-corrupt = { CAPITALIZE($node) } became a traitor.
+generals-event-restore = { CAPITALIZE($node) } became loyal.
 generals-event-lie = { event-lie }
     .false-order = This is a lie: the order is { $held }.
     .false-relay = This is a lie: { $sender } heard { $held }.
@@ -201,9 +204,11 @@ stage-mixed = several messages, with both orders
     .short = several messages
 stage-queued = waits for the messenger
 stage-returning = rides back
-stage-bricks = 1 block = { stage-messages }
-    .each = blocks: messages heard
-    .deep = blocks: messages heard, then votes
+stage-bricks =
+    { $count ->
+        [one] blocks: votes
+       *[other] 1 block = { $count } votes
+    }
 
 ## Worlds and the inbox
 
@@ -289,40 +294,36 @@ generals-story-faulty =
        *[other] are traitors.
     }
 generals-story-lie =
-    { CAPITALIZE($node) } lies: it heard { $held } from { $source }, but tells { $peer } { $value }.
+    { CAPITALIZE($node) } lied: it had to pass on { $held }, but told { $peer } { $value }.
 generals-story-decided = The loyal generals have decided: { $counts }.
+om-story-decided = The loyal generals, without the commander, have decided: { $counts }.
+story-computed = A calculation shows the end: { $a } × { $attack }, { $r } × { $retreat }.
 story-generals = Watch whether the loyal generals decide the same.
     .nobody = No loyal general is left to decide.
-    .bound =
-        { $m ->
-            [0] Without passing on, no traitor is tolerated.
-            [one] Passing on once tolerates only 1 traitor, among at least 4 generals.
-           *[other]
-                Passing on { $m } times tolerates only { $m } traitors, among at least { $n }
-                generals.
-        }
-    .changed = Whoever has crashed or changed sides counts as a traitor.
     .agreed =
-        { $validity ->
-            [held] The loyal generals decide to { $value }, as the commander ordered.
-            [vacuous] The loyal generals decide to { $value }. The commander is faulty.
-           *[other] The loyal generals decide to { $value }.
+        { $commander ->
+            [obeyed] The loyal generals decide to { $value }, as the commander ordered.
+            [disobeyed] Only the commander wants to { $order }. The other loyal generals decide to { $value }.
+            [traitor] The loyal generals decide to { $value }. The commander was a traitor.
+            [turned] The loyal generals decide to { $value }. The commander became a traitor during the run.
+            [crashed] The other loyal generals decide to { $value }. The commander has crashed.
+           *[none] The loyal generals decide to { $value }.
         }
-story-order = The commander orders { $nodes } to { $value }.
-    .all = The commander orders all to { $value }.
-    .split = The orders differ.
+story-order = The commander ordered { $nodes } to { $value }.
+    .all = The commander ordered all to { $value }.
+    .split = The orders differed.
 story-relay =
     { $round ->
-        [2] Round 2: each general tells the others what the commander told it.
-       *[other] Round { $round }: each general passes on what it heard in the round before.
+        [2] Round 2: the generals tell each other what the commander told them.
+       *[other] Round { $round }: the generals pass on what they heard in the round before.
     }
 story-vote =
-    { CAPITALIZE($node) } counts { $rule ->
+    { CAPITALIZE($node) } counted { $rule ->
         [flat] every message as a vote
         [order] only the order
         [deep] the order and, for each other general, what most reports say of that one
        *[recursive] the order and one vote for each other general
     }: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->
-        [true] That is a tie, so it
+        [true] That was a tie, so it
        *[false] So it
-    } decides to { $value }.
+    } decided to { $value }.

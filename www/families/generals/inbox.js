@@ -7,7 +7,8 @@ import { capitalize, t, tFor } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { coloredText, markedValue } from '../../ui/values.js';
-import { COMMANDER, isFlat, isOral, reportOf } from './orders.js';
+import { COMMANDER, isFlat, isOral } from './orders.js';
+import { votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
@@ -44,36 +45,22 @@ export function inboxTable(run, tick, node) {
   const { header, events, messages } = run.trace;
   if (header.n > GENERALS_MAX) return nothing;
   const arrived = Array.from(run.index.arrivals(tick, node), (event) => events.message[event]);
+  const votes = votesOf(run.trace).list(tick, node);
   const senders = header.settings.m === '0' ? [COMMANDER] : [...Array(header.n).keys()];
   const traitor = html`${icons.mask}<span class="unseen">, ${tFor(header, 'stage-byzantine')}</span>`;
   /** @param {number} from */
   function row(from) {
-    const id = arrived.find((one) => messages.from[one] === from) ?? -1;
+    const vote = votes.find((one) => one.from === from);
+    const id = vote?.isMissing ? -1 : (arrived.find((one) => messages.from[one] === from) ?? -1);
     const isTraitor = run.index.faults.byzantine(tick, from);
-    const isMissing = id < 0 && run.index.decision(tick, node) !== null;
+    const isMissing = vote?.isMissing ?? (isFlat(run) && run.index.decision(tick, node) !== null);
     const how = { isWord: true, isLie: id >= 0 && run.index.isLie(id) };
     return html`<tr data-message=${id < 0 ? nothing : id}>
       <th scope="row" class=${isTraitor ? 'inbox-traitor' : ''}
         >${capitalize(nodeNamesOf(header).name(from))}${isTraitor ? traitor : nothing}</th>
-      <td>${isMissing ? t('stage-missing.short') : valueChip(header.values[messages.value[id]], how)}</td></tr>`;
+      <td>${isMissing ? t('stage-missing.short') : valueChip(header.values[vote?.value ?? -1], how)}</td></tr>`;
   }
   return html`<table><tbody>${senders.filter((from) => from !== node).map(row)}</tbody></table>`;
-}
-
-/**
- * The votes that a general counts: its messages so far, and after its decision the votes behind
- * it.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- * @returns {number[]} by value
- */
-function votesOf(run, tick, node) {
-  const hasDecided = run.index.decision(tick, node) !== null;
-  const counted = hasDecided && !isFlat(run) && reportOf(run).votes?.[node];
-  if (counted) return counted;
-  const areVotes = isFlat(run) || Number(run.trace.header.settings.m) < 2;
-  return areVotes ? run.index.heard(tick, node) : [];
 }
 
 /**
@@ -84,9 +71,9 @@ function votesOf(run, tick, node) {
  */
 export function resultLine(run, tick, node) {
   const { header } = run.trace;
-  const [r, a] = votesOf(run, tick, node);
+  const [r, a] = votesOf(run.trace).tally(tick, node);
   const [attack, retreat] = ['a', 'r'].map((value) => markedValue(header, value));
-  const votes = a === undefined ? '' : t('inbox-votes', { a, r, attack, retreat });
+  const votes = t('inbox-votes', { a, r, attack, retreat });
   const decision = header.values[run.index.decision(tick, node) ?? -1];
   return html`<p class="inbox-total"><span>${coloredText(votes)}</span>
     <span>${decision && a === r ? t('inbox-so.tie') : nothing}

@@ -1,6 +1,7 @@
 // The generals: oral messages, OM(m), and the two generals.
 
 import { describeValues } from '../../views/stage/frame.js';
+import { resultWithoutRun } from './camps/result.js';
 import { camps } from './camps/skin.js';
 import { controls } from './controls.js';
 import { details } from './details.js';
@@ -39,6 +40,7 @@ export default {
   beside: ({ lesson, preview }) =>
     lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
   world,
+  resultWithoutRun,
   // The armies march.
   epilogue: 0.25,
 };

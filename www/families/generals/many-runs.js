@@ -9,7 +9,7 @@ import { t } from '../../i18n/index.js';
  * @param {Valid} valid
  * @returns {ManyRuns}
  */
-export function manyRuns({ m }) {
+export function manyRuns({ n, m, faulty }) {
   /** @type {Axis} */
   const loss = {
     key: 'loss',
@@ -27,8 +27,11 @@ export function manyRuns({ m }) {
       runs: 100,
     };
   }
+  // By default, m follows the number of traitors.
+  const hasOwnDepth = m !== Math.max(0, Math.min(faulty.length, n - 2));
   return {
-    question: t('runs-question-generals'),
+    question: t(hasOwnDepth ? 'runs-question-generals.depth' : 'runs-question-generals', { m }),
+    fixed: hasOwnDepth ? { m } : {},
     first: { show: 'all=held', keys: ['n', 't'] },
     measures: ['messages', 'heard_attack', 'heard_retreat'],
     axes: [

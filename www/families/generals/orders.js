@@ -31,7 +31,8 @@ const directOrders = memoizeWeak((/** @type {Trace} */ trace) => {
   const orders = byKind(trace)
     .messages('arrive')
     .filter((id) => round[id] === 1);
-  return new Map(Array.from(orders, (id) => [to[id], id]));
+  // The first order counts.
+  return new Map(Array.from(orders.toReversed(), (id) => [to[id], id]));
 });
 
 /**

@@ -6,21 +6,11 @@ import { LISTED_MAX, namesIn, nodeName, nodesText } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import { liesText, programReason, votesText } from '../../views/details/reason.js';
 import { COMMANDER, isFlat, isOral, orderHeld, reportOf } from './orders.js';
+import { votesOf } from './votes.js';
 
-/** @import { Header, ReportTree } from '../../pkg/types.js' */
+/** @import { Header } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Context } from '../../views/details/parts.js' */
-
-/** How the core's tree writes a report that has never come. */
-const SILENCE = 's';
-
-/**
- * @param {ReportTree} tree
- * @param {string} symbol
- * @returns {number} how many reports have it
- */
-const countIn = ({ levels }, symbol) =>
-  levels.reduce((sum, { heard }) => sum + heard.split(symbol).length - 1, 0);
 
 /**
  * Such as "the commander and the branches 1 and 5".
@@ -37,21 +27,21 @@ function branchesText(header, ids) {
 
 /**
  * The votes of OM(m): the commander's order, and one for each other lieutenant.
- * @param {Header} header
- * @param {ReportTree} tree
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
  */
-function recursiveCount(header, tree) {
-  const [order, reports] = tree.levels;
-  const isDeep = tree.levels.length > 2;
-  const letters = order.heard + ((isDeep ? reports.answer : reports?.heard) ?? '');
-  const votes = [COMMANDER, ...(reports?.from ?? [])].map((from, i) => ({
-    from,
-    value: header.values.indexOf(letters[i]),
-  }));
-  const silent = votes.filter((_, i) => letters[i] === SILENCE).map(({ from }) => from);
-  const given = votes.filter((_, i) => letters[i] !== SILENCE);
+function recursiveTexts({ trace, index }, tick, node) {
+  const { header, events } = trace;
+  const isDeep = Number(header.settings.m) > 1;
+  const votes = votesOf(trace).list(tick, node);
+  const silent = votes.filter(({ isMissing }) => isMissing).map(({ from }) => from);
+  const given = votes.filter(({ isMissing }) => !isMissing);
   const said = votesText(header, given, isDeep ? branchesText : nodesText);
-  const missing = countIn(tree, SILENCE) - silent.length;
+  const silences = index
+    .nodeEvents(node, 0, tick)
+    .filter((event) => header.kinds[events.kind[event]] === 'silence');
+  const missing = silences.length - silent.length;
   const text = sentences(
     said && `${capitalize(said)}.`,
     silent.length > 0 &&
@@ -61,39 +51,29 @@ function recursiveCount(header, tree) {
     isDeep && t('reason-om.branch'),
     missing > 0 && t('reason-om.missing', { count: missing }),
   );
-  return { text, remark, a: order.attack[0], r: order.retreat[0] };
+  return { text, remark };
 }
 
 /**
- * The votes where each message is one.
- * @param {ReportTree} tree
- */
-const flatCount = (tree) => ({
-  text: t('reason-om.flat'),
-  remark: '',
-  a: countIn(tree, 'a'),
-  r: countIn(tree, 'r'),
-});
-
-/**
  * @param {Run} run
- * @param {ReportTree} tree of a lieutenant who has decided
+ * @param {number} tick of the decision
+ * @param {number} node
  */
-function decisionReason(run, tree) {
-  const { header } = run.trace;
-  const { text, remark, a, r } = isFlat(run) ? flatCount(tree) : recursiveCount(header, tree);
+function decisionReason(run, tick, node) {
+  const { header, events, messages } = run.trace;
+  const recursive = isFlat(run) ? null : recursiveTexts(run, tick, node);
+  const [r, a] = votesOf(run.trace).tally(tick, node);
   const [attack, retreat] = ['a', 'r'].map((letter) => markedValue(header, letter));
-  const value = run.index.decision(tree.tick, tree.node);
-  const hasOrder = tree.levels[0].heard !== SILENCE;
+  const received = Array.from(run.index.arrivals(tick, node), (event) => events.message[event]);
+  const hasOrder = received.some((id) => messages.round[id] === 1);
   const followsOrder = isFlat(run) && header.settings.tie === 'first' && hasOrder;
-  const received = tree.levels.flatMap(({ message }) => message).filter((id) => id !== null);
   return sentences(
-    text,
+    recursive?.text ?? t('reason-om.flat'),
     t('reason-om.votes', { a, r, attack, retreat }),
     a === r && t(followsOrder ? 'reason-om.tie-order' : 'reason-om.tie'),
-    t('reason-so', { value: valueText(header, value) }),
+    t('reason-so', { value: valueText(header, run.index.decision(tick, node)) }),
     liesText(run, received),
-    remark,
+    recursive?.remark,
   );
 }
 
@@ -101,17 +81,14 @@ function decisionReason(run, tree) {
  * @param {Context} context
  * @param {number} node
  */
-function oralReason({ state, run, ask }, node) {
+function oralReason({ state, run }, node) {
   const { trace, index } = run;
   if (node === COMMANDER) {
     const value = markedValue(trace.header, reportOf(run).order ?? null);
     return t('reason-om.commander', { value });
   }
   const tick = index.decidedAt(node);
-  if (tick !== null && tick <= state.now) {
-    const tree = ask({ report_tree: { tick, node } });
-    return tree?.node === node ? decisionReason(run, tree) : '';
-  }
+  if (tick !== null && tick <= state.now) return decisionReason(run, tick, node);
   const order = orderHeld(run, state.now, node);
   return sentences(
     order !== null && t('reason-om.order', { value: valueText(trace.header, order) }),

@@ -15,6 +15,7 @@ import {
 } from '../../views/story/decisions.js';
 import { participantsText, tell } from '../../views/story/entries.js';
 import { COMMANDER, isFlat, isOral, reportOf } from './orders.js';
+import { votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
@@ -33,11 +34,12 @@ export const story = memoizeWeak((/** @type {Run} */ run) =>
  */
 function oralEntries(run) {
   const { messages } = run.trace;
-  const relays = run.index.roundBands().filter(({ round }) => round > 1);
+  const relays = run.index.roundBands().filter(({ round, from, to }) => round > 1 && from < to);
   const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
   return [
     ...orderEntries(run),
-    ...relays.map(({ round, earliest }) => ({ tick: earliest, text: t('story-relay', { round }) })),
+    // Some generals are ahead. A round is told when the one before it is over for all.
+    ...relays.map(({ round, from }) => ({ tick: from + 1, text: t('story-relay', { round }) })),
     ...lieEntries(run, falseRelays),
     ...silenceEntries(run),
     ...decisionEntries(run, generalsDecisions(run), (event) => voteText(run, event)),
@@ -63,7 +65,7 @@ function orderEntries(run) {
     .filter((id) => messages.round[id] === 1 && !run.index.faults.isExtra(id));
   if (orders.length === 0) return [];
   const lie = orders.find(run.index.isLie);
-  const isFaulty = header.byzantine.includes(COMMANDER);
+  const isFaulty = run.index.faults.byzantine(0, COMMANDER);
   // Of a loyal commander's order that is changed on its way, the fault tells.
   const said = isFaulty ? messages.value : messages.held;
   const texts = Array.from(
@@ -91,9 +93,7 @@ function orderEntries(run) {
 function voteText(run, event) {
   const { header, events } = run.trace;
   const node = events.node[event];
-  const [retreat, attack] = isFlat(run)
-    ? ['r', 'a'].map((one) => run.index.heard(events.time[event], node)[header.values.indexOf(one)])
-    : (reportOf(run).votes?.[node] ?? []);
+  const [retreat, attack] = votesOf(run.trace).tally(events.time[event], node);
   return t('story-vote', {
     node: nodeNamesOf(header).name(node),
     rule: isFlat(run) ? 'flat' : (['order', 'recursive'][Number(header.settings.m)] ?? 'deep'),
@@ -112,22 +112,26 @@ function endText(run) {
   const { decisions, verdict } = run.report;
   const loyal = decisions.filter((_, node) => node !== COMMANDER && !header.faulty.includes(node));
   if (loyal.length === 0) return t('story-generals.nobody');
-  // Only in OM(m) does validity mean obedience.
-  const validity = isOral(run) ? verdict.validity : 'other';
   const isAgreed = verdict.agreement === 'held' && verdict.termination === 'held';
-  const value = markedValue(header, loyal[0]);
-  const m = Number(header.settings.m);
-  // Theorem 1 of Lamport, Shostak and Pease does not apply.
-  const isBeyondBound =
-    isOral(run) && !isFlat(run) && (header.faulty.length > m || header.n <= 3 * m);
-  const isExplained = isBeyondBound && run.report.violations.length > 0;
-  return sentences(
-    isAgreed
-      ? t('story-generals.agreed', { value, validity })
-      : decidedText(run, generalsDecisions(run)),
-    isExplained && t('story-generals.bound', { m, n: 3 * m + 1 }),
-    isExplained && header.faulty.length > header.byzantine.length && t('story-generals.changed'),
-  );
+  if (!isAgreed) return decidedText(run, generalsDecisions(run));
+  return t('story-generals.agreed', {
+    commander: isOral(run) ? commanderOf(run, loyal[0]) : 'none',
+    value: markedValue(header, loyal[0]),
+    order: markedValue(header, reportOf(run).order ?? null),
+  });
+}
+
+/**
+ * What the last sentence says of the commander.
+ * @param {Run} run
+ * @param {string | null} decision of the loyal lieutenants
+ */
+function commanderOf(run, decision) {
+  const { byzantine, faulty } = run.trace.header;
+  if (byzantine.includes(COMMANDER)) return 'traitor';
+  if (run.index.faults.everFaulty(COMMANDER)) return 'turned';
+  if (faulty.includes(COMMANDER)) return 'crashed';
+  return decision === reportOf(run).order ? 'obeyed' : 'disobeyed';
 }
 
 /**

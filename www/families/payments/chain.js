@@ -2,16 +2,17 @@
 // deep a payment is. A block is named by its position in the order of mining.
 // The genesis block is in no table and has the position -1.
 
-import { upperBound, groupItems, groupBy, lastUpTo } from '../../trace/binary-search.js';
+import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { EventsByKind } from '../../trace/events-by-kind.js' */
 
 /** The position of the genesis block, which is also its id in the tables. */
 export const GENESIS = -1;
 export const GENESIS_ID = 2 ** 32 - 2;
+/** Why the chain of a miner has changed, by the core's number. */
+const CAUSES = /** @type {const} */ (['unchanged', 'extended', 'longer', 'tie', 'published']);
 
 /**
  * @typedef {Object} Block
@@ -30,8 +31,9 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @typedef {{block: number, value: number, depth: number}} Depth
  */
 /**
- * @typedef {{tick: number, node: number, left: number}} Reorganisation  how many blocks
- *   of its chain a node replaced
+ * A node has changed from the chain that ends in `old` to that of `head`, and gave up `left` blocks.
+ * @typedef {{tick: number, node: number, old: number, head: number, left: number,
+ *   cause: (typeof CAUSES)[number]}} Reorganisation
  */
 /**
  * @typedef {Object} Chain
@@ -39,9 +41,9 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @property {(tick: number) => number} minedBy  the number of blocks mined up to the tick
  * @property {(id: number) => number | null} positionOf  the position of a block, by its id
  * @property {(tick: number, node: number) => number} head  the last block of the chain of a node
- * @property {(node: number) => Uint32Array} headEvents  the events that changed it
- * @property {(tick: number) => number} best  the last block of the chain that most nodes have;
- *   among equals, the highest
+ * @property {(tick: number, node: number) => number} tipRow  its row in the table `tips`, or -1
+ * @property {(tick: number) => number} best  the last block of the chain that most correct nodes
+ *   have; among equals, the highest
  * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
  *   `head` contains a block
  * @property {(position: number) => number} heightOf  of the genesis block too
@@ -53,28 +55,25 @@ export const GENESIS_ID = 2 ** 32 - 2;
 
 /**
  * @param {Trace} trace
- * @param {EventsByKind} kinds
  * @returns {Chain | null}  null if nobody mines
  */
-export function chainOf(trace, kinds) {
-  const { header, events } = trace;
-  // The chain of a node changes when it grows or when blocks are replaced; one kind of event says
-  // which.
-  const headList = kinds.events('head', 'reorganise');
-  if (tablesOf(trace).blocks.length === 0 && headList.length === 0) return null;
-  const nodeCount = header.n - header.clients;
+export function chainOf(trace) {
+  const { header } = trace;
+  const { tips, blocks: table } = tablesOf(trace);
+  if (table.length === 0) return null;
+  const miners = [...Array(header.n - header.clients).keys()];
+  const correct = miners.filter((node) => !header.faulty.includes(node));
   const { blocks, roots, positions } = growTree(trace);
   const within = ancestry(blocks, roots);
-  const byNode = groupItems(headList, events.node, header.n);
-  const headAt = (/** @type {number} */ event) => positions.get(events.about[event]) ?? GENESIS;
+  const rows = rowsByNode(tips, header.n);
+  const headIn = (/** @type {number} */ row) => positions.get(tips.head[row]) ?? GENESIS;
+  /** @type {Chain['tipRow']} */
+  const tipRow = (tick, node) => lastUpTo(rows, node, tips.tick, tick) ?? -1;
   /** @type {Chain['head']} */
-  const head = (tick, node) => {
-    const event = lastUpTo(byNode, node, events.time, tick);
-    return event === undefined ? GENESIS : headAt(event);
-  };
+  const head = (tick, node) => headIn(tipRow(tick, node));
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
   const heads = (/** @type {number} */ tick) =>
-    groupBy(Array(nodeCount).keys(), (node) => head(tick, node));
+    groupBy(correct.length > 0 ? correct : miners, (node) => head(tick, node));
   const best = memoizeLast((/** @type {number} */ tick) => mostOf(heads(tick), heightOf));
   const ticks = blocks.map((block) => block.tick);
   const minedBy = (/** @type {number} */ tick) => upperBound(ticks, tick);
@@ -88,17 +87,24 @@ export function chainOf(trace, kinds) {
     within,
     minedBy,
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
-    headEvents: (node) => byNode.items.subarray(byNode.start[node], byNode.start[node + 1]),
+    tipRow,
     placements: paid,
     depthIn: (payment, end) => {
       const found = paid(payment).find(({ block }) => within(block, end));
       return found ? { ...found, depth: heightOf(end) - heightOf(found.block) + 1 } : null;
     },
-    reorganisations: Array.from(kinds.events('reorganise'), (event) => ({
-      tick: events.time[event],
-      node: events.node[event],
-      left: events.round[event],
-    })),
+    reorganisations: Array.from(
+      rows.items.filter((row) => tips.replaced[row] > 0),
+      (row) => ({
+        tick: tips.tick[row],
+        node: tips.node[row],
+        // The rows of a node follow each other.
+        old: headIn(row - 1),
+        head: headIn(row),
+        left: tips.replaced[row],
+        cause: CAUSES[tips.cause[row]],
+      }),
+    ).sort((a, b) => a.tick - b.tick),
   };
 }
 

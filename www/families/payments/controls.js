@@ -85,7 +85,9 @@ function lotteryControls(valid) {
   return [
     { ...miners, label: t('control-miners') },
     attackerControl(valid),
-    ...(hasAttacker ? [{ ...power, value: attackerPower(valid) }] : []),
+    ...(hasAttacker && valid.values.draw !== 'normal'
+      ? [{ ...power, value: attackerPower(valid) }]
+      : []),
     blockTime,
     hasAttacker && valid.values.strategy === 'private' ? confirmations : delayControl(valid),
   ];

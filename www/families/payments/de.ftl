@@ -2,10 +2,12 @@
 
 runs-question-gossip = Wie lange dauert es, bis der letzte Knoten es gehört hat?
 runs-question-forks = Wie viele Blöcke verwaisen, wenn das Netz langsam ist?
+runs-question-settled = Wie viele Blöcke dauert es, bis alle eine Version einer Zahlung behalten?
 runs-question-attacker = Wann lohnt sich der Angriff? Wo die Punkte über der gestrichelten Linie liegen.
 runs-question-merchant = Wie oft verliert der Händler sein Geld?
 runs-honest = wenn er ehrlich wäre
 runs-setting-power = Leistung des Angreifers
+runs-setting-block-time = Zeit für einen Block
 runs-setting-confirmations = Bestätigungen
 runs-fact-faulty_blocks = Blöcke des Angreifers von 100
 runs-fact-stale = verwaiste Blöcke
@@ -13,10 +15,11 @@ runs-fact-forks = Forks
 runs-fact-shipped_lost = ohne Zahlung gelieferte Ware
     .is-0 = der Händler verliert nicht
     .is-1 = der Händler verliert
+    .is-open = das Rennen wurde abgebrochen
+runs-fact-settled_blocks = Blöcke, bis alle eine Version behalten
 runs-fact-last_heard_ms = ms bis zum letzten Knoten
 runs-fact-coverage_pm = erhaltene Zahlungen, Promille
 runs-fact-tampered_pm = gefälschte Versionen, Promille
-runs-bound-block_gap-10-delay = mindestens zehn Verzögerungen zwischen zwei Blöcken
 runs-formula-rosenfeld = Formel von Rosenfeld
     .note =
         Rosenfeld (2014). Wie in diesen Läufen beginnt der Angreifer mit einem Block Vorsprung und
@@ -43,27 +46,27 @@ control-confirmations = Bestätigungen
 
 ## These replace sentences of the same id without “payments-”.
 
-payments-event-send = { CAPITALIZE($node) } sendet { $message } an { $peer }.
-    .pong = { CAPITALIZE($node) } antwortet auf den Ping von { $peer }.
-    .bye = { CAPITALIZE($node) } verabschiedet sich von { $peer }.
-    .item = { CAPITALIZE($node) } gibt { $value } an { $peer } weiter.
+payments-event-send = { CAPITALIZE($node) } sendete { $message } an { $peer }.
+    .pong = { CAPITALIZE($node) } antwortete auf den Ping von { $peer }.
+    .bye = { CAPITALIZE($node) } verabschiedete sich von { $peer }.
+    .item = { CAPITALIZE($node) } gab { $value } an { $peer } weiter.
     .known =
         { $count ->
-            [0] { CAPITALIZE($node) } sagt { $peer }, dass er keine Zahlungen hat.
+            [0] { CAPITALIZE($node) } sagte { $peer }, dass er keine Zahlungen hat.
            *[other]
-                { CAPITALIZE($node) } sendet { $peer } eine Liste der { event-payments }, die er
+                { CAPITALIZE($node) } sendete { $peer } eine Liste der { event-payments }, die er
                 hat.
         }
-    .request = { CAPITALIZE($node) } bittet { $peer } um { event-payments }.
-    .response = { CAPITALIZE($node) } antwortet { $peer } mit { event-payments }.
-    .block = { CAPITALIZE($node) } gibt { $block } an { $peer } weiter.
-    .block_request = { CAPITALIZE($node) } bittet { $peer } um { $block }.
-payments-event-arrive = { CAPITALIZE($message) } von { $peer } kommt bei { $node } an.
-payments-event-miss = { CAPITALIZE($node) } ist offline und verpasst { $message } von { $peer }.
-payments-event-reject = { CAPITALIZE($node) } lehnt { $message } von { $peer } als ungültig ab.
-payments-event-withhold = { CAPITALIZE($node) } müsste { $peer } { $message } senden, sendet aber nichts.
+    .request = { CAPITALIZE($node) } bat { $peer } um { event-payments }.
+    .response = { CAPITALIZE($node) } antwortete { $peer } mit { event-payments }.
+    .block = { CAPITALIZE($node) } gab { $block } an { $peer } weiter.
+    .block_request = { CAPITALIZE($node) } bat { $peer } um { $block }.
+payments-event-arrive = { CAPITALIZE($message) } von { $peer } kam bei { $node } an.
+payments-event-miss = { CAPITALIZE($node) } war offline und verpasste { $message } von { $peer }.
+payments-event-reject = { CAPITALIZE($node) } lehnte { $message } von { $peer } als ungültig ab.
+payments-event-withhold = { CAPITALIZE($node) } sollte { $peer } { $message } senden, sendete aber nichts.
 payments-event-lie = Diese Nachricht ist gefälscht.
-payments-event-decide = { CAPITALIZE($node) } hört auf.
+payments-event-decide = { CAPITALIZE($node) } hörte auf.
 payments-event-message = { event-message }
     .hello = ein Hello
     .ping = ein Ping
@@ -82,40 +85,40 @@ payments-event-message = { event-message }
     .block_request = eine Bitte um { $block }
 payments-event-handle =
     { $waited ->
-        [none] { CAPITALIZE($node) } liest { $message } von { $peer }.
+        [none] { CAPITALIZE($node) } las { $message } von { $peer }.
        *[other]
-            { CAPITALIZE($node) } liest { $message } von { $peer }, { $waited } nach der Ankunft.
+            { CAPITALIZE($node) } las { $message } von { $peer }, { $waited } nach der Ankunft.
     }
 payments-event-refuse =
-    { CAPITALIZE($node) } ist nicht mit { INFLECT($peer, "dem") } verbunden und ignoriert
+    { CAPITALIZE($node) } war nicht mit { INFLECT($peer, "dem") } verbunden und ignorierte
     { $message }.
-payments-event-link = { CAPITALIZE($node) } verbindet sich mit { $peer }.
-payments-event-unlink = { CAPITALIZE($node) } beendet die Verbindung zu { $peer }.
+payments-event-link = { CAPITALIZE($node) } verband sich mit { $peer }.
+payments-event-unlink = { CAPITALIZE($node) } beendete die Verbindung zu { $peer }.
 payments-event-produce =
     { $amountA ->
-        [0] { CAPITALIZE($node) } macht Zahlung { $payment }.
-       *[other] { CAPITALIZE($node) } macht Zahlung { $payment } und zahlt { $amountA }.
+        [0] { CAPITALIZE($node) } machte Zahlung { $payment }.
+       *[other] { CAPITALIZE($node) } machte Zahlung { $payment } und zahlte { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } betrügt: Er sendet Zahlung { $payment } in zwei Versionen. Version { $a }
+        { CAPITALIZE($node) } betrog: Er sendete Zahlung { $payment } in zwei Versionen. Version { $a }
         zahlt { $amountA }, Version { $b } zahlt { $amountB }.
-payments-event-skip = { CAPITALIZE($node) } zahlt nicht, weil er zu wenig Geld hat.
-payments-event-store = { CAPITALIZE($node) } behält { $value } von { $peer }.
-    .alone = { CAPITALIZE($node) } behält { $value }.
-payments-event-mine = { CAPITALIZE($node) } schürft { $block }.
-payments-event-head = Die Kette von { $node } endet jetzt mit { $block }.
+payments-event-skip = { CAPITALIZE($node) } zahlte nicht, weil er zu wenig Geld hatte.
+payments-event-store = { CAPITALIZE($node) } behielt { $value } von { $peer }.
+    .alone = { CAPITALIZE($node) } behielt { $value }.
+payments-event-mine = { CAPITALIZE($node) } schürfte { $block }.
+payments-event-head = Die Kette von { $node } endete dann mit { $block }.
 payments-event-reorganise =
-    { CAPITALIZE($node) } wechselt zu einer längeren Kette. { $round ->
+    { CAPITALIZE($node) } wechselte zu einer anderen Kette. { $round ->
         [one] 1 Block seiner alten Kette zählt nicht mehr.
        *[other] { $round } Blöcke seiner alten Kette zählen nicht mehr.
     }
 payments-event-confirm =
-    Für { $node } ist { $value } nach { $round } { $round ->
+    Für { $node } wurde { $value } nach { $round } { $round ->
         [one] Bestätigung
        *[other] Bestätigungen
     } endgültig.
-payments-event-reverse = Für { $node } war { $value } endgültig, aber jetzt wird sie rückgängig gemacht.
-payments-event-ship = Der Händler ({ $node }) liefert die Ware für { $value }.
+payments-event-reverse = Für { $node } war { $value } endgültig, aber dann wurde sie rückgängig gemacht.
+payments-event-ship = Der Händler ({ $node }) lieferte die Ware für { $value }.
 payments-view-diagram = Zahlungen
 
 ## Sentences that only payments have.
@@ -292,6 +295,7 @@ blocks-miner =
         [true] seinem geheimen Block { $height }
        *[false] Block { $height }
     }
+    .relay = gibt seine Rechenleistung dem Pool und leitet Blöcke nur weiter
 blocks-public = Öffentliche Kette
     .note = Alle sehen sie. Die längste Kette zählt.
 blocks-secret = Geheime Kette
@@ -301,13 +305,13 @@ blocks-attacker = Die Blöcke des Angreifers
     .note = Er schürft heimlich und veröffentlicht später.
 blocks-split =
     { $count ->
-        [one] Netz geteilt: Knoten { $nodes } hört die anderen nicht
-       *[other] Netz geteilt: Die Knoten { $nodes } hören die anderen nicht
+        [one] Netz geteilt: Miner { $nodes } hört die anderen nicht
+       *[other] Netz geteilt: Die Miner { $nodes } hören die anderen nicht
     }
     .over =
         { $count ->
-            [one] Knoten { $nodes } war getrennt und ist wieder verbunden
-           *[other] Die Knoten { $nodes } waren getrennt und sind wieder verbunden
+            [one] Miner { $nodes } war getrennt und ist wieder verbunden
+           *[other] Die Miner { $nodes } waren getrennt und sind wieder verbunden
         }
 blocks-race =
     .equal = Gleich lang
@@ -427,7 +431,7 @@ reason-chain =
     .longer =
         Bei { $time } bekam er eine längere Kette, mit { $height } Blöcken statt { $old }. Sie endete
         mit einem Block von { $miner }. Dafür gab er { reason-replaced } auf.
-    .as-long =
+    .tie =
         Bei { $time } wechselte er zu einer gleich langen Kette, die mit einem Block von { $miner }
         endete. Manche Miner tun das bei Gleichstand. Dafür gab er { reason-replaced } auf.
     .behind =
@@ -436,6 +440,9 @@ reason-chain =
     .fork =
         Andere Miner haben eine andere Kette, die { reason-blocks } hat und damit nicht länger
         ist.
+    .relay = Er leitet Blöcke nur weiter. Seine Rechenleistung gehört seinem Pool.
+    .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $height }.
+    .picked = Er schürft noch auf Block { $height }, den er zu Beginn des Wartens wählte.
 reason-blocks =
     { $height ->
         [one] 1 Block
@@ -466,10 +473,10 @@ story-gossip = Jeder behält die Version einer Zahlung, die er zuerst bekommt, u
         { $count ->
             [0] Es gab keine Zahlungen.
            *[other]
-                Die korrekten Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
+                Die { story-honest }en Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
                 { $agreed } von { event-payments } einig.
         }
-story-spread = Zahlung { $payment } hat { $count } von { $n } Knoten erreicht: { $counts }.
+story-spread = Zahlung { $payment } hatte { $count } von { $n } Knoten erreicht: { $counts }.
 
 lottery-node-name = Miner { $name }
 lottery-node-list = die Miner { $list }
@@ -480,10 +487,26 @@ lottery-story-faulty =
         [one] ist der Angreifer.
        *[other] sind der Angreifer.
     }
+lottery-name-run =
+    { $algorithm }: { $n } Miner{ $faulty ->
+        [0] { "" }
+       *[other] , mit einem Angreifer
+    }
+lottery-stage-byzantine = Angreifer
+lottery-details-role =
+    .faulty = Angreifer
+lottery-reason-faulty = Der Angreifer steuert ihn.
+lottery-event-corrupt = Der Angreifer übernahm { $node }.
+lottery-fault-edited =
+    .corrupt = Der Angreifer übernimmt { $node }
+lottery-fault-make-now =
+    .faulty = Jetzt zum Angreifer machen
+lottery-fault-make-start =
+    .faulty = Zum Angreifer machen
 lottery-violation =
-    .fork = { CAPITALIZE($first) } und { $last } haben verschiedene bestätigte Blöcke.
+    .fork = { CAPITALIZE($first) } und { $last } bestätigten nicht dieselben Blöcke.
     .reversed = { CAPITALIZE($first) } hatte ihn bestätigt und gab ihn auf.
-    .merchant = Der Händler hat geliefert und verliert.
+    .merchant = Der Händler hatte schon geliefert.
 
 story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die längste Kette zählt.
     .attacker =
@@ -492,18 +515,25 @@ story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die l�
             [selfish] {" "}und hält seine Blöcke zurück, damit die der anderen verfallen.
            *[other] {"."}
         }
-story-block = { CAPITALIZE($node) } schürft Block { $height } und sendet ihn an die anderen.
-    .secret = Der Angreifer schürft einen eigenen Block { $height } und hält ihn geheim.
+    .pool = Sie sind ein Pool, und { $node } schürft für alle.
+story-block = { CAPITALIZE($node) } schürfte Block { $height }.
+    .secret = Der Angreifer schürfte einen eigenen Block { $height } und hielt ihn geheim.
 story-fork =
-    { CAPITALIZE($node) } schürft einen zweiten Block { $height }, neben dem von { $rival }. Die
-    Kette gabelt sich.
+    { CAPITALIZE($node) } schürfte noch einen Block { $height }, neben dem von { $rival }. Die
+    Kette gabelte sich.
 story-publication =
-    Der Angreifer veröffentlicht seine geheime Kette bis Block { $secret }. Die öffentliche Kette
-    endet mit Block { $open }.
+    Der Angreifer veröffentlichte seine geheime Kette bis Block { $secret }. Die öffentliche Kette
+    endete mit Block { $open }.
+    .invalid =
+        Der Angreifer veröffentlichte seine geheime Kette. Sie ist ungültig: Sie enthält eine
+        Zahlung zweimal.
 story-switch =
     { CAPITALIZE($nodes) } { $count ->
-        [one] wechselt zu einer längeren Kette und gibt
-       *[other] wechseln zu einer längeren Kette und geben
+        [one] gab
+       *[other] gaben
+    } für { $cause ->
+        [tie] die gleich lange Kette des Angreifers
+       *[longer] eine längere Kette
     } { $left ->
         [one] 1 Block
        *[other] { $left } Blöcke
@@ -515,24 +545,37 @@ story-payment =
     }
     .block = Block { $height } enthält { story-payment } an den Händler, { $merchant }.
     .shipped =
-        Der Händler hat in seiner Kette { $confirmations ->
+        Der Händler hatte in seiner Kette { $confirmations ->
             [one] 1 Bestätigung
            *[other] { $confirmations } Bestätigungen
-        } für { story-payment } und liefert die Ware.
-    .reversed = In der neuen Kette des Händlers geht { story-payment } nicht an ihn.
+        } für { story-payment } und lieferte die Ware.
+    .reversed = In der neuen Kette des Händlers ging { story-payment } nicht an ihn.
     .end =
         { $unpaid ->
-            [0] Der Händler ist bezahlt.
+            [0] { $wasUnpaid ->
+                [true] Dem Händler fehlte zeitweise eine Zahlung, aber am Ende ist er bezahlt.
+               *[false] Der Händler ist bezahlt.
+            }
            *[other] Der Händler bekommt für { $shipped ->
                 [one] seine Ware
                *[other] { $unpaid } von { $shipped } Lieferungen
             } kein Geld.
         }
+    .back = Der Händler wechselte zu einer Kette, in der er { story-payment } wieder bekam.
+    .settled =
+        Es dauerte { $count ->
+            [one] 1 geschürften Block
+           *[other] { $count } geschürfte Blöcke
+        }, bis alle { story-honest }en Miner { story-payment } in Version { $version } behielten.
 story-chains =
-    .same = Alle korrekten Miner haben dieselbe Kette, bis Block { $height }.
-    .confirmed = Die korrekten Miner sind sich über alle bestätigten Blöcke einig.
-    .different = Von { $nodeCount } korrekten Minern haben höchstens { $same } dieselbe Kette.
-    .attacker = Der Angreifer hat { $count } der Blöcke geschürft.
+    .same = Alle { story-honest }en Miner haben dieselbe Kette, bis Block { $height }.
+    .confirmed = Die { story-honest }en Miner sind sich bis auf die neuesten Blöcke einig.
+    .different =
+        { $same ->
+            [one] Jeder { story-honest }e Miner hat eine andere Kette.
+           *[other] Von { $nodeCount } { story-honest }en Minern haben höchstens { $same } dieselbe Kette.
+        }
+    .attacker = Der Angreifer hat { $count } der Blöcke in der häufigsten Kette.
     .secret = Die Kette des Angreifers endet mit Block { $height } und bleibt geheim.
-    .nobody = Es gibt keinen korrekten Miner.
+    .nobody = Es gibt keinen { story-honest }en Miner.
     .no-blocks = Kein Block wurde geschürft.

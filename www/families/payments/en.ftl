@@ -2,10 +2,12 @@
 
 runs-question-gossip = How long does it take until the last node has heard?
 runs-question-forks = How many blocks go stale if the network is slow?
+runs-question-settled = How many blocks does it take until all keep one version of a payment?
 runs-question-attacker = When does the attack pay? Where the points are above the dashed line.
 runs-question-merchant = How often does the merchant lose its money?
 runs-honest = if it were honest
 runs-setting-power = attacker’s power
+runs-setting-block-time = time for a block
 runs-setting-confirmations = confirmations
 runs-fact-faulty_blocks = attacker’s blocks of 100
 runs-fact-stale = stale blocks
@@ -13,10 +15,11 @@ runs-fact-forks = forks
 runs-fact-shipped_lost = goods shipped without payment
     .is-0 = the merchant does not lose
     .is-1 = the merchant loses
+    .is-open = the race was cut off
+runs-fact-settled_blocks = blocks until all keep one version
 runs-fact-last_heard_ms = ms until the last node hears
 runs-fact-coverage_pm = payments received, per mille
 runs-fact-tampered_pm = forged versions, per mille
-runs-bound-block_gap-10-delay = at least ten delays between two blocks
 runs-formula-rosenfeld = Rosenfeld’s formula
     .note =
         Rosenfeld (2014). As in these runs, the attacker starts one block ahead and has time to
@@ -42,26 +45,26 @@ control-confirmations = Confirmations
 
 ## These replace sentences of the same id without “payments-”.
 
-payments-event-send = { CAPITALIZE($node) } sends { $message } to { $peer }.
-    .pong = { CAPITALIZE($node) } answers the ping of { $peer }.
-    .bye = { CAPITALIZE($node) } says goodbye to { $peer }.
-    .item = { CAPITALIZE($node) } passes { $value } on to { $peer }.
+payments-event-send = { CAPITALIZE($node) } sent { $message } to { $peer }.
+    .pong = { CAPITALIZE($node) } answered the ping of { $peer }.
+    .bye = { CAPITALIZE($node) } said goodbye to { $peer }.
+    .item = { CAPITALIZE($node) } passed { $value } on to { $peer }.
     .known =
         { $count ->
-            [0] { CAPITALIZE($node) } tells { $peer } that it has no payments.
+            [0] { CAPITALIZE($node) } told { $peer } that it has no payments.
            *[other]
-                { CAPITALIZE($node) } sends { $peer } a list of the { event-payments } that it has.
+                { CAPITALIZE($node) } sent { $peer } a list of the { event-payments } that it has.
         }
-    .request = { CAPITALIZE($node) } asks { $peer } for { event-payments }.
-    .response = { CAPITALIZE($node) } answers { $peer } with { event-payments }.
-    .block = { CAPITALIZE($node) } passes { $block } on to { $peer }.
-    .block_request = { CAPITALIZE($node) } asks { $peer } for { $block }.
-payments-event-arrive = { CAPITALIZE($message) } from { $peer } arrives at { $node }.
-payments-event-miss = { CAPITALIZE($node) } is offline and misses { $message } from { $peer }.
-payments-event-reject = { CAPITALIZE($node) } rejects { $message } from { $peer }, because it is not valid.
-payments-event-withhold = { CAPITALIZE($node) } should send { $peer } { $message }, but sends nothing.
+    .request = { CAPITALIZE($node) } asked { $peer } for { event-payments }.
+    .response = { CAPITALIZE($node) } answered { $peer } with { event-payments }.
+    .block = { CAPITALIZE($node) } passed { $block } on to { $peer }.
+    .block_request = { CAPITALIZE($node) } asked { $peer } for { $block }.
+payments-event-arrive = { CAPITALIZE($message) } from { $peer } arrived at { $node }.
+payments-event-miss = { CAPITALIZE($node) } was offline and missed { $message } from { $peer }.
+payments-event-reject = { CAPITALIZE($node) } rejected { $message } from { $peer }, because it is not valid.
+payments-event-withhold = { CAPITALIZE($node) } should have sent { $peer } { $message }, but sent nothing.
 payments-event-lie = This message is forged.
-payments-event-decide = { CAPITALIZE($node) } stops.
+payments-event-decide = { CAPITALIZE($node) } stopped.
 payments-event-message = { event-message }
     .hello = a hello
     .ping = a ping
@@ -80,38 +83,38 @@ payments-event-message = { event-message }
     .block_request = a request for { $block }
 payments-event-handle =
     { $waited ->
-        [none] { CAPITALIZE($node) } reads { $message } from { $peer }.
+        [none] { CAPITALIZE($node) } read { $message } from { $peer }.
        *[other]
-            { CAPITALIZE($node) } reads { $message } from { $peer }, { $waited } after it arrived.
+            { CAPITALIZE($node) } read { $message } from { $peer }, { $waited } after it arrived.
     }
-payments-event-refuse = { CAPITALIZE($node) } is not connected to { $peer } and ignores { $message }.
-payments-event-link = { CAPITALIZE($node) } connects to { $peer }.
-payments-event-unlink = { CAPITALIZE($node) } ends its connection to { $peer }.
+payments-event-refuse = { CAPITALIZE($node) } was not connected to { $peer } and ignored { $message }.
+payments-event-link = { CAPITALIZE($node) } connected to { $peer }.
+payments-event-unlink = { CAPITALIZE($node) } ended its connection to { $peer }.
 payments-event-produce =
     { $amountA ->
-        [0] { CAPITALIZE($node) } makes payment { $payment }.
-       *[other] { CAPITALIZE($node) } makes payment { $payment } and pays { $amountA }.
+        [0] { CAPITALIZE($node) } made payment { $payment }.
+       *[other] { CAPITALIZE($node) } made payment { $payment } and paid { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } cheats: it sends payment { $payment } in two versions. Version { $a }
+        { CAPITALIZE($node) } cheated: it sent payment { $payment } in two versions. Version { $a }
         pays { $amountA }, version { $b } pays { $amountB }.
-payments-event-skip = { CAPITALIZE($node) } does not pay, because it has too little money.
-payments-event-store = { CAPITALIZE($node) } keeps { $value } from { $peer }.
-    .alone = { CAPITALIZE($node) } keeps { $value }.
-payments-event-mine = { CAPITALIZE($node) } mines { $block }.
-payments-event-head = The chain of { $node } now ends with { $block }.
+payments-event-skip = { CAPITALIZE($node) } did not pay, because it had too little money.
+payments-event-store = { CAPITALIZE($node) } kept { $value } from { $peer }.
+    .alone = { CAPITALIZE($node) } kept { $value }.
+payments-event-mine = { CAPITALIZE($node) } mined { $block }.
+payments-event-head = The chain of { $node } grew to { $block }.
 payments-event-reorganise =
-    { CAPITALIZE($node) } changes to a longer chain. { $round ->
+    { CAPITALIZE($node) } changed to another chain. { $round ->
         [one] 1 block of its old chain no longer counts.
        *[other] { $round } blocks of its old chain no longer count.
     }
 payments-event-confirm =
-    For { $node } { $value } is final after { $round } { $round ->
+    For { $node } { $value } became final after { $round } { $round ->
         [one] confirmation
        *[other] confirmations
     }.
-payments-event-reverse = For { $node } { $value } was final, but now it is reversed.
-payments-event-ship = The merchant ({ $node }) ships the goods for { $value }.
+payments-event-reverse = For { $node } { $value } was final, but then it was reversed.
+payments-event-ship = The merchant ({ $node }) shipped the goods for { $value }.
 payments-view-diagram = Payments
 
 ## Sentences that only payments have.
@@ -308,6 +311,7 @@ blocks-miner =
         [true] its secret block { $height }
        *[false] block { $height }
     }
+    .relay = gives its computing power to the pool, and only passes blocks on
 blocks-public = Public chain
     .note = Everyone sees it. The longest chain counts.
 blocks-secret = Secret chain
@@ -317,13 +321,13 @@ blocks-attacker = The attacker’s blocks
     .note = It mines in secret, and publishes later.
 blocks-split =
     { $count ->
-        [one] Network split: node { $nodes } does not hear the others
-       *[other] Network split: nodes { $nodes } do not hear the others
+        [one] Network split: miner { $nodes } does not hear the others
+       *[other] Network split: miners { $nodes } do not hear the others
     }
     .over =
         { $count ->
-            [one] Node { $nodes } was cut off, and is connected again
-           *[other] Nodes { $nodes } were cut off, and are connected again
+            [one] Miner { $nodes } was cut off, and is connected again
+           *[other] Miners { $nodes } were cut off, and are connected again
         }
 blocks-race =
     .equal = Equal length
@@ -450,11 +454,14 @@ reason-chain =
     .longer =
         At { $time } it got a longer chain, with { $height } blocks against its { $old }, which ended
         in a block of { $miner }. For that it gave up { reason-replaced }.
-    .as-long =
+    .tie =
         At { $time } it changed to an equally long chain, which ended in a block of { $miner }. Some
         miners do so in a tie. For that it gave up { reason-replaced }.
     .behind = Other miners have a chain of { reason-blocks }, which has not reached it in full.
     .fork = Other miners have another chain, of { reason-blocks }, which is not longer.
+    .relay = It only passes blocks on. Its power belongs to its pool.
+    .own-branch = But it mines a branch of its own, on block { $height }.
+    .picked = It still mines on block { $height }, which it chose when it began to wait.
 reason-blocks =
     { $height ->
         [one] 1 block
@@ -486,10 +493,10 @@ story-gossip = Each keeps the version of a payment that it gets first, and passe
         { $count ->
             [0] There were no payments.
            *[other]
-                The correct nodes received { $share } of the payments. They agreed on { $agreed } of
+                The { story-honest } nodes received { $share } of the payments. They agreed on { $agreed } of
                 { event-payments }.
         }
-story-spread = Payment { $payment } has reached { $count } of { $n } nodes: { $counts }.
+story-spread = Payment { $payment } had reached { $count } of { $n } nodes: { $counts }.
 
 ## The story of a lottery. These replace sentences of the same id without “lottery-”.
 
@@ -506,10 +513,29 @@ lottery-story-faulty =
         [one] is the attacker.
        *[other] are the attacker.
     }
+lottery-name-run =
+    { $algorithm }: { $n } { $n ->
+        [one] miner
+       *[other] miners
+    }{ $faulty ->
+        [0] { "" }
+       *[other] , with an attacker
+    }
+lottery-stage-byzantine = attacker
+lottery-details-role =
+    .faulty = Attacker
+lottery-reason-faulty = The attacker controls it.
+lottery-event-corrupt = The attacker took over { $node }.
+lottery-fault-edited =
+    .corrupt = The attacker takes over { $node }
+lottery-fault-make-now =
+    .faulty = Make it the attacker now
+lottery-fault-make-start =
+    .faulty = Make it the attacker
 lottery-violation =
-    .fork = { CAPITALIZE($first) } and { $last } have different confirmed blocks.
+    .fork = { CAPITALIZE($first) } and { $last } did not confirm the same blocks.
     .reversed = { CAPITALIZE($first) } had confirmed it, and gave it up.
-    .merchant = The merchant has shipped, and loses.
+    .merchant = The merchant had already shipped.
 
 ## Sentences that only a lottery has.
 
@@ -520,19 +546,21 @@ story-lottery = Chance decides who mines the next block. The longest chain count
             [selfish] , and holds its blocks back to make those of others stale.
            *[other] {"."}
         }
-story-block = { CAPITALIZE($node) } mines block { $height }, and sends it to the others.
-    .secret = The attacker mines a block { $height } of its own, and keeps it secret.
+    .pool = They are one pool, and { $node } mines for all.
+story-block = { CAPITALIZE($node) } mined block { $height }.
+    .secret = The attacker mined a block { $height } of its own, and kept it secret.
 story-fork =
-    { CAPITALIZE($node) } mines a second block { $height }, beside that of { $rival }. The chain
-    forks.
+    { CAPITALIZE($node) } mined another block { $height }, beside that of { $rival }. The chain
+    forked.
 story-publication =
-    The attacker publishes its secret chain up to block { $secret }. The public chain ends with
+    The attacker published its secret chain up to block { $secret }. The public chain ended with
     block { $open }.
+    .invalid = The attacker published its secret chain. That is not valid: it has a payment twice.
 story-switch =
-    { CAPITALIZE($nodes) } { $count ->
-        [one] changes to a longer chain, and gives
-       *[other] change to a longer chain, and give
-    } up { $left ->
+    { CAPITALIZE($nodes) } changed to { $cause ->
+        [tie] the attacker’s equally long chain
+       *[longer] a longer chain
+    }, and gave up { $left ->
         [one] 1 block.
        *[other] { $left } blocks.
     }
@@ -543,24 +571,37 @@ story-payment =
     }
     .block = Block { $height } has { story-payment } to the merchant, { $merchant }.
     .shipped =
-        The merchant’s chain has { $confirmations ->
+        The merchant’s chain had { $confirmations ->
             [one] 1 confirmation
            *[other] { $confirmations } confirmations
-        } of { story-payment }, so the merchant ships the goods.
-    .reversed = In the merchant’s new chain, { story-payment } does not go to the merchant.
+        } of { story-payment }, so the merchant shipped the goods.
+    .reversed = In the merchant’s new chain, { story-payment } did not go to the merchant.
     .end =
         { $unpaid ->
-            [0] The merchant is paid.
+            [0] { $wasUnpaid ->
+                [true] The merchant lost a payment for a while, but is paid in the end.
+               *[false] The merchant is paid.
+            }
            *[other] The merchant is not paid for { $shipped ->
                 [one] its goods.
                *[other] { $unpaid } of { $shipped } shipments.
             }
         }
+    .back = The merchant changed to a chain in which it got { story-payment } again.
+    .settled =
+        It took { $count ->
+            [one] 1 mined block
+           *[other] { $count } mined blocks
+        } until all { story-honest } miners kept version { $version } of { story-payment }.
 story-chains =
-    .same = All correct miners have the same chain, up to block { $height }.
-    .confirmed = The correct miners agree on all confirmed blocks.
-    .different = Of { $nodeCount } correct miners, at most { $same } share a chain.
-    .attacker = The attacker has mined { $count } of the blocks.
+    .same = All { story-honest } miners have the same chain, up to block { $height }.
+    .confirmed = The { story-honest } miners agree on all but the newest blocks.
+    .different =
+        { $same ->
+            [one] Each { story-honest } miner has a different chain.
+           *[other] Of { $nodeCount } { story-honest } miners, at most { $same } share a chain.
+        }
+    .attacker = The attacker has { $count } of the blocks in the most common chain.
     .secret = The attacker’s chain ends with block { $height }, and stays secret.
-    .nobody = There is no correct miner.
+    .nobody = There is no { story-honest } miner.
     .no-blocks = No block was mined.

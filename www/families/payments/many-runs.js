@@ -38,6 +38,7 @@ function lottery(valid) {
       label: t('runs-setting-delay'),
       values: [10, 50, 100, 200, 500, 1000],
       unit: 'ms',
+      needs: { network: null, latency: null, regions: null },
     },
     {
       key: 'power',
@@ -45,10 +46,29 @@ function lottery(valid) {
       values: [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45],
       current: Number(Number(attackerPower(valid)).toFixed(SHARE_DIGITS)),
       unit: 'share',
+      needs: values.draw === 'normal' ? { draw: null } : {},
     },
     { key: 'confirmations', label: t('runs-setting-confirmations'), values: [1, 2, 3, 4, 5, 6] },
   ];
-  const [measures, runs] = [['stale', 'forks', 'messages'], n <= 12 ? 100 : 20];
+  const measures = [...(valid.clients > 0 ? ['settled_blocks'] : []), 'stale', 'forks', 'messages'];
+  const runs = n <= 12 ? 100 : 20;
+  if (faulty.length === 0 && values.client === 'conflicting') {
+    /** @type {Axis} */
+    const blockTime = {
+      key: 'block_time',
+      label: t('runs-setting-block-time'),
+      values: [100, 250, 500, 1000, 2000],
+      unit: 'ms',
+    };
+    const first = { show: 'settled_blocks', keys: ['block_time'] };
+    return {
+      question: t('runs-question-settled'),
+      first,
+      measures,
+      axes: [blockTime, delay],
+      runs,
+    };
+  }
   if (faulty.length === 0) {
     const first = { show: 'stale', keys: ['delay'] };
     return { question: t('runs-question-forks'), first, measures, axes: [delay], runs };

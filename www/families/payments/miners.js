@@ -1,85 +1,54 @@
-// The miners of a lottery: their shares of the hash power, which of their blocks are still secret,
-// and on which block each of them mines.
+// Looks up what the core states about the miners of a lottery: their shares of the hash power, on
+// which block each of them mines, and which blocks are still secret.
 
-import { groupBy } from '../../trace/binary-search.js';
-import { kindOf } from '../../trace/fields.js';
-import { GENESIS } from './chain.js';
+import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { GENESIS } from './chain.js';
 import { readersOf } from './readers.js';
-import { listOf } from '../../trace/scenario.js';
+import { tablesOf } from './tables.js';
 
 /** @import { Chain } from './chain.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /**
+ * A block that was mined in secret. `published` is a tick, and infinite if it stays secret.
+ * @typedef {{ published: number, isInvalid: boolean }} Secret
+ */
+/**
  * @typedef {object} Miners
- * @property {number[]} shares of the hash power, by node; their sum is 1
- * @property {(tick: number, node: number) => boolean} hides whether its strategy keeps blocks
- *   secret
- * @property {(tick: number, position: number) => boolean} isSecret such a miner has not sent the
- *   block
- * @property {(position: number) => number} publishedAt the tick at which a block is first sent;
- *   infinite if it never is
+ * @property {number[]} ids
+ * @property {(tick: number, node: number) => number} share of the hash power, from 0 to 1
  * @property {(tick: number, node: number) => number} tip the block that it extends
+ * @property {(tick: number, node: number) => boolean} hides whether it keeps its blocks secret
+ * @property {(tick: number, node: number) => boolean} isRelay another member of its pool mines for it
+ * @property {Map<number, Secret>} secrets by position
+ * @property {(tick: number, position: number) => boolean} isSecret
  */
 
-const SECRETIVE = ['private', 'selfish', 'withhold', 'silent'];
+const MILLION = 1e6;
 
 /** @type {(run: Run) => Miners} of a run with blocks */
-export const minersOf = memoizeWeak(({ trace, index }) => {
-  const { settings, n, clients, faulty } = trace.header;
-  const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
-  const { strategy } = settings;
-  const given = listOf(settings.power).map(Number);
-  const count = trace.header.byzantine.length;
-  /**
-   * A single number is the share that the faulty nodes have together.
-   * @param {number} id
-   */
-  function weightOf(id) {
-    if (given.length !== 1 || count === 0) return given.length > 1 ? given[id] : 1;
-    const isFaulty = trace.header.byzantine.includes(id);
-    return isFaulty ? given[0] / count : (1 - given[0]) / (n - clients - count);
-  }
-  const power = Array.from({ length: n - clients }, (_, id) =>
-    settings.leader === 'honest' && faulty.includes(id) ? 0 : weightOf(id),
-  );
-  const total = power.reduce((sum, one) => sum + one, 0) || 1;
-  const sent = firstSent(trace);
-  const own = groupBy(chain.blocks, ({ miner }) => miner);
-  /** @type {Miners['hides']} */
-  const hides = (tick, node) => SECRETIVE.includes(strategy) && index.faults.faulty(tick, node);
-  /** @type {Miners['publishedAt']} */
-  const publishedAt = (position) => sent.get(chain.blocks[position].id) ?? Infinity;
-  /** @type {Miners['isSecret']} */
-  const isSecret = (tick, position) => {
-    const block = chain.blocks[position];
-    return block && hides(block.tick, block.miner) && tick < publishedAt(position);
+export const minersOf = memoizeWeak(({ trace }) => {
+  const { n, clients } = trace.header;
+  const { powers, tips, secrets: table } = tablesOf(trace);
+  const { positionOf, tipRow } = /** @type {Chain} */ (readersOf({ trace }).chain);
+  const powerRows = rowsByNode(powers, n);
+  /** @type {Miners['secrets']} */
+  const secrets = new Map();
+  table.block.forEach((id, row) => {
+    const published = trace.messages.queued[table.message[row]] ?? Infinity;
+    secrets.set(Number(positionOf(id)), { published, isInvalid: table.invalid[row] === 1 });
+  });
+  return {
+    ids: [...Array(n - clients).keys()],
+    share(tick, node) {
+      const row = lastUpTo(powerRows, node, powers.tick, tick);
+      return row === undefined ? 0 : powers.millionths[row] / MILLION;
+    },
+    tip: (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS,
+    hides: (tick, node) => tips.keeps_secrets[tipRow(tick, node)] === 1,
+    isRelay: (tick, node) => tips.relay[tipRow(tick, node)] === 1,
+    secrets,
+    isSecret: (tick, position) => tick < (secrets.get(position)?.published ?? 0),
   };
-  /**
-   * A private chain is not the chain of its miner until it is published.
-   * @type {Miners['tip']}
-   */
-  function tip(now, node) {
-    const head = chain.head(now, node);
-    if (strategy !== 'private' || !hides(now, node)) return head;
-    const last = own.get(node)?.findLast(({ tick }) => tick <= now);
-    if (last ? !isSecret(now, last.position) : !hides(0, node)) return head;
-    return last?.position ?? GENESIS;
-  }
-  return { shares: power.map((one) => one / total), hides, publishedAt, isSecret, tip };
 });
-
-/**
- * @param {Run['trace']} trace
- * @returns {Map<number, number>} the tick, by the id of a block
- */
-function firstSent(trace) {
-  const { length, about, queued, outcome } = trace.messages;
-  const withheld = trace.header.outcomes.indexOf('withheld');
-  const sent = new Map();
-  for (let id = length - 1; id >= 0; id--) {
-    if (outcome[id] !== withheld && kindOf(trace, id) === 'block') sent.set(about[id], queued[id]);
-  }
-  return sent;
-}

@@ -12,8 +12,9 @@ import { network } from './nodes.js';
 
 const read = memoizeWeak((/** @type {Trace} */ trace) => {
   const kinds = byKind(trace);
-  const [payments, chain] = [paymentsOf(trace, kinds), chainOf(trace, kinds)];
-  const ledger = ledgerOf(trace, kinds, payments, chain);
+  const payments = paymentsOf(trace, kinds);
+  const chain = chainOf(trace);
+  const ledger = ledgerOf(trace, payments, chain);
   return { payments, chain, ledger, network: network(trace, kinds) };
 });
 

@@ -4,7 +4,6 @@
 import { t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, timeText } from '../../ui/names.js';
-import { GENESIS } from './chain.js';
 import { paymentName, versionLetter, versionMarkup } from './names.js';
 import { VERSION } from './payments.js';
 import { minersOf } from './miners.js';
@@ -55,21 +54,16 @@ function gossipReason(run, tick, node, followed) {
  * @param {number} tick
  * @param {number} node
  */
-function switchText({ trace: { header, events } }, chain, tick, node) {
-  const heads = chain.headEvents(node).filter((event) => events.time[event] <= tick);
-  const at = heads.findLastIndex((event) => header.kinds[events.kind[event]] === 'reorganise');
-  if (at < 1) return '';
-  const [old, next] = [heads[at - 1], heads[at]].map(
-    (event) => chain.blocks[chain.positionOf(events.about[event]) ?? GENESIS],
-  );
-  const time = timeText(events.time[heads[at]]);
-  if (next.miner === node) return t('reason-chain.published', { time });
-  return t(next.height > old.height ? 'reason-chain.longer' : 'reason-chain.as-long', {
-    time,
-    miner: nodeNamesOf(header).name(next.miner),
-    height: next.height,
-    old: old.height,
-    count: events.round[heads[at]],
+function switchText({ trace: { header } }, chain, tick, node) {
+  const last = chain.reorganisations.findLast((one) => one.node === node && one.tick <= tick);
+  if (!last) return '';
+  const { miner, height } = chain.blocks[last.head];
+  return t(`reason-chain.${last.cause}`, {
+    time: timeText(last.tick),
+    miner: nodeNamesOf(header).name(miner),
+    height,
+    old: chain.heightOf(last.old),
+    count: last.left,
   });
 }
 
@@ -134,11 +128,15 @@ export function reasonOf(run, tick, node, followed) {
   const { chain, network } = readersOf(run);
   if (node >= network.nodeCount) return '';
   if (!chain) return gossipReason(run, tick, node, followed);
-  const { tip, isSecret } = minersOf(run);
+  const { tip, isSecret, hides, isRelay } = minersOf(run);
   const own = tip(tick, node);
   if (isSecret(tick, own)) return t('reason-chain.secret', { height: chain.heightOf(own) });
+  const isElsewhere = own !== chain.head(tick, node);
+  const id = hides(tick, node) ? 'reason-chain.own-branch' : 'reason-chain.picked';
   return sentences(
+    isRelay(tick, node) && t('reason-chain.relay'),
     chainReason(run, chain, tick, node),
+    isElsewhere && t(id, { height: chain.heightOf(own) }),
     paymentText(run, chain, tick, node, followed),
   );
 }

@@ -36,7 +36,6 @@ export const story = memoizeWeak((/** @type {Run} */ run) => {
       ...firstEvent(run, ofKind('produce'), ['first-payment']),
       ...firstEvent(run, forgeriesIn(run.trace), ['first-tampered']),
       ...firstEvent(run, ofKind('reject')),
-      ...firstEvent(run, ofKind('offline'), ['first-crash']),
       ...(chain ? chainEntries(run, chain) : spreadEntries(run)),
     ],
     end: isLottery ? chainsText(run) : gossipEndText(run),
@@ -70,6 +69,7 @@ function spreadEntries(run) {
 function gossipEndText(run) {
   const { ticks } = run.trace.header;
   return t('story-gossip.end', {
+    hasCrash: run.index.faults.hasCrash,
     count: readersOf(run).payments.list.length,
     share: formatPercent(shareHeld(run, ticks)),
     agreed: countPayments(run, ticks, 'convergence'),

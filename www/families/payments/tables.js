@@ -25,8 +25,21 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @typedef {{length: number, letter: Column}} Hashes
  */
 /**
+ * The facts of a lottery. A row holds from its tick on; `lottery/facts.rs` documents the columns.
+ * @typedef {Table<'tick' | 'node' | 'millionths'>} Powers each miner's share of the power
+ * @typedef {Table<'tick' | 'node' | 'head' | 'mines_on' | 'keeps_secrets' | 'relay' | 'cause'
+ *   | 'replaced'>} Tips
+ * @typedef {Table<'tick' | 'payment' | 'value' | 'paid' | 'head'>} Sales
+ * @typedef {Table<'block' | 'message' | 'invalid'>} Secrets the blocks that were mined in secret,
+ *   each with the message that has published it
+ */
+/**
+ * @template {string} Name
+ * @typedef {{length: number} & Record<Name, Column>} Table
+ */
+/**
  * @typedef {{contents: Versions, payments: Payments, blocks: Blocks, block_payments: Versions,
- *   hashes: Hashes}} Tables
+ *   hashes: Hashes, powers: Powers, tips: Tips, sales: Sales, secrets: Secrets}} Tables
  */
 
 const COLUMNS = {
@@ -45,6 +58,10 @@ const COLUMNS = {
   blocks: ['tick', 'id', 'parent', 'height', 'miner', 'payments', 'count'],
   block_payments: ['payment', 'value'],
   hashes: ['letter'],
+  powers: ['tick', 'node', 'millionths'],
+  tips: ['tick', 'node', 'head', 'mines_on', 'keeps_secrets', 'relay', 'cause', 'replaced'],
+  sales: ['tick', 'payment', 'value', 'paid', 'head'],
+  secrets: ['block', 'message', 'invalid'],
 };
 
 /** @type {(trace: Trace) => Tables} */

@@ -76,20 +76,20 @@ story-clients =
        *[other] { $count } Clients senden Befehle.
     }
 story-command =
-    .requested = { CAPITALIZE($client) } fragt „{ $operation }“ an.
-    .answered = { CAPITALIZE($client) } erhält von { $node } „{ $result }“ für „{ $operation }“.
+    .requested = { CAPITALIZE($client) } fragte „{ $operation }“ an.
+    .answered = { CAPITALIZE($client) } erhielt von { $node } „{ $result }“ für „{ $operation }“.
     .end = Befehle mit Antwort: { $count } von { $all }.
 programs-violation =
     .not_linearizable = Keine Reihenfolge der Operationen erklärt alle Ergebnisse.
     .unanswered = Ein Client wartet auf eine Antwort, die nicht kommt.
-story-sender = Knoten 0 ist der Befehlshaber und beginnt mit { $value }.
+story-sender = Knoten 0 ist der Befehlshaber und begann mit { $value }.
 story-state =
     .role =
-        { CAPITALIZE($node) } wird „{ $role }“{ $epoch ->
+        { CAPITALIZE($node) } wurde „{ $role }“{ $epoch ->
             [none] {"."}
            *[other] {" "}in { $epoch }.
         }
-    .epoch = { CAPITALIZE($node) } erreicht als Erster { $epoch }.
-    .commit = { CAPITALIZE($node) } schreibt sein Log bis Eintrag { $index } fest.
+    .epoch = { CAPITALIZE($node) } erreichte als Erster { $epoch }.
+    .commit = { CAPITALIZE($node) } schrieb sein Log bis Eintrag { $index } fest.
 
 lesson-picture-programs = Logs

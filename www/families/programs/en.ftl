@@ -80,20 +80,20 @@ story-clients =
        *[other] { $count } clients send commands.
     }
 story-command =
-    .requested = { CAPITALIZE($client) } requests “{ $operation }”.
-    .answered = { CAPITALIZE($client) } gets “{ $result }” for “{ $operation }” from { $node }.
+    .requested = { CAPITALIZE($client) } requested “{ $operation }”.
+    .answered = { CAPITALIZE($client) } got “{ $result }” for “{ $operation }” from { $node }.
     .end = Commands with an answer: { $count } of { $all }.
 programs-violation =
     .not_linearizable = No order of the operations explains all results.
     .unanswered = A client waits for an answer that does not come.
-story-sender = Node 0 is the commander and starts with { $value }.
+story-sender = Node 0 is the commander and started with { $value }.
 story-state =
     .role =
-        { CAPITALIZE($node) } becomes { $role }{ $epoch ->
+        { CAPITALIZE($node) } became { $role }{ $epoch ->
             [none] {"."}
            *[other] {" "}in { $epoch }.
         }
-    .epoch = { CAPITALIZE($node) } is the first to reach { $epoch }.
-    .commit = { CAPITALIZE($node) } commits its log up to entry { $index }.
+    .epoch = { CAPITALIZE($node) } was the first to reach { $epoch }.
+    .commit = { CAPITALIZE($node) } committed its log up to entry { $index }.
 
 lesson-picture-programs = Logs

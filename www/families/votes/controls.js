@@ -97,7 +97,6 @@ function controlsAmongAll(valid) {
  */
 function controlsAmongNeighbours(valid) {
   const { n, faulty, values } = valid;
-  const isLarge = n > NODES_MAX;
   const [nodes, liars] = sizeControls(valid, {
     most: NODES_MAX,
     faultyMost: Math.max(n, NODES_MAX) - 1,
@@ -115,10 +114,11 @@ function controlsAmongNeighbours(valid) {
     choiceControl(valid, 'update', ['in_place', 'sync']),
     {
       ...liars,
-      // The last nodes of a field would all be in its last row.
+      label: t('control-liars'),
+      // The last nodes of a grid would all be at its border, where they do less harm.
       change: (/** @type {string} */ count) => ({
         ...liars.change(count),
-        ...(isLarge && count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
+        ...(count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
       }),
     },
     faulty.length > 0 && strategyControl(valid),

@@ -2,6 +2,7 @@
 
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
 runs-setting-values = Werte
+runs-setting-liars = Lügner
 runs-setting-degree = Nachbarn
 runs-fact-winner = der häufigste Wert am Ende
     .is = { $value } ist am Ende der häufigste Wert
@@ -25,6 +26,7 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
 ## The controls above the stage.
 
 control-strategy = Was sie tun
+control-liars = Lügner
 control-tie = Bei Gleichstand
     .first = erster Nachbar
     .own = Wert behalten
@@ -41,8 +43,8 @@ control-graph = Graph
 ## The messages of phase 2.
 
 votes-event-send = { event-send }
-    .proposal = { CAPITALIZE($node) } schlägt { $peer } { $value } vor.
-    .no-proposal = { CAPITALIZE($node) } schlägt { $peer } nichts vor ({ $value }).
+    .proposal = { CAPITALIZE($node) } schlug { $peer } { $value } vor.
+    .no-proposal = { CAPITALIZE($node) } schlug { $peer } nichts vor ({ $value }).
 votes-view-diagram = Stimmen
 details-no-messages =
     Ein so großer Lauf zeichnet nur die Werte der Knoten auf. Wähle höchstens 256 Knoten, um
@@ -63,7 +65,7 @@ neighbours-node = Knoten
 neighbours-start = Anfang
 neighbours-round = Runde { $round }
 neighbours-agreement = Einigung
-    .note = Alle ehrlichen Knoten haben einen Wert.
+    .note = Alle { story-honest }en Knoten haben einen Wert.
 neighbours-fixed-point = Fixpunkt
     .note = Uneinig, und nichts ändert sich mehr.
 neighbours-cycle = Zyklus der Periode 2
@@ -77,11 +79,8 @@ neighbours-edge = Kante ändern
 field-shares = Anteil jedes Werts
     .short = Anteile
 field-hears = Er hört { $votes }.
-    .faulty =
-        { $count ->
-            [one] 1 fehlerhaften Knoten
-           *[other] { $count } fehlerhafte Knoten
-        }
+    .faulty = { $count } Lügner
+    .round = Runde { $round }: Er hörte { $votes }.
 field-caption =
     .square = { $columns } × { $columns } Knoten, je ein Quadrat
     .grid = jeder hört die neben sich
@@ -105,10 +104,43 @@ story-rule =
         wenige einen vor, wirft er eine Münze.
 story-round =
     In Runde { $round } { $changed ->
-        [one] hat 1 korrekter Knoten seinen Wert geändert.
-       *[other] haben { $changed } korrekte Knoten ihren Wert geändert.
-    } Danach hielten die korrekten Knoten { $counts }.
+        [one] hat 1 { story-honest }er Knoten seinen Wert geändert.
+       *[other] haben { $changed } { story-honest }e Knoten ihren Wert geändert.
+    } Danach hielten die { story-honest }en Knoten { $counts }.
 story-frozen = Was jeder Knoten hört, lässt ihn bei seinem Wert bleiben.
+story-observer = Ein Beobachter sah das und beendete den Lauf.
+    .liars = Später könnte ein Lügner noch einen Knoten umstimmen.
+neighbours-story-faulty =
+    { CAPITALIZE($nodes) } { $strategy ->
+        [crash] { $count ->
+            [one] kann ausfallen.
+           *[other] können ausfallen.
+        }
+       *[other] { $count ->
+            [one] ist ein Lügner.
+           *[other] sind Lügner.
+        }
+    }
+neighbours-name-run =
+    { $algorithm }: { $n } Knoten{ $faulty ->
+        [0] { "" }
+       *[other] , { $faulty } Lügner
+    }
+neighbours-stage-byzantine = Lügner
+neighbours-details-role =
+    .faulty = Lügner
+neighbours-reason-faulty =
+    Er ist ein Lügner: Er kann anderen etwas anderes sagen und muss nicht zustimmen.
+neighbours-event-corrupt = { CAPITALIZE($node) } wurde zum Lügner.
+neighbours-event-restore = { CAPITALIZE($node) } hörte auf zu lügen, zählt aber nicht als ehrlich.
+neighbours-fault-edited =
+    .corrupt = { CAPITALIZE($node) } wird zum Lügner
+neighbours-fault-make-now =
+    .faulty = Jetzt zum Lügner machen
+neighbours-fault-make-start =
+    .faulty = Zum Lügner machen
+votes-violation =
+    .not_most_common = Am Anfang war { $other } unter ihnen häufiger als { $one }.
 
 reason-vote =
     Runde { $round }: { $count ->
@@ -130,17 +162,14 @@ reason-vote =
             [one] Nach 1 Runde ohne Änderung hat er sich für diesen Wert entschieden.
            *[other] Nach { $stable } Runden ohne Änderung hat er sich für diesen Wert entschieden.
         }
-reason-rule = { $value } hat die meisten Stimmen: { $count } von { $all }.
-    .strict =
-        { $isEnough ->
-            [true] { $value } hat mehr als die Hälfte der Stimmen: { $count } von { $all }.
-           *[false] Kein Wert hat mehr als die Hälfte der Stimmen.
-        }
-    .two-thirds =
-        { $isEnough ->
-            [true] { $value } hat mindestens zwei Drittel der Stimmen: { $count } von { $all }.
-           *[false] Kein Wert hat zwei Drittel der Stimmen.
-        }
+    .old = Für { $who } zählt eine ältere Nachricht: Es kam keine neuere.
+reason-rule =
+    { $value } hat { $rule ->
+        [strict] mehr als die Hälfte der Stimmen
+        [two_thirds] mindestens zwei Drittel der Stimmen
+       *[plurality] die meisten Stimmen
+    }: { $count } von { $all }.
+    .too-few = Es gibt keinen Wert mit { story-enough }.
 reason-tie =
     .first = Das ist ein Gleichstand. Unter diesen Werten gewinnt der Nachbar mit der kleinsten Nummer.
     .own = Das ist ein Gleichstand, bei dem ein Knoten seinen Wert behält.

@@ -2,6 +2,7 @@
 
 runs-question-votes = How many rounds do the nodes need to agree?
 runs-setting-values = values
+runs-setting-liars = liars
 runs-setting-degree = neighbours
 runs-fact-winner = the most common value at the end
     .is = { $value } is the most common value at the end
@@ -24,6 +25,7 @@ votes-diagram = The value of each node after each round
 ## The controls above the stage.
 
 control-strategy = What they do
+control-liars = Liars
 control-tie = In a tie
     .first = first neighbour
     .own = keep the value
@@ -40,8 +42,8 @@ control-graph = Graph
 ## The messages of phase 2.
 
 votes-event-send = { event-send }
-    .proposal = { CAPITALIZE($node) } proposes { $value } to { $peer }.
-    .no-proposal = { CAPITALIZE($node) } proposes nothing ({ $value }) to { $peer }.
+    .proposal = { CAPITALIZE($node) } proposed { $value } to { $peer }.
+    .no-proposal = { CAPITALIZE($node) } proposed nothing ({ $value }) to { $peer }.
 votes-view-diagram = Votes
 details-no-messages =
     So large a run records only the values of the nodes. To see messages and lies, or to add
@@ -64,7 +66,7 @@ neighbours-node = node
 neighbours-start = start
 neighbours-round = round { $round }
 neighbours-agreement = Agreement
-    .note = All honest nodes hold one value.
+    .note = All { story-honest } nodes hold one value.
 neighbours-fixed-point = Fixed point
     .note = They disagree, and nobody changes.
 neighbours-cycle = Cycle of period 2
@@ -82,9 +84,10 @@ field-shares = Share of each value
 field-hears = It hears { $votes }.
     .faulty =
         { $count ->
-            [one] 1 faulty node
-           *[other] { $count } faulty nodes
+            [one] 1 liar
+           *[other] { $count } liars
         }
+    .round = Round { $round }: it heard { $votes }.
 field-caption =
     .square = { $columns } × { $columns } nodes, one square each
     .grid = each hears those beside it
@@ -98,7 +101,7 @@ field-brush = Drag to paint starting values:
 story-enough =
     { $rule ->
         [strict] more than half of the votes
-        [two_thirds] two thirds of the votes
+        [two_thirds] at least two thirds of the votes
        *[plurality] the most votes
     }
 story-rule =
@@ -111,10 +114,43 @@ story-rule =
         one, it tosses a coin.
 story-round =
     In round { $round }, { $changed ->
-        [one] 1 correct node changed its value.
-       *[other] { $changed } correct nodes changed their value.
-    } After it, the correct nodes held { $counts }.
+        [one] 1 { story-honest } node changed its value.
+       *[other] { $changed } { story-honest } nodes changed their value.
+    } After it, the { story-honest } nodes held { $counts }.
 story-frozen = What each node hears lets it keep its value.
+story-observer = An observer saw that, and stopped the run.
+    .liars = In a longer run, a liar might still turn a node.
+neighbours-story-faulty =
+    { CAPITALIZE($nodes) } { $strategy ->
+        [crash] may crash.
+       *[other] { $count ->
+            [one] is a liar.
+           *[other] are liars.
+        }
+    }
+neighbours-name-run =
+    { $algorithm }: { $n } { $n ->
+        [one] node
+       *[other] nodes
+    }{ $faulty ->
+        [0] { "" }
+        [one] , 1 liar
+       *[other] , { $faulty } liars
+    }
+neighbours-stage-byzantine = liar
+neighbours-details-role =
+    .faulty = Liar
+neighbours-reason-faulty = It is a liar: it may tell others something else, and need not agree.
+neighbours-event-corrupt = { CAPITALIZE($node) } became a liar.
+neighbours-event-restore = { CAPITALIZE($node) } stopped lying, but does not count as honest.
+neighbours-fault-edited =
+    .corrupt = { CAPITALIZE($node) } becomes a liar
+neighbours-fault-make-now =
+    .faulty = Make it a liar now
+neighbours-fault-make-start =
+    .faulty = Make it a liar
+votes-violation =
+    .not_most_common = At the start, { $other } was more common among them than { $one }.
 
 ## Why a node holds its value
 
@@ -138,17 +174,9 @@ reason-vote =
             [one] It has decided on this value, after 1 round without a change.
            *[other] It has decided on this value, after { $stable } rounds without a change.
         }
-reason-rule = { $value } has the most votes: { $count } of { $all }.
-    .strict =
-        { $isEnough ->
-            [true] { $value } has more than half of the votes: { $count } of { $all }.
-           *[false] No value has more than half of the votes.
-        }
-    .two-thirds =
-        { $isEnough ->
-            [true] { $value } has at least two thirds of the votes: { $count } of { $all }.
-           *[false] No value has two thirds of the votes.
-        }
+    .old = For { $who }, an older message counts: no newer one has come.
+reason-rule = { $value } has { story-enough }: { $count } of { $all }.
+    .too-few = No value has { story-enough }.
 reason-tie =
     .first = That is a tie. Among the tied values, the neighbour with the lowest number wins.
     .own = That is a tie, in which a node keeps its value.

@@ -17,7 +17,7 @@ const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
  * @param {Valid} valid
  * @returns {ManyRuns}
  */
-export function manyRuns({ algorithm, n, given, values }) {
+export function manyRuns({ algorithm, n, given, values, faulty }) {
   const tosses = algorithm === 'ben-or';
   // The limit that the controls set is meant for one run, and would cut off the chart.
   const isByControls = algorithm !== 'neighbours' && Number(values.rounds) === ROUNDS_MAX;
@@ -27,11 +27,17 @@ export function manyRuns({ algorithm, n, given, values }) {
     'winner_pm',
   ];
   const step = Math.ceil(n / 15);
-  const faulty = [0, 1, 2, 3, 4, 5].map((i) => i * step).filter((count) => 2 * count <= n);
+  const counts = [0, 1, 2, 3, 4, 5].map((i) => i * step).filter((count) => 2 * count <= n);
   const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
   /** @type {(Axis | false)[]} */
   const axes = [
-    { key: 't', label: t('runs-setting-t'), values: faulty },
+    {
+      key: 't',
+      label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
+      values: counts,
+      // The first liars are placed as their control places them.
+      needs: algorithm === 'neighbours' && faulty.length === 0 ? { faulty: 'random' } : {},
+    },
     { key: 'n', label: t('runs-setting-n'), values: isField ? FIELD_SIZES : SIZES },
     !tosses && {
       key: 'values',

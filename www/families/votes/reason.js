@@ -2,7 +2,6 @@
 // result is read from the trace.
 
 import { t } from '../../i18n/index.js';
-import { changesOf, hasStates } from '../../trace/node-state.js';
 import { neighboursOf } from '../../trace/run.js';
 import { UNSURE } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
@@ -10,10 +9,12 @@ import { nodesText } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { byValue, lastEvent, liesText, votesText } from '../../views/details/reason.js';
 import { heardBy, hearingText } from './field/hearing.js';
+import { lastTurn } from './turns.js';
 
 /** @import { Header } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Vote } from '../../views/details/reason.js' */
+/** @import { Turn } from './turns.js' */
 
 /**
  * @param {Run} run
@@ -33,47 +34,20 @@ const inputText = ({ trace: { header } }, node) =>
   t('reason-input', { value: valueText(header, header.inputs[node]) });
 
 /**
- * How the rule of the run judges some votes.
+ * What the rule of the run has made of the votes.
  * @param {Header} header
- * @param {Vote[]} votes
+ * @param {Turn} turn
  */
-function ruleText(header, votes) {
+function resultText(header, { outcome, most, total, before, after }) {
   const { rule, tie } = header.settings;
-  const [first, second] = byValue(votes);
-  if (!first) return '';
-  const [count, all] = [first[1].length, votes.length];
-  const args = { value: valueText(header, first[0]), count, all };
-  if (rule === 'strict') return t('reason-rule.strict', { ...args, isEnough: 2 * count > all });
-  if (rule === 'two_thirds')
-    return t('reason-rule.two-thirds', { ...args, isEnough: 3 * count >= 2 * all });
-  return second?.[1].length === count ? t(`reason-tie.${tie}`) : t('reason-rule', args);
-}
-
-/**
- * @param {Run} run
- * @param {number} round
- * @param {number} node
- */
-function resultText({ trace: { header }, index }, round, node) {
-  const [was, is] = [round - 1, round].map((one) => index.votes.heldAfter(one, node));
-  const args = { was: valueText(header, was), is: valueText(header, is) };
-  return t(was === is ? 'reason-vote.keeps' : 'reason-vote.changes', args);
-}
-
-/**
- * The ticks at which a node has voted, by round. A crash or an early timer moves them, so they
- * come from its state.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- */
-function voteTicks({ trace }, tick, node) {
-  /** @type {number[]} */
-  const ticks = [];
-  for (const change of changesOf(trace, tick, node, 'field')) {
-    if (change.name === 'round' && change.json) ticks[Number(change.json)] ??= change.tick;
-  }
-  return ticks;
+  const was = valueText(header, before);
+  const is = valueText(header, after);
+  return sentences(
+    outcome === 'winner' && t('reason-rule', { rule, value: is, count: most, all: total }),
+    outcome === 'too-few' && t('reason-rule.too-few', { rule }),
+    outcome === 'tie' && t(`reason-tie.${tie}`),
+    t(before === after ? 'reason-vote.keeps' : 'reason-vote.changes', { was, is }),
+  );
 }
 
 /**
@@ -83,61 +57,52 @@ function voteTicks({ trace }, tick, node) {
  * @param {number} node
  */
 function lastVote(run, tick, node) {
-  const { header, events, messages } = run.trace;
-  const ticks = voteTicks(run, tick, node);
-  const round = ticks.length - 1;
-  if (round < 1) return sentences(inputText(run, node), t('reason-vote.not-yet'));
-  const isAmongAll = header.algorithm === 'majority';
-  const forgets = isAmongAll || header.settings.update === 'sync';
-  const since = forgets && round > 1 ? ticks[round - 1] : 0;
-  const arrivals = run.index.arrivals(ticks[round] - 1, node);
-  const recent = arrivals.filter((event) => events.time[event] >= since);
-  const ids = Array.from(recent, (event) => events.message[event]);
-  const lastBySender = new Map(ids.map((id) => [messages.from[id], id]));
+  const { header } = run.trace;
+  const turn = lastTurn(run, tick, node);
+  if (!turn) return sentences(inputText(run, node), t('reason-vote.not-yet'));
   const neighbours = neighboursOf(header, node);
-  const counted = neighbours.flatMap((from) => lastBySender.get(from) ?? []);
-  const silent = neighbours.filter((from) => !lastBySender.has(from));
-  const votes = counted.map((id) => voteIn(run, id));
-  const own = { from: node, value: run.index.votes.heldAfter(round - 1, node) ?? 0 };
+  const silent = turn.missing.map((i) => neighbours[i]);
+  const votes = turn.heard.map((id) => voteIn(run, id));
+  const { from, round } = run.trace.messages;
+  const outdated = turn.heard.filter((id) => round[id] < turn.round).map((id) => from[id]);
   return sentences(
-    t('reason-vote', { round, count: votes.length, votes: votesText(header, votes) }),
+    t('reason-vote', { round: turn.round, count: votes.length, votes: votesText(header, votes) }),
     votes.length > 0 &&
       silent.length > 0 &&
       t('reason-vote.silent', { who: nodesText(header, silent) }),
-    isAmongAll && t('reason-vote.own', { value: valueText(header, own.value) }),
-    ruleText(header, isAmongAll ? [...votes, own] : votes),
-    resultText(run, round, node),
-    liesText(run, counted),
+    outdated.length > 0 && t('reason-vote.old', { who: nodesText(header, outdated) }),
+    turn.total > votes.length && t('reason-vote.own', { value: valueText(header, turn.before) }),
+    resultText(header, turn),
+    liesText(run, turn.heard),
   );
 }
 
 /**
- * The last change of a node's value, for a run that is too large to record each vote. Without
- * messages, it is not known what a faulty neighbour said.
+ * The last change of a node's value in a run without messages. It is not known what a faulty
+ * neighbour said.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
  */
 function lastChange(run, tick, node) {
-  const { header, events } = run.trace;
-  const change = lastEvent(run, tick, node, ['hold']);
-  const hearing = !header.has_messages && hearingText(run, tick, node);
-  if (change === undefined || events.round[change] === 0)
-    return sentences(inputText(run, node), t('reason-vote.unchanged'), hearing);
-  const round = events.round[change];
-  const result = resultText(run, round, node);
-  if (header.has_messages) return sentences(t('reason-vote.last-change', { round }), result);
-  const heard = heardBy(run, events.time[change] - 1, node);
+  const { header } = run.trace;
+  const turn = lastTurn(run, tick, node);
+  if (!turn)
+    return sentences(
+      inputText(run, node),
+      t('reason-vote.unchanged'),
+      hearingText(run, tick, node),
+    );
+  const { round } = turn;
+  const heard = heardBy(run, turn.tick - 1, node);
   const votes = heard.flatMap(({ from, value }) => (value === null ? [] : { from, value }));
   const unknown = heard.filter(({ value }) => value === null).map(({ from }) => from);
   return sentences(
     votes.length > 0
       ? t('reason-vote', { round, count: votes.length, votes: votesText(header, votes) })
       : t('reason-vote.last-change', { round }),
-    unknown.length > 0
-      ? t('reason-vote.unknown', { who: nodesText(header, unknown) })
-      : ruleText(header, votes),
-    result,
+    unknown.length > 0 && t('reason-vote.unknown', { who: nodesText(header, unknown) }),
+    resultText(header, turn),
     t('reason-vote.since'),
   );
 }
@@ -149,12 +114,9 @@ function lastChange(run, tick, node) {
  */
 function majorityReason(run, tick, node) {
   const { trace, index } = run;
-  // A node that has decided counts no more votes.
-  const last = Math.min(tick, index.decidedAt(node) ?? tick);
-  const isRecorded = trace.header.has_messages && hasStates(trace, last);
   const stable = Number(trace.header.settings.stable);
   return sentences(
-    isRecorded ? lastVote(run, last, node) : lastChange(run, last, node),
+    trace.header.has_messages ? lastVote(run, tick, node) : lastChange(run, tick, node),
     index.decision(tick, node) !== null && t('reason-vote.decided', { stable }),
   );
 }

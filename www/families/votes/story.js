@@ -3,6 +3,7 @@
 import { t } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { sentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
 import {
   agreementText,
@@ -26,7 +27,8 @@ export const story = memoizeWeak((/** @type {Run} */ run) => {
   const { events } = byKind(run.trace);
   // Otherwise an observer ends the vote, and no node decides by itself.
   const decides = algorithm === 'ben-or' || settings.stop === 'decided';
-  const unanimous = events('unanimous').subarray(0, 1);
+  const unanimous = events('unanimous');
+  const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
   return tell(run, {
     start: inputsText(run),
     events: [
@@ -35,12 +37,26 @@ export const story = memoizeWeak((/** @type {Run} */ run) => {
       ...silenceEntries(run),
       ...(algorithm === 'ben-or' ? firstEvent(run, events('toss')) : []),
       ...roundEntries(run),
-      ...firstEvent(run, unanimous, ['first-unanimous', ...(decides ? [] : ['first-decision'])]),
+      ...firstEvent(run, unanimous, names),
       ...(decides ? decisionEntries(run, decisionsOf(run)) : []),
     ],
-    end: agreementText(run) || (run.report.violations.some(isFrozen) ? t('story-frozen') : ''),
+    end: endText(run, decides),
   });
 });
+
+/**
+ * @param {Run} run
+ * @param {boolean} decides whether the nodes decide by themselves
+ */
+function endText(run, decides) {
+  const { faulty, ticks, settings } = run.trace.header;
+  const agreement = agreementText(run);
+  if (!agreement) return run.report.violations.some(isFrozen) ? t('story-frozen') : '';
+  if (decides || run.report.limit) return agreement;
+  const mayLie = !['silent', 'honest'].includes(settings.strategy);
+  const hasLiars = mayLie && faulty.some((node) => run.index.faults.byzantine(ticks, node));
+  return sentences(agreement, t('story-observer'), hasLiars && t('story-observer.liars'));
+}
 
 /** @param {import('../../pkg/types.js').Violation} violation */
 const isFrozen = ({ end }) => end?.code === 'cycle' && end.period === 1;
@@ -53,6 +69,7 @@ const isFrozen = ({ end }) => end?.code === 'cycle' && end.period === 1;
  */
 function roundEntries(run) {
   const { correct, endOf, held } = run.index.votes;
+  const { hasCrash } = run.index.faults;
   const census = censusOf(run);
   const changing = [...census.keys()].filter((round) => round > 0 && census[round].changed > 0);
   const positions = Array.from({ length: ROUNDS_TOLD }, (_, i) =>
@@ -63,7 +80,10 @@ function roundEntries(run) {
     const tick = endOf(round);
     const values = correct.map((node) => held(tick, node));
     const counts = countsText(run.trace.header, values);
-    return { tick, text: t('story-round', { round, changed: census[round].changed, counts }) };
+    return {
+      tick,
+      text: t('story-round', { round, changed: census[round].changed, counts, hasCrash }),
+    };
   });
 }
 

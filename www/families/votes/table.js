@@ -7,12 +7,11 @@ import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { upperBound } from '../../trace/binary-search.js';
 import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
 import { highlightOf } from '../../views/stage/scene.js';
-import { turnTicks } from './turns.js';
+import { lastRound, nextTurn } from './turns.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
@@ -89,7 +88,7 @@ export function layOutTable(scene, { width, height }) {
 function roundOf(scene, node) {
   const { run, index, now } = scene;
   const decided = index.decision(now, node) === null ? null : scene.index.votes.decidedIn(node);
-  return Math.max(upperBound(turnTicks(run)[node], now), decided ?? 0);
+  return Math.max(lastRound(run, now, node), index.votes.roundAt(now), decided ?? 0);
 }
 
 /**
@@ -233,7 +232,10 @@ function drawCounts(pen, scene, round, x, y) {
  * @param {Cell[]} cells
  */
 function drawTurns(pen, { run }, cells) {
-  const ticks = turnTicks(run).map(([first]) => first);
+  const ticks = Array.from(
+    { length: run.trace.header.n },
+    (_, node) => nextTurn(run, 0, node)?.tick ?? Infinity,
+  );
   if (new Set(ticks).size < ticks.length) return;
   for (const { node, round, box } of cells) {
     const turn = ticks.filter((tick) => tick <= ticks[node]).length;
@@ -306,7 +308,8 @@ function drawEnding(pen, scene, { nodes, cell, left, top, beside, width }, round
     .line(x + 6, to - 2)
     .line(x, to - 2)
     .paint('route-strong');
-  const [title, note] = [t(`neighbours-${id}`), t(`neighbours-${id}.note`)];
+  const title = t(`neighbours-${id}`);
+  const note = t(`neighbours-${id}.note`, { hasCrash: scene.index.faults.hasCrash });
   const style = id === 'agreement' ? 'remark-merchant' : 'remark-attacker';
   const isBeside = beside === 'note';
   const whole = textWidth(note, 12) <= width - 8 ? [note] : [];

@@ -1,68 +1,107 @@
-// When a node votes in a majority among neighbours, and what it has heard then. The result is read
-// from the trace, not counted again.
+// Looks up the turns of a majority vote: when a node has counted votes, which ones, and with what
+// result. The core states them: crate/algorithms/src/votes/neighbours/turns.rs. A run without
+// messages has only the turns that change a value, and no ballots.
 
-import { upperBound } from '../../trace/binary-search.js';
+import { itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
+import { present, readTables } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { latestVotes } from '../../trace/votes.js';
 
+/** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /**
  * @typedef {object} Turn
+ * @property {number} tick
  * @property {number} round
  * @property {number[]} heard the messages that count, by sender
- * @property {number | null} before its value
+ * @property {number[]} missing the neighbours without a vote, as indices into all its neighbours
+ * @property {number} before its value
  * @property {number | null} after null while it still collects votes
+ * @property {(typeof OUTCOMES)[number]} outcome
+ * @property {number} most the votes for the most common value
+ * @property {number} total all votes
  */
 
-/** For each node, the tick of its vote in each round; the first round has index 0. */
-export const turnTicks = memoizeWeak(
-  (/** @type {Run} */ { trace: { header, messages }, index }) => {
-    const { rounds, endOf, lastChange } = index.votes;
-    const isInTurn = header.settings.update === 'in_place';
-    // Nodes that vote at once do so one tick before they send again, which ends the round. The last
-    // round ends with whatever happened last.
-    const last = Array.from({ length: rounds }, (_, i) => endOf(i + 1) - Number(!isInTurn));
-    if (!isInTurn && rounds > 0)
-      last[rounds - 1] = lastChange > endOf(rounds - 1) ? lastChange : endOf(rounds);
-    // Only messages show the turns. Without them, all nodes share one list.
-    const hasTurns = isInTurn && header.has_messages;
-    const ticks = Array.from({ length: header.n }, () => (hasTurns ? [...last] : last));
-    for (let id = 0; hasTurns && id < messages.length; id++) {
-      const [own, i] = [ticks[messages.from[id]], messages.round[id] - 2];
-      if (i >= 0 && i < rounds && !index.faults.isExtra(id))
-        own[i] = Math.min(own[i], messages.queued[id]);
-    }
-    return ticks;
-  },
-);
+const COLUMNS = {
+  turns: ['tick', 'node', 'round', 'before', 'after', 'outcome', 'most', 'total', 'ballots'],
+  ballots: ['message'],
+};
+const OUTCOMES = /** @type {const} */ (['no-votes', 'winner', 'tie', 'too-few']);
+
+const tablesOf = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { turns, ballots } = readTables(trace, COLUMNS);
+  return { turns, ballots, rows: rowsByNode(turns, trace.header.n) };
+});
 
 /**
- * The last vote of a node. Where all vote at once, it is the next one as soon as a message for it
- * has arrived.
+ * @param {Trace} trace
+ * @param {number | undefined} row
+ * @returns {Turn | null}
+ */
+function turnIn(trace, row) {
+  if (row === undefined) return null;
+  const { turns, ballots } = tablesOf(trace);
+  const own = ballots.message.subarray(turns.ballots[row], turns.ballots[row + 1]);
+  const messages = Array.from(own, (_, i) => present(own, i));
+  return {
+    tick: turns.tick[row],
+    round: turns.round[row],
+    heard: messages.filter((id) => id !== null),
+    missing: [...messages.keys()].filter((i) => messages[i] === null),
+    before: turns.before[row],
+    after: turns.after[row],
+    outcome: OUTCOMES[turns.outcome[row]],
+    most: turns.most[row],
+    total: turns.total[row],
+  };
+}
+
+/**
+ * The last turn of a node up to a tick; null before the first.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
- * @returns {Turn | null} null before the first
+ */
+export function lastTurn({ trace }, tick, node) {
+  const { turns, rows } = tablesOf(trace);
+  return turnIn(trace, lastUpTo(rows, node, turns.tick, tick));
+}
+
+/**
+ * The round of `lastTurn`, or 0. It is faster.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {number}
+ */
+export function lastRound({ trace }, tick, node) {
+  const { turns, rows } = tablesOf(trace);
+  return turns.round[lastUpTo(rows, node, turns.tick, tick) ?? -1] ?? 0;
+}
+
+/**
+ * The first turn of a node after a tick; null after the last.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
+export function nextTurn({ trace }, tick, node) {
+  const { turns, rows } = tablesOf(trace);
+  const past = itemsUpTo(rows, node, turns.tick, tick);
+  return turnIn(trace, itemsUpTo(rows, node, turns.tick, Infinity)[past.length]);
+}
+
+/**
+ * The turn that the stage shows: the last one. Where all vote at once, it is the next one as soon as
+ * a message for it has arrived.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {Turn | null}
  */
 export function turnAt(run, tick, node) {
   const { header, messages } = run.trace;
-  const { heldAfter, rounds } = run.index.votes;
-  const ticks = turnTicks(run)[node];
-  const round = upperBound(ticks, tick);
-  const forgets = header.settings.update === 'sync';
-  /**
-   * @param {number} until
-   * @param {number} since
-   */
-  const heard = (until, since = -1) =>
-    latestVotes(run, until, node)
-      .filter((id) => !forgets || messages.arrived[id] > since)
-      .sort((a, b) => messages.from[a] - messages.from[b]);
-  const next = forgets && round < rounds ? heard(tick, ticks[round - 1]) : [];
-  const now = heldAfter(round, node);
-  if (next.length > 0) return { round: round + 1, heard: next, before: now, after: null };
-  if (round === 0) return null;
-  const before = heldAfter(round - 1, node);
-  return { round, heard: heard(ticks[round - 1], ticks[round - 2]), before, after: now };
+  const next = header.settings.update === 'sync' ? nextTurn(run, tick, node) : null;
+  const heard = next?.heard.filter((id) => messages.arrived[id] <= tick);
+  return next && heard?.length ? { ...next, heard, after: null } : lastTurn(run, tick, node);
 }

@@ -343,7 +343,8 @@ core-help =
         1.000 Runden, bei mehr als 256 Knoten 10.000, und mit fehlerhaften Knoten ein Zehntel davon.
     .om-strategy = Was Verräter den anderen sagen.
     .gossip-strategy = Was fehlerhafte Knoten mit Nachrichten tun, die sie weitergeben sollen.
-    .lottery-strategy = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen.
+    .lottery-strategy = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen. Mit private oder
+        selfish sind sie ein Pool, in dem der erste für alle schürft.
     .strategy = Was fehlerhafte Knoten den anderen sagen.
     .graph = Wer eine Verbindung zu wem hat.
     .p = Wie wahrscheinlich je zwei Knoten eine Verbindung haben.
@@ -524,6 +525,9 @@ core-measures =
     .missed_entries = Wie viele Einträge des Fehlerplans nichts änderten.
     .last_heard_ms = Wie lange eine Zahlung bis zum letzten ehrlichen Knoten braucht. Es zählen nur
         Zahlungen, die alle erreichen, und davon die langsamste.
+    .settled_blocks = Wie viele Blöcke nach einer Zahlung geschürft wurden, bis alle korrekten
+        Miner eine Version behielten. Es zählen nur Zahlungen, die alle bestätigt haben, und davon die
+        langsamste.
 
 # Only the command says these.
 core-sweep =

@@ -1,60 +1,60 @@
-event-send = { CAPITALIZE($node) } sagt { $peer }: { $value }.
-    .named = { CAPITALIZE($node) } sendet { $content } an { $peer }.
-event-depart = { CAPITALIZE($message) } von { $node } ist unterwegs zu { $peer }.
-event-arrive = { CAPITALIZE($node) } hört { $content } { INFLECT($peer, "von") }.
+event-send = { CAPITALIZE($node) } sagte { $peer }: { $value }.
+    .named = { CAPITALIZE($node) } sendete { $content } an { $peer }.
+event-depart = { CAPITALIZE($message) } von { $node } machte sich auf den Weg zu { $peer }.
+event-arrive = { CAPITALIZE($node) } hörte { $content } { INFLECT($peer, "von") }.
 event-lose =
-    { CAPITALIZE($message) } { INFLECT($node, "von") } an { INFLECT($peer, "den") } geht verloren.
+    { CAPITALIZE($message) } { INFLECT($node, "von") } an { INFLECT($peer, "den") } ging verloren.
 event-miss =
-    { CAPITALIZE($node) } ist ausgefallen und verpasst die Nachricht { INFLECT($peer, "von") }.
+    { CAPITALIZE($node) } war nicht erreichbar und verpasste die Nachricht { INFLECT($peer, "von") }.
 event-reject =
-    { CAPITALIZE($node) } verwirft { $message } { INFLECT($peer, "von") }: Eine Signatur ist nicht
+    { CAPITALIZE($node) } verwarf { $message } { INFLECT($peer, "von") }: Eine Signatur ist nicht
     echt.
 event-withhold =
-    { CAPITALIZE($node) } müsste { INFLECT($peer, "dem") } { $content } sagen, sendet aber nichts.
-event-cut = Der Lauf endet, bevor { $message } von { $node } bei { $peer } ankommt.
-event-silence = { CAPITALIZE($node) } bemerkt, dass { INFLECT($peer, "von") } keine Nachricht kam.
-event-decide = { CAPITALIZE($node) } entscheidet sich für { $value }.
-    .round = { CAPITALIZE($node) } entscheidet sich in Runde { $round } für { $value }.
-event-hold = { CAPITALIZE($node) } wechselt zu Wert { $value }.
-    .start = { CAPITALIZE($node) } beginnt mit Wert { $value }.
-    .round = { CAPITALIZE($node) } wechselt in Runde { $round } zu Wert { $value }.
-event-toss = { CAPITALIZE($node) } wirft eine Münze. Das Ergebnis ist { $value }.
+    { CAPITALIZE($node) } sollte { INFLECT($peer, "dem") } { $content } sagen, sendete aber nichts.
+event-cut = Der Lauf endete, bevor { $message } von { $node } bei { $peer } ankam.
+event-silence = { CAPITALIZE($node) } bemerkte, dass { INFLECT($peer, "von") } keine Nachricht kam.
+event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
+    .round = { CAPITALIZE($node) } entschied sich in Runde { $round } für { $value }.
+event-hold = { CAPITALIZE($node) } wechselte zu Wert { $value }.
+    .start = { CAPITALIZE($node) } begann mit Wert { $value }.
+    .round = { CAPITALIZE($node) } wechselte in Runde { $round } zu Wert { $value }.
+event-toss = { CAPITALIZE($node) } warf eine Münze. Das Ergebnis war { $value }.
     .round =
-        { CAPITALIZE($node) } wirft in Runde { $round } eine Münze. Das Ergebnis ist { $value }.
+        { CAPITALIZE($node) } warf in Runde { $round } eine Münze. Das Ergebnis war { $value }.
 event-unanimous =
-    Nach Runde { $round } halten alle ehrlichen Knoten { $value }. Keiner von ihnen weiß das:
-    Jeder hört nur, was die anderen behaupten.
+    Nach Runde { $round } konnte kein ehrlicher Knoten wissen, dass alle { $value } hielten: Jeder
+    hört nur, was die anderen behaupten.
 
-event-offline = { CAPITALIZE($node) } geht offline.
-event-online = { CAPITALIZE($node) } ist wieder online.
+event-offline = { CAPITALIZE($node) } ging offline.
+event-online = { CAPITALIZE($node) } ging wieder online.
 
-event-corrupt = { CAPITALIZE($node) } wird fehlerhaft.
-event-restore = { CAPITALIZE($node) } wird ehrlich.
-event-crash = { CAPITALIZE($node) } fällt aus.
-event-restart = { CAPITALIZE($node) } startet neu.
-event-partition = Eine Partition trennt diese Knoten vom Rest: { $side }.
-event-heal = Die getrennten Verbindungen funktionieren wieder.
-event-fire_early = Ein Timer { INFLECT($node, "von") } läuft vorzeitig ab.
-    .payload = Ein Timer { INFLECT($node, "von") } läuft vorzeitig ab ({ $payload }).
-event-request = { CAPITALIZE($node) } erhält eine Anfrage.
-    .payload = { CAPITALIZE($node) } erhält eine Anfrage ({ $payload }).
+event-corrupt = { CAPITALIZE($node) } wurde fehlerhaft.
+event-restore = { CAPITALIZE($node) } wurde ehrlich.
+event-crash = { CAPITALIZE($node) } fiel aus.
+event-restart = { CAPITALIZE($node) } startete neu.
+event-partition = Eine Partition trennte diese Knoten vom Rest: { $side }.
+event-heal = Die getrennten Verbindungen wurden repariert.
+event-fire_early = Ein Timer { INFLECT($node, "von") } lief vorzeitig ab.
+    .payload = Ein Timer { INFLECT($node, "von") } lief vorzeitig ab ({ $payload }).
+event-request = { CAPITALIZE($node) } erhielt eine Anfrage.
+    .payload = { CAPITALIZE($node) } erhielt eine Anfrage ({ $payload }).
 event-duplicate =
-    Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wird dupliziert.
+    Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde dupliziert.
 event-inject =
-    Eine Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wird eingeschleust.
+    Eine Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde eingeschleust.
     .payload =
-        Eine Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wird eingeschleust
+        Eine Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde eingeschleust
         ({ $payload }).
-event-cut_link = { CAPITALIZE($node) } und { $peer } verlieren ihre Verbindung.
+event-cut_link = { CAPITALIZE($node) } und { $peer } verloren ihre Verbindung.
 event-drop =
-    Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wird verloren gehen.
-event-delay = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wird verzögert.
+    Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde verworfen.
+event-delay = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde verzögert.
 event-alter =
-    Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wird geändert: Sie sagt
-    jetzt { $value }.
+    Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde geändert: Sie sagte
+    dann { $value }.
     .payload =
-        Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wird
-        geändert: Sie sagt jetzt { $changed ->
+        Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde
+        geändert: Sie sagte dann { $changed ->
             [true] { $value }, { $payload }
            *[false] { $payload }
         }.
@@ -63,7 +63,7 @@ event-lie = Das ist eine Lüge: Er müsste { $held } sagen.
 event-signed = Die Nachricht ist signiert von { $signers }.
     .chain = { $earlier }, dann von { $next }
 event-fields = Auch in der Nachricht: { $fields }.
-event-printed = { CAPITALIZE($node) } gibt „{ $text }“ aus.
+event-printed = { CAPITALIZE($node) } gab „{ $text }“ aus.
 
 event-itself = sich selbst
 event-message = die Nachricht { $content }

@@ -71,6 +71,8 @@ condition-generals =
 condition-depth =
     .holds = OM({ $left }) toleriert { $right } Verräter.
     .broken = OM({ $left }) toleriert { $right } Verräter nicht. Nichts ist garantiert.
+condition-rule =
+    .broken = Der Satz gilt für OM(m). Wenn jede Nachricht zählt, garantiert er nichts.
 condition-2f =
     .holds =
         { $left ->

@@ -20,21 +20,42 @@ story-faulty =
         [one] ist
        *[other] sind
     } fehlerhaft.
-story-inputs = Die korrekten Knoten beginnen mit { $counts }.
-story-followed = Du siehst nur die Nachrichten an { INFLECT($node, "den") }.
-story-more =
-    { $count ->
-        [one] Ein weiteres Ereignis dieser Art folgt.
-       *[other] { $count } weitere Ereignisse dieser Art folgen.
+story-honest =
+    { $hasCrash ->
+        [true] korrekt
+       *[false] ehrlich
     }
-story-lie =
-    { CAPITALIZE($node) } lügt: Er sollte { INFLECT($peer, "dem") } { $held } sagen, sagt aber
-    { $value }.
-    .more =
-        { $count ->
-            [one] Eine weitere Lüge folgt.
-           *[other] { $count } weitere Lügen folgen.
+story-inputs = Die { story-honest }en Knoten begannen mit { $counts }.
+story-moment =
+    { $round ->
+        [0] Start
+       *[other] Runde { $round }
+    }
+story-followed = Du siehst nur die Nachrichten an { INFLECT($node, "den") }.
+story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $value } statt { $held }.
+story-last-decision = Auch { $node } entschied sich.
+story-assumption =
+    { $count ->
+        [one] Der Lauf verletzte die Annahme
+       *[other] Der Lauf verletzte die Annahmen
+    } „{ $list }“.
+    .recursive_rule = die Generäle entscheiden nach der Regel von OM
+    .few_traitors =
+        { $m ->
+            [0] kein Verräter
+           *[other] höchstens { $m } Verräter unter mindestens { $n } Generälen
+        }{ $hasChanged ->
+            [true] {" "}(auch wer ausfällt oder überläuft, zählt)
+           *[false] {""}
         }
+    .honest_majority = der Angreifer hat weniger als die Hälfte der Rechenleistung
+    .rare_forks = ein Block erreicht meist alle, bevor der nächste entsteht
+    .no_liars = es gibt keinen Lügner
+    .connected = keine Verbindung fehlt oder ist getrennt
+    .online = niemand ist offline
+    .no_loss = keine Nachricht geht verloren
+    .authentic = keine Nachricht wird unterwegs geändert oder gefälscht
+    .timely = alle Nachrichten kommen rechtzeitig an
 story-decided = Die ehrlichen Knoten haben sich entschieden: { $counts }.
 story-over = Der Lauf ist zu Ende.
 story-open = Noch offen: { $properties }.
@@ -45,8 +66,8 @@ story-rounds =
     }
 story-agreed =
     { $hasRounds ->
-        [true] Alle korrekten Knoten sind sich nach { story-rounds } einig: { $value }.
-       *[false] Alle korrekten Knoten sind sich einig: { $value }.
+        [true] Alle { story-honest }en Knoten waren sich nach { story-rounds } einig: { $value }.
+       *[false] Alle { story-honest }en Knoten sind sich einig: { $value }.
     }
     .lost =
         In { $rounds } späteren { $rounds ->

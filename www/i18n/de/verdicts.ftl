@@ -10,7 +10,7 @@ verdict-violated = { CAPITALIZE($property) } ist verletzt
     .convergence = Die Knoten konvergieren nicht
     .delivery = Eine Zahlung kam nicht an
     .same_chain = Die Ketten sind verschieden
-    .finality = Ein bestätigter Block ging verloren
+    .finality = Ein bestätigter Block war nicht endgültig
     .no_double_spend = Eine Münze wurde zweimal ausgegeben
     .error = Das Programm hat einen Fehler
     .property_error = Eine Eigenschaft hat einen Fehler
@@ -19,6 +19,7 @@ verdict-many =
     .open = { $count } Eigenschaften sind offen
 verdict-here =
     { $verdict ->
+        [violated] Hier gilt das nicht.
         [held] Hier stimmt das.
         [vacuous] Von diesem Lauf verlangt das nichts.
        *[other] Hier ist das noch offen.
@@ -34,9 +35,9 @@ property-nonuniform-agreement = Keine zwei korrekten Knoten entscheiden verschie
 property-termination = Jeder korrekte Knoten, der sich entscheiden muss, tut es.
 property-all-or-none =
     Alle korrekten Knoten entscheiden sich. Ist Knoten 0 fehlerhaft, tun es alle oder keiner.
-property-convergence = Am Ende halten alle korrekten Knoten denselben Wert.
-property-majority =
-    Die korrekten Knoten einigen sich auf einen Wert, der unter ihnen am Anfang am häufigsten war.
+property-convergence = Am Ende halten alle ehrlichen Knoten, die noch laufen, denselben Wert.
+property-majority = Die ehrlichen Knoten, die noch laufen, einigen sich auf einen Wert, der unter
+    ihnen am Anfang am häufigsten war.
 property-unanimous =
     Wenn alle ehrlichen Knoten mit demselben Wert beginnen, entscheiden sie sich für diesen Wert.
 property-any-value = Ehrliche Knoten entscheiden sich für einen Wert aus me.values.
@@ -58,8 +59,9 @@ property-answered-if-reached = Jeder Befehl, der einen korrekten Knoten erreicht
 property-delivery = Am Ende hat jeder korrekte Knoten jede Zahlung.
 property-payments-convergence = Am Ende haben alle korrekten Knoten dieselbe Version jeder Zahlung.
 property-same-chain =
-    Am Ende stimmen die Ketten der korrekten Knoten bis zu ihren bestätigten Blöcken überein.
-property-finality = Ein Block, den ein korrekter Knoten bestätigt hat, bleibt in seiner Kette.
+    Am Ende haben alle ehrlichen Miner, die noch laufen, dieselben bestätigten Blöcke.
+property-finality = Kein ehrlicher Miner gibt einen bestätigten Block auf, und keine zwei bestätigen
+    verschiedene Blöcke auf einer Höhe.
 property-no-double-spend = Keine Kette enthält beide Versionen einer Zahlung, und die Kette des
     Händlers bekommt nach der Lieferung nie die andere Version.
 property-python =

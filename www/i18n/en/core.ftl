@@ -316,7 +316,8 @@ core-help =
         1,000 rounds, or 10,000 with more than 256 nodes, and a tenth of that with faulty nodes.
     .om-strategy = What traitors tell the others.
     .gossip-strategy = What faulty nodes do with messages that they should pass on.
-    .lottery-strategy = What faulty nodes do when they mine a block.
+    .lottery-strategy = What faulty nodes do when they mine a block. With private or selfish they
+        are one pool, in which the first mines for all.
     .strategy = What faulty nodes tell the others.
     .graph = Who has a connection to whom.
     .p = How likely each two nodes have a connection.
@@ -485,6 +486,8 @@ core-measures =
     .missed_entries = How many entries of the schedule changed nothing.
     .last_heard_ms = How long a payment needs to reach the last honest node. Only payments that
         reach all of them count, and of these the slowest one.
+    .settled_blocks = How many blocks were mined from a payment until all correct miners kept
+        one version of it. Only payments that all have confirmed count, and of these the slowest one.
 
 # Only the command says these.
 core-sweep =

@@ -1,58 +1,59 @@
-## One sentence for each kind of event: event-KIND. An attribute is a variant for a special case;
+## One sentence for each kind of event, in the past tense: event-KIND.
+## An attribute is a variant for a special case;
 ## variantsOf in ui/events.js lists them. $node and $peer are names, $value is what is sent or
 ## decided, $held is what an honest node would have sent, and $message is event-message.
 
-event-send = { CAPITALIZE($node) } tells { $peer }: { $value }.
-    .named = { CAPITALIZE($node) } sends { $content } to { $peer }.
-event-depart = { CAPITALIZE($message) } from { $node } is on its way to { $peer }.
-event-arrive = { CAPITALIZE($node) } hears { $content } from { $peer }.
-event-lose = { CAPITALIZE($message) } from { $node } to { $peer } is lost.
-event-miss = { CAPITALIZE($node) } has crashed and misses the message from { $peer }.
+event-send = { CAPITALIZE($node) } told { $peer }: { $value }.
+    .named = { CAPITALIZE($node) } sent { $content } to { $peer }.
+event-depart = { CAPITALIZE($message) } from { $node } set out to { $peer }.
+event-arrive = { CAPITALIZE($node) } heard { $content } from { $peer }.
+event-lose = { CAPITALIZE($message) } from { $node } to { $peer } was lost.
+event-miss = { CAPITALIZE($node) } was down and missed the message from { $peer }.
 event-reject =
-    { CAPITALIZE($node) } rejects { $message } from { $peer }: a signature is not genuine.
-event-withhold = { CAPITALIZE($node) } should tell { $peer } { $content }, but sends nothing.
-event-cut = The run ends before { $message } from { $node } arrives at { $peer }.
-event-silence = { CAPITALIZE($node) } notices that no message came from { $peer }.
-event-decide = { CAPITALIZE($node) } decides { $value }.
-    .round = { CAPITALIZE($node) } decides { $value } in round { $round }.
-event-hold = { CAPITALIZE($node) } changes to value { $value }.
-    .start = { CAPITALIZE($node) } starts with value { $value }.
-    .round = { CAPITALIZE($node) } changes to value { $value } in round { $round }.
-event-toss = { CAPITALIZE($node) } tosses a coin. The result is { $value }.
-    .round = { CAPITALIZE($node) } tosses a coin in round { $round }. The result is { $value }.
+    { CAPITALIZE($node) } rejected { $message } from { $peer }: a signature is not genuine.
+event-withhold = { CAPITALIZE($node) } should have told { $peer } { $content }, but sent nothing.
+event-cut = The run ended before { $message } from { $node } arrived at { $peer }.
+event-silence = { CAPITALIZE($node) } noticed that no message came from { $peer }.
+event-decide = { CAPITALIZE($node) } decided { $value }.
+    .round = { CAPITALIZE($node) } decided { $value } in round { $round }.
+event-hold = { CAPITALIZE($node) } changed to value { $value }.
+    .start = { CAPITALIZE($node) } started with value { $value }.
+    .round = { CAPITALIZE($node) } changed to value { $value } in round { $round }.
+event-toss = { CAPITALIZE($node) } tossed a coin. The result was { $value }.
+    .round = { CAPITALIZE($node) } tossed a coin in round { $round }. The result was { $value }.
 event-unanimous =
-    After round { $round } all honest nodes hold { $value }. None of them knows this: each hears
-    only what the others claim.
+    After round { $round }, no honest node could know that all held { $value }: each hears only what
+    the others claim.
 
 ## Gossip and blockchains.
 
-event-offline = { CAPITALIZE($node) } goes offline.
-event-online = { CAPITALIZE($node) } is online again.
+event-offline = { CAPITALIZE($node) } went offline.
+event-online = { CAPITALIZE($node) } came back online.
 
 ## Entries of the fault schedule.
 
-event-corrupt = { CAPITALIZE($node) } becomes faulty.
-event-restore = { CAPITALIZE($node) } becomes honest.
-event-crash = { CAPITALIZE($node) } crashes.
-event-restart = { CAPITALIZE($node) } restarts.
-event-partition = A partition separates { $side } from all others.
-event-heal = The connections that were cut work again.
-event-fire_early = A timer of { $node } fires early.
-    .payload = A timer of { $node } fires early ({ $payload }).
-event-request = { CAPITALIZE($node) } gets a request.
-    .payload = { CAPITALIZE($node) } gets a request ({ $payload }).
-event-duplicate = The message from { $node } to { $peer } is duplicated.
-event-inject = A message from { $node } to { $peer } is injected.
-    .payload = A message from { $node } to { $peer } is injected ({ $payload }).
-event-cut_link = { CAPITALIZE($node) } and { $peer } lose their connection.
-event-drop = The message from { $node } to { $peer } will be lost.
-event-delay = The message from { $node } to { $peer } is delayed.
-event-alter = The message from { $node } to { $peer } is changed: it says { $value } now.
+event-corrupt = { CAPITALIZE($node) } became faulty.
+event-restore = { CAPITALIZE($node) } became honest.
+event-crash = { CAPITALIZE($node) } crashed.
+event-restart = { CAPITALIZE($node) } restarted.
+event-partition = A partition separated { $side } from all others.
+event-heal = The connections that were cut were repaired.
+event-fire_early = A timer of { $node } fired early.
+    .payload = A timer of { $node } fired early ({ $payload }).
+event-request = { CAPITALIZE($node) } got a request.
+    .payload = { CAPITALIZE($node) } got a request ({ $payload }).
+event-duplicate = The message from { $node } to { $peer } was duplicated.
+event-inject = A message from { $node } to { $peer } was injected.
+    .payload = A message from { $node } to { $peer } was injected ({ $payload }).
+event-cut_link = { CAPITALIZE($node) } and { $peer } lost their connection.
+event-drop = The message from { $node } to { $peer } was dropped.
+event-delay = The message from { $node } to { $peer } was delayed.
+event-alter = The message from { $node } to { $peer } was changed: it said { $value }.
     .payload =
-        The message from { $node } to { $peer } is changed: it says { $changed ->
+        The message from { $node } to { $peer } was changed: it said { $changed ->
             [true] { $value }, { $payload }
            *[false] { $payload }
-        } now.
+        }.
 
 ## Sentences that follow that of an event.
 
@@ -60,7 +61,7 @@ event-lie = This is a lie: it should say { $held }.
 event-signed = The message is signed by { $signers }.
     .chain = { $earlier }, then by { $next }
 event-fields = Also in the message: { $fields }.
-event-printed = { CAPITALIZE($node) } prints “{ $text }”.
+event-printed = { CAPITALIZE($node) } printed “{ $text }”.
 
 ## The arguments of the sentences above.
 

@@ -82,6 +82,8 @@ condition-depth =
             [one] 1 traitor
            *[other] { $right } traitors
         }. Nothing is guaranteed.
+condition-rule =
+    .broken = The theorem is about OM(m). If every message counts, it guarantees nothing.
 condition-2f =
     .holds =
         { $left ->

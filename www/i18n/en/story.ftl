@@ -26,19 +26,43 @@ story-faulty =
         [one] is
        *[other] are
     } faulty.
-story-inputs = The correct nodes start with { $counts }.
-story-followed = Only the messages to { $node } are shown.
-story-more =
-    { $count ->
-        [one] One more event of this kind follows.
-       *[other] { $count } more events of this kind follow.
+story-honest =
+    { $hasCrash ->
+        [true] correct
+       *[false] honest
     }
-story-lie = { CAPITALIZE($node) } lies: it should tell { $peer } { $held }, but says { $value }.
-    .more =
-        { $count ->
-            [one] One more lie follows.
-           *[other] { $count } more lies follow.
+story-inputs = The { story-honest } nodes started with { $counts }.
+story-moment =
+    { $round ->
+        [0] start
+       *[other] round { $round }
+    }
+story-followed = Only the messages to { $node } are shown.
+story-lie = { CAPITALIZE($node) } lied: it told { $peer } { $value } instead of { $held }.
+story-last-decision = { CAPITALIZE($node) } decided, too.
+story-assumption =
+    { $count ->
+        [one] The run broke the assumption
+       *[other] The run broke the assumptions
+    } “{ $list }”.
+    .recursive_rule = the generals decide by the rule of OM
+    .few_traitors =
+        { $m ->
+            [0] no traitor
+            [one] at most 1 traitor among at least 4 generals
+           *[other] at most { $m } traitors among at least { $n } generals
+        }{ $hasChanged ->
+            [true] {" "}(a crash or a change of sides counts, too)
+           *[false] {""}
         }
+    .honest_majority = the attacker has less than half of the power
+    .rare_forks = a block usually reaches all before the next is mined
+    .no_liars = there is no liar
+    .connected = no connection is missing or cut
+    .online = nobody is offline
+    .no_loss = no message is lost
+    .authentic = no message is changed or forged on its way
+    .timely = all messages arrive in time
 story-decided = The honest nodes have decided: { $counts }.
 story-over = The run is over.
 story-open = Still open: { $properties }.
@@ -49,8 +73,8 @@ story-rounds =
     }
 story-agreed =
     { $hasRounds ->
-        [true] All correct nodes agree on { $value } after { story-rounds }.
-       *[false] All correct nodes agree on { $value }.
+        [true] All { story-honest } nodes agreed on { $value } after { story-rounds }.
+       *[false] All { story-honest } nodes agree on { $value }.
     }
     .lost =
         In { $rounds } later { $rounds ->

@@ -12,7 +12,7 @@ verdict-violated = { CAPITALIZE($property) } is violated
     .convergence = The nodes do not converge
     .delivery = A payment did not arrive
     .same_chain = The chains differ
-    .finality = A confirmed block was lost
+    .finality = A confirmed block was not final
     .no_double_spend = A coin was spent twice
     .error = The program has an error
     .property_error = A property has an error
@@ -22,6 +22,7 @@ verdict-many =
 verdict-here =
     { $verdict ->
         [held] Here this is true.
+        [violated] Here this is false.
         [vacuous] It demands nothing of this run.
        *[other] Here this is still open.
     }
@@ -37,9 +38,9 @@ property-nonuniform-agreement = No two correct nodes decide differently.
 property-termination = Every correct node that has to decide does so.
 property-all-or-none = All correct nodes decide. If node 0 is faulty, all of them decide or none
     does.
-property-convergence = In the end all correct nodes hold the same value.
-property-majority = The correct nodes converge on a value that was most common among them at the
-    start.
+property-convergence = In the end all honest nodes that still run hold the same value.
+property-majority = The honest nodes that still run converge on a value that was most common among
+    them at the start.
 property-unanimous = If all honest nodes start with the same value, they decide this value.
 property-any-value = Honest nodes decide one of me.values.
 property-sender = If node 0 is correct, the honest nodes decide the value that it starts with.
@@ -56,8 +57,9 @@ property-answered = Every command of a client is answered.
 property-answered-if-reached = Every command that reaches a correct node gets a reply.
 property-delivery = In the end every correct node has every payment.
 property-payments-convergence = In the end all correct nodes have the same version of every payment.
-property-same-chain = In the end the chains of the correct nodes agree up to their confirmed blocks.
-property-finality = A block that a correct node has confirmed stays in its chain.
+property-same-chain = In the end all honest miners that still run have the same confirmed blocks.
+property-finality = No honest miner gives up a confirmed block, and no two confirm different blocks
+    at one height.
 property-no-double-spend = No chain has both versions of a payment, and the merchant’s chain never
     gets the other version after it has shipped.
 property-python =

@@ -112,7 +112,9 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
     }
     const last = story.findLast(({ node }) => violation.nodes.includes(node));
     const id = last?.node ?? violation.nodes.at(-1);
-    dispatch({ type: 'seek', now: tickOf(violation), entry: story.length });
+    // Only a program shows the steps of the checker, which the violation follows.
+    const entry = state().preview?.valid?.has_program ? story.length : undefined;
+    dispatch({ type: 'seek', now: tickOf(violation), entry });
     // The workbench shows the lines and the variables of the selected node.
     if (state().view === 'code' && id !== undefined)
       dispatch({ type: 'select', target: { kind: 'node', id } });

@@ -10,8 +10,7 @@ import { timeText } from '../../ui/names.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @typedef {ReturnType<Commands['createQuery']>} Ask asks the core about the run */
-/** @typedef {{ state: State, store: Store, run: Run, commands: Commands, ask: Ask }} Context */
+/** @typedef {{ state: State, store: Store, run: Run, commands: Commands }} Context */
 /**
  * What a family of algorithms adds to a card.
  * @typedef {object} Additions

@@ -241,14 +241,13 @@ function messageTimes(context, id) {
  * @param {State} state
  * @param {Store} store
  * @param {Commands} commands
- * @param {Context['ask']} ask
  * @param {unknown} [familyView] the element that has it
  */
-export function card(state, store, commands, ask, familyView = nothing) {
+export function card(state, store, commands, familyView = nothing) {
   const run = store.run();
   if (state.phase !== 'ready' || !run)
     return html`<p class="quiet note">${t('panel-no-run')}</p>${familyView}`;
-  const context = { state, store, run, commands, ask };
+  const context = { state, store, run, commands };
   const { kind, id = 0 } = state.selection ?? {};
   return html`${
     kind === 'message'
@@ -261,13 +260,11 @@ export function card(state, store, commands, ask, familyView = nothing) {
 const familyView = switchView(({ family }) => family?.details.view);
 
 /** @type {FamilyView} */
-export const mount = defineView(({ store, update }, { commands }) => {
-  const ask = commands.createQuery(update);
+export const mount = defineView(({ store }, { commands }) => {
   const own = document.createElement('div');
   return {
     reads: ['now', 'phase', 'selection', 'preview', 'stage'],
-    render: (state) =>
-      html`<article class="card">${card(state, store, commands, ask, own)}</article>`,
+    render: (state) => html`<article class="card">${card(state, store, commands, own)}</article>`,
     dispose: familyView(own, store, { commands }),
   };
 });

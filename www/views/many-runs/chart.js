@@ -10,6 +10,7 @@ import { isWrong } from './runs.js';
 import {
   axisValue,
   boundText,
+  openCount,
   cellName,
   cellText,
   figureOf,
@@ -91,11 +92,20 @@ function points(plan, cells) {
   );
   const usual = baseline ? axes[0].values.map((value, x) => [x, baseline.at(value)]) : [];
   const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && withoutNumber(runs) > 0;
+  const withOpenRuns = known.filter(({ runs }) => openCount(runs) > 0);
   const marks = [
     frame({ anchor: 'bottom' }),
     ruleX(bordersOf(cells), { x: 'x1', strokeWidth: 3 }),
     line(usual, { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
     line(expected, { curve: 'monotone-x' }),
+    ruleX(withOpenRuns, {
+      x: 'x',
+      y1: 'value',
+      y2: ({ runs }) => (runs.share.count + openCount(runs)) / runs.share.of,
+      stroke: 'var(--accent)',
+      strokeOpacity: 0.25,
+      strokeWidth: 10,
+    }),
     ruleX(
       known.filter(({ runs }) => runs.share),
       { x: 'x', y1: ({ runs }) => runs.share.low, y2: ({ runs }) => runs.share.high },
@@ -156,7 +166,9 @@ function shadeOf({ runs, value }, most) {
 function heatMap(plan, cells) {
   const [across, up] = plan.axes;
   const most = Math.max(...cells.map(({ value }) => value ?? 0));
-  const label = (/** @type {Cell} */ cell) => signOf(cell) ?? shortFormat(plan)(Number(cell.value));
+  const figureText = (/** @type {Cell} */ { runs, value }) =>
+    (openCount(runs) > 0 ? '≥' : '') + shortFormat(plan)(Number(value));
+  const label = (/** @type {Cell} */ cell) => signOf(cell) ?? figureText(cell);
   const marks = [
     rect(cells, {
       x1: ({ x }) => x - 0.5,
@@ -180,7 +192,8 @@ function heatMap(plan, cells) {
  */
 function legend({ axes, baseline, sweep }, cells) {
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
-  const bound = bordersOf(cells)[0]?.bound;
+  const bound = [...new Set(bordersOf(cells).map((border) => border.bound))].join('; ');
+  const hasOpenRuns = cells.some(({ runs }) => openCount(runs) > 0);
   const isPartial = cells.some(({ runs, value }) => value !== null && withoutNumber(runs) > 0);
   const signs = cells.map(signOf);
   const entries = {
@@ -188,6 +201,7 @@ function legend({ axes, baseline, sweep }, cells) {
     unproven: axes.length > 1 && signs.includes('?') && t('runs-legend.unproven'),
     interval: axes.length === 1 && sweep.marked && t('runs-legend.interval'),
     partial: axes.length === 1 && !sweep.marked && isPartial && t('runs-legend.partial'),
+    open: hasOpenRuns && t(axes.length === 1 ? 'runs-legend.open' : 'runs-legend.at-least'),
     endless: signs.includes('∞') && t('runs-legend.endless'),
     vacuous: signs.includes('–') && t('runs-legend.vacuous'),
     error: signs.includes('!') && t('runs-legend.error'),

@@ -18,7 +18,7 @@ import { MS } from '../../trace/time.js';
 /** @typedef {ReturnType<typeof planOf>} Plan */
 
 /** If the sweep does not keep one of these settings of the scenario, the reader is told. */
-const NOTED = ['schedule', 'inputs', 'edges', 'm', 'f', 'faulty'];
+const NOTED = ['schedule', 'inputs', 'edges', 'm', 'f', 'faulty', 'network', 'latency', 'draw'];
 
 /**
  * What can be shown. `name=value` is the share of the runs with this value, and a name alone is a
@@ -73,8 +73,8 @@ function withCurrentValue(axis, valid) {
 const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values[0]) ?? {})];
 
 /**
- * The scenario without what fits only one number of nodes, or of faulty nodes. Faulty nodes that
- * are not the last ones become random.
+ * The scenario without what fits only one number of nodes, or of faulty nodes. If their number
+ * varies, faulty nodes that are not the last ones become random.
  * @param {string} scenario
  * @param {Valid} valid
  * @param {string[]} keys that vary
@@ -82,10 +82,12 @@ const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values
 function resizable(scenario, { n, faulty }, keys) {
   const given = paramsOf(scenario);
   const isRandom = given.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
+  const isListed = isRandom && given.faulty !== 'random' && !keys.includes('t');
   return withParams(withoutSize(withParams(scenario, withoutLies(scenario))), {
     schedule: null,
     t: faulty.length || null,
     faulty: isRandom && (faulty.length > 0 || keys.includes('t')) ? 'random' : null,
+    ...(isListed && { t: null, faulty }),
     edges: keys.includes('n') ? null : given.edges,
   });
 }
@@ -130,6 +132,7 @@ export function planOf(scenario, valid, offer, choice) {
     leftOut: NOTED.filter((key) => isLeftOut(key) && !keys.includes(key)),
     addsRequests: paramsOf(text).requests === 'on' && valid.values.requests !== 'on',
     strategy: keys.includes('t') ? (paramsOf(text).strategy ?? valid.values.strategy) : '',
+    placement: keys.includes('t') ? (paramsOf(text).faulty ?? 'last') : '',
     question: isOwnQuestion ? offer.question : '',
     baseline: isOwnQuestion ? offer.baseline : undefined,
   };

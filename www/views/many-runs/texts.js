@@ -79,6 +79,13 @@ export const withoutNumber = ({ values }) => values.filter((value) => isNaN(Numb
 
 /**
  * @param {RunSet} runs
+ * @returns {number} how many runs of a share were cut off before their result was known
+ */
+export const openCount = ({ share, values, marked }) =>
+  share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
+
+/**
+ * @param {RunSet} runs
  * @returns {[string, string]} the figure, and what it is
  */
 export function summaryOf(runs) {
@@ -90,8 +97,12 @@ export function summaryOf(runs) {
     return [t('runs-count', { count, all: values.length }), t('runs-none.error')];
   }
   if (figure === null) return ['', resultText(fact, values[0])];
-  if (share)
-    return [t('runs-count', { count: share.count, all: share.of }), resultText(fact, marked ?? '')];
+  if (share) {
+    const result = resultText(fact, marked ?? '');
+    const count = openCount(runs);
+    const meaning = count > 0 ? t('runs-count.open', { result, count }) : result;
+    return [t('runs-count', { count: share.count, all: share.of }), meaning];
+  }
   const count = values.length - withoutNumber(runs);
   const kind = count < values.length ? 'some' : statistic;
   return [decimal(figure), t(`runs-statistic.${kind}`, { fact: factName(fact), count })];

@@ -96,11 +96,12 @@ function status({ question }, { phase, progress, failure }, toggle) {
  * @param {Plan} plan
  * @param {Valid} valid
  */
-function limits({ leftOut, strategy, addsRequests }, valid) {
+function limits({ leftOut, strategy, placement, addsRequests }, valid) {
   const settings = leftOut.map((key) => labelOf(valid, key)).join(', ');
   const does = strategy && optionName(valid, 'strategy', strategy);
   return html`<p class="quiet small">
     ${does && t('runs-strategy', { who: labelOf(valid, 'strategy'), does })}
+    ${placement && t(`runs-placement.${placement}`)}
     ${addsRequests ? t('runs-requests') : nothing}
     ${settings && t('runs-left-out', { settings })}</p>`;
 }

@@ -3,7 +3,7 @@
 
 import { cross, mask } from '../../draw/figures.js';
 import { boxAround } from '../../draw/text-layout.js';
-import { has, t, tFor } from '../../i18n/index.js';
+import { idFor, has, t, tFor } from '../../i18n/index.js';
 import { historyOf } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
@@ -146,7 +146,9 @@ function legend(frame) {
     lies && symbol('stage-lie', line('ride-lie.u'), 26),
     withheld && symbol('stage-missing', line('silence'), 26),
     trace.header.faulty.some((node) => run.index.faults.byzantine(frame.now, node)) &&
-      symbol('stage-byzantine', (pen) => pen.group({ scale: 0.65 }, () => mask(pen))),
+      symbol(idFor(trace.header, 'stage-byzantine'), (pen) =>
+        pen.group({ scale: 0.65 }, () => mask(pen)),
+      ),
     namesEpochs(run) &&
       epochName !== undefined &&
       entry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),

@@ -22,10 +22,10 @@ const GAP = { event: 14, most: 130 };
 /**
  * @param {State} state
  * @param {Run | null} run
- * @returns {Step[]} none unless the run on the page is the counterexample
+ * @returns {Step[]} none unless the run on the page is the counterexample of a program
  */
 export function stepsOf(state, run) {
-  const story = showsCounterexample(state) ? storyOf(state, run) : [];
+  const story = showsCounterexample(state) && run?.trace.header.program ? storyOf(state, run) : [];
   const current = currentEntry(state, story);
   return story.map((entry, index) => ({ ...entry, isCurrent: index === current }));
 }

@@ -7,49 +7,50 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { eventText, sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
-import { firstEvent, firstOf, participantsText } from './entries.js';
+import { firstEvent, participantsText } from './entries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './entries.js' */
 
 /** The first decision is told for so many different values. */
 const VALUES_MAX = 3;
+/** So many lies are told if the schedule has chosen them one by one. */
+const CHOSEN_LIES_MAX = 6;
 
 /** @param {Run} run */
 export function inputsText(run) {
   const { correct, heldAfter } = run.index.votes;
+  const { hasCrash } = run.index.faults;
   const inputs = correct.map((node) => heldAfter(0, node));
   const counts = countsText(run.trace.header, inputs);
-  return sentences(participantsText(run), correct.length > 0 && t('story-inputs', { counts }));
+  return sentences(
+    participantsText(run),
+    correct.length > 0 && t('story-inputs', { counts, hasCrash }),
+  );
 }
 
 /**
- * The first of some lies, and how many there are.
+ * The first lie of a strategy, or the lies of the schedule.
  * @param {Run} run
  * @param {Uint32Array} lies messages, by departure
  * @returns {Entry[]}
  */
 export function lieEntries(run, lies) {
-  if (lies.length === 0) return [];
   const { header, messages } = run.trace;
   const { name } = nodeNamesOf(header);
-  const [id] = lies;
-  const text = tFor(header, 'story-lie', {
-    node: name(messages.from[id]),
-    peer: name(messages.to[id]),
-    source: name(run.index.path(id).at(-2) ?? messages.from[id]),
-    held: valueText(run.trace.header, messages.held[id]),
-    value: valueText(run.trace.header, messages.value[id]),
-  });
-  const count = lies.length - 1;
-  return [
-    {
-      // At the start, no message can be seen yet.
-      tick: messages.departed[id] || Math.min(messages.arrived[id], header.ticks) >> 1,
-      text: sentences(text, count > 0 && t('story-lie.more', { count })),
-      names: ['first-lie'],
-    },
-  ];
+  const count = header.settings.strategy === 'honest' ? CHOSEN_LIES_MAX : 1;
+  return Array.from(lies.subarray(0, count), (id) => ({
+    // At the start, no message can be seen yet.
+    tick: messages.departed[id] || Math.min(messages.arrived[id], header.ticks) >> 1,
+    text: tFor(header, 'story-lie', {
+      node: name(messages.from[id]),
+      peer: name(messages.to[id]),
+      held: valueText(header, messages.held[id]),
+      value: valueText(header, messages.value[id]),
+    }),
+    names: ['first-lie'],
+    message: id,
+  }));
 }
 
 /**
@@ -73,7 +74,7 @@ export function decisionsOf({ trace, index }) {
 }
 
 /**
- * The first decision for each value, and then how all have decided.
+ * The first decision for each value, and the last one. The end of the story tells how all have decided.
  * @param {Run} run
  * @param {number[]} decisions events
  * @param {(event: number) => string} [textOf]
@@ -93,10 +94,11 @@ export function decisionEntries(run, decisions, textOf = (event) => eventText(ru
     const names = isLast ? ['first-decision', 'last-decision'] : ['first-decision'];
     return { tick: time[event], text: textOf(event), names };
   }
-  const entries = firstOf(firsts, VALUES_MAX, entryOf);
+  const entries = firsts.slice(0, VALUES_MAX).map(entryOf);
   // The last entry of a story tells of a decision that ends the run.
   if (decisions.length === firsts.length || time[last] === run.trace.header.ticks) return entries;
-  const text = decidedText(run, decisions);
+  const node = nodeNamesOf(run.trace.header).name(run.trace.events.node[last]);
+  const text = t('story-last-decision', { node });
   return [...entries, { tick: time[last], text, names: ['last-decision'] }];
 }
 
@@ -117,13 +119,14 @@ export function decidedText({ trace: { header, events } }, decisions) {
  */
 export function agreementText(run) {
   const { header } = run.trace;
+  const { votes, faults } = run.index;
   const { verdict, decisions, rounds, measures } = run.report;
   const { termination, convergence = termination, agreement = convergence } = verdict;
   const decision = decisions.find((one, node) => one !== null && !header.faulty.includes(node));
   if (convergence !== 'held' || agreement !== 'held' || !decision) return '';
   const value = valueText(run.trace.header, header.values.indexOf(decision));
   return sentences(
-    t('story-agreed', { value, rounds, hasRounds: run.index.votes.hasRounds }),
+    t('story-agreed', { value, rounds, hasRounds: votes.hasRounds, hasCrash: faults.hasCrash }),
     measures.lost_rounds > 0 && t('story-agreed.lost', { rounds: measures.lost_rounds }),
   );
 }

@@ -20,6 +20,8 @@ import { labelOf, reasonText } from '../verdicts.js';
  * @property {number} tick
  * @property {string} text
  * @property {string} [wrong] what is violated at this moment; it follows the text, in red
+ * @property {string} [wrongBefore] what earlier entries have told as violated. Only the sentence
+ *   above the stage repeats it
  * @property {string[]} [names] by which a link can name the moment, as in `at=first-lie`
  * @property {number | null} [node] which the stage marks meanwhile
  * @property {number | null} [event] of the trace, which space-time marks
@@ -50,6 +52,7 @@ export function tell(run, { start, events, end }) {
   const all = [
     ...faultEntries(run, others),
     ...lossEntries(run),
+    ...firstEvent(run, byKind(run.trace).events('offline'), ['first-crash']),
     ...events,
     ...faultEntries(run, crashes),
   ];
@@ -127,18 +130,34 @@ export function wrongText(header, violation) {
 function lastEntry(run, end, violations) {
   const { report } = run;
   const { ticks } = run.trace.header;
-  const wrong = violations.flatMap((one) => (one.tick < ticks ? one.labels : one.wrong));
+  const wrongBefore = sentences(
+    ...violations.flatMap((one) => (one.tick < ticks ? one.labels : [])),
+  );
+  const wrong = violations.find((one) => one.tick === ticks)?.wrong;
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
-  if (error) return { tick: ticks, text: '', wrong: sentences(...wrong, error) };
+  if (error) return { tick: ticks, text: '', wrongBefore, wrong: sentences(wrong, error) };
   const open = Object.keys(report.verdict).filter((name) => report.verdict[name] === 'open');
   // The reason of such a violation names the limit already.
   const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
   const text = sentences(
     end,
+    assumptionsText(run.trace.header),
     report.limit && !isLimitTold && limitText(report.limit),
     open.length > 0 && t('story-open', { properties: open.map(titleOfProperty).join(', ') }),
   );
-  return { tick: ticks, text: text || t('story-over'), wrong: sentences(...wrong) };
+  return { tick: ticks, text: text || t('story-over'), wrongBefore, wrong };
+}
+
+/**
+ * The assumptions of the algorithm that the run has broken.
+ * @param {Header} header
+ */
+function assumptionsText({ broken_assumptions: broken, settings, faulty, byzantine }) {
+  if (broken.length === 0) return '';
+  const m = Number(settings.m);
+  const args = { m, n: 3 * m + 1, hasChanged: faulty.length > byzantine.length };
+  const list = broken.map((name) => t(`story-assumption.${name}`, args)).join('; ');
+  return t('story-assumption', { count: broken.length, list });
 }
 
 /**
@@ -156,10 +175,18 @@ function faultsOf({ index, report }) {
  * @returns {Entry[]}
  */
 function faultEntries(run, faults) {
-  const kinds = groupBy(faults, ({ kind }) => kind);
-  return [...kinds.values()].flatMap((some) =>
-    firstOf(some, FAULTS_MAX, ({ event }) => eventEntry(run, event)),
+  // A fault that makes a lie is told as that lie.
+  const others = faults.filter(
+    ({ kind, message }) => !(kind === 'alter' && message !== null && run.index.isLie(message)),
   );
+  // Of equal faults on the messages of one link, the first stands for all.
+  const alike = groupBy(others, ({ event, kind, node, peer, message }) =>
+    message === null ? event : `${kind} ${node} ${peer}`,
+  );
+  const firsts = Array.from(alike.values(), ([first]) => first);
+  return [...groupBy(firsts, ({ kind }) => kind).values()]
+    .flatMap((some) => some.slice(0, FAULTS_MAX))
+    .map(({ event }) => eventEntry(run, event));
 }
 
 /**
@@ -182,24 +209,8 @@ const eventEntry = (run, event) => ({
 });
 
 /**
- * Tells the first of some things of one kind. The last entry says how many are left out.
- * @template T
- * @param {T[]} all
- * @param {number} most
- * @param {(one: T) => Entry} entryOf
- * @returns {Entry[]}
- */
-export function firstOf(all, most, entryOf) {
-  const told = all.slice(0, most).map(entryOf);
-  const count = all.length - told.length;
-  if (count === 0) return told;
-  const last = told[told.length - 1];
-  return told.with(-1, { ...last, text: sentences(last.text, t('story-more', { count })) });
-}
-
-/**
- * Like `firstOf`, but it begins again after each crash, partition or the like, so that the reader
- * learns what a fault has led to.
+ * Tells the first of some things of one kind, and begins again after each crash, partition or the
+ * like. So the reader learns what a fault has led to.
  * @template {{ tick: number }} T
  * @param {Run} run
  * @param {T[]} all by time
@@ -211,18 +222,18 @@ export function firstAfterEachFault(run, all, most, entryOf) {
   const faults = faultsOf(run).filter(({ message }) => message === null);
   const told = faults.slice(0, FAULTS_MAX);
   const periods = groupBy(all, ({ tick }) => told.findLastIndex((fault) => fault.tick <= tick));
-  return [...periods.values()].flatMap((some) => firstOf(some, most, entryOf));
+  return [...periods.values()].flatMap((some) => some.slice(0, most).map(entryOf));
 }
 
 /**
  * The first of some events of one kind, if there is any.
  * @param {Run} run
- * @param {Iterable<number>} events
+ * @param {Uint32Array} events
  * @param {string[]} [names]
  * @returns {Entry[]}
  */
 export const firstEvent = (run, events, names) =>
-  firstOf([...events], 1, (event) => ({ ...eventEntry(run, event), names }));
+  Array.from(events.subarray(0, 1), (event) => ({ ...eventEntry(run, event), names }));
 
 /**
  * How many nodes take part, and which are Byzantine.
@@ -230,9 +241,11 @@ export const firstEvent = (run, events, names) =>
  */
 export function participantsText({ trace: { header } }) {
   const { byzantine } = header;
+  const { strategy } = header.settings;
   const count = byzantine.length;
   return sentences(
     tFor(header, 'story-participants', { n: withoutClients(header) }),
-    count > 0 && tFor(header, 'story-faulty', { count, nodes: nodesText(header, byzantine) }),
+    count > 0 &&
+      tFor(header, 'story-faulty', { count, strategy, nodes: nodesText(header, byzantine) }),
   );
 }

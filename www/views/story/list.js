@@ -5,7 +5,7 @@ import { t } from '../../i18n/index.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
-import { currentEntry, storyOf } from './shown.js';
+import { currentEntry, listedEntries, storyOf } from './shown.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Entry } from './entries.js' */
@@ -15,6 +15,18 @@ export const entryText = ({ text, wrong }) =>
   html`${coloredText(text)} ${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing}`;
 
 /**
+ * The round at a tick, or its time in a run without rounds.
+ * @param {import('../../trace/run.js').Run | null} run
+ * @param {number} tick
+ */
+function momentText(run, tick) {
+  if (!run?.index.votes.hasRounds) return timeText(tick);
+  const { roundAt, rounds } = run.index.votes;
+  // The tick at which a round ends still belongs to it.
+  return t('story-moment', { round: Math.min(roundAt(tick - 1) + 1, rounds) });
+}
+
+/**
  * @param {Store} store
  * @param {Entry[]} story the one that is shown, or its beginning
  * @param {(index: number) => number} [gapBefore] an entry, in px
@@ -22,11 +34,11 @@ export const entryText = ({ text, wrong }) =>
 export function storyList(store, story, gapBefore = () => 0) {
   const current = currentEntry(store.state(), story);
   /**
-   * @param {Entry} entry
-   * @param {number} index
+   * @param {Entry & { index: number }} entry
+   * @param {number} position in the list
    */
-  function item(entry, index) {
-    const { tick, node = null, wrong } = entry;
+  function item(entry, position) {
+    const { index, tick, node = null, wrong } = entry;
     function show() {
       store.dispatch({ type: 'seek', now: tick, entry: index });
       // The workbench shows the lines and the variables of the selected node.
@@ -35,11 +47,11 @@ export function storyList(store, story, gapBefore = () => 0) {
     }
     return html`<li .style=${`margin-block-start: ${gapBefore(index)}px`}>
       <button aria-current=${index === current ? 'step' : 'false'} @click=${show}>
-        <b class="story-number" ?data-wrong=${wrong}>${index + 1}</b>
+        <b class="story-number" ?data-wrong=${wrong}>${position + 1}</b>
         <span class="story-text">${entryText(entry)}</span>
-        <span class="story-time">${timeText(tick)}</span></button></li>`;
+        <span class="story-time">${momentText(store.run(), tick)}</span></button></li>`;
   }
-  return html`<ol class="story" aria-label=${t('view-story')}>${story.map(item)}</ol>`;
+  return html`<ol class="story" aria-label=${t('view-story')}>${listedEntries(story).map(item)}</ol>`;
 }
 
 /**

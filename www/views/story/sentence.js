@@ -10,6 +10,7 @@ import { eventText, sentences } from '../../ui/events.js';
 import { editText } from '../../ui/fault-menus.js';
 import * as icons from '../../ui/icons.js';
 import { defineView } from '../../ui/view.js';
+import { knownResult } from '../placeholder.js';
 import { entryText } from './list.js';
 import { shownEntry } from './shown.js';
 import { eventAt } from './step.js';
@@ -36,7 +37,9 @@ const NOTICES_MAX = 4;
 export function sentenceOf(state, run) {
   if (!run || state.phase !== 'ready') return { text: whyNoRun(state) };
   const text = newEditText(state, run) ?? stepText(state, run);
-  return text ? { text } : (shownEntry(state, run) ?? { text: '' });
+  if (text) return { text };
+  const entry = shownEntry(state, run);
+  return { text: entry?.text ?? '', wrong: sentences(entry?.wrongBefore, entry?.wrong) };
 }
 
 /**
@@ -68,7 +71,7 @@ function whyNoRun(state) {
   if (phase === 'ready') return t('narration-running');
   if (phase !== 'asking' && phase !== 'refused') return t(`narration-${phase}`);
   if (!valid) return t('narration-unreadable');
-  if (phase === 'refused') return refusalOf(state.preview);
+  if (phase === 'refused') return sentences(refusalOf(state.preview), knownResult(state)?.text);
   return sentences(messageCount(valid.cost), t('narration-long'));
 }
 

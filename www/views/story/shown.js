@@ -59,7 +59,8 @@ const compose = memoizeLast(
    * @param {number} lastTick
    */
   (run, scenario, report, worlds, remarks, followed, lastTick) => {
-    if (report) return ofCounterexample(run, report);
+    // The checker tells handlers and variables. A built-in algorithm has its own words for a run.
+    if (report && run.trace.header.program) return ofCounterexample(run, report);
     if (worlds?.length) return withRemarks(ofWorlds(worlds), remarks || [], worlds, lastTick);
     const [start, ...rest] = run.family.story(run);
     const text = followedText(run, followed) ?? exampleOf(scenario)?.sentence ?? start.text;
@@ -150,6 +151,17 @@ const hasSettings = ({ trace: { header } }, settings) =>
   Object.entries(settings).every(
     ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
   );
+
+/**
+ * The entries that the list and the timeline show, each with its index in the story. In a lesson
+ * with remarks, these are only the remarks.
+ * @param {Entry[]} story
+ */
+export function listedEntries(story) {
+  const all = story.map((entry, index) => ({ ...entry, index }));
+  const remarks = all.filter(({ isRemark }) => isRemark);
+  return remarks.length > 0 ? remarks : all;
+}
 
 /**
  * Of several entries at the playhead, it is the one that was chosen. If none was, a run begins

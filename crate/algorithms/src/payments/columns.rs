@@ -2,24 +2,27 @@
 //! of payments in messages. `www/families/payments/tables.js` describes them.
 
 use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
-use bivouac_protocol::encode::{Cells, NamedColumn};
-use bivouac_sim::Tick;
+use super::lottery::facts;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_sim::engine::Engine;
 use bivouac_sim::rng::{below, draw};
-use bivouac_sim::trace::{Ticks, Trace};
-use std::borrow::Cow;
+use bivouac_sim::trace::Trace;
 
 /// The letters of a hash.
 const HASH_LENGTH: usize = 20;
 
-/// The columns of all these tables. The hashes follow from `seed`.
-pub(super) fn columns(trace: &Trace, seed: u64) -> Vec<NamedColumn<'static>> {
+/// The columns of all these tables.
+pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
+    let trace = engine.trace();
     let contents = trace.contents();
     let mut columns = vec![
         ("contents", "payment", Cells::Numbers(each(contents, |(id, _)| *id))),
         ("contents", "value", Cells::Bytes(each(contents, |(_, version)| version.0))),
     ];
-    columns.extend(payments(trace, seed));
+    columns.extend(payments(trace, scenario.seed));
     columns.extend(blocks(trace));
+    columns.extend(facts::columns(engine));
     columns
 }
 
@@ -32,7 +35,7 @@ fn payments(trace: &Trace, seed: u64) -> Vec<NamedColumn<'static>> {
         [hash(seed, &payment.a), payment.b.map_or([0; HASH_LENGTH], |b| hash(seed, &b))]
     };
     vec![
-        ("payments", "tick", ticks(all.iter().map(|payment| payment.tick), trace)),
+        ("payments", "tick", Cells::of_ticks(all.iter().map(|payment| payment.tick), trace)),
         ("payments", "id", Cells::Numbers(each(all, |payment| payment.a.id))),
         ("payments", "client", Cells::Nodes(each(all, |payment| creator(payment.a.id)))),
         ("payments", "counter", Cells::Numbers(each(all, |payment| sequence_of(payment.a.id)))),
@@ -54,7 +57,7 @@ fn blocks(trace: &Trace) -> Vec<NamedColumn<'static>> {
         payments.extend(&block.payments);
     }
     vec![
-        ("blocks", "tick", ticks(mined_at, trace)),
+        ("blocks", "tick", Cells::of_ticks(mined_at, trace)),
         ("blocks", "id", Cells::Numbers(each(&all, |block| block.id))),
         ("blocks", "parent", Cells::Numbers(each(&all, |block| block.parent))),
         ("blocks", "height", Cells::Numbers(each(&all, |block| block.height))),
@@ -64,19 +67,6 @@ fn blocks(trace: &Trace) -> Vec<NamedColumn<'static>> {
         ("block_payments", "payment", Cells::Numbers(each(&payments, |payment| payment.id))),
         ("block_payments", "value", Cells::Bytes(each(&payments, |payment| payment.version.0))),
     ]
-}
-
-/// One cell for each row.
-fn each<Row, T: Clone>(rows: &[Row], cell: impl Fn(&Row) -> T) -> Cow<'static, [T]> {
-    rows.iter().map(cell).collect()
-}
-
-fn ticks(all: impl IntoIterator<Item = Tick>, trace: &Trace) -> Cells<'static> {
-    let mut column = Ticks::default();
-    for tick in all {
-        column.push(tick);
-    }
-    Cells::ticks(Cow::Owned(column), trace)
 }
 
 /// The hash of a version as the page shows it, in capital letters.

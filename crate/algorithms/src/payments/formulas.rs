@@ -31,19 +31,22 @@ pub struct Formula {
 }
 
 /// The formula for the mean of a measure, if there is one and the scenario meets its assumptions:
-/// one faulty miner, and a complete network without faults and with short delays.
+/// one attacker, and a complete network without faults and with short delays.
 pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let config @ PaymentsConfig { gossip, lottery, .. } = scenario.config.get()?;
     let until = config.until(&scenario.schedule);
     let lottery = lottery.as_ref()?;
-    let [attacker] = scenario.faulty[..] else { return None };
+    if scenario.faulty.is_empty() {
+        return None;
+    }
     let n = scenario.n as usize;
     let neighbours = scenario.neighbours();
     let complete = neighbours[..n]
         .iter()
         .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
     let total = lottery.power.iter().sum::<u64>() as f64;
-    let q = lottery.power[attacker as usize] as f64 / total;
+    let attacker: u64 = scenario.faulty.iter().map(|&node| lottery.power[node as usize]).sum();
+    let q = attacker as f64 / total;
     let blocks = f64::from(lottery.blocks);
     // The honest miners alone reach the last block in half of the time.
     let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
@@ -56,7 +59,9 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
     let (name, mean) = match (measure, scenario.strategy) {
         ("shipped_lost", Strategy::Private)
-            if pays_once && attacker != lottery.merchant && cut_off(q, lottery) <= CUT_OFF_MAX =>
+            if pays_once
+                && scenario.is_honest(lottery.merchant)
+                && cut_off(q, lottery) <= CUT_OFF_MAX =>
         {
             ("rosenfeld", double_spend(q, lottery.confirmations))
         }

@@ -43,6 +43,7 @@ pub(super) const OF_CHAINS: &[Measure] = &[
     measure("faulty_blocks", "blocks"),
     measure("shipped", "payments"),
     measure("shipped_lost", "payments"),
+    measure("settled_blocks", "blocks"),
 ];
 
 /// Payments of the last two seconds before the time limit are left out of some measures: they had
@@ -68,11 +69,8 @@ pub(super) fn measures(scenario: &Scenario, nodes: &[PaymentNode], engine: &Engi
         chains(&mut measures, scenario, nodes, engine);
         let merchant = nodes.get(lottery.merchant as usize).and_then(PaymentNode::miner);
         if let Some(merchant) = merchant {
-            let lost = merchant.merchant().shipped().iter();
-            let lost =
-                lost.filter(|&(&id, &version)| merchant.chain().version(id, 1) != Some(version));
-            measures.insert("shipped".into(), merchant.merchant().shipped().len() as u64);
-            measures.insert("shipped_lost".into(), lost.count() as u64);
+            measures.insert("shipped".into(), merchant.merchant().shipped() as u64);
+            measures.insert("shipped_lost".into(), merchant.merchant().unpaid() as u64);
         }
     }
     measures

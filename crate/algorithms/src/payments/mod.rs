@@ -15,11 +15,11 @@ mod properties;
 mod report;
 mod run;
 
-pub use report::{PaymentReport, PaymentsPart};
+pub use report::{PaymentReport, PaymentsPart, Settlement};
 
+use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
-use bivouac_protocol::encode::NamedColumn;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, Members, Part, Protocol, ProtocolRun, STEP, Scenario,
@@ -98,6 +98,18 @@ impl Protocol for PaymentProtocol {
         }
     }
 
+    fn broken_assumptions(
+        &self,
+        scenario: &Scenario,
+        _: &Trace,
+        faults: &FaultsBefore,
+    ) -> Vec<Assumption> {
+        match &scenario.config::<PaymentsConfig>().lottery {
+            Some(lottery) => lottery::broken_assumptions(scenario, lottery, faults),
+            None => Vec::new(),
+        }
+    }
+
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
         let config: &PaymentsConfig = scenario.config();
         match key {
@@ -119,10 +131,6 @@ impl Protocol for PaymentProtocol {
             confirmations: lottery.map_or(0, |lottery| lottery.confirmations),
         };
         Part::new(PaymentsHeader { payments })
-    }
-
-    fn columns(&self, scenario: &Scenario, trace: &Trace) -> Vec<NamedColumn<'static>> {
-        columns::columns(trace, scenario.seed)
     }
 }
 

@@ -3,13 +3,13 @@
 use super::config::PaymentsConfig;
 use super::decide;
 use super::measures::measures;
-use crate::payments::ledger::{self, PaymentId, creator, sequence_of};
+use crate::payments::ledger::{self, PaymentId, PaymentVersions, creator, sequence_of};
 use crate::payments::lottery::{Miner, PaymentNode};
 use bivouac_protocol::monitor::{Judgement, Verdicts};
-use bivouac_protocol::report::{Measures, Named, Report, names};
+use bivouac_protocol::report::{Measures, Named, Report, as_milliseconds, names};
 use bivouac_protocol::{Part, ProtocolReport, Scenario};
 use bivouac_sim::engine::Engine;
-use bivouac_sim::{NodeId, Round, Value};
+use bivouac_sim::{NodeId, Round, Tick, Value};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -44,6 +44,24 @@ pub struct PaymentReport {
     /// scenario in which it decides between them.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
     pub decide: BTreeMap<&'static str, String>,
+    /// In a lottery, if all correct miners have confirmed one version: how long they took to agree.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub settled: Option<Settlement>,
+}
+
+/// The moment from which the chains of all correct miners keep one version of a payment.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Settlement {
+    /// It is written in milliseconds.
+    #[serde(rename = "ms", serialize_with = "as_milliseconds")]
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub tick: Tick,
+    /// How many blocks were mined between the payment and that moment, also stale and secret ones.
+    pub blocks: u32,
+    /// The name of the version.
+    pub version: &'static str,
 }
 
 impl PaymentReport {
@@ -61,15 +79,20 @@ pub(super) fn report(
 ) -> ProtocolReport {
     let nodes = &engine.nodes()[..scenario.n as usize];
     let trace = engine.trace();
-    let ids = ledger::payments(trace).into_iter().map(|payment| payment.a.id);
-    let versions: Vec<FinalVersions> =
-        ids.map(|id| FinalVersions::of(scenario, nodes, id)).collect();
+    let made = ledger::payments(trace);
+    let versions: Vec<_> =
+        made.iter().map(|it| FinalVersions::of(scenario, nodes, it.a.id)).collect();
     let mut measures = measures(scenario, nodes, engine);
     add_counts(&mut measures, scenario, &versions);
-    let payments: Vec<_> = versions
-        .iter()
-        .map(|payment| payment.report(scenario, judgement, trace.keeps_all()))
-        .collect();
+    let mined: Vec<Tick> = ledger::blocks(trace).into_iter().map(|(tick, _)| tick).collect();
+    let report = |(versions, payment): (&FinalVersions, &PaymentVersions)| PaymentReport {
+        settled: versions.settlement(scenario, nodes, payment.tick, &mined),
+        ..versions.report(scenario, judgement, trace.keeps_all())
+    };
+    let payments: Vec<_> = versions.iter().zip(&made).map(report).collect();
+    if let Some(blocks) = payments.iter().filter_map(|it| Some(it.settled?.blocks)).max() {
+        measures.insert("settled_blocks".into(), blocks.into());
+    }
     let rounds = payments.iter().map(|payment| payment.rounds).max().unwrap_or(0);
     let decisions = vec![None; scenario.nodes() as usize];
     let part = Part::new(PaymentsPart { payments });
@@ -107,6 +130,27 @@ impl FinalVersions {
         Self { id, decided: held.clone(), held, rounds }
     }
 
+    /// The version with which all correct nodes end, if there is one.
+    fn common(&self, scenario: &Scenario) -> Option<Value> {
+        let mut versions = scenario.correct_nodes().map(|node| self.decided[node as usize]);
+        versions.next()?.filter(|&first| versions.all(|version| version == Some(first)))
+    }
+
+    /// The payment was made at the tick `made`. `mined` has the tick of each block, ascending.
+    fn settlement(
+        &self,
+        scenario: &Scenario,
+        nodes: &[PaymentNode],
+        made: Tick,
+        mined: &[Tick],
+    ) -> Option<Settlement> {
+        let version = scenario.alphabet().name(self.common(scenario)?);
+        let miners = scenario.correct_nodes().filter_map(|node| nodes[node as usize].miner());
+        let tick = miners.filter_map(|miner| miner.merchant().kept_since(self.id)).max()?;
+        let mined_until = |end: Tick| mined.partition_point(|&tick| tick <= end) as u32;
+        Some(Settlement { tick, blocks: mined_until(tick) - mined_until(made), version })
+    }
+
     fn report(
         &self,
         scenario: &Scenario,
@@ -123,6 +167,7 @@ impl FinalVersions {
             verdict: judgement.subjects.get(&self.id).cloned().unwrap_or_default(),
             rounds: self.rounds,
             decide: inputs.map(|inputs| decide::scenarios(scenario, &inputs)).unwrap_or_default(),
+            settled: None,
         }
     }
 }
@@ -139,10 +184,7 @@ fn add_counts(measures: &mut Measures, scenario: &Scenario, payments: &[FinalVer
     if payments.is_empty() {
         return;
     }
-    let is_settled = |payment: &&FinalVersions| {
-        let mut versions = scenario.correct_nodes().map(|node| payment.decided[node as usize]);
-        versions.next().flatten().is_some_and(|first| versions.all(|it| it == Some(first)))
-    };
+    let is_settled = |payment: &&FinalVersions| payment.common(scenario).is_some();
     let contested = payments.iter().filter(|it| decide::inputs(scenario, &it.held).is_some());
     measures.insert("contested".into(), contested.count() as u64);
     measures.insert("settled".into(), payments.iter().filter(is_settled).count() as u64);

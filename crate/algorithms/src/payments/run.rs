@@ -1,7 +1,7 @@
 //! Starts a run of gossip, or of a lottery.
 
 use super::config::PaymentsConfig;
-use super::{properties::judge, report::report};
+use super::{columns::columns, properties::judge, report::report};
 use crate::payments::gossip;
 use crate::payments::lottery::{Ending, Miner, SharedLottery};
 use bivouac_protocol::{EngineRun, ProtocolRun, Scenario};
@@ -11,7 +11,8 @@ use bivouac_sim::trace::Record;
 /// The run of a scenario, its first messages in the queue.
 pub(super) fn start(scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
     let config: &PaymentsConfig = scenario.config();
-    let lottery = config.lottery.as_ref().map(|lottery| SharedLottery::new(scenario, lottery));
+    let lottery =
+        config.lottery.as_ref().map(|lottery| SharedLottery::new(scenario, lottery, record));
     let miner = |me| Some(Miner::new(scenario, lottery.as_ref()?, me));
     let requests = scenario.schedule.iter().filter(|entry| entry.is_request()).count();
     let payments = config.gossip.client.count as usize + requests;
@@ -28,5 +29,5 @@ pub(super) fn start(scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>
     if expected.is_some() {
         engine.end_when_all_decided(scenario.n);
     }
-    Box::new(EngineRun { engine, judge, report })
+    Box::new(EngineRun { engine, judge, report, columns })
 }

@@ -77,7 +77,8 @@ impl RunSet {
 }
 
 /// The seed and the value of a fact for the runs with these numbers, as a sweep counts them: a run
-/// without the fact is `vacuous`, and the rounds of a run that does not terminate are `open`.
+/// without the fact is `vacuous`, and the rounds of a run that does not terminate are `open`. So is
+/// the loss of a merchant whose race with the attacker was cut off.
 pub fn sample(
     registry: &'static Registry,
     text: &str,
@@ -89,6 +90,10 @@ pub fn sample(
             return Some(value_of(worst(result), result));
         }
         if name == "rounds" && !result.terminated && result.error.is_none() {
+            return Some(Verdict::Open.name().into());
+        }
+        let is_cut_off = result.verdict.get("no_double_spend") == Some(Verdict::Open);
+        if name == "shipped_lost" && is_cut_off && result.measures.get(name) == Some(&0) {
             return Some(Verdict::Open.name().into());
         }
         fact(registry, result, name).or_else(|| Some(Verdict::Vacuous.name().into()))

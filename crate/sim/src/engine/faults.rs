@@ -105,6 +105,11 @@ impl Faults {
         self.first_exempt = Some(first);
     }
 
+    /// Whether `node` reaches both sides of every partition.
+    pub fn is_exempt(&self, node: NodeId) -> bool {
+        self.first_exempt.is_some_and(|first| node >= first)
+    }
+
     /// Adds entries during the run. Requests stay last within their tick. So a replay that has the
     /// other entries from the start applies all entries in the same order.
     pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {
@@ -267,7 +272,7 @@ impl Faults {
     pub(super) fn is_cut(&self, one: NodeId, two: NodeId) -> bool {
         let separates = |side: &Vec<NodeId>| {
             side.binary_search(&one).is_ok() != side.binary_search(&two).is_ok()
-                && self.first_exempt.is_none_or(|first| one.max(two) < first)
+                && !self.is_exempt(one.max(two))
         };
         self.cut_links.contains(&(one.min(two), one.max(two)))
             || self.partitions.iter().any(separates)
@@ -424,7 +429,7 @@ impl Engine {
         self.faults.toggled.insert(node, byzantine);
         let event =
             self.node_event(if byzantine { EventKind::CORRUPT } else { EventKind::RESTORE }, node);
-        self.nodes.set_byzantine(node, byzantine);
+        self.nodes.set_byzantine(node, self.now, byzantine);
         self.mark_faulty(node, counted);
         Ok(event)
     }

@@ -44,7 +44,7 @@ pub trait AnyNodes: Any {
         effects: &mut Vec<Effect>,
     );
     /// A node becomes a Byzantine node, or honest.
-    fn set_byzantine(&mut self, id: NodeId, byzantine: bool);
+    fn set_byzantine(&mut self, id: NodeId, now: Tick, byzantine: bool);
     /// Whether a node accepts messages from another one.
     fn listens(&self, id: NodeId, from: NodeId) -> bool;
     /// The values that the nodes hold.
@@ -142,8 +142,8 @@ impl<N: Node + 'static> AnyNodes for TypedNodes<N> {
         std::mem::swap(&mut cx.effects, effects);
     }
 
-    fn set_byzantine(&mut self, id: NodeId, byzantine: bool) {
-        self.nodes[id as usize].set_byzantine(byzantine);
+    fn set_byzantine(&mut self, id: NodeId, now: Tick, byzantine: bool) {
+        self.nodes[id as usize].set_byzantine(now, byzantine);
     }
 
     fn listens(&self, id: NodeId, from: NodeId) -> bool {

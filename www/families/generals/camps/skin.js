@@ -22,7 +22,7 @@ import {
   receiptsOf,
 } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
-import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
+import { drawQueue, drawScrolls, drawTally, nameWidth, votesPerBrick } from './tally.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Message } from '../../../views/stage/messages.js' */
@@ -147,9 +147,9 @@ function scaled({ x, y }, scale, shift, width, above, below = 12) {
 
 /**
  * @param {Pen} pen
- * @param {CampFrame} frame
+ * @param {{ layout: Ring }} frame
  */
-function drawBackground(pen, { layout }) {
+export function drawBackground(pen, { layout }) {
   const { x, y, rx, ry } = layout.ring;
   pen.ellipse(x, y, rx, ry).paint('ring');
   for (const share of [0.7, 0.42]) pen.ellipse(x, y, rx * share, ry * share);
@@ -195,7 +195,8 @@ function drawNodes(pen, frame) {
  * Two generals count no votes, and the inbox of a followed general replaces the tallies.
  * @param {Scene} scene
  */
-const hasTallies = (scene) => scene.trace.header.n > 2 && scene.followedNode === null;
+const hasTallies = (scene) =>
+  isOral(scene) && scene.trace.header.n > 2 && scene.followedNode === null;
 
 /**
  * A traitor follows no rule, so it has neither a flag nor a tally.
@@ -211,24 +212,35 @@ const isTraitor = (scene, id) => faultOf(scene, id) === 'byzantine';
  */
 function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
-  const { scale, figure } = frame.layout;
-  const [traitor, commands] = [isTraitor(frame, id), id === COMMANDER];
+  const { scale } = frame.layout;
+  const traitor = isTraitor(frame, id);
   const value = traitor ? null : (header.values[orderHeld(frame, frame.now, id) ?? -1] ?? null);
   const highlight = highlightOf(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
-    if (figure === 'disc') {
-      drawDisc(pen, scale, value, traitor);
-      if (commands) pen.group({ y: -8 / scale, scale: 0.6 / scale }, () => crown(pen));
-      return;
-    }
-    pen.cached(`camp ${figure} ${value} ${commands} ${traitor}`, CAMP_BOX, (pen) => {
-      if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
-      tents(pen, figure);
-      banner(pen, value);
-      if (commands) pen.group({ y: -85 }, () => crown(pen));
-      if (traitor) pen.group({ x: -17, y: -66 }, () => mask(pen));
-    });
+    drawCampFigure(pen, frame.layout, { id, value, traitor });
+  });
+}
+
+/**
+ * Draws a camp at the origin, at scale 1.
+ * @param {Pen} pen
+ * @param {Ring} layout
+ * @param {{ id: number, value: string | null, traitor: boolean }} general
+ */
+export function drawCampFigure(pen, { scale, figure }, { id, value, traitor }) {
+  const commands = id === COMMANDER;
+  if (figure === 'disc') {
+    drawDisc(pen, scale, value, traitor);
+    if (commands) pen.group({ y: -8 / scale, scale: 0.6 / scale }, () => crown(pen));
+    return;
+  }
+  pen.cached(`camp ${figure} ${value} ${commands} ${traitor}`, CAMP_BOX, (pen) => {
+    if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
+    tents(pen, figure);
+    banner(pen, value);
+    if (commands) pen.group({ y: -85 }, () => crown(pen));
+    if (traitor) pen.group({ x: -17, y: -66 }, () => mask(pen));
   });
 }
 
@@ -320,12 +332,9 @@ function legend(frame) {
   const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
   const returning = (/** @type {Pen} */ pen) =>
     pen.group({ y: 6, scale: 0.34 }, () => rider(pen, 'rider-home'));
-  const count = messagesPerBrick(frame);
-  const bricks = isDeep(header)
-    ? t('stage-bricks.deep')
-    : count > 1
-      ? t('stage-bricks', { count })
-      : !hasQueues && t('stage-bricks.each');
+  const count = votesPerBrick(frame);
+  const isObvious = hasQueues && count === 1 && header.rounds <= 2;
+  const bricks = !isObvious && t('stage-bricks', { count });
   const isMixed = arrowsOf(frame).some(
     ({ values, hasLie }) => !hasLie && values.some(Boolean) && hueOf(values) === 'u',
   );

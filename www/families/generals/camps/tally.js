@@ -1,4 +1,4 @@
-// Draws what stands beside a camp: blocks for the reports it heard, and scrolls for the messages
+// Draws what stands beside a camp: blocks for the votes it counts, and scrolls for the messages
 // that wait for its messenger.
 
 import { glyph } from '../../../draw/figures.js';
@@ -6,12 +6,11 @@ import { CAMP } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
 import { valueStyle, shownOrder } from '../../../draw/values.js';
 import { highlightOf } from '../../../views/stage/scene.js';
-import { reportOf } from '../orders.js';
+import { votesOf } from '../votes.js';
 
 /** @import { Camp, Ring } from './layout.js' */
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
-/** @import { Trace } from '../../../trace/decode.js' */
 
 const BRICKS = 16;
 /** From this scale on, all camps show their numbers. */
@@ -23,35 +22,11 @@ const QUEUE_BOX = Object.freeze({ x: -9, y: -32, width: 18, height: 34 });
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
 
 /**
- * How many messages one block stands for: the same for all camps at all moments.
+ * How many votes one block stands for: the same for all camps at all moments.
  * @param {Scene} scene
  * @returns {number}  1, 2, 5, 10, 20, 50, ...
  */
-export function messagesPerBrick({ index }) {
-  return niceStep(index.mostHeard / BRICKS);
-}
-
-/**
- * The messages that a general heard are not the votes that it decides by if OM(m) is deeper than 1.
- * @param {Trace['header']} header
- * @returns {boolean}
- */
-export const isDeep = ({ rounds, settings }) => rounds > 2 && settings.rule !== 'flat';
-
-/**
- * What the blocks beside a camp count: messages, and once a general decided, the votes it decided
- * by.
- * @param {Scene} scene
- * @param {number} id
- * @returns {{counts: number[], worth: number, decided: boolean}}
- */
-function countsOf(scene, id) {
-  const decided = scene.index.decision(scene.now, id) !== null;
-  const counts = decided && isDeep(scene.trace.header) && reportOf(scene.run).votes?.[id];
-  return counts
-    ? { counts, decided, worth: niceStep(scene.trace.header.n / BRICKS) }
-    : { counts: scene.index.heard(scene.now, id), decided, worth: messagesPerBrick(scene) };
-}
+export const votesPerBrick = ({ trace }) => niceStep(votesOf(trace).most / BRICKS);
 
 /**
  * @param {Pen} pen
@@ -61,7 +36,9 @@ function countsOf(scene, id) {
  */
 export function drawTally(pen, scene, layout, { id, x, y, side }) {
   const { values } = scene.trace.header;
-  const { counts, worth, decided } = countsOf(scene, id);
+  const { tally, most } = votesOf(scene.trace);
+  const counts = tally(scene.now, id);
+  const decided = scene.index.decision(scene.now, id) !== null;
   const order = shownOrder(values);
   const step = (BRICK.width + 4) * layout.scale;
   const middle = x + side * CAMP.score * layout.scale;
@@ -77,15 +54,14 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
       pen,
       `brick.${values[value]}`,
       { x: at, y: foot - 1, scale: layout.scale },
-      counts[value] / worth,
+      counts[value] / votesPerBrick(scene),
     );
     glyph(pen, valueStyle(values[value]).shape, at, foot + 5.5, 2.8);
     pen.paint(`dot.${values[value]}`);
   });
   const [first, second] = order.map((value) => counts[value]);
   const width = 2 * (layout.gap - (CAMP.half + CAMP.score) * layout.scale);
-  const { mostHeard } = scene.index;
-  if (!hasNumbers(scene, layout, id, `${mostHeard} < ${mostHeard}`, width)) return;
+  if (!hasNumbers(scene, layout, id, `${most} < ${most}`, width)) return;
   drawScore(pen, { x: middle, y: foot + 20 }, [first, second], decided);
 }
 
@@ -112,9 +88,9 @@ function hasNumbers(scene, { scale }, id, text, width) {
  * @param {Ring} layout
  * @returns {number}
  */
-export function nameWidth({ index }, { scale, gap }) {
+export function nameWidth({ trace }, { scale, gap }) {
   if (scale < NUMBERS_FROM) return Math.max(128 * scale, 0.7 * gap);
-  const half = 11 + textWidth(String(index.mostHeard), 11, 700);
+  const half = 11 + textWidth(String(votesOf(trace).most), 11, 700);
   return Math.min(128 * scale, 2 * (CAMP.score * scale - half));
 }
 

@@ -20,7 +20,7 @@ const HUES = ['g', 'd', 'e', 'c', 'h', 'f'];
  * @returns {string | null}
  */
 export const hueOf = ({ scene }, miner) =>
-  scene.trace.header.faulty.length === 0 && minersOf(scene.run).shares.length <= HUES.length
+  scene.trace.header.faulty.length === 0 && minersOf(scene.run).ids.length <= HUES.length
     ? HUES[miner]
     : null;
 
@@ -34,8 +34,12 @@ export function drawDraw(pen, tree) {
   const { y, height } = grid.draw;
   const last = mined.at(-1);
   const size = Math.min(14, 0.6 * height);
+  // On a small stage, the merchant's text is above the bar.
+  const hasRoomAbove = grid.isRoomy || !tree.purchase;
   let x = grid.margin;
-  minersOf(scene.run).shares.forEach((share, miner) => {
+  const miners = minersOf(scene.run);
+  miners.ids.forEach((miner) => {
+    const share = miners.share(scene.now, miner);
     const width = share * (scene.layout.size.width - 2 * grid.margin);
     const [hue, wins] = [hueOf(tree, miner) ?? 'u', miner === last?.miner];
     const box = { x, y, width: width - Math.min(3, width / 4), height };
@@ -48,7 +52,7 @@ export function drawDraw(pen, tree) {
       roundedRect(pen, box, Math.min(5, box.width / 2)).paint(`${wins ? 'plate' : 'draw'}.${hue}`);
       const style = wins ? 'cell-text' : `title-miner.${hue}`;
       if (text) pen.text(text, x + box.width / 2, y + height / 2 + 0.36 * size, style, { size });
-      if (last && wins) drawWinner(pen, tree, x + box.width / 2, y, last.height);
+      if (last && wins && hasRoomAbove) drawWinner(pen, tree, x + box.width / 2, y, last.height);
     });
     x += width;
   });

@@ -53,7 +53,7 @@ export const layOut = (_scene, size) => ({
  * @param {Tree['lanes']} lanes
  * @param {Size} size
  */
-function gridOf({ trace }, { open, secret }, { width, height }) {
+function gridOf({ trace, index }, { open, secret }, { width, height }) {
   const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
   const margin = isRoomy ? 20 : 10;
   const minersWidth = clamp(width * 0.17, 58, 170);
@@ -67,7 +67,7 @@ function gridOf({ trace }, { open, secret }, { width, height }) {
   const fitting = (width - 2 * margin - minersWidth - 1) / heights;
   const pitch = clamp(Math.max(width / 11.7, fitting), 36, 112);
   const hasShop = readersOf({ trace }).ledger !== null;
-  const hasAttacker = trace.header.faulty.length > 0;
+  const hasAttacker = trace.header.faulty.some(index.faults.everFaulty);
   const isDoubleSpend = hasShop && secret > 0;
   const hasTally = hasAttacker && !isDoubleSpend;
   const hasLabels = isRoomy || (isDoubleSpend && height >= LABELS_FROM);
@@ -148,7 +148,9 @@ function discsIn(scene, team, { x, y, width, height }) {
       isAlone(node) ? node : faultOf(scene, node) === 'byzantine',
     ).values(),
   ];
-  const shares = discs.map((all) => sum(all.map((node) => minersOf(scene.run).shares[node])));
+  const shares = discs.map((all) =>
+    sum(all.map((node) => minersOf(scene.run).share(scene.now, node))),
+  );
   const most = Math.max(...shares) || 1;
   const sideFor = (/** @type {number} */ rows) =>
     Math.min(80, 44 + 110 * most, height / rows, width / Math.ceil(discs.length / rows));

@@ -58,11 +58,14 @@ function drawCorner(pen, { scene, grid }, text, style, indent = 0) {
  */
 function splitText({ scene: { index, names, now } }) {
   const last = index.faults.all.findLast(({ kind, tick }) => kind === 'partition' && tick <= now);
-  const part = index.faults.detail(last?.event ?? -1)?.side ?? [];
-  if (part.length === 0) return index.faults.partitioned(now) ? t('stage-partition') : '';
+  const isSplit = index.faults.partitioned(now);
+  const groups = index.faults.groups(isSplit || !last ? now : last.tick);
+  if (groups.length === 1) return isSplit ? t('stage-cut') : '';
+  if (groups.length > 2) return isSplit ? t('stage-partition') : '';
+  const [part] = groups.toSorted((a, b) => a.length - b.length);
   const named = part.slice(0, 4).map((node) => nodeName(names, node));
   const nodes = [...named, ...(part.length > 4 ? ['…'] : [])].join(', ');
-  const id = index.faults.partitioned(now) ? 'blocks-split' : 'blocks-split.over';
+  const id = isSplit ? 'blocks-split' : 'blocks-split.over';
   return t(id, { nodes, count: part.length });
 }
 
@@ -176,7 +179,9 @@ function drawMerchant(pen, tree, purchase) {
   const isOnly = readersOf(scene).payments.list.length === 1;
   const name = isOnly ? '' : ` (${paymentName(payment)})`;
   const title = t(`blocks-merchant-${id}`) + name;
-  const note = t(`blocks-merchant-${id}.note`, { depth, ship });
+  // A merchant that catches up may get more confirmations at once than it needs.
+  const atShipment = shipped && tree.chain.depthIn(payment.id, shipped.head)?.depth;
+  const note = t(`blocks-merchant-${id}.note`, { depth, ship: atShipment ?? ship });
   const style = unpaid ? 'remark-attacker' : 'remark-merchant';
   if (!grid.isRoomy) {
     pen.group({ x: grid.margin + 13, y: 32, scale: 0.48 }, () => shop(pen));
@@ -260,10 +265,12 @@ function secretLeadText({ scene, teams, chain, mined, best, isAttacker }) {
  * @param {Placed} tree
  */
 function drawTally(pen, tree) {
-  const { scene, grid, chain, mined, best, isStale, isAttacker } = tree;
+  const { scene, grid, chain, mined, best, isStale } = tree;
+  const isAttacker = scene.index.faults.everFaulty;
   const main = mined.filter(({ position }) => chain.within(position, best));
   const stale = mined.filter(({ position }) => !chain.within(position, best) && isStale(position));
-  const power = sum(minersOf(scene.run).shares.filter((_, node) => isAttacker(node)));
+  const { ids, share } = minersOf(scene.run);
+  const power = sum(ids.filter(isAttacker).map((node) => share(scene.now, node)));
   const [size, step] = grid.isRoomy ? [14, 20] : [11, 14];
   const y = scene.layout.size.height - (grid.isRoomy ? 16 : 6);
   const [kept, lost] = [main, stale].map(

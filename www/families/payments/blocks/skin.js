@@ -59,11 +59,12 @@ export const blocks = {
  * @param {number} id
  */
 export function describeMiner(scene, id) {
-  const { shares, tip, isSecret } = minersOf(scene.run);
-  if (id >= shares.length) return '';
+  const { ids, share, tip, isRelay, isSecret } = minersOf(scene.run);
+  if (id >= ids.length) return '';
+  if (isRelay(scene.now, id)) return t('blocks-miner.relay');
   const block = tip(scene.now, id);
   return t('blocks-miner', {
-    share: formatShortPercent(shares[id]),
+    share: formatShortPercent(share(scene.now, id)),
     height: chainIn(scene).heightOf(block),
     secret: block !== GENESIS && isSecret(scene.now, block),
   });

@@ -2,20 +2,19 @@
 
 import { formatPercent, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
-import { byKind } from '../../../trace/events-by-kind.js';
 import { tickOf } from '../../../trace/time.js';
 import { sentences } from '../../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../../ui/names.js';
-import { firstAfterEachFault, firstOf, participantsText } from '../../../views/story/entries.js';
+import { firstAfterEachFault, participantsText } from '../../../views/story/entries.js';
 import { sum } from '../../../views/stage/scene.js';
 import { headsAt } from '../counts.js';
 import { minersOf } from '../miners.js';
-import { paymentName } from '../names.js';
+import { paymentName, versionMarkup } from '../names.js';
 import { readersOf } from '../readers.js';
 
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Entry } from '../../../views/story/entries.js' */
-/** @import { Block, Chain, Reorganisation } from '../chain.js' */
+/** @import { Block, Chain } from '../chain.js' */
 
 /** So many forks, publications and changes of chain are told, from the start and after a fault. */
 const TOLD_MAX = 2;
@@ -25,13 +24,15 @@ export function minersText(run) {
   const { byzantine, settings } = run.trace.header;
   if (byzantine.length === 0 || !readersOf(run).chain)
     return sentences(participantsText(run), t('story-lottery'));
-  const { shares } = minersOf(run);
+  const { share, isRelay } = minersOf(run);
   return sentences(
     participantsText(run),
     t('story-lottery.attacker', {
-      share: formatPercent(sum(byzantine.map((node) => shares[node]))),
+      share: formatPercent(sum(byzantine.map((node) => share(0, node)))),
       strategy: settings.strategy,
     }),
+    byzantine.some((node) => isRelay(0, node)) &&
+      t('story-lottery.pool', { node: nodeNamesOf(run.trace.header).name(byzantine[0]) }),
   );
 }
 
@@ -41,9 +42,10 @@ export function minersText(run) {
  * @returns {Entry[]}
  */
 export function chainEntries(run, chain) {
-  const { isSecret } = minersOf(run);
-  const secret = chain.blocks.filter(({ tick, position }) => isSecret(tick, position));
-  const open = chain.blocks.filter(({ tick, position }) => !isSecret(tick, position));
+  const { secrets, isSecret } = minersOf(run);
+  const secret = chain.blocks.filter(({ position }) => secrets.has(position));
+  const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
+  const open = chain.blocks.filter(({ position }) => !secrets.has(position));
   const { name } = nodeNamesOf(run.trace.header);
   /**
    * @param {string} id
@@ -57,12 +59,13 @@ export function chainEntries(run, chain) {
       names: ['first-block'],
     });
   return [
-    ...secret.slice(0, 1).map(mined('story-block.secret')),
+    ...kept.slice(0, 1).map(mined('story-block.secret')),
     ...open.slice(0, 1).map(mined('story-block')),
     ...forkEntries(run, open),
     ...publicationEntries(run, chain, secret),
     ...switchEntries(run, chain),
     ...merchantEntries(run, chain),
+    ...settlementEntries(run),
   ];
 }
 
@@ -90,23 +93,23 @@ function forkEntries(run, open) {
  * @returns {Entry[]}
  */
 function publicationEntries(run, chain, secret) {
-  const { publishedAt } = minersOf(run);
+  const { secrets } = minersOf(run);
   const { correct } = readersOf(run).network;
-  const byTick = groupBy(secret, ({ position }) => publishedAt(position));
+  const byTick = groupBy(secret, ({ position }) => secrets.get(position)?.published ?? Infinity);
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick }) => tick < Infinity)
     .sort((a, b) => a.tick - b.tick);
   return firstAfterEachFault(run, publications, TOLD_MAX, ({ tick, blocks }) => {
     const heights = correct.map((node) => chain.heightOf(chain.head(tick, node)));
-    const secretHeight = blocks[blocks.length - 1].height;
-    const text = t('story-publication', { secret: secretHeight, open: Math.max(0, ...heights) });
-    return { tick, text };
+    const { height, position } = blocks[blocks.length - 1];
+    const id = secrets.get(position)?.isInvalid ? 'story-publication.invalid' : 'story-publication';
+    return { tick, text: t(id, { secret: height, open: Math.max(0, ...heights) }) };
   });
 }
 
 /**
- * Correct miners leave a branch for a longer one. Those that leave the same branch share an entry.
- * It stands at a violation, if there is one among these changes.
+ * Correct miners leave a branch for another one. Those that give up the same blocks share an entry.
+ * It stands at a violation among these changes, or else at the last of them.
  * @param {Run} run
  * @param {Chain} chain
  * @returns {Entry[]}
@@ -114,27 +117,20 @@ function publicationEntries(run, chain, secret) {
 function switchEntries(run, chain) {
   const { header } = run.trace;
   const violated = new Set(run.report.violations.map(tickOf));
-  /**
-   * @param {Reorganisation} change
-   * @returns {number} the first block that the miner gives up
-   */
-  function branchOf({ tick, node, left }) {
-    let block = chain.head(tick - 1, node);
-    for (let count = 1; count < left; count++) block = chain.blocks[block]?.parent;
-    return block;
-  }
   const changes = chain.reorganisations.filter(({ node }) => !header.faulty.includes(node));
-  const switches = Array.from(groupBy(changes, branchOf).values(), (all) => ({
-    ...(all.find(({ tick }) => violated.has(tick)) ?? all[0]),
-    nodes: [...new Set(all.map(({ node }) => node))].sort((a, b) => a - b),
-  }));
+  const alike = groupBy(changes, ({ old, left, cause }) => `${old} ${left} ${cause}`);
+  const switches = Array.from(alike.values(), (all) => {
+    const told = all.find(({ tick }) => violated.has(tick)) ?? all[all.length - 1];
+    const nodes = all.filter(({ tick }) => tick <= told.tick).map(({ node }) => node);
+    return { ...told, nodes: [...new Set(nodes)] };
+  }).sort((a, b) => a.tick - b.tick);
   /**
    * @param {(typeof switches)[number]} change
    * @returns {Entry}
    */
-  const entryOf = ({ tick, left, nodes }) => ({
+  const entryOf = ({ tick, left, cause, nodes }) => ({
     tick,
-    text: t('story-switch', { nodes: nodesText(header, nodes), count: nodes.length, left }),
+    text: t('story-switch', { nodes: nodesText(header, nodes), count: nodes.length, left, cause }),
   });
   const harmless = switches.filter(({ tick }) => !violated.has(tick));
   const harmful = switches.filter(({ tick }) => violated.has(tick));
@@ -148,34 +144,55 @@ function switchEntries(run, chain) {
  * @returns {Entry[]}
  */
 function merchantEntries(run, chain) {
-  const { header, events } = run.trace;
   const { ledger, payments } = readersOf(run);
-  if (!ledger) return [];
-  const atShop = (/** @type {'ship' | 'reverse'} */ kind) =>
-    [...byKind(run.trace).events(kind)].filter((event) => events.node[event] === ledger.shop);
-  const [shipments, reversals] = [atShop('ship'), atShop('reverse')];
-  const subject = events.about[reversals[0] ?? shipments[0]];
-  const shipment = shipments.find((event) => events.about[event] === subject);
-  const payment = payments.payment(subject);
-  if (shipment === undefined || !payment) return [];
-  const tick = events.time[shipment];
-  const head = chain.head(tick, ledger.shop);
-  const block = chain.blocks[chain.depthIn(subject, head)?.block ?? head];
+  if (!ledger?.sales.length) return [];
+  const subject = (ledger.sales.find(({ isPaid }) => !isPaid) ?? ledger.sales[0]).payment;
+  const [shipment, ...changes] = ledger.sales.filter(({ payment }) => payment === subject);
+  const found = chain.depthIn(subject, shipment.head);
+  if (!found) return [];
+  const block = chain.blocks[found.block];
   const args = {
-    payment: payments.list.length > 1 ? paymentName(payment) : 'only',
-    merchant: nodeNamesOf(header).name(ledger.shop),
-    confirmations: events.round[shipment],
+    payment: nameInStory(payments, subject),
+    merchant: nodeNamesOf(run.trace.header).name(ledger.shop),
+    confirmations: found.depth,
     height: block.height,
   };
   return [
     { tick: block.tick, text: t('story-payment.block', args) },
-    { tick, text: t('story-payment.shipped', args), names: ['first-confirm'] },
-    ...firstOf(reversals, 1, (event) => ({
-      tick: events.time[event],
-      text: t('story-payment.reversed', args),
+    { tick: shipment.tick, text: t('story-payment.shipped', args), names: ['first-confirm'] },
+    ...changes.map(({ tick, isPaid }) => ({
+      tick,
+      text: t(isPaid ? 'story-payment.back' : 'story-payment.reversed', args),
       names: ['first-reverse'],
     })),
   ];
+}
+
+/**
+ * @param {import('../payments.js').Payments} payments
+ * @param {number} id
+ */
+function nameInStory({ list, payment }, id) {
+  const found = payment(id);
+  return found && list.length > 1 ? paymentName(found) : 'only';
+}
+
+/**
+ * If the client sends two versions: the payment that took the most blocks until all kept one.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function settlementEntries(run) {
+  const { payments = [], measures } = run.report;
+  const slowest = payments.find(({ settled }) => settled?.blocks === measures.settled_blocks);
+  if (!slowest?.settled || run.trace.header.settings.client !== 'conflicting') return [];
+  const text = t('story-payment.settled', {
+    payment: nameInStory(readersOf(run).payments, slowest.subject),
+    version: versionMarkup(slowest.settled.version),
+    count: slowest.settled.blocks,
+    hasCrash: run.index.faults.hasCrash,
+  });
+  return [{ tick: tickOf(slowest.settled), text }];
 }
 
 /**
@@ -185,25 +202,28 @@ function merchantEntries(run, chain) {
  */
 export function chainsText(run) {
   const { ticks, byzantine } = run.trace.header;
+  const { hasCrash, everFaulty } = run.index.faults;
   const { chain, ledger, network } = readersOf(run);
-  if (network.correct.length === 0) return t('story-chains.nobody');
+  if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
   if (!chain) return t('story-chains.no-blocks');
   const { same, nodeCount, height } = headsAt(run, chain, ticks);
   const isAgreed = run.report.verdict.same_chain === 'held';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
   const best = chain.blocks.filter(({ position }) => chain.within(position, chain.best(ticks)));
-  const count = best.filter(({ miner }) => byzantine.includes(miner)).length;
-  const secret = chain.blocks.findLast(({ position }) => minersOf(run).isSecret(ticks, position));
+  const count = best.filter(({ miner }) => everFaulty(miner)).length;
+  const { ids, tip, isSecret } = minersOf(run);
+  const secret = ids.map((node) => tip(ticks, node)).find((block) => isSecret(ticks, block));
   const shipped = ledger?.entries(ticks).filter((entry) => entry.shipped) ?? [];
   const unpaid = shipped.filter((entry) => entry.unpaid).length;
+  const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return sentences(
-    t(`story-chains.${kind}`, { same, nodeCount, height }),
+    t(`story-chains.${kind}`, { same, nodeCount, height, hasCrash }),
     // With a secret chain, no one number would say how many blocks the attacker gets.
     byzantine.length > 0 &&
       shipped.length === 0 &&
-      !secret &&
+      secret === undefined &&
       t('story-chains.attacker', { count }),
-    secret && t('story-chains.secret', { height: secret.height }),
-    shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length }),
+    secret !== undefined && t('story-chains.secret', { height: chain.heightOf(secret) }),
+    shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
   );
 }

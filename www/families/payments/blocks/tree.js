@@ -39,15 +39,13 @@ export const chainIn = (scene) => /** @type {Chain} */ (readersOf(scene).chain);
  */
 const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = /** @type {Chain} */ (readersOf(run).chain);
-  const { hides, isSecret } = minersOf(run);
+  const { secrets } = minersOf(run);
   /** @type {number[]} */
   const lanes = [];
   const byHeight = groupBy(blocks, ({ height }) => height);
   const count = { open: 1, secret: 0 };
-  for (const { position, parent, height, miner, tick } of blocks) {
-    const continues = lanes[parent] < 0 && blocks[parent].miner === miner;
-    const isPrivate = run.trace.header.settings.strategy === 'private';
-    const secret = hides(tick, miner) && (isSecret(tick, position) || (continues && !isPrivate));
+  for (const { position, parent, height } of blocks) {
+    const secret = secrets.has(position);
     const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
     const lane = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
     lanes[position] = lane;
@@ -117,6 +115,7 @@ export function treeOf(scene) {
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
       chain.heightOf(position) <= chain.heightOf(honest) &&
+      !chain.within(position, honest) &&
       !teams.some(({ tip }) => chain.within(position, tip)),
     isAttacker: (/** @type {number} */ node) => faultOf(scene, node) === 'byzantine',
   };
@@ -132,15 +131,23 @@ function teamsOf(scene, lanes, ends) {
   const { now } = scene;
   const chain = chainIn(scene);
   const miners = minersOf(scene.run);
-  const active = [...miners.shares.keys()].filter((node) => !isCrashed(scene, node));
-  const total = sum(active.map((node) => miners.shares[node])) || 1;
-  const hides = (/** @type {number} */ node) => lanes.secret > 0 && miners.hides(now, node);
-  const groups = groupBy(active, (node) => `${miners.tip(now, node)} ${hides(node)}`);
+  const active = miners.ids.filter((node) => !isCrashed(scene, node));
+  const total = sum(active.map((node) => miners.share(now, node))) || 1;
+  // The members of a pool stand with the one that mines for them.
+  const leader = active.find(
+    (node) => faultOf(scene, node) === 'byzantine' && !miners.isRelay(now, node),
+  );
+  const minerFor = (/** @type {number} */ node) =>
+    miners.isRelay(now, node) ? (leader ?? node) : node;
+  const tipOf = (/** @type {number} */ node) => miners.tip(now, minerFor(node));
+  const hides = (/** @type {number} */ node) =>
+    lanes.secret > 0 && miners.hides(now, minerFor(node));
+  const groups = groupBy(active, (node) => `${tipOf(node)} ${hides(node)}`);
   /** @type {Team[]} */
   const teams = Array.from(groups.values(), (nodes) => ({
-    tip: miners.tip(now, nodes[0]),
+    tip: tipOf(nodes[0]),
     nodes,
-    share: sum(nodes.map((node) => miners.shares[node])) / total,
+    share: sum(nodes.map((node) => miners.share(now, node))) / total,
     hides: hides(nodes[0]),
     lane: null,
   })).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
@@ -202,11 +209,8 @@ function purchaseOf(scene) {
     entries.find(({ unpaid }) => unpaid) ??
     entries.find(({ shipped }) => !shipped) ??
     entries.at(-1);
-  if (!ledger || !entry) return null;
-  const end = chain.head(
-    entry.unpaid && entry.reversed ? entry.reversed.tick - 1 : now,
-    ledger.shop,
-  );
+  if (!entry) return null;
+  const end = entry.head;
   const found = chain.depthIn(entry.payment.id, end);
   const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? null;
   return { entry, value, block: found?.block ?? null, end };
@@ -219,7 +223,7 @@ function purchaseOf(scene) {
  * @param {boolean} isOpen no block of the run is secret
  */
 function pinnedHeights(scene, teams, purchase, isOpen) {
-  const { blocks, heightOf, within, reorganisations, placements, head, minedBy } = chainIn(scene);
+  const { blocks, heightOf, within, reorganisations, placements, minedBy } = chainIn(scene);
   const heights = teams.flatMap(({ tip }) => [heightOf(tip), heightOf(tip) + 1]);
   let fork = teams[0]?.tip ?? GENESIS;
   while (!teams.every(({ tip }) => within(fork, tip))) fork = blocks[fork].parent;
@@ -237,7 +241,7 @@ function pinnedHeights(scene, teams, purchase, isOpen) {
   const deep =
     isOpen && reorganisations.findLast(({ tick, left }) => tick <= scene.now && left >= DEEP);
   if (!deep) return heights;
-  const last = heightOf(head(deep.tick - 1, deep.node));
+  const last = heightOf(deep.old);
   return [...heights, last - deep.left + 1, last - deep.left, last, last + 1];
 }
 

@@ -5,10 +5,11 @@ import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, t } from '../../../i18n/index.js';
 import { neighboursOf } from '../../../trace/run.js';
-import { latestVotes, valueName } from '../../../trace/votes.js';
+import { valueName } from '../../../trace/votes.js';
 import { nodeNamesOf } from '../../../ui/names.js';
 import { countValues } from '../../../ui/values.js';
 import { drawArrow, drawVote } from '../neighbours/figures.js';
+import { turnAt } from '../turns.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -26,7 +27,7 @@ const FIGURE_SIDE = 2 * DISTANCE + 2.4;
 const RADIUS = { least: 6, most: 19 };
 
 /**
- * The last vote that a node has from each neighbour. A run without messages has only the values of
+ * The votes of a node's turn. A run without messages has only the values of
  * the neighbours, and not what a faulty one says: then `value` is null.
  * @param {Run} run
  * @param {number} tick
@@ -37,7 +38,7 @@ export function heardBy(run, tick, node) {
   const { header, messages } = run.trace;
   const { faults, votes } = run.index;
   if (header.has_messages) {
-    const ids = latestVotes(run, tick, node);
+    const ids = turnAt(run, tick, node)?.heard ?? [];
     return ids.map((id) => ({ from: messages.from[id], value: messages.value[id] }));
   }
   return neighboursOf(header, node).map((from) => ({
@@ -53,6 +54,8 @@ export function heardBy(run, tick, node) {
  */
 export function hearingText(run, tick, node) {
   const { header } = run.trace;
+  const turn = header.has_messages && turnAt(run, tick, node);
+  if (turn === null) return t('reason-vote.not-yet');
   const values = heardBy(run, tick, node).map(({ value }) => value);
   const known = values.filter((value) => value !== null);
   const parts = countValues(header, known).map(
@@ -60,7 +63,8 @@ export function hearingText(run, tick, node) {
   );
   const count = values.length - known.length;
   if (count > 0) parts.push(t('field-hears.faulty', { count }));
-  return t('field-hears', { votes: parts.join(', ') || t('neighbours-nothing') });
+  const votes = parts.join(', ') || t('neighbours-nothing');
+  return turn ? t('field-hears.round', { round: turn.round, votes }) : t('field-hears', { votes });
 }
 
 /**

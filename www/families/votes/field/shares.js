@@ -29,18 +29,19 @@ export const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   const holds = byKind(trace).events('hold');
   const held = new Int8Array(header.n).fill(-1);
   const counts = header.values.map(() => 0);
+  // A node that has restarted is in an earlier round than the others.
+  const changes = new Uint32Array(index.votes.rounds + 1);
+  for (const event of holds) if (!faulty.has(events.node[event])) changes[events.round[event]] += 1;
   let next = 0;
   return Array.from({ length: index.votes.rounds + 1 }, (_, round) => {
-    let changed = 0;
     for (; events.time[holds[next]] <= index.votes.endOf(round); next++) {
       const node = events.node[holds[next]];
       if (faulty.has(node)) continue;
       if (held[node] >= 0) counts[held[node]] -= 1;
       held[node] = events.value[holds[next]];
       counts[held[node]] += 1;
-      changed += 1;
     }
-    return { counts: [...counts], changed };
+    return { counts: [...counts], changed: changes[round] };
   });
 });
 

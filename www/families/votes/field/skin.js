@@ -46,7 +46,9 @@ export const field = {
     const { n, settings, faulty } = frame.trace.header;
     const { columns } = frame.layout;
     const hasLiars = faulty.some((node) => faultOf(frame, node) === 'byzantine');
-    const liar = entry(t('stage-byzantine'), (pen) => pen.rect(-6, -6, 12, 12).paint('field-liar'));
+    const liar = entry(t('neighbours-stage-byzantine'), (pen) =>
+      pen.rect(-6, -6, 12, 12).paint('field-liar'),
+    );
     const graph = ['grid', 'ring'].includes(settings.graph) ? settings.graph : 'other';
     const isSquare = graph === 'grid' && n === columns ** 2;
     return {

@@ -6,9 +6,8 @@ import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { upperBound } from '../../../trace/binary-search.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { turnAt, turnTicks } from '../turns.js';
+import { lastTurn, turnAt } from '../turns.js';
 import { valueName } from '../../../trace/votes.js';
 import { nodeName } from '../../../ui/names.js';
 import { countValues } from '../../../ui/values.js';
@@ -145,18 +144,16 @@ function isVoting(scene, node) {
  */
 function focusOf(scene) {
   const { run, now, selection, trace } = scene;
-  const { heldAfter, held } = scene.index.votes;
-  const ticks = turnTicks(run);
-  const voters = [...ticks.keys()].filter((node) => isVoting(scene, node));
+  const { held } = scene.index.votes;
+  const voters = [...Array(trace.header.n).keys()].filter((node) => isVoting(scene, node));
   /** @param {number} node */
   const interest = (node) => {
-    const round = upperBound(ticks[node], now);
-    if (isInTurn(scene)) return ticks[node][round - 1] ?? -1;
+    const last = lastTurn(run, now, node);
+    if (isInTurn(scene)) return last?.tick ?? -1;
     const others = trace.header.edges
       .filter((edge) => edge.includes(node))
       .filter(([a, b]) => held(now, a) !== held(now, b));
-    const changed = round > 0 && heldAfter(round, node) !== heldAfter(round - 1, node);
-    return changed ? ticks.length : others.length;
+    return last && last.before !== last.after ? trace.header.n : others.length;
   };
   const scores = selection?.kind === 'node' ? null : voters.map(interest);
   const node = scores ? voters[scores.indexOf(Math.max(...scores))] : (selection?.id ?? -1);
@@ -175,18 +172,16 @@ const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
  * @param {Scene} scene
  * @param {Focus} focus
  */
-function textsOf(scene, { node, turn: { round, heard, before, after } }) {
+function textsOf(scene, { node, turn: { round, heard, before, after, outcome } }) {
   const { header, messages } = scene.trace;
   const values = heard.map((id) => messages.value[id]);
   const counts = countValues(header, values).sort((a, b) => b.count - a.count);
   const list = counts.map(({ letter, count }) => `${count} × ${valueStyle(letter).letter}`);
   const [was, is] = [before, after].map((value) => valueStyle(nameOf(scene, value)).letter);
-  const isTie = counts.length > 1 && counts[0].count === counts[1].count;
-  const isOutvoted = counts.length > 0 && counts[0].letter !== nameOf(scene, after);
   const reason =
-    header.settings.rule === 'plurality'
-      ? isTie && t(`neighbours-tie.${header.settings.tie}`)
-      : (isOutvoted || isTie) && t('neighbours-too-few');
+    outcome === 'tie'
+      ? t(`neighbours-tie.${header.settings.tie}`)
+      : outcome === 'too-few' && t('neighbours-too-few');
   return {
     heading: t('neighbours-hears', { round, name: nodeName(scene.names, node) }),
     votes: list.join(', ') || t('neighbours-nothing'),

@@ -5,7 +5,7 @@ import { flag, mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { messageLabel } from '../../../draw/values.js';
-import { t } from '../../../i18n/index.js';
+import { t, tFor } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
 import { literalOf } from '../../../trace/votes.js';
 import { byKind } from '../../../trace/events-by-kind.js';
@@ -136,7 +136,7 @@ function legend(frame) {
   const entries = [
     byKind(trace).events('offline').length > 0 &&
       entry(t('stage-offline'), (pen) => drawOffline(pen, 8)),
-    faults.includes('byzantine') && entry(t('stage-byzantine'), byzantine),
+    faults.includes('byzantine') && entry(tFor(trace.header, 'stage-byzantine'), byzantine),
     faults.includes('crash') &&
       !layout.nodesOnly &&
       entry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),

@@ -95,36 +95,33 @@ impl EigTree {
         indices.map(|(index, _)| self.path(round, index)).collect()
     }
 
-    /// OM(m), step 3, from the last level to the first: the report of a path and the majorities of
-    /// the paths that continue it are votes, and their strict majority replaces the report. A tie
-    /// is RETREAT. A missing report does not vote.
+    /// The votes by which the lieutenant decides in OM(m).
     pub(crate) fn resolve(&self) -> Votes {
-        let mut below: Vec<Votes> = Vec::new();
-        for depth in (0..self.levels.len()).rev() {
-            below = self.resolve_level(depth, &below);
-        }
-        below.first().copied().unwrap_or_default()
+        if self.levels.is_empty() { Votes::default() } else { self.resolve_path(0, 0) }
     }
 
-    /// The votes of every majority that this takes, level by level.
+    /// OM(m), step 3, for the path with this index in the level `depth`. Its report and the
+    /// majorities of the paths that continue it are votes. A tie is RETREAT. A report that may still
+    /// come does not vote.
+    pub(crate) fn resolve_path(&self, depth: usize, index: usize) -> Votes {
+        let relays = if depth + 1 < self.levels.len() { self.relays(depth) } else { 0 };
+        let continuations = index * relays..(index + 1) * relays;
+        let majorities = continuations.map(|next| self.resolve_path(depth + 1, next).answer);
+        Votes::of(majorities.chain([self.levels[depth][index].vote()]), RETREAT)
+    }
+
+    /// The votes of every path, level by level.
     pub(crate) fn resolved_levels(&self) -> Vec<Vec<Votes>> {
-        let mut levels = Vec::new();
-        for depth in (0..self.levels.len()).rev() {
-            let below = levels.last().map_or(&[][..], Vec::as_slice);
-            levels.push(self.resolve_level(depth, below));
-        }
-        levels.reverse();
-        levels
+        let resolve_level = |(depth, level): (usize, &Vec<Received>)| {
+            (0..level.len()).map(|index| self.resolve_path(depth, index)).collect()
+        };
+        self.levels.iter().enumerate().map(resolve_level).collect()
     }
 
-    /// The votes for every path of a level, given those of the next level.
-    fn resolve_level(&self, depth: usize, below: &[Votes]) -> Vec<Votes> {
-        let relays = if below.is_empty() { 0 } else { self.relays(depth) };
-        let votes = self.levels[depth].iter().enumerate().map(|(index, &own)| {
-            let resolved = &below[index * relays..(index + 1) * relays];
-            Votes::of(resolved.iter().map(|votes| votes.answer).chain([own.vote()]), RETREAT)
-        });
-        votes.collect()
+    /// How many paths begin with the commander and one given lieutenant.
+    pub(crate) fn branch_size(&self) -> u32 {
+        let relayed: usize = self.levels[1..].iter().map(Vec::len).sum();
+        (relayed / self.relays(0)) as u32
     }
 
     /// The reports by level.

@@ -3,12 +3,12 @@
 
 use super::COMMANDER;
 use super::evaluation::{self, Evaluator};
-use super::params::{OmConfig, Tie};
-use super::properties::answer;
+use super::params::{OmConfig, Rule, Tie};
+use super::properties::{answer, judge_decisions};
 use super::report::Answer;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::monitor::Verdict;
-use bivouac_protocol::report::Named;
+use bivouac_protocol::monitor::{Verdict, Verdicts};
+use bivouac_protocol::report::{Named, names};
 use bivouac_protocol::run::refusal;
 use bivouac_protocol::scenario::Strategy;
 use bivouac_scenario::{ATTACK, RETREAT};
@@ -31,17 +31,55 @@ pub struct GeneralsPreview {
     pub forecast: Option<Forecast>,
     /// What the loyal decide, where the run would have too many messages.
     pub loyal_decisions: Option<LoyalDecisions>,
+    /// The result by the scenario's rule, where the run would have too many messages.
+    pub result: Option<ResultWithoutRun>,
+}
+
+/// The result of a run that is too large to carry out.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ResultWithoutRun {
+    /// The decision of each loyal lieutenant, by id.
+    pub decisions: Vec<Named>,
+    /// The verdict on each property, by name.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<String, Verdict>"))]
+    pub verdict: Verdicts,
+}
+
+impl ResultWithoutRun {
+    fn new(scenario: &Scenario, decisions: &[Named]) -> Self {
+        let value = |(&name, node): (&Named, NodeId)| {
+            let is_named = |&value: &Value| name == Some(scenario.alphabet().name(value));
+            [ATTACK, RETREAT].into_iter().find(is_named).filter(|_| scenario.is_honest(node))
+        };
+        let values: Vec<_> = decisions.iter().zip(0..).map(value).collect();
+        Self {
+            decisions: names(scenario, &values),
+            verdict: judge_decisions(scenario, &values).verdicts,
+        }
+    }
 }
 
 impl GeneralsPreview {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let om: &OmConfig = scenario.config();
         let is_too_large = refusal(scenario, Record::Everything).is_some();
+        let forecast = forecast(scenario);
+        let loyal_decisions = if is_too_large { loyal_decisions(scenario) } else { None };
+        let decisions = match (&forecast, om.rule) {
+            (Some(forecast), Rule::Flat) => Some(&forecast.flat.decisions),
+            (Some(forecast), Rule::Recursive) => Some(&forecast.recursive.decisions),
+            (None, Rule::Recursive) => loyal_decisions.as_ref().map(|it| &it.decisions),
+            (None, Rule::Flat) => None,
+        };
         Self {
             m: om.m,
             order: scenario.alphabet().name(om.order),
-            forecast: forecast(scenario),
-            loyal_decisions: if is_too_large { loyal_decisions(scenario) } else { None },
+            result: decisions
+                .filter(|_| is_too_large)
+                .map(|it| ResultWithoutRun::new(scenario, it)),
+            forecast,
+            loyal_decisions,
         }
     }
 }

@@ -21,13 +21,15 @@ mod params;
 mod properties;
 mod report;
 mod report_tree;
+mod tally;
 
-pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions};
+pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
 pub use general::{General, OralMessage, generals, rounds};
 pub use params::{OmConfig, Order, Rule, Tie};
 pub use report::{Answer, Generals};
 pub use report_tree::{Level, ReportTree, report_tree};
 
+use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
@@ -42,7 +44,7 @@ use bivouac_scenario::params::groups::COMPLETE_GRAPH;
 use bivouac_scenario::{Allowed, Alphabet, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::message_key::MessageKey;
-use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::trace::{EventKind, Record, RoundSpan, Trace};
 use bivouac_sim::{NodeId, Round};
 
 /// The commander's id.
@@ -110,18 +112,36 @@ impl Protocol for OralMessages {
         let record = if record == Record::Everything { record } else { Record::Events };
         let setup = Setup { rounds: rounds(scenario), ..scenario.setup(record) };
         let engine = Engine::new(setup, generals(scenario));
-        Box::new(EngineRun { engine, judge: properties::judge, report: report::report })
+        Box::new(EngineRun {
+            engine,
+            judge: properties::judge,
+            report: report::report,
+            columns: tally::columns,
+        })
     }
 
-    /// Lamport 1982, Theorem 1.
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
-        let n = u64::from(scenario.n);
-        let m = u64::from(scenario.config::<OmConfig>().m);
-        let traitors = scenario.faulty.len() as u64;
-        vec![
-            Condition::at_least("n>=3m+1", n, 3 * m + 1),
-            Condition::at_least("m>=traitors", m, traitors),
-        ]
+        match scenario.config::<OmConfig>().rule {
+            Rule::Recursive => bound(scenario, scenario.faulty.len()).into(),
+            Rule::Flat => vec![Condition::at_least("rule=recursive", 0, 1)],
+        }
+    }
+
+    fn broken_assumptions(
+        &self,
+        scenario: &Scenario,
+        trace: &Trace,
+        faults: &FaultsBefore,
+    ) -> Vec<Assumption> {
+        let is_traitor = |&node: &usize| faults.byzantine[node] || faults.crashed[node];
+        let traitors = (0..scenario.n as usize).filter(is_traitor).count();
+        let is_within_bound = bound(scenario, traitors).iter().all(|condition| condition.holds);
+        let is_flat = scenario.config::<OmConfig>().rule == Rule::Flat;
+        faults.broken(&[
+            (Assumption::RecursiveRule, !is_flat),
+            (Assumption::FewTraitors, is_flat || traitors == 0 || is_within_bound),
+            (Assumption::Timely, trace.events_of(&[EventKind::CUT]).next().is_none()),
+        ])
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -149,6 +169,15 @@ impl Protocol for OralMessages {
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
         evaluation::evaluate(scenario).map(|evaluation| report::result(scenario, &evaluation))
     }
+}
+
+/// The conditions of Lamport 1982, Theorem 1.
+fn bound(scenario: &Scenario, traitors: usize) -> [Condition; 2] {
+    let m = u64::from(scenario.config::<OmConfig>().m);
+    [
+        Condition::at_least("n>=3m+1", scenario.n.into(), 3 * m + 1),
+        Condition::at_least("m>=traitors", m, traitors as u64),
+    ]
 }
 
 /// The messages that OM(m) sends among `n` generals: the sum of (n-1)(n-2)...(n-k) over the rounds

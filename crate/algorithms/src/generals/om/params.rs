@@ -82,7 +82,7 @@ pub(super) const PARAMS: &[Param] = &[
     strategy(STRATEGIES, "retreat"),
     param("order", Algorithm, choice(Order::NAMES), Value("attack")).prominent(),
     param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
-    param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")),
+    param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")).needs(&[("rule", &["flat"])]),
     param("messengers", Network, choice(&["own", "each"]), Value("own")).prominent(),
     // The generals stop waiting, so late messages count as lost.
     Param { role: Fault, ..UNTIL },

@@ -29,8 +29,6 @@ pub struct Generals {
     pub flat: Answer,
     /// OM(m).
     pub recursive: Answer,
-    /// By node, the votes for retreat and for attack in the last majority of OM(m).
-    pub votes: Vec<[u32; 2]>,
 }
 
 /// The decisions by one of two rules.
@@ -84,7 +82,6 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
         plan: plan(scenario, decisions).map(name),
         flat: answer(|answers| answers.flat.answer),
         recursive: answer(|answers| answers.recursive.answer),
-        votes: answers.iter().map(|of| [of.recursive.retreat, of.recursive.attack]).collect(),
     }
 }
 

@@ -59,7 +59,7 @@ pub(super) fn answers(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<Vot
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<EigTree> =
         (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
-    for_each_report(trace, tick, |node, path, report| {
+    for_each_report(trace, tick, |_, node, path, report| {
         trees[node as usize].record(path, report);
     });
     let answers = trees
@@ -72,7 +72,7 @@ pub(super) fn answers(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<Vot
 fn tree_at(scenario: &Scenario, trace: &Trace, tick: Tick, node: NodeId) -> EigTree {
     let om: &OmConfig = scenario.config();
     let mut tree = EigTree::new(scenario.n, om.m, node);
-    for_each_report(trace, tick, |other, path, report| {
+    for_each_report(trace, tick, |_, other, path, report| {
         if other == node {
             tree.record(path, report);
         }
@@ -81,16 +81,22 @@ fn tree_at(scenario: &Scenario, trace: &Trace, tick: Tick, node: NodeId) -> EigT
 }
 
 /// Calls `record` for each report that reached a general up to `tick`, and for each silence that
-/// one noticed.
-fn for_each_report(trace: &Trace, tick: Tick, mut record: impl FnMut(NodeId, &[u16], Received)) {
+/// one noticed, in the order of the run. Its first argument is the index of the event.
+pub(super) fn for_each_report(
+    trace: &Trace,
+    tick: Tick,
+    mut record: impl FnMut(usize, NodeId, &[u16], Received),
+) {
     let events = trace.events();
-    let until = events.time.partition_point(|time| time <= tick);
-    for event in (0..until).filter(|&event| events.kind[event] == EventKind::ARRIVE.0) {
-        let report = Received::Value(Value(events.value[event]));
-        record(events.node[event], trace.path(events.message[event]), report);
-    }
-    for (event, path) in trace.silences().iter().filter(|(event, _)| (*event as usize) < until) {
-        record(events.node[*event as usize], path.hops(), Received::Silence);
+    let mut silences = trace.silences().iter().peekable();
+    for event in 0..events.time.partition_point(|time| time <= tick) {
+        let node = events.node[event];
+        if events.kind[event] == EventKind::ARRIVE.0 {
+            let report = Received::Value(Value(events.value[event]));
+            record(event, node, trace.path(events.message[event]), report);
+        } else if let Some((_, path)) = silences.next_if(|(at, _)| *at as usize == event) {
+            record(event, node, path.hops(), Received::Silence);
+        }
     }
 }
 

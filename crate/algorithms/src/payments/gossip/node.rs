@@ -14,7 +14,7 @@ use bivouac_sim::message_key::SequenceKey;
 use bivouac_sim::network::latency::normal_ticks;
 use bivouac_sim::node::{Context, Node, NodeEvent, Timer};
 use bivouac_sim::rng::{Purpose, below};
-use bivouac_sim::{NOTHING, NodeId, Round};
+use bivouac_sim::{NOTHING, NodeId, Round, Tick};
 use std::rc::Rc;
 
 /// The RNG stream that chooses to whom a node gossips.
@@ -31,7 +31,7 @@ pub(crate) trait BlockProducer: Sized {
     /// The run begins.
     fn start(&mut self, cx: &mut Context<GossipMessage>);
     /// Its node becomes Byzantine, or honest.
-    fn set_byzantine(&mut self, byzantine: bool);
+    fn set_byzantine(&mut self, now: Tick, byzantine: bool);
     /// The block `id` and its ancestors, the newest first, back to a block of `locator`, which is
     /// left out. Empty if it does not have them.
     fn missing(&self, id: BlockId, locator: &[BlockId]) -> Rc<[Rc<Block>]>;
@@ -191,9 +191,9 @@ impl<M: BlockProducer> Node for GossipNode<M> {
         }
     }
 
-    fn set_byzantine(&mut self, byzantine: bool) {
+    fn set_byzantine(&mut self, now: Tick, byzantine: bool) {
         if let Some(miner) = &mut self.miner {
-            miner.set_byzantine(byzantine);
+            miner.set_byzantine(now, byzantine);
         }
     }
 

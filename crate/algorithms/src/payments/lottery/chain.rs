@@ -204,7 +204,7 @@ impl Chain {
     }
 
     /// How many blocks up to `old` are not in the chain that counts.
-    fn left(&self, old: BlockId) -> u32 {
+    pub(crate) fn left(&self, old: BlockId) -> u32 {
         self.back(old).take_while(|block| !self.counts(block)).count() as u32
     }
 }

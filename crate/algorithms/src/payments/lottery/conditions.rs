@@ -2,7 +2,9 @@
 
 use super::params::{LotteryConfig, Mining};
 use bivouac_protocol::Scenario;
+use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
 use bivouac_protocol::conditions::Condition;
+use bivouac_sim::NodeId;
 
 /// A block should take this many times as long as a message. Then about one height in ten has a
 /// fork.
@@ -10,20 +12,46 @@ const SAFE_DELAYS_PER_BLOCK: u64 = 10;
 
 /// The conditions of a lottery.
 pub(crate) fn conditions(scenario: &Scenario, lottery: &LotteryConfig) -> Vec<Condition> {
-    let power = |honest: bool| {
-        let shares =
-            lottery.power.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id) == honest);
-        shares.map(|(&share, _)| share).sum::<u64>()
-    };
-    let block_time = match lottery.mining {
+    let attackers = lottery.attackers(&scenario.schedule);
+    let is_attacker = |node| attackers.binary_search(&node).is_ok();
+    vec![honest_majority(lottery, 0..scenario.n, is_attacker), block_gap(scenario, lottery)]
+}
+
+/// The assumptions that a run with these faults has broken. A crashed honest miner has no power.
+pub(crate) fn broken_assumptions(
+    scenario: &Scenario,
+    lottery: &LotteryConfig,
+    faults: &FaultsBefore,
+) -> Vec<Assumption> {
+    let is_attacker = |node: NodeId| faults.byzantine[node as usize];
+    let miners =
+        (0..scenario.n).filter(|&node| is_attacker(node) || !faults.crashed[node as usize]);
+    let has_attacker = (0..scenario.n).any(is_attacker);
+    faults.broken(&[
+        (
+            Assumption::HonestMajority,
+            !has_attacker || honest_majority(lottery, miners, is_attacker).holds,
+        ),
+        (Assumption::RareForks, block_gap(scenario, lottery).holds),
+    ])
+}
+
+fn honest_majority(
+    lottery: &LotteryConfig,
+    miners: impl Iterator<Item = NodeId>,
+    is_attacker: impl Fn(NodeId) -> bool,
+) -> Condition {
+    let (attackers, honest): (Vec<_>, Vec<_>) = miners.partition(|&node| is_attacker(node));
+    let power = |nodes: &[NodeId]| nodes.iter().map(|&it| lottery.power[it as usize]).sum::<u64>();
+    Condition::at_least("honest_power>faulty_power", power(&honest), power(&attackers) + 1)
+}
+
+/// A rule of thumb, and no theorem.
+fn block_gap(scenario: &Scenario, lottery: &LotteryConfig) -> Condition {
+    let gap = match lottery.mining {
         Mining::Normal => lottery.block_time / u64::from(scenario.n),
-        Mining::Exponential | Mining::Slots => {
-            lottery.block_time / u64::from(lottery.winners.max(1))
-        }
+        Mining::Slots if lottery.winners > 1 => 0,
+        Mining::Exponential | Mining::Slots => lottery.block_time,
     };
-    let delay = scenario.network.delay;
-    vec![
-        Condition::at_least("honest_power>faulty_power", power(true), power(false) + 1),
-        Condition::at_least("block_gap>=10*delay", block_time, SAFE_DELAYS_PER_BLOCK * delay),
-    ]
+    Condition::at_least("block_gap>=10*delay", gap, SAFE_DELAYS_PER_BLOCK * scenario.network.delay)
 }

@@ -9,6 +9,7 @@ use super::chain::Chain;
 use super::miner::{Miner, PaymentNode, Policy};
 use super::params::LotteryConfig;
 use crate::payments::gossip::Service;
+use crate::payments::ledger::{self, creator};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::{Engine, Supervisor};
 use std::collections::BTreeMap;
@@ -195,39 +196,63 @@ impl<'a> Miners<'a> {
         }
     }
 
-    /// Each attacker that has a secret chain, with the correct nodes that it is connected to.
+    /// Each attacker whose chain is secret or not yet accepted by all, with the correct nodes that it
+    /// is connected to.
     pub(super) fn races(self) -> Vec<Race<'a>> {
         let mut races = Vec::new();
-        if self.all().all(|miner| miner.private_height() == 0) {
+        if self.all().all(|miner| miner.private_height() == 0 && miner.double_spend().is_none()) {
             return races;
         }
         for group in self.groups() {
             let Some(public) = self.longest(&group).map(Miner::chain) else { continue };
-            let public_power = group.iter().map(|&node| self.public_power(node)).sum();
-            let miners = group.iter().filter_map(|&node| self.get(node));
-            let attackers = miners.filter(|miner| miner.private_height() > 0);
+            let is_contested = |block| {
+                let mut correct = self.correct(&group).filter_map(|node| self.get(node));
+                correct.any(|miner| !miner.chain().counts(block))
+            };
+            let public_power = self.effective_power(&group);
+            let attackers = group.iter().filter_map(|&node| self.get(node)).filter(|miner| {
+                miner.private_height() > 0 || miner.double_spend().is_some_and(is_contested)
+            });
             races.extend(attackers.map(|attacker| Race { attacker, public, public_power }));
         }
         races
     }
+
+    /// The power with which `group` makes the public chain longer. A second block of one height adds
+    /// nothing, so the share of such blocks so far is taken off.
+    fn effective_power(self, group: &[NodeId]) -> f64 {
+        let mut power = vec![0; self.nodes().len()];
+        for &node in group {
+            power[node as usize] = self.public_power(node);
+        }
+        let blocks = ledger::blocks(self.engine.trace()).into_iter().map(|(_, block)| block);
+        let public = blocks.filter(|block| power[creator(block.id) as usize] > 0);
+        let mut heights: Vec<u32> = public.map(|block| block.height).collect();
+        let mined = heights.len();
+        heights.sort_unstable();
+        heights.dedup();
+        power.iter().sum::<u64>() as f64 * heights.len() as f64 / mined.max(1) as f64
+    }
 }
 
-/// The secret chain of an attacker against the longest chain of a correct node.
+/// The chain of an attacker against the longest chain of a correct node.
 pub(super) struct Race<'a> {
     attacker: &'a Miner,
     public: &'a Chain,
-    /// The power of the miners that extend the public chain.
-    public_power: u64,
+    /// See [`Miners::effective_power`].
+    public_power: f64,
 }
 
 impl Race<'_> {
     /// Whether the attacker may still replace the payment. Its chance to get ahead is that of the
     /// gambler's ruin (Nakamoto 2008, section 11).
     pub(super) fn may_spend_twice(&self) -> bool {
+        if self.attacker.policy() != Policy::Private {
+            return self.attacker.double_spend().is_some();
+        }
         let needed = (self.public.height() + 1).saturating_sub(self.attacker.private_height());
-        let ratio = self.attacker.power() as f64 / self.public_power.max(1) as f64;
-        self.attacker.policy() == Policy::Private
-            && libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX
+        let ratio = self.attacker.power() as f64 / self.public_power;
+        libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX
     }
 
     /// Whether a selfish miner is ahead. It publishes its chain before the others catch up.

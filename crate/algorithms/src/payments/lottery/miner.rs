@@ -7,17 +7,21 @@
 mod selfish;
 
 use super::chain::{Added, Chain};
+use super::facts::{Cause, Tip};
 use super::merchant::Merchant;
 use super::params::{BLOCK_MAX, Mining};
+use super::pool::Pool;
 use super::time;
 use crate::payments::gossip::{BlockProducer, Content, GossipMessage, Service, Store, WIN};
-use crate::payments::ledger::{self, Block, BlockId, GENESIS, NTH_MAX, Payment, number};
-use crate::payments::lottery::params::{Leader, LotteryConfig};
+use crate::payments::ledger::{self, Block, BlockId, GENESIS, NTH_MAX, Payment, creator, number};
+use crate::payments::lottery::params::LotteryConfig;
 use crate::payments::lottery::time::LOTTERY_DRAWS;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::scenario::Strategy;
 use bivouac_sim::node::{Context, NodeEvent};
+use bivouac_sim::trace::Record;
 use bivouac_sim::{NOTHING, NodeId, Round, Tick, Value};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// How many times all nodes together may draw. A run ends when one has used up its equal share.
@@ -34,17 +38,19 @@ pub(super) enum Policy {
     Withhold,
     /// It makes a private chain with the other version of each payment. When the merchant has
     /// shipped and the private chain is longer than the public one, it publishes the chain. It
-    /// never gives up.
+    /// never gives up: if that chain is overtaken, it goes on with it in secret.
     Private,
     /// It keeps its blocks secret until others find one.
     Selfish,
+    /// It only passes blocks on. Another member of its pool mines with its power.
+    Relay,
 }
 
 /// The part of a node in a lottery.
 #[derive(Clone, Debug)]
 pub(crate) struct Miner {
     me: NodeId,
-    lottery: Rc<SharedLottery>,
+    pub(super) lottery: Rc<SharedLottery>,
     policy: Policy,
     /// What it does if it is Byzantine.
     byzantine_policy: Policy,
@@ -55,6 +61,8 @@ pub(crate) struct Miner {
     /// The blocks of its private chain, and the public block before them.
     private: Vec<Rc<Block>>,
     base: BlockId,
+    /// The block with its double spend, once that is published, and while it is in its chain.
+    double_spend: Option<Rc<Block>>,
     /// The height of the public chain, as far as a selfish miner knows it.
     public: u32,
     /// The height at which it last published a chain that was only as long as the public one.
@@ -63,8 +71,11 @@ pub(crate) struct Miner {
     made: u32,
     /// How many times it has drawn.
     drawn: u64,
-    /// When its timer for the current draw expires.
-    due: Tick,
+    /// When its timer for the current draw expires; `None` if the timer only makes it draw again.
+    due: Option<Tick>,
+    /// In a recorded run: each change of its chain or its tip, and the blocks that it mined in secret.
+    pub(super) tips: Vec<Tip>,
+    pub(super) secret_blocks: Vec<BlockId>,
 }
 
 impl Miner {
@@ -77,10 +88,9 @@ impl Miner {
             Strategy::Selfish => Policy::Selfish,
             _ => Policy::Publish,
         };
-        let policy = if scenario.is_honest(me) { Policy::Publish } else { byzantine_policy };
-        Self {
+        let mut miner = Self {
             me,
-            policy,
+            policy: Policy::Publish,
             byzantine_policy,
             chain: Chain::new(),
             merchant: Merchant::new(&lottery.config, me),
@@ -88,11 +98,69 @@ impl Miner {
             picked: GENESIS,
             private: Vec::new(),
             base: GENESIS,
+            double_spend: None,
             public: 0,
             race: None,
             made: 0,
             drawn: 0,
-            due: 0,
+            due: None,
+            tips: Vec::new(),
+            secret_blocks: Vec::new(),
+        };
+        miner.choose_policy(0, !scenario.is_honest(me));
+        miner
+    }
+
+    /// Takes the policy of an honest or a Byzantine miner, and gives up its private chain. A new one
+    /// begins at its head.
+    fn choose_policy(&mut self, now: Tick, byzantine: bool) {
+        self.policy = match byzantine {
+            false => Policy::Publish,
+            true if self.lottery.pool.borrow().mines_for(self.me) => Policy::Relay,
+            true => self.byzantine_policy,
+        };
+        self.private.clear();
+        self.double_spend = None;
+        self.race = None;
+        self.base = self.chain.head();
+        self.record_tip(now);
+    }
+
+    fn keeps_secrets(&self) -> bool {
+        !matches!(self.policy, Policy::Publish | Policy::Relay)
+    }
+
+    /// Adds an entry to `tips` if its chain, its tip or its policy has changed.
+    fn record_tip(&mut self, tick: Tick) {
+        if !self.lottery.is_recorded {
+            return;
+        }
+        let head = self.chain.head();
+        let old_head = self.tips.last().map_or(GENESIS, |last| last.head);
+        let replaced = self.chain.left(old_head);
+        let cause = if head == old_head {
+            Cause::Unchanged
+        } else if replaced == 0 {
+            Cause::Extended
+        } else if creator(head) == self.me {
+            Cause::Published
+        } else if self.chain.height() > self.chain.height_of(old_head) {
+            Cause::Longer
+        } else {
+            Cause::Tie
+        };
+        let new = Tip {
+            tick,
+            node: self.me,
+            head,
+            mines_on: self.tip(),
+            keeps_secrets: self.keeps_secrets(),
+            is_relay: self.policy == Policy::Relay,
+            cause,
+            replaced,
+        };
+        if self.tips.last().is_none_or(|last| new.differs_from(last)) {
+            self.tips.push(new);
         }
     }
 
@@ -113,7 +181,7 @@ impl Miner {
 
     /// Its weight in the lottery.
     pub(super) fn power(&self) -> u64 {
-        self.lottery.power[self.me as usize]
+        self.lottery.pool.borrow().power[self.me as usize]
     }
 
     /// The height of the last block that it has not published yet; 0 if there is none.
@@ -121,17 +189,32 @@ impl Miner {
         self.private.last().map_or(0, |block| block.height)
     }
 
-    /// Draws when to win next, or waits for the next slot.
+    /// The block with its double spend, if it has published that and still builds on it.
+    pub(super) fn double_spend(&self) -> Option<&Block> {
+        self.double_spend.as_deref()
+    }
+
+    /// Sets its timer for its next win, or for an earlier change of the pool.
     fn wait(&mut self, cx: &mut Context<GossipMessage>) {
+        let redraw = self.lottery.pool.borrow().next_redraw(cx.now, self.me);
+        self.due = self.draw(cx).filter(|&due| redraw.is_none_or(|redraw| due <= redraw));
+        if let Some(tick) = self.due.or(redraw) {
+            cx.wake_in(tick - cx.now, WIN);
+        }
+        self.record_tip(cx.now);
+    }
+
+    /// The tick of its next win, or of the next slot. `None` if it has no power.
+    fn draw(&mut self, cx: &Context<GossipMessage>) -> Option<Tick> {
         let power = self.power();
         if power == 0 {
-            return;
+            return None;
         }
         let mut draws = cx.draws(LOTTERY_DRAWS, &[u64::from(self.me), self.drawn]);
         self.drawn += 1;
         self.picked = self.chain.head();
         let waits = match self.lottery.config.mining {
-            Mining::Normal => time::normal(&self.lottery.config, &mut draws),
+            Mining::Normal => time::normal(&self.lottery.config, power, &mut draws),
             Mining::Slots => {
                 self.lottery.config.block_time - cx.now % self.lottery.config.block_time
             }
@@ -142,25 +225,24 @@ impl Miner {
                 &mut draws,
             ),
         };
-        self.due = cx.now + waits;
-        cx.wake_in(waits, WIN);
+        Some(cx.now + waits)
     }
 
     /// Whether the run has to end, because it has drawn too often or has no id for a further block.
     pub(super) fn is_exhausted(&self) -> bool {
-        self.drawn * self.lottery.power.len() as u64 > DRAWS_MAX || self.made >= NTH_MAX
+        self.drawn * self.lottery.config.power.len() as u64 > DRAWS_MAX || self.made >= NTH_MAX
     }
 
     /// Whether it wins now. A timer that is late has expired while the node was crashed.
     fn wins(&self, cx: &Context<GossipMessage>) -> bool {
-        if cx.now > self.due {
+        if self.due.is_none_or(|due| cx.now > due) {
             return false;
         }
         self.lottery.config.mining != Mining::Slots || {
             let slot = cx.now / self.lottery.config.block_time;
             let seed = cx.draw(LOTTERY_DRAWS, &[]);
-            time::winners(seed, slot, &self.lottery.power, self.lottery.config.winners)
-                .contains(&self.me)
+            let pool = self.lottery.pool.borrow();
+            time::winners(seed, slot, &pool.power, self.lottery.config.winners).contains(&self.me)
         }
     }
 
@@ -168,7 +250,7 @@ impl Miner {
     fn tip(&self) -> BlockId {
         match self.policy {
             Policy::Private => self.private.last().map_or(self.base, |block| block.id),
-            _ if self.lottery.config.mining == Mining::Normal => self.picked,
+            _ if self.lottery.config.mining == Mining::Normal && self.power() > 0 => self.picked,
             _ => self.chain.head(),
         }
     }
@@ -211,17 +293,33 @@ impl Miner {
         let block = Rc::new(Block { id, parent, height, payments });
         cx.report(NodeEvent::new(ledger::MINE).about(id).value(NOTHING).round(height));
         cx.attach(block.clone());
+        if self.lottery.is_recorded && self.keeps_secrets() {
+            self.secret_blocks.push(id);
+        }
         block
     }
 
     /// Adds a block to the chain and reports what changes.
     fn add(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
+        let old_head = self.chain.head();
         if let Added::Grown(Some(left)) = self.add_or_follow(block, cx) {
             let kind = if left > 0 { ledger::REORGANISE } else { ledger::HEAD };
             let number = if left > 0 { left } else { self.chain.height() };
             cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
-            self.merchant.check(&self.chain, cx);
+            self.merchant.check(&self.chain, old_head, cx);
+            if self.double_spend.take_if(|block| !self.chain.counts(block)).is_some() {
+                self.resume_attack(old_head);
+            }
         }
+    }
+
+    /// The chain that it has published is overtaken. It goes on with that branch, which ends in
+    /// `last`, and will publish all of it again.
+    fn resume_attack(&mut self, last: BlockId) {
+        let branch = self.chain.back(last).take_while(|block| !self.chain.counts(block));
+        self.private = branch.cloned().collect();
+        self.private.reverse();
+        self.policy = Policy::Private;
     }
 
     /// The blocks of the private chain that it publishes now: all, if the chain is longer than the
@@ -253,7 +351,10 @@ impl PaymentNode {
     /// The time that a node had to wait is over. If it wins, it makes a block.
     pub(crate) fn finish_mining(&mut self, cx: &mut Context<GossipMessage>) {
         let Some(mut miner) = self.miner.take() else { return };
-        if miner.wins(cx) {
+        if miner.policy == Policy::Relay {
+            // The member that has mined for it may have left the pool.
+            miner.choose_policy(cx.now, true);
+        } else if miner.wins(cx) {
             let parent = miner.tip();
             let payments = miner.open_payments(self.store(), parent);
             let block = miner.make(parent, payments, cx);
@@ -266,7 +367,7 @@ impl PaymentNode {
                     miner.add(&block, cx);
                     miner.private.push(block);
                 }
-                Policy::Publish | Policy::Silent => {
+                Policy::Publish | Policy::Silent | Policy::Relay => {
                     miner.add(&block, cx);
                     let receivers = self.block_receivers(None, cx);
                     self.send_block(&receivers, &block, cx);
@@ -314,6 +415,7 @@ impl PaymentNode {
             self.send(&receivers, hop.saturating_add(1), &content, cx);
         }
         self.release_blocks(&mut miner, cx);
+        miner.record_tip(cx.now);
         self.miner = Some(miner);
     }
 
@@ -333,6 +435,7 @@ impl PaymentNode {
             self.send(&receivers, 1, &Content::Block(Rc::clone(head), 0), cx);
         }
         self.release_blocks(&mut miner, cx);
+        miner.record_tip(cx.now);
         self.miner = Some(miner);
     }
 
@@ -349,10 +452,17 @@ impl PaymentNode {
     }
 
     fn release_blocks(&mut self, miner: &mut Miner, cx: &mut Context<GossipMessage>) {
-        for block in miner.release() {
-            miner.add(&block, cx);
+        let is_private = miner.policy == Policy::Private;
+        let blocks = miner.release();
+        for block in &blocks {
+            miner.add(block, cx);
             let receivers = self.all_links(None);
-            self.send_block(&receivers, &block, cx);
+            self.send_block(&receivers, block, cx);
+        }
+        if is_private {
+            let spends =
+                |block: &Rc<Block>| !block.payments.is_empty() && miner.chain.counts(block);
+            miner.double_spend = blocks.into_iter().find(spends);
         }
     }
 }
@@ -368,26 +478,30 @@ fn other_versions(payments: &[Payment]) -> Vec<Payment> {
 #[derive(Debug)]
 pub(crate) struct SharedLottery {
     pub(super) config: LotteryConfig,
-    /// Each node's share of the power, 0 for those that may not win, and the sum of all.
-    pub(super) power: Vec<u64>,
+    pub(super) pool: RefCell<Pool>,
+    /// The power of all miners together.
     pub(super) total: u64,
-    pub(super) faulty: Vec<NodeId>,
+    /// Whether the miners keep the facts of [`super::facts`].
+    is_recorded: bool,
 }
 
 impl SharedLottery {
     /// The lottery of a scenario.
-    pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig) -> Rc<Self> {
-        let may_win = |id: NodeId| config.leader == Leader::Any || scenario.is_honest(id);
-        let share = |(&share, id)| if may_win(id) { share } else { 0 };
-        let power: Vec<u64> = config.power.iter().zip(0..).map(share).collect();
-        let total = power.iter().sum();
-        Rc::new(Self { config: config.clone(), power, total, faulty: scenario.faulty.clone() })
+    pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig, record: Record) -> Rc<Self> {
+        Rc::new(Self {
+            config: config.clone(),
+            pool: Pool::new(scenario, config).into(),
+            total: config.power.iter().sum(),
+            is_recorded: record == Record::Everything,
+        })
     }
 }
 
 impl BlockProducer for Miner {
     /// Begins. A private chain has one block from the start.
     fn start(&mut self, cx: &mut Context<GossipMessage>) {
+        // The schedule may have changed the pool before the start.
+        self.choose_policy(cx.now, self.policy != Policy::Publish);
         if self.policy == Policy::Private {
             let block = self.make(self.base, Vec::new(), cx);
             self.private.push(block);
@@ -395,12 +509,9 @@ impl BlockProducer for Miner {
         self.wait(cx);
     }
 
-    /// It becomes Byzantine, or honest, and gives up its private chain. A new one begins here.
-    fn set_byzantine(&mut self, byzantine: bool) {
-        self.policy = if byzantine { self.byzantine_policy } else { Policy::Publish };
-        self.private.clear();
-        self.race = None;
-        self.base = self.chain.head();
+    fn set_byzantine(&mut self, now: Tick, byzantine: bool) {
+        self.lottery.pool.borrow_mut().set_member(now, self.me, byzantine);
+        self.choose_policy(now, byzantine);
     }
 
     /// It reveals no secret block.

@@ -8,13 +8,15 @@
 mod chain;
 mod conditions;
 mod ending;
+pub(super) mod facts;
 mod merchant;
 mod miner;
 mod params;
+mod pool;
 pub(crate) mod properties;
 mod time;
 
-pub(super) use conditions::conditions;
+pub(super) use conditions::{broken_assumptions, conditions};
 pub(super) use ending::{Ending, leading_secret_chain};
 pub(super) use miner::{Miner, PaymentNode, SharedLottery};
 pub use params::{Leader, LotteryConfig, Mining};

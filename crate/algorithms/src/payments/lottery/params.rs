@@ -7,6 +7,7 @@ use bivouac_scenario::params::Role::{Algorithm, Size};
 use bivouac_scenario::params::groups::{UNTIL, strategy};
 use bivouac_scenario::params::{DURATION, Param, SHARE, SOME, choice, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
+use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{MILLION, NodeId, Tick};
 
 /// The most payments in a block.
@@ -21,8 +22,10 @@ pub struct LotteryConfig {
     pub mining: Mining,
     /// The mean time until somebody wins; with normal times, until one node does.
     pub block_time: Tick,
-    /// Each node's weight in the lottery.
+    /// Each node's weight in the lottery; 0 if it may not win.
     pub power: Vec<u64>,
+    /// The miners that are Byzantine at the start.
+    pub faulty: Vec<NodeId>,
     /// How many nodes win a slot.
     pub winners: u32,
     /// Who may win.
@@ -37,6 +40,21 @@ pub struct LotteryConfig {
     pub gamma: u64,
     /// The height at which a run without faults ends.
     pub blocks: u32,
+}
+
+impl LotteryConfig {
+    /// The miners that are Byzantine at the start, or that `schedule` corrupts. Ascending.
+    pub(super) fn attackers(&self, schedule: &[ScheduleEntry]) -> Vec<NodeId> {
+        let corrupted = schedule.iter().filter_map(|entry| match *entry {
+            ScheduleEntry::At(_, Action::Corrupt(node)) => Some(node),
+            _ => None,
+        });
+        let mut attackers = self.faulty.clone();
+        attackers.extend(corrupted.filter(|&node| (node as usize) < self.power.len()));
+        attackers.sort_unstable();
+        attackers.dedup();
+        attackers
+    }
 }
 
 choice! {
@@ -72,7 +90,8 @@ const PUSHES: &[(&str, &[&str])] = &[(
 #[rustfmt::skip]
 pub(crate) const PARAMS: &[Param] = &[
     strategy(&["withhold", "private", "selfish", "silent", "honest"], "withhold"),
-    param("power", Algorithm, ParamType::Weights, Nothing).guesses(&["hashrate", "alpha"]),
+    param("power", Algorithm, ParamType::Weights, Nothing).guesses(&["hashrate", "alpha"])
+        .needs(&[("draw", &["exponential", "slots"])]),
     param("blocks", Size, ParamType::Int { min: 1, max: BLOCKS_MAX }, Derived("confirmations + 14"))
         .unit("blocks"),
     param("block_time", Algorithm, DURATION, Value("1s")).prominent(),
@@ -81,7 +100,8 @@ pub(crate) const PARAMS: &[Param] = &[
     param("leader", Algorithm, choice(Leader::NAMES), Value("any")),
     param("confirmations", Algorithm, ParamType::Int { min: 1, max: 1_000 }, Value("6"))
         .unit("blocks").prominent(),
-    param("gamma", Algorithm, SHARE, Value("0")).needs(&[("strategy", &["selfish"])]),
+    param("gamma", Algorithm, SHARE, Value("0"))
+        .needs(&[("strategy", &["selfish", "private", "honest"])]),
     param("client", Algorithm, choice(Client::NAMES), Value("none"))
         .defaults_with(&[("strategy", "private", "honest")]).prominent(),
     param("gossip", Algorithm, choice(Service::NAMES), Value("flood")),
@@ -110,12 +130,20 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         None if reader.word("strategy") == "selfish" => 100,
         None => confirmations + if is_private { 34 } else { 14 },
     };
+    let mining = Mining::named(reader.word("draw"));
+    let leader = Leader::named(reader.word("leader"));
+    let weight = |(power, node): (u64, NodeId)| match (leader, mining) {
+        (Leader::Honest, _) if faulty.contains(&node) => 0,
+        (_, Mining::Normal) => power.min(1),
+        _ => power,
+    };
     LotteryConfig {
-        mining: Mining::named(reader.word("draw")),
+        mining,
         block_time: reader.settings.time("block_time").expect("the table has a default"),
-        power: power(reader, members),
+        power: power(reader, members).into_iter().zip(0..).map(weight).collect(),
+        faulty: faulty.to_vec(),
         winners: reader.int("winners") as u32,
-        leader: Leader::named(reader.word("leader")),
+        leader,
         confirmations: confirmations as u32,
         merchant: (0..n).find(|node| !faulty.contains(node)).unwrap_or(0),
         gamma: reader.settings.share("gamma").unwrap_or(0),

@@ -10,9 +10,9 @@ use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, Verdict, listed};
 use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
 use bivouac_protocol::violation::{Violation, ViolationReason};
-use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
-use bivouac_sim::trace::Trace;
+use bivouac_sim::trace::{EventKind, Trace};
+use bivouac_sim::{NodeId, Value};
 use std::collections::BTreeMap;
 
 const SAME_CHAIN: &str = "same_chain";
@@ -26,6 +26,8 @@ struct Head {
     block: usize,
     /// Whether the node has replaced a confirmed block to get it.
     reverses: bool,
+    /// An honest miner that has confirmed another block at a height that this chain confirms.
+    conflicts_with: Option<NodeId>,
     /// Whether it has the other version of a payment for which the node has shipped.
     double_spend: bool,
 }
@@ -45,17 +47,47 @@ impl Tree {
     }
 }
 
+/// By height from 1, the first block that an honest miner has confirmed there, and that miner.
+#[derive(Default)]
+struct CommonPrefix(Vec<(usize, NodeId)>);
+
+impl CommonPrefix {
+    /// `node` confirms the chain that ends in `last`. Returns a miner that has confirmed another one.
+    fn confirm(&mut self, tree: &Tree, last: Option<usize>, node: NodeId) -> Option<NodeId> {
+        let mut new = Vec::new();
+        for block in tree.back(last) {
+            match self.0.get(tree.height(Some(block)) as usize - 1) {
+                None => new.push((block, node)),
+                Some(&(known, _)) if known == block => break,
+                Some(&(_, other)) => return Some(other),
+            }
+        }
+        self.0.extend(new.into_iter().rev());
+        None
+    }
+}
+
+/// Confirmed blocks stay, and are the same for all (common prefix: Garay, Kiayias, Leonardos 2015).
+fn finality(node: NodeId, head: Head) -> Option<Violation> {
+    if head.reverses {
+        return Some(Violation::new(ViolationReason::Reversed, vec![node], Vec::new()));
+    }
+    Some(Violation::new(ViolationReason::Fork, vec![head.conflicts_with?, node], Vec::new()))
+}
+
+fn no_double_spend(node: NodeId, head: Head) -> Option<Violation> {
+    head.double_spend.then(|| Violation::new(ViolationReason::Merchant, vec![node], Vec::new()))
+}
+
 /// A block is confirmed when it is `confirm` blocks deep. Different chains violate nothing if the
 /// nodes `can_agree` later.
 fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
-    let none_has = |fault: fn(Head) -> Option<ViolationReason>| {
+    let none_has = |fault: fn(NodeId, Head) -> Option<Violation>| {
         move |nodes: &Nodes<Head>, _| {
             if nodes.honest().next().is_none() {
                 return Finding::Vacuous;
             }
-            let violation = |(node, head): (_, Option<Head>)| {
-                Some(Violation::new(fault(head?)?, vec![node], Vec::new()))
-            };
+            let violation = |(node, head): (_, Option<Head>)| fault(node, head?);
             nodes.correct().find_map(violation).map_or(Finding::Held, Finding::from)
         }
     };
@@ -66,16 +98,8 @@ fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<H
                 outcome => outcome,
             }
         }),
-        Property::always(
-            FINALITY,
-            "finality",
-            none_has(|it| it.reverses.then_some(ViolationReason::Reversed)),
-        ),
-        Property::always(
-            NO_DOUBLE_SPEND,
-            "no-double-spend",
-            none_has(|it| it.double_spend.then_some(ViolationReason::Merchant)),
-        ),
+        Property::always(FINALITY, "finality", none_has(finality)),
+        Property::always(NO_DOUBLE_SPEND, "no-double-spend", none_has(no_double_spend)),
     ]
 }
 
@@ -152,8 +176,16 @@ fn judge_chains(
     // What the merchant has shipped for, and the height of its chain.
     let mut shipped = BTreeMap::<PaymentId, Value>::new();
     let mut height = 0_u32;
-    for (kind, event) in trace.events_of(&[ledger::HEAD, ledger::REORGANISE, ledger::SHIP]) {
+    let mut prefix = CommonPrefix::default();
+    let mut has_conflict = false;
+    let mut is_honest: Vec<bool> = (0..scenario.nodes()).map(|it| scenario.is_honest(it)).collect();
+    let kinds = [ledger::HEAD, ledger::REORGANISE, ledger::SHIP, EventKind::CORRUPT];
+    for (kind, event) in trace.events_of(&kinds) {
         let node = events.node[event];
+        if kind == EventKind::CORRUPT {
+            is_honest[node as usize] = false;
+            continue;
+        }
         let subject = events.subject_id[event];
         if kind == ledger::SHIP {
             shipped.insert(subject, Value(events.value[event]));
@@ -171,7 +203,12 @@ fn judge_chains(
                 payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version));
         }
         let reverses = replaced >= lottery.confirmations;
-        heads.push((event, node, Some(Head { block, reverses, double_spend })));
+        let confirmed = tree.back(Some(block)).nth(lottery.confirmations as usize - 1);
+        // One conflict decides the verdict. Finding each later one would take quadratic time.
+        let confirmed = confirmed.filter(|_| is_honest[node as usize] && !has_conflict);
+        let conflicts_with = prefix.confirm(&tree, confirmed, node);
+        has_conflict |= conflicts_with.is_some();
+        heads.push((event, node, Some(Head { block, reverses, conflicts_with, double_spend })));
     }
     let properties = properties(tree, lottery.confirmations, can_agree);
     replay.judge(properties, Nodes::of(scenario), heads)

@@ -84,7 +84,7 @@ impl Protocol for BenOr {
         if scenario.config::<BenOrConfig>().variant == Variant::Course {
             engine.end_when_all_decided(scenario.n);
         }
-        Box::new(EngineRun { engine, judge, report })
+        Box::new(EngineRun { engine, judge, report, columns: |_, _| Vec::new() })
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {

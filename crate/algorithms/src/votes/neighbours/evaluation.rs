@@ -7,6 +7,7 @@
 //! the same ticks.
 
 use super::params::{Stop, Update, VotingConfig};
+use super::turns::{Count, Turn};
 use super::vote_counts::VoteCounts;
 use super::voter::{TIE_BREAK_DRAWS, observer, turn_order};
 use bivouac_protocol::Scenario;
@@ -58,6 +59,8 @@ pub(super) struct VoteEvaluation {
     pub(super) limit: Option<Limit>,
     /// The changes of values, the decisions and the crashes, if they are recorded.
     pub(super) trace: Option<Trace>,
+    /// The turns in which a value has changed, if there is a trace.
+    pub(super) turns: Vec<Turn>,
 }
 
 /// What the evaluation keeps of a node beside its value.
@@ -184,6 +187,7 @@ impl VoteEvaluation {
             sent: 0,
             limit: None,
             trace,
+            turns: Vec::new(),
         };
         vote.honest_links = vote.links_of_honest(&vote.order);
         vote.sent = vote.honest_links;
@@ -338,6 +342,16 @@ impl VoteEvaluation {
             self.held[index] = value;
             self.changes += 1;
             self.note(EventKind::HOLD, node, value);
+            if self.trace.is_some() {
+                self.turns.push(Turn {
+                    tick: self.now,
+                    node,
+                    round: self.round,
+                    before: own,
+                    after: value,
+                    count: Count::new(&counts, &self.voting, winner),
+                });
+            }
         }
         if decides {
             self.decided[index] = Some((value, self.round));

@@ -1,7 +1,8 @@
 //! The run of a large vote among neighbours. It is evaluated, and its trace has no messages.
 
 use super::evaluation::VoteEvaluation;
-use super::{properties, report};
+use super::{properties, report, turns};
+use bivouac_protocol::encode::NamedColumn;
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
 use bivouac_sim::engine::Faults;
@@ -47,6 +48,10 @@ impl TracedRun for LargeRun {
     fn report(&self, scenario: &Scenario, _: &Judgement) -> ProtocolReport {
         let held = self.trace().tally().held.clone();
         ProtocolReport { held, ..report::of_evaluation(scenario, &self.vote) }
+    }
+
+    fn columns(&self, _scenario: &Scenario) -> Vec<NamedColumn<'static>> {
+        turns::turn_columns(&Vec::from_iter(&self.vote.turns), self.trace())
     }
 
     fn rounds(&self, _scenario: &Scenario) -> Vec<RoundSpan> {

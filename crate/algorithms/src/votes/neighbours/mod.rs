@@ -10,6 +10,7 @@ mod large_run;
 mod params;
 mod properties;
 mod report;
+mod turns;
 mod vote_counts;
 mod voter;
 
@@ -18,9 +19,11 @@ pub(super) use report::MEASURES;
 pub use vote_counts::VoteCounts;
 pub use voter::{Vote, Voter, voters};
 
+use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
 use bivouac_protocol::cost::{Cost, MESSAGES_MAX};
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::run_result::RunResult;
+use bivouac_protocol::scenario::Strategy;
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolRun, STEP, Scenario, Speed, TracedRun,
@@ -97,13 +100,28 @@ impl Protocol for MajorityVote {
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let setup = Setup { observer: Some(voter::observer(scenario)), ..scenario.setup(record) };
-        let mut engine = Engine::new(setup, voters(scenario));
+        let mut engine = Engine::new(setup, voters(scenario, record));
         engine.end_at_message_limit();
-        Box::new(EngineRun { engine, judge: properties::judge, report: report::report })
+        Box::new(EngineRun {
+            engine,
+            judge: properties::judge,
+            report: report::report,
+            columns: turns::columns,
+        })
     }
 
     fn start_evaluation(&self, scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
         self.is_large(scenario).then(|| Box::new(LargeRun::new(scenario)) as _)
+    }
+
+    fn broken_assumptions(
+        &self,
+        scenario: &Scenario,
+        _: &Trace,
+        faults: &FaultsBefore,
+    ) -> Vec<Assumption> {
+        let has_liars = faults.byzantine.contains(&true) && scenario.strategy != Strategy::Crash;
+        faults.broken(&[(Assumption::NoLiars, !has_liars)])
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

@@ -46,7 +46,7 @@ impl VoteCounts {
         self.leading().collect()
     }
 
-    fn leading(&self) -> impl Iterator<Item = Value> + Clone {
+    pub(super) fn leading(&self) -> impl Iterator<Item = Value> + Clone {
         let most = self.counts.iter().copied().max().unwrap_or(0);
         let came = self.order[..usize::from(self.distinct)].iter().map(|&value| Value(value));
         came.filter(move |&value| self.count(value) == most)

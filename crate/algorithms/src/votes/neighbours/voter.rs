@@ -1,6 +1,7 @@
 //! The nodes of a majority vote, the order in which they vote, and the observer that ends the run.
 
 use super::params::{Stop, Update, VotingConfig};
+use super::turns::{Count, Turn, TurnLog};
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::scenario::Strategy;
@@ -12,6 +13,7 @@ use bivouac_sim::node::{Context, Message, Node, Timer};
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::Stream;
 use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Round, Tick, Value};
 
 /// The RNG stream for the order in which nodes vote.
@@ -74,6 +76,9 @@ pub struct Voter {
     decided: bool,
     /// Whether it counts votes when it wakes next; else it sends its own.
     counts_next: bool,
+    /// Only a recorded run has one. A node without neighbours has none, because the limit of
+    /// messages would not bound its size.
+    pub(super) log: Option<TurnLog>,
 }
 
 /// What a voter needs to know of the scenario.
@@ -88,7 +93,7 @@ struct VoterConfig {
 }
 
 /// The voters of a scenario, by id.
-pub fn voters(scenario: &Scenario) -> Vec<Voter> {
+pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
     let voting: &VotingConfig = scenario.config();
     let mut turns = vec![0; scenario.n as usize];
     for (turn, node) in (0..).zip(turn_order(scenario)) {
@@ -103,6 +108,8 @@ pub fn voters(scenario: &Scenario) -> Vec<Voter> {
             turn: turns[me],
             turns: Tick::from(scenario.n),
         },
+        log: (record == Record::Everything && !neighbours.is_empty())
+            .then(|| TurnLog::new(neighbours.len())),
         heard: vec![None; neighbours.len()],
         neighbours,
         value: scenario.inputs[me],
@@ -189,7 +196,11 @@ impl Node for Voter {
     }
 
     fn receive(&mut self, from: NodeId, vote: Vote, _cx: &mut Context<Vote>) {
-        if let Ok(index) = self.neighbours.binary_search(&from) {
+        let neighbour = self.neighbours.binary_search(&from).ok();
+        if let Some(log) = &mut self.log {
+            log.add_message(neighbour);
+        }
+        if let Some(index) = neighbour {
             self.heard[index] = Some(vote.value);
         }
     }
@@ -238,11 +249,23 @@ impl Voter {
             return;
         }
         let voting = &self.config.voting;
-        let winner = self.votes().winner(voting, || {
+        let votes = self.votes();
+        let winner = votes.winner(voting, || {
             cx.note_chance();
             cx.draw(TIE_BREAK_DRAWS, &[u64::from(self.me), u64::from(self.round)])
         });
         let value = winner.unwrap_or(self.value);
+        if let Some(log) = &mut self.log {
+            let turn = Turn {
+                tick: cx.now,
+                node: self.me,
+                round: self.round,
+                before: self.value,
+                after: value,
+                count: Count::new(&votes, voting, winner),
+            };
+            log.add_turn(turn, &self.heard);
+        }
         if value == self.value {
             self.stable += 1;
         } else {

@@ -52,7 +52,7 @@ impl Miner {
             return added;
         }
         let bits = cx.draw(LOTTERY_DRAWS, &[u64::from(self.me), u64::from(block.id), 1]);
-        let faulty = self.lottery.faulty.contains(&creator(block.id));
+        let faulty = self.lottery.config.faulty.contains(&creator(block.id));
         if faulty && below(MILLION, bits) < gamma { self.chain.change_to(block.id) } else { added }
     }
 }

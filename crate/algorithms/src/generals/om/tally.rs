@@ -1,0 +1,72 @@
+//! The table `votes` of an encoded trace: each vote by which a lieutenant decides, at the event from
+//! which it is certain. `www/families/generals/votes.js` reads it.
+//!
+//! In OM(m), the commander's order is one vote. Each other lieutenant has one, too: the majority of
+//! its branch of the tree (step 3), once that branch is complete. With `rule=flat`, each report is a
+//! vote.
+
+use super::eig_tree::{EigTree, Received};
+use super::params::{OmConfig, Rule};
+use super::report_tree::for_each_report;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_sim::Value;
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::Trace;
+
+struct Vote {
+    /// The arrival or the silence that completes the vote. Its node counts the vote.
+    event: u32,
+    /// The general for which the vote stands.
+    from: u16,
+    value: Value,
+    /// Whether the vote is the default for a single message that never came.
+    is_missing: bool,
+}
+
+pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
+    let trace = engine.trace();
+    let events = trace.events();
+    let votes = votes(scenario, trace);
+    let ticks = votes.iter().map(|vote| events.time.at(vote.event as usize));
+    vec![
+        ("votes", "tick", Cells::of_ticks(ticks, trace)),
+        ("votes", "node", Cells::Nodes(each(&votes, |vote| events.node[vote.event as usize]))),
+        ("votes", "from", Cells::Shorts(each(&votes, |vote| vote.from))),
+        ("votes", "value", Cells::Bytes(each(&votes, |vote| vote.value.0))),
+        ("votes", "missing", Cells::Bytes(each(&votes, |vote| vote.is_missing.into()))),
+    ]
+}
+
+/// The votes of all lieutenants, in the order of the run.
+fn votes(scenario: &Scenario, trace: &Trace) -> Vec<Vote> {
+    let om: &OmConfig = scenario.config();
+    let mut trees: Vec<_> = (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
+    let mut votes = Vec::new();
+    // By lieutenant and branch, how many reports are recorded.
+    let mut recorded = vec![vec![0_u32; trees.len()]; trees.len()];
+    for_each_report(trace, trace.ticks(), |event, node, path, report| {
+        let tree = &mut trees[node as usize];
+        let is_missing = report == Received::Silence;
+        if !tree.record(path, report) || (om.rule == Rule::Flat && is_missing) {
+            return;
+        }
+        let event = event as u32;
+        match *path {
+            [_, from, ..] if om.rule == Rule::Recursive && om.m > 1 => {
+                let count = &mut recorded[node as usize][usize::from(from)];
+                *count += 1;
+                if *count == tree.branch_size() {
+                    let value = tree
+                        .resolve_path(1, tree.index(&path[..2]))
+                        .answer
+                        .expect("a complete branch has votes");
+                    votes.push(Vote { event, from, value, is_missing: false });
+                }
+            }
+            [.., from] => votes.push(Vote { event, from, value: report.counts_as(), is_missing }),
+            [] => unreachable!("a path begins with the commander"),
+        }
+    });
+    votes
+}

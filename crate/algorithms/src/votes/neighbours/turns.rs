@@ -1,0 +1,129 @@
+//! The tables `turns` and `ballots` of an encoded trace: when each node has counted votes, which
+//! ones, and with what result. `www/families/votes/turns.js` reads them.
+
+use super::params::{VoteRule, VotingConfig};
+use super::vote_counts::VoteCounts;
+use super::voter::Voter;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::{EventKind, NONE, Trace};
+use bivouac_sim::{NodeId, Round, Tick, Value};
+
+/// One node counts its votes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) struct Turn {
+    pub(super) tick: Tick,
+    pub(super) node: NodeId,
+    pub(super) round: Round,
+    /// Its value before and after the turn.
+    pub(super) before: Value,
+    pub(super) after: Value,
+    pub(super) count: Count,
+}
+
+/// What the rule makes of some votes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) struct Count {
+    outcome: Outcome,
+    /// The votes for the most common value, and all votes.
+    most: u16,
+    total: u16,
+}
+
+/// The numbers are part of the table's format.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+enum Outcome {
+    NoVotes = 0,
+    Winner = 1,
+    Tie = 2,
+    TooFew = 3,
+}
+
+impl Count {
+    /// `winner` is the result of [`VoteCounts::winner`].
+    pub(super) fn new(votes: &VoteCounts, voting: &VotingConfig, winner: Option<Value>) -> Self {
+        let mut leaders = votes.leading();
+        let most = leaders.next().map_or(0, |leader| votes.count(leader));
+        let outcome = match winner {
+            _ if most == 0 => Outcome::NoVotes,
+            _ if voting.rule == VoteRule::Plurality && leaders.next().is_some() => Outcome::Tie,
+            Some(_) => Outcome::Winner,
+            None => Outcome::TooFew,
+        };
+        Self { outcome, most: most as u16, total: votes.total() as u16 }
+    }
+}
+
+/// The turns of one voter in the engine.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(super) struct TurnLog {
+    turns: Vec<Turn>,
+    /// For each turn and neighbour, the counted message as an index into all messages that the voter
+    /// has received. [`NONE`] for a missing vote.
+    ballots: Vec<u32>,
+    /// The same index for the latest message of each neighbour.
+    latest: Vec<u32>,
+    received: u32,
+}
+
+impl TurnLog {
+    pub(super) fn new(neighbours: usize) -> Self {
+        Self { latest: vec![NONE; neighbours], ..Self::default() }
+    }
+
+    /// A message arrives: from the neighbour with this index, or else from another node.
+    pub(super) fn add_message(&mut self, neighbour: Option<usize>) {
+        if let Some(index) = neighbour {
+            self.latest[index] = self.received;
+        }
+        self.received += 1;
+    }
+
+    /// `heard` has the counted vote of each neighbour.
+    pub(super) fn add_turn(&mut self, turn: Turn, heard: &[Option<Value>]) {
+        self.turns.push(turn);
+        let ballots = heard.iter().zip(&self.latest);
+        self.ballots.extend(ballots.map(|(vote, &index)| vote.map_or(NONE, |_| index)));
+    }
+}
+
+/// Both tables for a run in the engine. A turn has one ballot for each neighbour, in the order of
+/// their ids, from the row `turns.ballots` on.
+pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
+    let trace = engine.trace();
+    let mut received = vec![Vec::new(); scenario.n as usize];
+    for (_, event) in trace.events_of(&[EventKind::ARRIVE]) {
+        received[trace.events().node[event] as usize].push(trace.events().message[event]);
+    }
+    let mut turns = Vec::new();
+    let mut starts = Vec::new();
+    let mut messages = Vec::new();
+    for (voter, received) in engine.nodes::<Voter>().iter().zip(received) {
+        let Some(log) = &voter.log else { continue };
+        let message = |&index: &u32| if index == NONE { NONE } else { received[index as usize] };
+        turns.extend(&log.turns);
+        for ballots in log.ballots.chunks(log.latest.len()) {
+            starts.push(messages.len() as u32);
+            messages.extend(ballots.iter().map(message));
+        }
+    }
+    let mut columns = turn_columns(&turns, trace);
+    columns.push(("turns", "ballots", Cells::Numbers(starts.into())));
+    columns.push(("ballots", "message", Cells::Numbers(messages.into())));
+    columns
+}
+
+/// The table `turns`, without the ballots.
+pub(super) fn turn_columns(turns: &[&Turn], trace: &Trace) -> Vec<NamedColumn<'static>> {
+    vec![
+        ("turns", "tick", Cells::of_ticks(turns.iter().map(|turn| turn.tick), trace)),
+        ("turns", "node", Cells::Nodes(each(turns, |turn| turn.node))),
+        ("turns", "round", Cells::Shorts(each(turns, |turn| turn.round))),
+        ("turns", "before", Cells::Bytes(each(turns, |turn| turn.before.0))),
+        ("turns", "after", Cells::Bytes(each(turns, |turn| turn.after.0))),
+        ("turns", "outcome", Cells::Bytes(each(turns, |turn| turn.count.outcome as u8))),
+        ("turns", "most", Cells::Shorts(each(turns, |turn| turn.count.most))),
+        ("turns", "total", Cells::Shorts(each(turns, |turn| turn.count.total))),
+    ]
+}

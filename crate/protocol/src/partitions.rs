@@ -1,0 +1,54 @@
+//! The table `groups` of an encoded trace: into which groups partitions divide the nodes. A row says
+//! that a node is in a group from a tick on. A client that reaches all nodes is in no group.
+
+use crate::encode::{Cells, NamedColumn, each};
+use crate::run::Run;
+use bivouac_sim::trace::{EventKind, NONE};
+use bivouac_sim::{NodeId, Tick};
+use std::collections::BTreeMap;
+
+/// The group of all nodes while there is no partition. A node without a row is in it.
+const UNDIVIDED: u32 = 0;
+
+struct Row {
+    tick: Tick,
+    node: NodeId,
+    group: u32,
+}
+
+pub(crate) fn columns(run: &Run) -> [NamedColumn<'static>; 3] {
+    let rows = rows(run);
+    [
+        ("groups", "tick", Cells::of_ticks(rows.iter().map(|row| row.tick), run.trace())),
+        ("groups", "node", Cells::Nodes(each(&rows, |row| row.node))),
+        ("groups", "group", Cells::Numbers(each(&rows, |row| row.group))),
+    ]
+}
+
+/// Each partition splits every group into the nodes on its side and the others.
+fn rows(run: &Run) -> Vec<Row> {
+    let trace = run.trace();
+    let exempt = (0..run.scenario().nodes()).filter(|&node| run.faults().is_exempt(node));
+    let mut rows: Vec<Row> = exempt.map(|node| Row { tick: 0, node, group: NONE }).collect();
+    let mut groups = BTreeMap::<NodeId, u32>::new();
+    let mut last_group = UNDIVIDED;
+    for (kind, event) in trace.events_of(&[EventKind::PARTITION, EventKind::HEAL]) {
+        let tick = trace.events().time.at(event);
+        if kind == EventKind::HEAL {
+            rows.extend(groups.keys().map(|&node| Row { tick, node, group: UNDIVIDED }));
+            groups.clear();
+            continue;
+        }
+        let detail = trace.details().iter().find(|detail| detail.event as usize == event);
+        let mut new_by_old = BTreeMap::new();
+        for &node in detail.into_iter().flat_map(|detail| &detail.side) {
+            let group = groups.entry(node).or_insert(UNDIVIDED);
+            *group = *new_by_old.entry(*group).or_insert_with(|| {
+                last_group += 1;
+                last_group
+            });
+            rows.push(Row { tick, node, group: *group });
+        }
+    }
+    rows
+}

@@ -1,0 +1,39 @@
+// Looks up the votes by which the lieutenants of OM(m) decide. The core states them:
+// crate/algorithms/src/generals/om/tally.rs.
+
+import { itemsUpTo, rowsByNode, sumsUpTo } from '../../trace/binary-search.js';
+import { readTables } from '../../trace/decode.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+
+/** @import { Trace } from '../../trace/decode.js' */
+
+const COLUMNS = { votes: ['tick', 'node', 'from', 'value', 'missing'] };
+
+export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { n, values, ticks } = trace.header;
+  const { votes } = readTables(trace, COLUMNS);
+  const rows = rowsByNode(votes, n);
+  const sums = values.map((_, value) =>
+    sumsUpTo(rows, votes.tick, (row) => Number(votes.value[row] === value)),
+  );
+  /** @type {(tick: number, node: number) => number[]} */
+  const tally = (tick, node) => sums.map((sum) => sum(tick, node));
+  return {
+    /** The votes of a general up to a tick, by value: for retreat, then for attack. */
+    tally,
+    /** The greatest number in any tally. */
+    most: Math.max(...Array.from({ length: n }, (_, node) => tally(ticks, node)).flat()),
+    /**
+     * The same votes one by one. A missing message has the default value.
+     * @param {number} tick
+     * @param {number} node
+     * @returns {{ from: number, value: number, isMissing: boolean }[]} by sender
+     */
+    list: (tick, node) =>
+      Array.from(itemsUpTo(rows, node, votes.tick, tick), (row) => ({
+        from: votes.from[row],
+        value: votes.value[row],
+        isMissing: votes.missing[row] === 1,
+      })).sort((a, b) => a.from - b.from),
+  };
+});
