@@ -71,8 +71,10 @@ test('OM(1) fails among three, and a search that takes long is stopped', async (
     'data-verdict',
     'violated',
   );
-  await openView(page, 'spacetime');
-  await expect(partsOf(page).steps.last()).toHaveText(/Validity is violated/);
+  await openView(page, 'story');
+  const story = page.getByRole('list', { name: 'Story' });
+  await expect(story).toContainText(/General 1.*Validity is violated/s);
+  await expect(story).not.toContainText(/Node \d|relay\(/);
 
   // From now on the workers get no runs to check, so the search cannot end.
   await page.evaluate(() => {
