@@ -38,7 +38,7 @@ function oralEntries(run) {
   const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
   return [
     ...orderEntries(run),
-    // Some generals are ahead. A round is told when the one before it is over for all.
+    // The Story announces a round only when all generals have finished the previous one.
     ...relays.map(({ round, from }) => ({ tick: from + 1, text: t('story-relay', { round }) })),
     ...lieEntries(run, falseRelays),
     ...silenceEntries(run),

@@ -55,7 +55,7 @@ impl Pool {
         pool
     }
 
-    /// Whether another member mines for the faulty miner `node`.
+    /// Whether another member of the pool mines in place of the faulty miner `node`.
     pub(super) fn mines_for(&self, node: NodeId) -> bool {
         self.members.first().is_some_and(|&first| first != node)
     }
