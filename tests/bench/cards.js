@@ -5,7 +5,7 @@ import { CLICK, FRAME, median, quantile } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
 const RAFT = 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms';
-const ACTIONS = ['request', 'isolate', 'request', 'heal', 'crash', 'restart', 'timeout'];
+const ACTIONS = ['request', 'crash', 'restart', 'timeout', 'request'];
 const FRAMES = 300;
 
 /**
@@ -46,7 +46,7 @@ async function frameTimes(count) {
 async function visit(page, url) {
   await page.goto(`${url}#${RAFT}`);
   await page.locator('[data-digest]').first().waitFor();
-  await page.locator('#stage canvas').press('ArrowRight');
+  await page.locator('.stage-canvas').press('ArrowRight');
   await page.locator('.tool-play').click();
   const frames = await page.evaluate(frameTimes, FRAMES);
   const clicks = [];

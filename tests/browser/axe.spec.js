@@ -75,7 +75,7 @@ const STATES = {
   },
   'in a frame with few controls': async (page) => {
     await page.goto(`./embed.html?controls=basic&view=diagram#${SEVEN}`);
-    await page.locator('#panel svg').first().waitFor();
+    await page.locator('.graph svg').first().waitFor();
   },
   'with many runs of a vote and their histogram': async (page) => {
     await open(page, VOTE);
@@ -117,8 +117,8 @@ const STATES = {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('./?lesson#lesson=neighbours.2');
     await page.locator('[data-digest]').waitFor({ state: 'attached' });
-    await page.locator('#stage canvas').press('ArrowRight');
-    await page.locator('.stage-tools button').first().waitFor();
+    await page.locator('.stage-canvas').press('ArrowRight');
+    await page.locator('.action-row button').first().waitFor();
   },
   'on a first visit': async (page) => {
     await page.goto('./?first');
@@ -152,7 +152,8 @@ const STATES = {
   'with cards, and the actions of a node': async (page) => {
     await open(page, 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms');
     await choose(page, 0);
-    await page.locator('[data-fault=isolate]').click();
+    await page.locator('[data-action=split]').click();
+    await page.locator('[data-action=picked]').click();
     await page.locator('[data-action=undo]').waitFor();
   },
   'with the diagram of a vote': async (page) => {
@@ -164,7 +165,7 @@ const STATES = {
   'at the end of a vote': async (page) => {
     await open(page, VOTE);
     await page.keyboard.press('End');
-    await page.locator('[data-verdict=held]').first().waitFor();
+    await page.locator('.verdict-held').first().waitFor();
   },
   'with a node selected and all settings open': async (page) => {
     await open(page, VOTE);

@@ -15,14 +15,14 @@ const RAFT = 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms';
 const NODES = [0, 1, 2, 3, 4];
 
 /** @param {Page} page */
-const canvas = (page) => page.locator('#stage canvas');
+const canvas = (page) => page.locator('.stage-canvas');
 /** @param {Page} page */
 const selected = (page) => page.locator('#stage [role=option][aria-selected=true]');
 /**
  * @param {Page} page
  * @param {string} name
  */
-const action = (page, name) => page.locator('#panel').getByRole('button', { name, exact: true });
+const action = (page, name) => page.locator('#actions').getByRole('button', { name, exact: true });
 /** @param {Page} page */
 const digest = (page) => page.locator('[data-digest]').first().getAttribute('data-digest');
 
@@ -54,9 +54,8 @@ const keyboard = (page) => ({
   },
   async use(name) {
     await action(page, name).press('Enter');
-    // The button may go, but the focus stays in the panel.
-    if (name === 'Isolate') await expect(action(page, name)).toHaveCount(0);
-    await expect(page.locator('#panel-body:focus-within')).toBeVisible();
+    // The button may go, but the focus stays in the stage.
+    await expect(page.locator('#stage:focus-within')).toBeVisible();
   },
   async play() {
     await canvas(page).focus();
@@ -119,7 +118,8 @@ for (const readerOf of [mouse, keyboard]) {
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
     await canvas(page).focus();
     expect(await read(page, reader, 0)).toContain('leader, term 1');
-    await reader.use('Isolate');
+    await reader.use('Split off…');
+    await reader.use('Split off');
     await expect(selected(page)).toContainText('isolated');
     await reader.use('Request');
     await expect(selected(page)).toContainText('log: 1; 1 x, 1 of 2 committed');

@@ -84,8 +84,7 @@ test('ten generals tolerate three traitors, and six do not tolerate two', async 
 });
 
 test('a ring of twelve neighbours never agrees if all vote at once', async ({ page }) => {
-  await open(page, SEVEN);
-  await openAlgorithm(page, 'neighbours');
+  await open(page, 'v=2&alg=neighbours&n=9');
   await page.getByLabel('Nodes', { exact: true }).fill('12');
   await page.keyboard.press('Enter');
   await page.getByLabel('Graph').selectOption('ring');
@@ -98,8 +97,7 @@ test('a ring of twelve neighbours never agrees if all vote at once', async ({ pa
 test('a selfish miner gets its power from a slider, and the keyboard undoes that', async ({
   page,
 }) => {
-  await open(page, SEVEN);
-  await openAlgorithm(page, 'lottery');
+  await open(page, 'v=2&alg=lottery&n=3');
   await page.getByLabel('Attacker').selectOption({ label: 'selfish miner' });
   const power = page.getByRole('slider', { name: 'Its power' });
   await power.press('ArrowLeft');
@@ -144,4 +142,25 @@ test('All settings explains a run that is too large, and offers a smaller one', 
   await page.locator('[data-nearest=m]').click();
   await expect(page.locator('#draft-text')).toHaveValue(/&m=4$/);
   await expect(page.locator('[data-action=run]')).toHaveText('Run anyway');
+});
+
+test('the button of the open algorithm keeps the reader’s edges', async ({ page }) => {
+  await open(page, 'v=2&alg=neighbours&n=4&edges=0-1,1-2,2-3');
+  await openAlgorithm(page, 'neighbours');
+  await page.locator('[data-action=another-run]').click();
+  await addressHas(page, 'seed=2');
+  await addressHas(page, 'edges=0-1,1-2,2-3');
+});
+
+test('100 miners can be typed, and a number out of range gets a notice', async ({ page }) => {
+  await open(page, 'v=2&alg=lottery&n=4&blocks=2');
+  const miners = page.getByLabel('Miners', { exact: true });
+  await miners.fill('100');
+  await miners.press('Enter');
+  await addressHas(page, 'n=100');
+  await miners.fill('1');
+  await miners.press('Enter');
+  await expect(page.locator('.notice')).toContainText(
+    '1 is out of range, so it is 2. From 2 to 100.',
+  );
 });

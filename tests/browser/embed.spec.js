@@ -133,7 +133,7 @@ test('in a sandbox, Enter submits a form, and the page adds nothing to the histo
   await line.press('Enter');
   await expect(frame.getByText('Not yet').first()).toBeVisible();
   await frame.locator('[data-algorithm=om]').click();
-  await expect(frame.locator('.run-title')).toContainText('Seven generals');
+  await expect(frame.locator('.run-title')).toContainText('Four generals');
   expect(await entries()).toBe(before);
 });
 
@@ -181,7 +181,7 @@ test('with few controls the page fits its frame, and says what it cannot show', 
     'controls=basic&theme=red',
   ]) {
     await page.goto(`./embed.html?${query}#${FOUR}`);
-    await page.locator('.stage-canvas:visible, #panel svg.graph').waitFor();
+    await page.locator('.stage-canvas:visible, #panel .graph svg').waitFor();
     await page.keyboard.press('e');
     await expect(
       page.locator('[data-action=share], #dialog').filter({ visible: true }),
@@ -219,7 +219,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   // Slides are enlarged, so the picture has twice the pixels.
   const pixels = (/** @type {HTMLCanvasElement} */ { width, clientWidth }) =>
     Math.round(width / clientWidth);
-  await expect.poll(() => run.locator('#stage canvas').evaluate(pixels)).toBe(2);
+  await expect.poll(() => run.locator('.stage-canvas').evaluate(pixels)).toBe(2);
   await next();
   await expect(title).toHaveText('A question for the audience');
   await expect(run.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');

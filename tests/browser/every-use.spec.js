@@ -88,7 +88,7 @@ async function share(page) {
  */
 async function crashNode(page, scenario) {
   await page.keyboard.press('Home');
-  await page.locator('#stage canvas').focus();
+  await page.locator('.stage-canvas').focus();
   await page.keyboard.press('ArrowRight');
   await page.locator('[data-fault=crash]').click();
   await expect(page.locator('[data-fault=restart]')).toBeEnabled();

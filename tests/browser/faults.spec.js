@@ -36,7 +36,7 @@ const playhead = async (page) =>
  * @param {number} node
  */
 async function choose(page, node) {
-  await page.locator('#stage canvas').focus();
+  await page.locator('.stage-canvas').focus();
   for (let i = 0; i <= node; i++) await page.keyboard.press('ArrowRight');
   await expect(page.locator(`[data-node="${node}"]`)).toBeVisible();
 }
@@ -132,7 +132,7 @@ test('by keyboard alone a node is made faulty, a link is cut, and both are undon
   page,
 }) => {
   await open(page, `${VOTES}&at=6ms`);
-  await page.locator('#stage canvas').focus();
+  await page.locator('.stage-canvas').focus();
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-node="2"]')).toBeVisible();
   await act(page, 'turn').focus();
@@ -164,7 +164,8 @@ test('a crashed node restarts, and a partition heals', async ({ page }) => {
     ['isolate', 'is separated'],
     ['heal', 'work again'],
   ]) {
-    await act(page, verb).click();
+    if (verb === 'isolate') await page.locator('[data-action=split]').click();
+    await (verb === 'isolate' ? page.locator('[data-action=picked]') : act(page, verb)).click();
     await expect(page.locator('#narration')).toContainText(sentence);
   }
   await expect

@@ -30,7 +30,7 @@ test('on the first visit the reader guesses, and only then sees the run and its 
   await page.goto('./?first');
   const lesson = lessonOf(page);
   await expect(lesson.getByRole('heading')).toHaveText('One of three lies');
-  await expect(page.locator('#stage canvas')).toBeVisible();
+  await expect(page.locator('.stage-canvas')).toBeVisible();
   // The run stays at its start, and the keys do not move it.
   await expect(page.locator('#live-region')).toContainText('Answer the question');
   for (const hidden of ['#timeline', '#verdicts', '#narration', '#panel']) {
@@ -155,7 +155,7 @@ for (const [width, height] of [
     const answer = lessonOf(page).getByRole('button', { name: 'It retreats' });
     await answer.scrollIntoViewIfNeeded();
     await expect(answer).toBeInViewport();
-    await expect(page.locator('#stage canvas')).toBeInViewport({ ratio: 0.9 });
+    await expect(page.locator('.stage-canvas')).toBeInViewport({ ratio: 0.9 });
     const beyond = await page.evaluate(
       () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
     );
@@ -231,7 +231,7 @@ test('a reader adds the missing line, and then no run breaks the program', async
 function layoutProblems() {
   const [run, text] = [
     document.querySelector(
-      document.documentElement.dataset.view === 'stage' ? '#stage canvas' : '#panel',
+      document.documentElement.dataset.view === 'stage' ? '.stage-canvas' : '#panel',
     ),
     document.querySelector('#lesson'),
   ].map((el) => el?.getBoundingClientRect() ?? new DOMRect());
@@ -276,7 +276,7 @@ test('the reader lets two proposers of Paxos outbid each other', async ({ page }
   await page.locator('[data-timeout="2"]').click();
   await expect(page.locator('.outcome')).toContainText('Not yet', { timeout: 30_000 });
   await expect(page.locator('[data-timeout="0"]')).toBeDisabled();
-  await page.locator('#timeline').getByRole('button', { name: 'To the start' }).click();
+  await page.locator('.track[aria-disabled=false]').press('Home');
   // The prepare of node 2 arrives at 18 ms.
   for (const ms of [0, 8, 10, 18]) {
     await page.locator('#timeline').getByRole('button', { name: 'Next event' }).click();

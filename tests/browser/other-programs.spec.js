@@ -66,7 +66,7 @@ test('the stage is drawn again at once on a sharper screen', async ({ page }) =>
   await open(page, './#v=2&alg=om&n=4&t=1');
   const ratio = () =>
     page
-      .locator('#stage canvas')
+      .locator('.stage-canvas')
       .evaluate((/** @type {HTMLCanvasElement} */ canvas) =>
         Math.round(canvas.width / canvas.clientWidth),
       );
@@ -108,7 +108,7 @@ test('tabs and the timeline keep their place while the page changes', async ({ p
   await expect(page.locator('#panel svg').first()).toBeVisible();
   expect(await placeOf('#tab-diagram')).toEqual(tab);
   const play = await placeOf('.tool-play');
-  await page.locator('#stage canvas').focus();
+  await page.locator('.stage-canvas').focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
   await openView(page, 'details');

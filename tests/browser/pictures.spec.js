@@ -1,4 +1,4 @@
-// What a reader does with the pictures of a lottery and of a majority among neighbours, with the
+// What a reader does with the execution graph and with a majority among neighbours, with the
 // mouse and with the keyboard.
 
 import { expect, test } from './support/test.js';
@@ -8,10 +8,9 @@ import { load } from '../page/support/store.js';
 /** @typedef {import('@playwright/test').Page} Page */
 
 const GROUPS = 'v=2&alg=neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b';
-const LOTTERY = 'v=2&alg=lottery&n=4&client=none&graph=complete&block_time=1s&blocks=5';
 
 /** @param {Page} page */
-const stageOf = (page) => page.locator('#stage canvas');
+const stageOf = (page) => page.locator('.stage-canvas');
 
 /**
  * Opens a run, and computes the picture on its stage.
@@ -29,10 +28,13 @@ async function open(page, text, tick = 0) {
 test('clicks on the stage remove an edge, and undo brings it back', async ({ page }) => {
   const { nodes } = (await open(page, GROUPS)).layout;
   await stageOf(page).click({ position: nodes[2] });
-  await page.getByRole('button', { name: 'Change an edge' }).click();
+  await page.getByRole('button', { name: 'Edges…' }).click();
   await stageOf(page).click({ position: nodes[3] });
+  await page.getByRole('button', { name: 'Add or remove' }).click();
   await expect(page).toHaveURL(/edges=0-1,0-2,1-2,3-4,/);
-  await expect(page.locator('.narration-text')).toHaveText('No edge between node 2 and node 3.');
+  await expect(page.locator('.narration-text')).toHaveText(
+    'Edges changed between node 2 and node 3.',
+  );
   await page.locator('[data-action=undo]').click();
   await expect(page).toHaveURL(/1-2,2-3,3-4/);
 });
@@ -43,10 +45,11 @@ test('keys change a value and add an edge, and the link opens the same run', asy
   await page.locator('[data-input=b]').press('Enter');
   await expect(page).toHaveURL(/inputs=b,a,a,b,b,b/);
   await expect(page.locator('[data-input=b]')).toHaveAttribute('aria-pressed', 'true');
-  await page.locator('[data-action=edge]').press('Enter');
+  await page.locator('[data-action=edges]').press('Enter');
   await expect(stageOf(page)).toBeFocused();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Enter');
+  await page.locator('[data-action=picked]').press('Enter');
   await expect(page).toHaveURL(/0-5/);
   const { digest } = load(GROUPS.replace('=a,', '=b,').replace('0-2', '0-2,0-5')).report;
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', digest);
@@ -54,13 +57,22 @@ test('keys change a value and add an edge, and the link opens the same run', asy
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', digest);
 });
 
-test('a lottery opens as its block tree, and the network is one click away', async ({ page }) => {
-  await open(page, LOTTERY, 0);
-  await expect(page.locator('[data-layout=blocks]')).toHaveAttribute('aria-pressed', 'true');
-  await page.getByRole('button', { name: 'Network', exact: true }).click();
-  await expect(page.locator('[data-layout=network]')).toHaveAttribute('aria-pressed', 'true');
-  await page.getByRole('button', { name: 'Blocks', exact: true }).click();
-  await expect(page.locator('[data-layout=blocks]')).toHaveAttribute('aria-pressed', 'true');
+test('the execution graph tells the paths of a square, and can be enlarged', async ({ page }) => {
+  await open(page, 'v=2&alg=om&n=7&t=2', 1e7);
+  await page.locator('#tab-diagram').click();
+  const graph = page.locator('.graph');
+  const list = page.locator('.graph-messages');
+  await graph.press('ArrowLeft');
+  await expect(list).toContainText('Round 3: General 5 to General 6');
+  await expect(list.getByRole('button')).toHaveCount(4);
+  await expect(list).toContainText('C › 1 › 5 › 6: retreat, a lie in place of attack');
+  await page.getByRole('button', { name: 'Enlarge' }).click();
+  await expect(stageOf(page)).toBeHidden();
+  await expect.poll(async () => (await graph.boundingBox())?.width).toBeGreaterThan(1200);
+  await graph.locator('[data-round="2"]').getByText('R', { exact: true }).first().click();
+  await expect(list).toContainText('C › 5 › 1: retreat');
+  await page.locator('#tab-story').click();
+  await expect(stageOf(page)).toBeVisible();
 });
 
 test('after the guess, each of many runs is a square that opens it', async ({ page }) => {

@@ -41,7 +41,7 @@ test('nine generals play, pause, step back, and end in the known counts @firefox
   const paused = await playhead(page);
   await button('Previous event').click();
   await expect.poll(() => playhead(page)).toBeLessThan(paused);
-  await button('To the end').click();
+  await page.locator('.track').press('End');
   await page.locator('#tab-details').click();
   // The loyal lieutenants 1 to 5 and the traitors 6 to 8, attack before retreat.
   await expect(page.getByText('41 / 219')).toHaveCount(5);

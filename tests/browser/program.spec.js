@@ -116,11 +116,13 @@ test('a program decides about a double spend, and the log shows what it prints',
   await page.evaluate(() => {
     location.hash = 'v=2&alg=gossip&n=7&client=conflicting&gossip=flood&at=1s';
   });
+  await page.locator('#tab-story').click();
   await page.locator('[data-decide=program]').click();
+  await page.locator('#tab-code').click();
   await expect(page).toHaveURL(/alg=program&n=7&inputs=[ab,]{13}.*py=def.*got/);
   await expect(page.locator('.cm-content')).toContainText("print('got'");
   await hasRun(page);
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  await page.locator('.track[aria-disabled=false]').press('End');
   await openView(page, 'events');
   await expect(page.locator('.log-list')).toContainText(/Node \d printed “got [ab]”/);
 });

@@ -25,7 +25,7 @@ const EXAMPLES = [
   'neighbours-ring',
   'four-one',
   'push-waves',
-  'three-miners',
+  'four-miners',
   'benor-cell',
   'pbft-holds',
   'paxos-two-proposers',
@@ -108,10 +108,7 @@ async function addFault(page, pick) {
   await page.locator('#tab-details').click();
   // A large vote has no buttons for faults.
   await page.locator('#panel header[data-node]').waitFor();
-  const name = await changing(click('#panel [data-fault]:not(form *, [data-fault=go])'))(
-    page,
-    pick,
-  );
+  const name = await changing(click('[data-fault]:not(form *)'))(page, pick);
   return [...before, name ?? 'open Details'].join(', ');
 }
 

@@ -36,7 +36,7 @@ const playhead = async (page) =>
 async function staged(page) {
   const trace = decode(run(SEVEN).buffer);
   const index = indexTrace(trace);
-  const box = await page.locator('#stage canvas').boundingBox();
+  const box = await page.locator('.stage-canvas').boundingBox();
   const { width = 0, height = 0 } = box ?? {};
   const layout = camps.layOut(sceneAt({ trace, index }), { width, height });
   const spot = (/** @type {number} */ id, /** @type {number} */ tick) => {
@@ -57,7 +57,7 @@ async function selectedEverywhere(page, node) {
   await expect(page.locator(`#stage-node-${node}`)).toHaveAttribute('aria-selected', 'true');
   await expect(page.locator('#stage [aria-selected=true]')).toHaveCount(1);
   await openView(page, 'diagram');
-  await expect(page.locator(`.graph [data-node="${node}"]`)).toHaveCount(1);
+  await expect(page.locator(`.graph [data-node="${node}"] path`).first()).toBeVisible();
   await openView(page, 'details');
   await expect(page.locator(`.card > header[data-node="${node}"]`)).toBeVisible();
 }
@@ -78,7 +78,7 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
     ),
   );
   const id = apart ?? riding[0];
-  await page.locator('#stage canvas').click({ position: spot(id, tick) });
+  await page.locator('.stage-canvas').click({ position: spot(id, tick) });
   await expect(page.locator(`.card > header[data-message="${id}"]`)).toBeVisible();
   const hops = [...index.path(id), trace.messages.to[id]];
   const names = hops.map((node) => (node === 0 ? 'the commander' : `General ${node}`));
@@ -104,7 +104,7 @@ test('a selection in one view is the selection in all views', async ({ page }) =
   await open(page, `${SEVEN}&at=187ms`);
   const { layout } = await staged(page);
   const { x, y } = layout.nodes[3];
-  await page.locator('#stage canvas').click({ position: { x, y: y - 8 } });
+  await page.locator('.stage-canvas').click({ position: { x, y: y - 8 } });
   await selectedEverywhere(page, 3);
   await page.keyboard.press('Escape');
   await page.locator('.node-choice').selectOption('5');
@@ -123,7 +123,7 @@ test('what the pointer is on in one view is highlighted in the others', async ({
   const graph = () =>
     page.locator('.graph').evaluate((svg) => new XMLSerializer().serializeToString(svg));
   const stage = () =>
-    page.locator('#stage canvas').evaluate((element) => {
+    page.locator('.stage-canvas').evaluate((element) => {
       const canvas = /** @type {HTMLCanvasElement} */ (element);
       const { data } = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height) ?? {
         data: [],
@@ -134,7 +134,7 @@ test('what the pointer is on in one view is highlighted in the others', async ({
     });
   await page.mouse.move(2, 2);
   const [quietGraph, quietStage] = [await graph(), await stage()];
-  const box = await page.locator('#stage canvas').boundingBox();
+  const box = await page.locator('.stage-canvas').boundingBox();
   const { x, y } = layout.nodes[2];
   await page.mouse.move((box?.x ?? 0) + x, (box?.y ?? 0) + y - 8);
   await expect.poll(async () => (await graph()) === quietGraph).toBe(false);
@@ -160,7 +160,7 @@ test('a whole visit by keyboard alone', async ({ page }) => {
   await expect.poll(() => playhead(page)).toBeLessThan(paused);
   await press('End', '2', '3', '4', '5', '6', '1');
   await expect(page.locator('#tab-story')).toHaveAttribute('aria-selected', 'true');
-  await page.locator('#stage canvas').focus();
+  await page.locator('.stage-canvas').focus();
   await press('ArrowRight', 'ArrowRight', 'ArrowRight');
   await expect(page.locator('#stage-node-2')).toHaveAttribute('aria-selected', 'true');
   await press('Escape');
@@ -177,6 +177,6 @@ test('a whole visit by keyboard alone', async ({ page }) => {
   await press('ArrowDown', 'Tab', 'ArrowDown');
   await expect(page.locator('.run-title')).toHaveText('6 generals, 1 traitor');
   await page.locator('[data-action=examples]').focus();
-  await press('Enter', 'Tab', 'Enter');
+  await press('Enter', 'Tab', 'Tab', 'Enter');
   await expect(page.locator('.run-title')).toHaveText('Seven generals, two traitors');
 });

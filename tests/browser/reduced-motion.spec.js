@@ -24,7 +24,7 @@ test('with reduced motion a run plays in steps, and nothing moves between them',
   const ticks = new Set(events.time);
   await page.keyboard.press('Space');
   const seen = await page.evaluate(async () => {
-    const canvas = /** @type {HTMLCanvasElement} */ (document.querySelector('#stage canvas'));
+    const canvas = /** @type {HTMLCanvasElement} */ (document.querySelector('.stage-canvas'));
     const slider = document.querySelector('[role=slider]');
     /** @type {{ tick: number, picture: string }[]} */
     const pictures = [];

@@ -35,7 +35,7 @@ for (const [width, height] of [
     await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
     await expect(page.locator('#lesson-question')).toBeInViewport({ ratio: 1 });
     await expect(page.locator('#lesson .answer').last()).toBeInViewport({ ratio: 1 });
-    await expect(page.locator('#stage canvas')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.stage-canvas')).toBeInViewport({ ratio: 1 });
   });
 }
 
@@ -59,7 +59,7 @@ for (const screen of PHONES) {
     await page.setViewportSize(screen);
     const sideMin = (2 / 3) * Math.min(screen.width, screen.height);
     const picture = page.locator(
-      '#stage :is(canvas, .inbox, .step-body:has(.replicated-logs)):visible',
+      '#stage :is(canvas:not(.legend), .inbox, .step-body:has(.replicated-logs)):visible',
     );
     for (const step of LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
       await page.goto('about:blank');

@@ -102,7 +102,7 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
   await expect(stage.locator('[role=option]')).toHaveCount(5);
   await stage.press('ArrowRight');
   await expect(node).toContainText('follower');
-  await expect(page.locator('.lesson [data-faults]')).toHaveCount(0);
+  await expect(page.locator('.action-row')).toHaveCount(0);
 
   await page.goto('./?again#lesson=raft-election.4');
   await expect(sentence).toContainText('as long as its heartbeats arrive');
@@ -113,7 +113,7 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
   await expect(page).toHaveURL(/#lesson=raft-election\.4$/);
   await page.locator('#timeline [role=slider]').press('End');
   await page.locator('[data-action=lesson-again]').click();
-  await expect(page.locator('.lesson [data-faults]')).toHaveCount(0);
+  await expect(page.locator('.action-row')).toHaveCount(0);
   await expect(stage.locator('[role=option]')).toHaveCount(5);
   for (let i = 0; i < 3; i++) await stage.press('ArrowRight');
   await expect(node).toContainText('Node 2, leader');

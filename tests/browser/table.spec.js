@@ -94,7 +94,7 @@ test('a cell shows what a node holds, and a click on a node’s header selects i
   page,
 }) => {
   await open(page, GOSSIP, 'diagram');
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  await page.locator('.track[aria-disabled=false]').press('End');
   await page.locator('tr[data-row-of="4"] td[data-truth="true"]').first().click();
   await expect(page.locator('[data-detail]')).toContainText(
     /Node 5 received version B of payment \d+/,
@@ -112,7 +112,7 @@ test('a cell shows what a node holds, and a click on a node’s header selects i
 // Seed row 42.
 test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   await open(page, GOSSIP, 'diagram');
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  await page.locator('.track[aria-disabled=false]').press('End');
   await page.locator('[data-choice="stores"]').click();
   const trace = decode(run(GOSSIP).buffer);
   const items = readersOf({ trace }).payments;
@@ -137,7 +137,7 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
 // Seed row 47.
 test('after a lottery each payment has its verdict', async ({ page }) => {
   await open(page, LOTTERY, 'diagram');
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  await page.locator('.track[aria-disabled=false]').press('End');
   await expect(page.locator('tr[data-verdict="agreed"]')).toHaveCount(3);
   await expect.poll(() => summed(page)).toEqual(counted(LOTTERY, Infinity));
   await page.locator('[data-choice="after"]').click();
@@ -149,10 +149,10 @@ test('one click lets an algorithm decide a contested payment, and there is a way
   page,
 }) => {
   const experiment = 'v=2&alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting';
-  await open(page, experiment, 'diagram');
+  await open(page, experiment, 'story');
   const offer = page.getByRole('group', { name: /^Decide this payment/ });
   await expect(offer).toHaveCount(0);
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  await page.locator('.track[aria-disabled=false]').press('End');
   await expect(offer).toBeInViewport();
   await expect(offer.getByRole('button')).toHaveCount(5);
   const { report } = run(experiment);
@@ -168,6 +168,7 @@ test('one click lets an algorithm decide a contested payment, and there is a way
     if (name === 'om') await page.goBack();
     else await page.locator('[data-action=undo]').click();
     await expect(digest).toHaveAttribute('data-digest', report.digest);
+    if (name === 'program') await page.locator('#tab-story').click();
     await expect(offer).toBeVisible();
   }
 });

@@ -49,7 +49,7 @@ test('Details begins with a general, whose tree grows with time and selects mess
   await expect(page.locator('svg.tree')).toBeVisible();
   await expect(reports).toHaveCount(0);
   await page.locator('.node-choice').selectOption('2');
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  await page.locator('.track[aria-disabled=false]').press('End');
   await expect(page.locator('.reason')).toContainText('10 for attack and 16 for retreat');
   await expect(reports).not.toHaveCount(0);
   // The element under the pointer outlasts its highlight, or a quick click would be lost.
@@ -128,7 +128,7 @@ test('in a wide frame, time runs from left to right, and the diagram scrolls tha
   await page.goto(`./embed.html?view=spacetime#${SEVEN}`);
   const canvas = page.locator('.spacetime canvas');
   await expect(canvas).toHaveAttribute('data-from', /./);
-  await page.getByRole('button', { name: 'To the start' }).click();
+  await page.locator('.track[aria-disabled=false]').press('Home');
   await expect(canvas).toHaveAttribute('data-from', '0');
   const before = await canvas.boundingBox();
   await page.locator('.canvas-scroll').evaluate((box) => box.scrollBy(600, 0));

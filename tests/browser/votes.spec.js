@@ -31,7 +31,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect.poll(() => page.getByRole('button', { name: 'Play', exact: true }).count()).toBe(1);
 
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  await page.locator('.track[aria-disabled=false]').press('End');
   await expect.poll(() => playhead(page)).toBe(ticks);
   for (const [name, verdict] of Object.entries(report.verdict)) {
     await expect(page.locator(`[data-verdict-name=${name}]`)).toHaveAttribute(
@@ -53,7 +53,7 @@ test('a click in the diagram goes to a round and to a node', async ({ page }) =>
   await page.mouse.click(column.x + column.width / 2, row.y + row.height / 2);
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await page.getByRole('tab', { name: 'Details' }).click();
-  await expect(page.locator('#panel option:checked')).toHaveText(/^Node 24/);
+  await expect(page.locator('.node-choice option:checked')).toHaveText(/^Node 24/);
 });
 
 test('the reader takes the largest grid, and sees the whole number', async ({ page }) => {
@@ -87,10 +87,10 @@ test('dragging paints starting values, and the link keeps them @firefox', async 
   const painted = `v=2&alg=neighbours&n=400&inputs=${inputs}`;
   await expect(shown).toHaveAttribute('data-digest', run(painted).report.digest);
   await addressHas(page, `inputs=${inputs}`);
-  await expect(page.locator('[data-action=paint]')).toHaveCount(0);
+  await expect(page.locator('.action-row')).toHaveCount(0);
 
   await page.locator('.stage-canvas').press('ArrowRight');
-  await page.getByRole('button', { name: 'Paint node 0' }).press('Enter');
+  await page.locator('#actions [data-input=b]').press('Enter');
   await addressHas(page, `inputs=${inputs.with(0, 'b')}`);
 });
 

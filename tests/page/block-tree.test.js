@@ -11,7 +11,7 @@ import { badges } from '../../www/views/verdicts.js';
 import { scenarios } from './support/scenarios.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, momentOf, sentenceAt } from './support/store.js';
-import { readersOf, showsBlockTree } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/families/payments/readers.js';
 
 const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
 const SELFISH =
@@ -34,7 +34,7 @@ const SIZES = [
 
 for (const [name, text] of Object.entries(RUNS)) {
   const run = load(text);
-  const { ticks, n, clients } = run.trace.header;
+  const { ticks } = run.trace.header;
   const blocks = readersOf(run).chain?.blocks ?? [];
 
   test(`${name}: each block extends the tip at which its miner stood`, () => {
@@ -49,18 +49,19 @@ for (const [name, text] of Object.entries(RUNS)) {
       const tick = Math.round((ticks * i) / 12);
       const size = SIZES[i % SIZES.length];
       const frame = draw(sceneAt(run, { now: tick }), size);
-      const { blocks: shown, teams, grid } = placeTree(frame);
+      const { blocks: shown, teams, grid } = placeTree(/** @type {any} */ (frame));
       assert.doesNotMatch(frame.text, /NaN|undefined/);
-      assert.equal(teams.flatMap(({ nodes }) => nodes).length, n - clients);
-      const boxes = [...shown.values(), ...teams.flatMap(({ next }) => next ?? [])].map((at) =>
+      assert.ok(Math.abs(teams.reduce((sum, { share }) => sum + share, -1)) < 1e-9);
+      const boxes = [...shown.values()].map((at) =>
         boxAround(at, grid.block.width / 2, grid.block.height / 2),
       );
       for (const box of boxes) {
         assert.equal(boxes.filter((other) => overlap(box, other)).length, 1, `at ${tick}`);
         assert.ok(box.x + box.width <= size.width && box.y + box.height <= size.height);
       }
-      for (const { node, x, y, r } of teams.flatMap(({ discs }) => discs)) {
-        assert.ok(x + r <= size.width);
+      for (const node of minersOf(run).ids) {
+        const { x, y } = frame.layout.nodes[node];
+        assert.ok(x + frame.layout.outline.rx <= size.width);
         assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: node });
       }
       for (const position of [...shown.keys()].filter((one) => one >= 0)) {
@@ -70,15 +71,46 @@ for (const [name, text] of Object.entries(RUNS)) {
   });
 }
 
-test('the draw marks the miner of the last block, and is left out beside an attacker', () => {
-  const run = load('v=2&alg=lottery&n=4&power=40,30,20,10&blocks=8');
-  const winnerAt = (/** @type {number} */ tick, shown = run) =>
-    /data-winner="(\d)"/.exec(draw(sceneAt(shown, { now: tick })).text)?.[1];
-  assert.equal(winnerAt(0), undefined);
-  for (const { tick, miner } of readersOf(run).chain?.blocks ?? [])
-    assert.equal(winnerAt(tick), String(miner));
-  assert.match(draw(sceneAt(run)).text, /Miner 0 · 40\s%/);
-  assert.equal(winnerAt(1e7, load(SELFISH)), undefined);
+/** Each text is there twice: as its halo, and on it. */
+const SHARES = /"true">(\d+)\s% build on it/g;
+const FOUR = 'v=2&alg=lottery&n=4&power=40,30,20,10';
+/** Miner 1 wins at 4,393 ms, miner 3 at 4,424 ms, and miner 0 on the branch of miner 3. */
+const FORK = `${FOUR}&blocks=4&delay=400ms&seed=206`;
+
+/**
+ * @param {string} text of a scenario
+ * @param {number} ms
+ * @param {RegExp} pattern
+ */
+const drawnAt = (text, ms, pattern, size = SIZES[0]) =>
+  Array.from(
+    draw(sceneAt(load(text), { now: 1000 * ms }), size).text.matchAll(pattern),
+    (hit) => hit[1],
+  );
+
+test('each miner has dice for its power, its win, and the block on which it builds', () => {
+  for (const size of SIZES) {
+    assert.deepEqual(drawnAt(FORK, 0, /data-dice="(\d)"/g, size), ['4', '3', '2', '1']);
+    assert.deepEqual(drawnAt(FORK, 0, /data-winner="(\d)"/g, size), []);
+    assert.deepEqual(drawnAt(FORK, 4500, /data-winner="(\d)"/g, size), ['1', '3']);
+    assert.deepEqual(drawnAt(FORK, 4500, /data-builds="(\w+)"/g, size), ['2', '3a', '2', '3b']);
+  }
+});
+
+test('a new block travels to each other miner', () => {
+  const travelling = drawnAt(
+    FORK,
+    4530,
+    /data-message="\d+">(?:<path[^>]*><.path>)*<text[^>]*>(\w+)/g,
+  );
+  assert.deepEqual(travelling, ['3a', '3a', '3a', '3b', '3b', '3b']);
+});
+
+test('the shares at the tips add up to 100 %, also with three tips in two lanes', () => {
+  assert.deepEqual(drawnAt(FORK, 4500, SHARES), ['30', '10', '60']);
+  const shares = drawnAt(FORK, 4900, SHARES).map(Number);
+  assert.equal(shares.length, 3);
+  assert.equal(shares[0] + shares[1] + shares[2], 100);
 });
 
 test('a long tree keeps the important heights, and fills up with the latest', () => {
@@ -92,57 +124,22 @@ test('the share of a selfish miner is the one that the core measures', () => {
   const run = load(SELFISH);
   const { faulty_blocks: own, height } = run.report.measures;
   const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
-  assert.ok(own > 0 && text.includes(`it has ${own} of ${height} (`));
-  const mined = readersOf(run).chain?.blocks ?? [];
-  const found = mined.filter(({ miner }) => miner === 2).length;
-  assert.ok(found > own && text.includes(`found ${found} of ${mined.length} blocks`));
+  assert.ok(own > 0 && text.includes(`Attacker: ${own} of ${height} blocks`));
 });
 
-test('a selfish miner that is ahead in the end is told what its secret chain gets it', () => {
+test('a selfish miner that is ahead in the end shows its lead', () => {
   const run = load('v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.6');
+  const top = Math.max(...(readersOf(run).chain?.blocks ?? []).map(({ height }) => height));
   const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
-  const told = `With its secret chain it gets ${run.report.measures.faulty_blocks} of 100.`;
-  assert.ok(text.includes(told) && !text.includes('So its share'), text);
+  assert.ok(text.includes(`Secret chain: leads by ${top - 100} `), text);
 });
 
-test('the ties are those of the states of Eyal and Sirer', () => {
-  // Their model has no delay, so no two blocks are found at once.
-  const run = load(`${SELFISH.replace('blocks=40', 'blocks=100')}&delay=0.01ms`);
-  let [lead, isTie, won, all] = [0, false, 0, 0];
-  for (const { miner, parent } of readersOf(run).chain?.blocks ?? []) {
-    if (isTie) {
-      won += Number(readersOf(run).chain?.blocks[parent].miner === 2);
-      all += 1;
-      isTie = false;
-    } else if (miner === 2) lead += 1;
-    else [isTie, lead] = [lead === 1, lead > 2 ? lead - 1 : 0];
-  }
-  const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
-  assert.equal(/it won \d+ of \d+/.exec(text)?.[0], `it won ${won} of ${all}`);
-  assert.ok(won > 0 && won < all);
-});
-
-test('an honest miner that extends the attacker’s block in a tie is named', () => {
-  const run = load(SELFISH);
-  const { tip } = minersOf(run);
-  const { blocks = [] } = readersOf(run).chain ?? {};
-  const texts = blocks.map(({ tick }) => {
-    const [now, all] = [tick - 1, [0, 1].map((node) => blocks[tip(tick - 1, node)])];
-    const isSplit = all[0]?.height === all[1]?.height && all[0]?.miner !== all[1]?.miner;
-    const follower = all.findIndex((block) => block?.miner === 2);
-    return isSplit && follower >= 0 && { follower, text: draw(sceneAt(run, { now })).text };
-  });
-  const ties = texts.filter((one) => one !== false);
-  assert.ok(ties.length > 0);
-  for (const { follower, text } of ties) assert.ok(text.includes(`Miner ${follower} heard`));
-});
-
-test('many miners share a disc, and the selected one has its own', () => {
-  const run = load(`${ALL}&n=25&client=none&blocks=2`);
-  const counts = (/** @type {object} */ state) =>
-    placeTree(draw(sceneAt(run, state))).teams[0].discs.map(({ count }) => count);
-  assert.deepEqual(counts({}), [25]);
-  assert.deepEqual(counts({ selection: { kind: 'node', id: 3 } }), [24, 1]);
+test('beyond eight miners they are dots, with one colour for each branch', () => {
+  const split = 'v=2&alg=lottery&n=10&schedule=isolate-0-1-2-3-4-at-0ms';
+  const fills = drawnAt(split, 15_000, /data-node="\d"><path d="[^"]*" fill="(#\w+)"/g);
+  assert.deepEqual(fills, [...Array(5).fill(fills[0]), ...Array(5).fill(fills[5])]);
+  assert.notEqual(fills[0], fills[5]);
+  assert.deepEqual(drawnAt(split, 15_000, /(data-dice)/g), []);
 });
 
 test('a private chain is secret until it reverses the payment, which stays in the picture', () => {
@@ -156,7 +153,7 @@ test('a private chain is secret until it reverses the payment, which stays in th
   );
   const end = draw(sceneAt(run, { now: run.trace.header.ticks })).text;
   assert.doesNotMatch(end, /data-kind="secret"/);
-  assert.match(end, /data-kind="stale".*>merchant<.*data-merchant="lost"/);
+  assert.match(end, /data-kind="stale".*data-merchant="lost"/);
 });
 
 test('a verdict says whether the merchant is paid, also for a payment without an amount', () => {
@@ -178,10 +175,6 @@ test('the end names all violated properties', () => {
   assert.match(sentence, /A confirmed block was not final\. A coin was spent twice\.$/);
 });
 
-test('a lottery is shown as its tree, unless the reader chooses the network', () => {
-  const run = load(SELFISH);
-  assert.deepEqual(
-    [{}, { stage: { layout: 'network' } }].map((state) => showsBlockTree(sceneAt(run, state))),
-    [true, false],
-  );
+test('a lottery without a block still shows its miners', () => {
+  assert.deepEqual(drawnAt(`${FOUR}&until=1ms`, 1, /data-builds="(\w+)"/g), ['0', '0', '0', '0']);
 });

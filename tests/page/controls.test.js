@@ -101,10 +101,10 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
   });
 }
 
-test('each algorithm has one to five examples', () => {
+test('each algorithm has one to six examples', () => {
   for (const { name } of describe().algorithms) {
     const count = EXAMPLES.filter(({ algorithm }) => algorithm === name).length;
-    assert.ok(count >= 1 && count <= 5, `${name} has ${count}`);
+    assert.ok(count >= 1 && count <= 6, `${name} has ${count}`);
   }
 });
 

@@ -24,7 +24,7 @@ const NUMBERS = [1, 2, 3, 4, 7, 9, 13, 30, 100, 1000];
 test('every camp is inside the stage at any size and number', () => {
   for (const [width, height] of SIZES) {
     for (const n of NUMBERS) {
-      for (const { x, y } of arrangeCamps(n, { width, height }, 0).nodes) {
+      for (const { x, y } of arrangeCamps(n, { width, height }).nodes) {
         assert.ok(x > 0 && x < width && y > 0 && y < height, `${n} in ${width} x ${height}`);
       }
     }
@@ -34,7 +34,7 @@ test('every camp is inside the stage at any size and number', () => {
 test('the commander is at the top, and neighbours do not touch', () => {
   for (const [width, height] of SIZES) {
     for (const n of NUMBERS.slice(1)) {
-      const { nodes: camps, scale } = arrangeCamps(n, { width, height }, 0);
+      const { nodes: camps, scale } = arrangeCamps(n, { width, height });
       assert.ok(
         camps.every(({ y }) => y >= camps[0].y - 1e-6),
         `${n} in ${width} x ${height}`,
@@ -47,7 +47,7 @@ test('the commander is at the top, and neighbours do not touch', () => {
 });
 
 test('routes avoid the city, and messengers move along them at a constant speed', () => {
-  const { nodes: camps, city, route } = arrangeCamps(9, { width: 1100, height: 720 }, 0);
+  const { nodes: camps, city, route } = arrangeCamps(9, { width: 1100, height: 720 });
   const [wide, high] = [84 * city.scale, 45 * city.scale];
   for (const from of camps) {
     for (const to of camps.filter((camp) => camp !== from)) {
@@ -66,7 +66,7 @@ test('routes avoid the city, and messengers move along them at a constant speed'
 });
 
 test('each direction of a route has its own lane', () => {
-  const { route } = arrangeCamps(4, { width: 800, height: 600 }, 0);
+  const { route } = arrangeCamps(4, { width: 800, height: 600 });
   for (const [a, b] of [
     [0, 2],
     [1, 3],
@@ -100,7 +100,7 @@ test('an SVG has presentation attributes, no style attribute, and its text as te
   const { pen, tree } = svgPen({ width: 100, height: 80 }, LIGHT);
   pen.group({ x: 50, y: 60, scale: 0.5, data: { node: 3 } }, () => {
     tents(pen, 'tents');
-    banner(pen, 'r');
+    banner(pen, 'r', 0.5);
   });
   pen.text('<b> & "co"', 1, 2, 'name');
   const text = serialize(tree);

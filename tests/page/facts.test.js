@@ -340,8 +340,9 @@ function checkMiner(moment, chain, node) {
   const own = tip(now, node);
   const height = isSecret(now, own) ? chain.heightOf(own) : (chains.at(-1)?.length ?? 0);
   assert.equal(Number(reasonAt(run, now, node).match(/That has (\d+)/)?.[1] ?? 0), height, where);
-  const team = treeOf(sceneAt(run, { now })).teams.find(({ nodes }) => nodes.includes(node));
-  if (team && !isRelay(now, node)) assert.equal(team.tip, own, where);
+  const tips = treeOf(sceneAt(run, { now })).teams.map((team) => team.tip);
+  const isMining = !isRelay(now, node) && !run.index.faults.crashed(now, node);
+  if (isMining) assert.ok(tips.includes(own), where);
 }
 
 /**

@@ -215,12 +215,12 @@ test('a crash lasts until the restart, and a partition until it heals', () => {
     0,
   ).run;
   for (const tick of [9, 10, 19, 20]) {
-    const { crashed, isCut, cutLinks } = index.faults;
+    const { crashed, isCut, groups } = index.faults;
     const now = [
       crashed(tick, 2),
       index.faults.offline(tick, 2),
       isCut(tick, 5, 1),
-      !!cutLinks(tick)[0],
+      groups(tick).length === 2,
     ];
     assert.deepEqual(now, Array(4).fill(tick === 10 || tick === 19), `tick ${tick}`);
     assert.equal(isCut(tick, 0, 1), false);

@@ -72,7 +72,10 @@ test('an edit of the faults keeps the playhead, and so do its undo and redo', as
   openRun('alg=om&n=4');
   store.dispatch({ type: 'seek', now: 40 });
   store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
-  await openEdited({ text: 'alg=om&n=4&schedule=crash-1-at-0.009ms&d=12345678', edit: CRASH });
+  await openEdited({
+    text: 'alg=om&n=4&schedule=crash-1-at-0.009ms&d=12345678',
+    edit: { ...CRASH, tick: 40 },
+  });
   const edited = store.state();
   assert.deepEqual(
     [edited.scenario, edited.now, edited.selection, edited.playing],

@@ -221,7 +221,10 @@ for (const { name, step, wrong, right } of [
     await control.open(name, step);
     /** @param {import('../../www/trace/scenario.js').Changes} changes */
     async function phaseAfter(changes) {
-      await commands.openEdited({ text: withParams(store.state().scenario, changes), edit: null });
+      await commands.openEdited({
+        text: withParams(store.state().scenario, changes),
+        edit: { kind: 'crash', tick: store.state().now },
+      });
       await settle();
       store.dispatch({ type: 'seek', now: Infinity });
       await settle();

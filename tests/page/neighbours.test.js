@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setInputs, toggleEdge } from '../../www/store/fault-schedule.js';
+import { setInputs, toggleEdges } from '../../www/store/fault-schedule.js';
 import { nextTurn, turnAt } from '../../www/families/votes/turns.js';
 import { describeNode } from '../../www/views/stage/frame.js';
 import { parse } from './support/core.js';
@@ -74,12 +74,14 @@ test('an edit changes one value or one edge, and nothing else', () => {
       load(setInputs(run, text, [3], 'c').text).trace.header.inputs,
       inputs.with(3, 2),
     );
-    const once = toggleEdge(run, text, 4, 1);
+    const once = toggleEdges(run, text, [4, 1]);
     assert.deepEqual(parse(once.text).errors, []);
     const changed = load(once.text);
-    const count = (complete ? 21 : edges.length) + (once.edit.kind === 'link' ? 1 : -1);
+    const count =
+      (complete ? 21 : edges.length) +
+      (complete || edges.some((edge) => `${edge}` === '1,4') ? -1 : 1);
     assert.equal(changed.trace.header.edges.length, count, graph);
-    const twice = load(toggleEdge(changed, once.text, 1, 4).text);
+    const twice = load(toggleEdges(changed, once.text, [1, 4]).text);
     assert.deepEqual(twice.trace.header.inputs, inputs);
     assert.deepEqual(twice.report.decisions, run.report.decisions);
     if (!complete) assert.deepEqual(twice.trace.header.edges, edges);

@@ -9,7 +9,6 @@ import { hitTest } from '../../www/views/stage/frame.js';
 import { contentOf } from '../../www/families/payments/network/nodes.js';
 import { layOut } from '../../www/views/stage/dots/layout.js';
 import { draw, sceneAt } from './support/stage.js';
-import { readersOf } from '../../www/families/payments/readers.js';
 
 const GOSSIP = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
 
@@ -57,7 +56,6 @@ test('in a small frame the network is drawn, and the parts below it are left out
   );
   const shown = (/** @type {string} */ words) => texts.map((text) => text.includes(words));
   assert.deepEqual(shown('data-tally'), [false, true, true, true]);
-  assert.deepEqual(shown('>client<'), [false, false, true, true]);
 });
 
 test('a node and a message are found where they are drawn', () => {
@@ -122,10 +120,10 @@ test('waiting messages are drawn at the node, and lost ones are marked for a mom
   assert.doesNotMatch(draw(sceneAt(run, { now: 7600 })).text, /data-undelivered/);
 });
 
-test('a cut is drawn while it lasts', () => {
+test('a partition is drawn while it lasts', () => {
   const run = realIndex('v=2&alg=gossip&n=5&schedule=isolate-0-1-at-2ms,heal-at-3ms');
-  assert.match(draw(sceneAt(run, { now: 2500 })).text, />connection cut</);
-  assert.doesNotMatch(draw(sceneAt(run, { now: 3000 })).text, />connection cut</);
+  assert.match(draw(sceneAt(run, { now: 2500 })).text, /data-partition/);
+  assert.doesNotMatch(draw(sceneAt(run, { now: 3000 })).text, /data-partition/);
 });
 
 test('an item has a flag; pings and items that are not followed are drawn faintly', () => {
@@ -140,23 +138,6 @@ test('an item has a flag; pings and items that are not followed are drawn faintl
       ({ content }) => content === 'value',
     );
   assert.deepEqual([first.id, later.id].map(hasFlags), [true, false]);
-});
-
-test('in a lottery every node shows how high its chain is', () => {
-  const run = realIndex(
-    'v=2&alg=lottery&n=6&client=conflicting&block_time=60ms&payments=2&blocks=12',
-  );
-  const tick = run.trace.header.ticks;
-  const { chain } = readersOf(run);
-  for (const id of run.net.correct) {
-    const content = contentOf(sceneAt(run, { now: tick }), id);
-    assert.ok(content && 'height' in content);
-    assert.equal(content.height, chain?.heightOf(chain.head(tick, id)));
-  }
-  assert.match(
-    draw(sceneAt(run, { now: Math.floor(tick / 2), ...following(null) })).text,
-    /last block of \d+ chains/,
-  );
 });
 
 test('thousands of nodes are drawn as a field, and their messages in transit are counted', () => {

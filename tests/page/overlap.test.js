@@ -9,18 +9,17 @@ import { UNSENT } from './support/pictures.js';
 import { troublesOf } from './support/placed.js';
 import { storeAt } from './support/store.js';
 
-/** What the page leaves for the animation on screens of 1440 x 900, 1024 x 768, 390 x 844,
- * 844 x 390 and 320 x 568 px, in a small frame, and beside long texts on 390 x 664 and
- * 360 x 640 px. */
+/** The stage with its legend on screens of 1440 x 900, 1366 x 768, 390 x 844, 740 x 330 and
+ * 320 x 568 px, in frames of 720 x 480 and 360 x 480 px, and in a lesson on 360 x 640 px. */
 const SIZES = [
-  [920, 640],
-  [708, 480],
-  [390, 380],
-  [584, 280],
-  [320, 340],
-  [340, 230],
-  [390, 240],
-  [360, 212],
+  [922, 664],
+  [874, 532],
+  [390, 544],
+  [410, 267],
+  [320, 268],
+  [720, 385],
+  [360, 367],
+  [360, 295],
 ];
 const FLIGHT = 0.42;
 
@@ -41,15 +40,3 @@ for (const [name, text] of scenarios()) {
     }
   });
 }
-
-test('in the lottery no flag covers a node or another flag while the payments spread', () => {
-  for (const share of [0.055, 0.06, 0.065, 0.07, 0.08]) {
-    const store = storeAt(scenarios().get('blockchain') ?? '', share, {
-      stage: { layout: 'network' },
-    });
-    const drawn = picture(store, { width: 920, height: 640 });
-    assert.ok(drawn);
-    const found = troublesOf(drawn).filter((one) => one.includes('the flag'));
-    assert.deepEqual(found, [], `at ${share}`);
-  }
-});

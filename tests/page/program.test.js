@@ -84,11 +84,11 @@ test('an error of a program names its line, and ends like a sentence', () => {
   assert.match(errorText(/** @type {any} */ (report.output).error.error), /[^?.]\.$/);
 });
 
-test('a faulty node can become honest, not loyal', () => {
+test('a faulty node is not called a traitor', () => {
   const store = storeAt('v=2&alg=program&n=4&t=1', 0);
   const card = inspect(store, { kind: 'node', id: 3 });
-  assert.match(card, /Make it honest/);
-  assert.doesNotMatch(card, /loyal/i);
+  assert.match(card, /Faulty/);
+  assert.doesNotMatch(card, /loyal|traitor/i);
 });
 
 test('a commander need not decide, and the others hold no value before they do', () => {

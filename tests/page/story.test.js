@@ -85,7 +85,7 @@ test('a story uses the names that the scenario gives', () => {
   assert.doesNotMatch(story, /General [12]/);
 });
 
-test('a badge is a plain statement, and many that hold become one', () => {
+test('a badge is a plain statement, and in a narrow bar one stands for all', () => {
   const labels = (/** @type {string} */ text) =>
     badges(load(text), Infinity).map(({ label }) => label);
   assert.deepEqual(labels(DOUBLE_SPEND), [
@@ -98,8 +98,13 @@ test('a badge is a plain statement, and many that hold become one', () => {
   const raft = storeAt('v=2&alg=raft&n=3&requests=on', 1);
   const count = raft.run()?.trace.header.properties.length ?? 0;
   assert.ok(count > 4);
-  const shown = markupOf(verdicts(raft.state(), raft.run()));
-  assert.deepEqual(shown.match(/\d+ properties hold|<li/g), ['<li', `${count} properties hold`]);
+  const shown = markupOf(verdicts(raft.state(), raft.run(), 200));
+  assert.match(shown, new RegExp(`<button.*${count} properties hold</span></button>`, 's'));
+  const broken = storeAt('v=2&alg=om&n=3&t=1', 1);
+  const shownIn = (/** @type {number} */ width) =>
+    markupOf(verdicts(broken.state(), broken.run(), width));
+  assert.match(shownIn(200), /Validity is violated<.span><.button>/);
+  assert.doesNotMatch(shownIn(600), /<button/);
 });
 
 /** Settings of each family, and how long its runs take in ms. Faults come in this time. */

@@ -1,8 +1,7 @@
-// Time on the page: how fast a run plays, the labels under the slider, and the list of all events.
+// Time on the page: how fast a run plays, and the list of all events.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { placeLabels } from '../../www/draw/text-layout.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/playback-speed.js';
 import { spreadOut } from '../../www/trace/time-scale.js';
@@ -45,28 +44,6 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
   const spread = goldens().find(({ name }) => name === 'crash-gossip')?.scenario ?? '';
   const [prelude, gossip] = playbackSections(load(spread).trace);
   assert.ok(prelude.pace > gossip.pace);
-});
-
-test('labels stay at their marks and inside the line, and never touch', () => {
-  const labels = [0, 3, 10, 40, 95, 99].map((share, rank) => ({
-    x: share * 6,
-    width: 30 + 12 * rank,
-    rank,
-  }));
-  for (const room of [120, 320, 600]) {
-    const wanted = labels.map((label) => ({ ...label, x: (label.x * room) / 600 }));
-    const places = placeLabels(wanted, room);
-    places.forEach((from, position) => {
-      const { x, width } = wanted[position];
-      assert.ok(from === null || (from <= x + 5 && from + width >= x), `${from} for ${x}`);
-    });
-    const spans = places
-      .flatMap((from, position) => (from === null ? [] : [[from, from + labels[position].width]]))
-      .sort(([one], [other]) => one - other);
-    assert.ok(spans.length > 0);
-    assert.ok(spans.every(([from, to]) => from >= 0 && to <= room));
-    assert.ok(spans.every(([from], position) => position === 0 || from > spans[position - 1][1]));
-  }
 });
 
 test('the log shows its first and its last row, however many there are', () => {

@@ -109,6 +109,13 @@ test('the picture has a node for every report and marks only the edges of lies',
   assert.doesNotMatch(text, /NaN|undefined/);
 });
 
+test('what a general said itself is a leaf like the others, so 3 : 2 has five leaves', () => {
+  const text = draw(sceneOf('v=2&alg=om&n=7&t=2', 1), { width: 450, height: 800 });
+  const labels = Array.from(text.matchAll(/"true">([^<]+)</g), (hit) => hit[1]);
+  const first = labels.indexOf('3 : 2');
+  assert.deepEqual(labels.slice(first - 1, first + 6), ['2', '3 : 2', '2', '3', '4', '5', '6']);
+});
+
 test('levels without room are left out, and their majorities stand at the last one', () => {
   const scene = sceneOf('v=2&alg=om&n=10&t=3', 1);
   const sizes = (/** @type {number} */ height) =>
@@ -118,7 +125,7 @@ test('levels without room are left out, and their majorities stand at the last o
     [1, 8],
   ]);
   // About a loyal general, itself and four others tell the truth, and three lie.
-  assert.match(draw(scene, { width: 300, height: 300 }), />5:3</);
+  assert.match(draw(scene, { width: 300, height: 300 }), />5 : 3</);
   assert.doesNotMatch(draw(sceneOf('v=2&alg=om&n=13&t=4', 1, 0.3)), /NaN|undefined/);
 });
 

@@ -35,7 +35,7 @@ test('a pool is told as one attacker', () => {
 
 test('a draw that ignores the power shows equal shares, and says so', () => {
   const keys = 'lottery&n=2&draw=normal&power=9,1';
-  assert.match(drawn(keys, 0), /Miner 0 · 50\s% Miner 1 · 50\s%/);
+  assert.match(drawn(keys, 0), /Miner 0 · 50\s% .* Miner 1 · 50\s%/);
   assert.equal(parse(`v=2&alg=${keys}`).notices[0].key, 'power');
 });
 
@@ -144,6 +144,6 @@ test('the tree stays true after crashes, a restored attacker, and a merchant tha
   const end = (/** @type {string} */ keys) =>
     drawn(`lottery&n=3&blocks=5&confirmations=2&${keys}`, 1);
   assert.doesNotMatch(end('schedule=crash-0-at-2s,crash-1-at-3s,crash-2-at-4s'), /stale|attacker/);
-  assert.match(end('t=1&power=0.6&schedule=restore-2-at-4s'), /it has 7 of 7/);
+  assert.match(end('t=1&power=0.6&schedule=restore-2-at-4s'), /Attacker: 7 of 7/);
   assert.match(end('client=conflicting&schedule=isolate-0-at-0ms,heal-at-7s'), /after 10 conf/);
 });

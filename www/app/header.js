@@ -70,9 +70,12 @@ const groupOf = ({ algorithm }) =>
  */
 function algorithms(current, { openRun }) {
   const isMain = (/** @type {Example} */ { algorithm }) => MAIN.includes(algorithm);
-  /** @param {Example} example */
+  /**
+   * The button of the open algorithm keeps what the reader has changed.
+   * @param {Example} example
+   */
   const button = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}
-    aria-current=${algorithm === current} @click=${() => openRun(text)}
+    aria-current=${algorithm === current} @click=${() => algorithm === current || openRun(text)}
     >${MAIN.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
   const others = OPENINGS.filter((example) => !isMain(example));
   const label = html`<span class="wide-only">${t('header-others')}</span>
@@ -117,12 +120,13 @@ function preferences({ state, dispatch }, languageMenu) {
  * The link out of a frame.
  * @param {State} state
  * @param {string} href
+ * @param {unknown} label
  */
-function wholePageLink(state, href) {
+function wholePageLink(state, href, label) {
   const link = isFramed() && hasAddress() && linkTo(href, state);
   if (!link) return nothing;
   return html`<a class="frame-open" href=${link} target="_blank" rel="noopener"
-    title=${t('header-frame-open-title')}>${t('header-frame-open')}</a>`;
+    title=${t('header-frame-open-title')}>${label}</a>`;
 }
 
 /**
@@ -135,7 +139,7 @@ function tools(state, store, { commands, languageMenu, href }) {
   const opener = (dialog, className = 'ghost', isCurrent = false) =>
     html`<button class=${className} data-action=${dialog} aria-current=${isCurrent}
       @click=${() => store.dispatch({ type: 'dialog', dialog })}>${t(`header-open.${dialog}`)}</button>`;
-  const rest = html`${wholePageLink(state, href())}
+  const rest = html`${wholePageLink(state, href(), t('header-frame-open'))}
     ${opener('glossary')}${opener('help')}
     <a href="./docs/index.html" target="_blank" rel="noopener">${t('header-open.guides')}</a>
     ${opener('drafts')}${fileInput(store, commands)}${preferences(store, languageMenu)}`;
@@ -163,6 +167,20 @@ export const mount = defineView(({ store }, services) => ({
     return html`<span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
       ${algorithms(algorithm, services.commands)}
       <h1 class="run-title" ?data-news=${isNews}><bdi>${titleOf(state) || 'Bivouac'}</bdi></h1>
-      ${tools(state, store, services)}${wholePageLink(state, services.href())}`;
+      ${tools(state, store, services)}`;
   },
+}));
+
+/**
+ * A frame with few controls has no header, so its bar has the link to the whole page.
+ * @type {Mount<Services['href']>}
+ */
+export const frameLink = defineView((_, href) => ({
+  reads: ['preview', 'lesson', linkedTick],
+  render: (state) =>
+    wholePageLink(
+      state,
+      href(),
+      html`${icons.external}<span class="unseen">${t('header-frame-open')}</span>`,
+    ),
 }));

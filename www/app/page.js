@@ -30,6 +30,7 @@ import * as notices from '../views/notices.js';
 import * as undo from '../views/undo.js';
 import * as verdicts from '../views/verdicts.js';
 import * as narration from '../views/story/sentence.js';
+import * as actions from '../views/stage/actions.js';
 import * as stage from '../views/stage/view.js';
 import * as placeholder from '../views/placeholder.js';
 import * as timeline from '../views/timeline.js';
@@ -79,14 +80,17 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
   keys.listen(store, commands);
   header.mount(byId('header'), store, { commands, languageMenu, href });
   controls.mount(byId('controls'), store, { commands });
+  actions.mount(byId('actions'), store, { commands });
   stage.toolbar(byId('stage-toolbar'), store, { commands });
   placeholder.mount(byId('placeholder'), store, { commands });
   notices.mount(byId('notices'), store, { commands });
-  narration.mount(byId('narration'), store, { commands, announce });
+  narration.mount(byId('narration'), store, { announce });
   drop.mount(byId('file-drop'), store, { commands, announce });
   verdicts.mount(byId('verdicts'), store);
   check.mount(byId('find-failure'), store, commands);
   timeline.mount(byId('timeline'), store);
+  timeline.speed(byId('speed'), store);
+  header.frameLink(byId('frame-link'), store, href);
   undo.mount(byId('undo'), store, { commands });
   panel.mount(byId('panel'), store, { commands });
   // The stage gets the room that the other parts leave, so it is drawn after them.

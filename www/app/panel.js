@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
+import * as icons from '../ui/icons.js';
 import { defineView, switchView } from '../ui/view.js';
 import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../views/index.js';
 
@@ -47,12 +48,24 @@ function tabList(store, active) {
  * @param {string} active
  */
 function diagramChoice(store, active) {
-  if (VIEWS[active].tab !== 'diagram' || !ownDiagram(store)) return nothing;
+  if (VIEWS[active].tab !== 'diagram') return nothing;
+  const names = ownDiagram(store) ? ['diagram', 'spacetime'] : [];
   return html`<div class="view-choice" role="group" aria-labelledby="tab-diagram">
-    ${['diagram', 'spacetime'].map(
+    ${names.map(
       (name) => html`<button id="view-${name}" aria-pressed=${name === active}
         @click=${() => store.dispatch({ type: 'view', view: name })}>${viewTitle(store.state(), name)}</button>`,
-    )}</div>`;
+    )}<button class="enlarge" aria-pressed="false" @click=${toggleEnlarged}
+      >${icons.enlarge}${t('panel-enlarge')}</button></div>`;
+}
+
+/**
+ * While the button is pressed, style/layout.css puts the panel over the stage.
+ * @param {Event} event
+ */
+function toggleEnlarged({ currentTarget }) {
+  const button = /** @type {HTMLElement} */ (currentTarget);
+  button.ariaPressed = String(button.ariaPressed !== 'true');
+  button.scrollIntoView({ block: 'nearest' });
 }
 
 /** @type {FamilyView} */

@@ -1,6 +1,7 @@
 // The figures that several pictures have: flag, crown, mask, and the shapes of values. Each is
 // drawn at scale 1 at the origin; a group moves it to its position.
 
+import { TEXT_MIN } from './text-layout.js';
 import { CORNERS, valueStyle } from './values.js';
 
 /** @import { Pen } from './pen.js' */
@@ -12,12 +13,18 @@ const MASK_EYES =
   'M -7.5 -2 Q -4.5 -5 -2 -1.5 Q -5 0 -7.5 -2 Z ' + 'M 7.5 -2 Q 4.5 -5 2 -1.5 Q 5 0 7.5 -2 Z';
 const MASK_MOUTH = 'M -4.5 5.5 Q 0 2.5 4.5 5.5';
 
+/** The least scale at which a flag has room for its letter. */
+export const FLAG_SCALE_MIN = 0.72;
+/** From this scale on, a smaller flag is enlarged for its letter. Below, it has only its shape. */
+const FLAG_LETTER_FROM = 0.4;
+
 /**
  * The flag of a value: pointed for attack, notched for retreat.
  * @param {Pen} pen  at the upper end of the pole
  * @param {string} value
+ * @param {number} scale at which the pen draws
  */
-export function flag(pen, value) {
+export function flag(pen, value, scale) {
   const { letter, shape } = valueStyle(value);
   const tip =
     shape === 'up'
@@ -25,9 +32,14 @@ export function flag(pen, value) {
       : shape === 'down'
         ? 'M 0 0 L 31 0 L 25 9 L 31 18 L 0 18 Z'
         : 'M 0 0 L 28 0 L 28 18 L 0 18 Z';
-  pen.shape(tip).paint(`flag.${value}`);
-  if (shape === 'cross') glyph(pen, shape, 14, 9, 5.5).paint('flag-shape');
-  else pen.text(letter, 12.5, 13.8, 'flag-text');
+  if (scale < FLAG_LETTER_FROM) return pen.shape(tip).paint(`flag.${value}`);
+  const shown = Math.max(scale, FLAG_SCALE_MIN);
+  const size = TEXT_MIN / Math.min(shown, 1);
+  pen.group({ scale: shown / scale }, () => {
+    pen.shape(tip).paint(`flag.${value}`);
+    if (shape === 'cross') glyph(pen, shape, 14, 9, 5.5).paint('flag-shape');
+    else pen.text(letter, 12.5, 9 + 0.36 * size, 'flag-text', { size });
+  });
 }
 
 /**

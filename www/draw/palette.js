@@ -15,6 +15,7 @@ export const LIGHT = Object.freeze({
   accent: '#5b2a86',
   gold: '#9a6b12',
   attack: '#b4500a',
+  'attack-soft': '#f6c38a',
   retreat: '#1d5c9e',
   'value-c': '#0c7a4d',
   'value-d': '#96358a',

@@ -41,8 +41,8 @@ const TABLE = {
   selected: { stroke: 'accent', width: 2.4 },
   hovered: { stroke: 'accent', width: 1.4, dash: [2, 4] },
   name: { fill: 'ink', size: 13, weight: 600, anchor: 'middle', halo: 'paper' },
-  count: { fill: 'ink-2', size: 11, anchor: 'middle', halo: 'paper' },
-  'count-strong': { fill: 'ink', size: 11, weight: 700, anchor: 'middle', halo: 'paper' },
+  count: { fill: 'ink-2', size: 12, anchor: 'middle', halo: 'paper' },
+  'count-strong': { fill: 'ink', size: 12, weight: 700, anchor: 'middle', halo: 'paper' },
   'scroll-line': { stroke: 'ink-2', width: 1 },
   scroll: { fill: 'surface', stroke: 'ink-2', width: 1 },
   followed: { fill: 'accent', opacity: 0.13 },
@@ -60,11 +60,8 @@ const TABLE = {
   halo: { fill: 'surface', stroke: 'accent', width: 1.6, opacity: 0.9 },
   dot: { fill: 'value' },
   'dot-lie': { fill: 'value', stroke: 'violated', width: 1.4 },
-  arrow: { fill: 'ink-2', opacity: 0.7 },
-  'arrow-lie': { fill: 'violated' },
-  'arrow-accent': { fill: 'accent' },
-  label: { fill: 'ink-2', size: 11, anchor: 'middle', halo: 'paper' },
-  'label-lie': { fill: 'violated', size: 11.5, weight: 700, anchor: 'middle', halo: 'paper' },
+  label: { fill: 'ink-2', size: 12, anchor: 'middle', halo: 'paper' },
+  'label-lie': { fill: 'violated', size: 12, weight: 700, anchor: 'middle', halo: 'paper' },
   'relay-path': { stroke: 'accent', width: 6, opacity: 0.32 },
   // legend and captions
   legend: { fill: 'ink-2', size: 12, anchor: 'start', halo: 'paper' },
@@ -79,14 +76,14 @@ const TABLE = {
   'disc-faulty': { fill: 'sunken', stroke: 'ink', width: 1.3 },
   signature: {
     fill: 'ink',
-    size: 11,
+    size: 12,
     weight: 600,
     face: 'serif',
     italic: true,
     anchor: 'start',
     halo: 'paper',
   },
-  'disc-name': { fill: 'ink-2', size: 11, anchor: 'middle', halo: 'paper' },
+  'disc-name': { fill: 'ink-2', size: 12, anchor: 'middle', halo: 'paper' },
   badge: { fill: 'ink', stroke: 'paper', width: 1.6 },
   'badge-tick': { stroke: 'paper', width: 1.8 },
   'lie-faint': { stroke: 'violated', width: 1, dash: [4, 5], opacity: 0.55 },
@@ -97,7 +94,9 @@ const TABLE = {
   // plates and partitions
   plate: { fill: 'value' },
   message: { fill: 'surface', stroke: 'value', width: 1.3 },
-  partition: { stroke: 'violated', width: 4.4, dash: [6, 9] },
+  tint: { fill: 'value', opacity: 0.2 },
+  'group-mark': { fill: 'value', stroke: 'paper', width: 1.5 },
+  'group-number': { fill: 'surface', size: 12, weight: 700, face: 'serif', anchor: 'middle' },
   // links
   link: { stroke: 'ink-2', width: 1, opacity: 0.3 },
   'link-closed': { stroke: 'line-2', width: 1, dash: [1, 5] },
@@ -114,14 +113,14 @@ const TABLE = {
   'tally-none': { fill: 'sunken', stroke: 'line-2', width: 1 },
   'tally-text': { fill: 'ink-2', size: 13, weight: 600, anchor: 'middle' },
   // tables
-  'axis-text': { fill: 'ink-2', size: 11, anchor: 'middle' },
+  'axis-text': { fill: 'ink-2', size: 12, anchor: 'middle' },
   playhead: { stroke: 'accent', width: 2 },
-  'cell-text': { fill: 'surface', size: 11, weight: 700, anchor: 'middle' },
+  'cell-text': { fill: 'surface', size: 12, weight: 700, anchor: 'middle' },
   coin: { fill: 'surface', stroke: 'value', width: 1.6 },
   decision: { stroke: 'ink', width: 2.4 },
   'row-chosen': { stroke: 'accent', width: 2 },
   heading: { fill: 'ink', size: 13, weight: 650, anchor: 'start' },
-  note: { fill: 'ink-2', size: 11.5, anchor: 'start' },
+  note: { fill: 'ink-2', size: 12, anchor: 'start' },
   // remarks
   'title-honest': { fill: 'ink', size: 14, weight: 700, anchor: 'middle' },
   remark: { fill: 'ink-2', size: 13, anchor: 'start', halo: 'paper' },
@@ -140,9 +139,8 @@ const TABLE = {
   'ride-lie': { stroke: 'value', width: 1.6, dash: [6, 5] },
   'tally-count': { fill: 'value', weight: 700, anchor: 'middle' },
   change: { fill: 'value', weight: 600, anchor: 'middle', halo: 'paper' },
-  cut: { stroke: 'violated', width: 1.8 },
   decided: { fill: 'value', stroke: 'surface', width: 1.6 },
-  'now-text': { fill: 'accent', size: 11, weight: 700, anchor: 'end', halo: 'surface' },
+  'now-text': { fill: 'accent', size: 12, weight: 700, anchor: 'end', halo: 'surface' },
   'label-plate': { fill: 'surface', stroke: 'line-2', width: 1 },
   step: { fill: 'surface', stroke: 'ink', width: 1.4 },
   'step-now': { fill: 'surface', stroke: 'accent', width: 3 },
@@ -150,7 +148,7 @@ const TABLE = {
   'command-open': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
   'command-violated': { fill: 'surface', stroke: 'violated', width: 2.6 },
   'command-text-violated': { fill: 'violated', weight: 700, anchor: 'middle' },
-  'label-strong': { fill: 'ink', size: 11.5, weight: 600, anchor: 'middle' },
+  'label-strong': { fill: 'ink', size: 12, weight: 600, anchor: 'middle' },
   // nodes of diagrams
   node: { fill: 'surface', stroke: 'ink', width: 1.6 },
   'node-held': { fill: 'surface', stroke: 'value', width: 3 },
@@ -187,4 +185,15 @@ export function styleOf(name) {
   const made = { ...style, ...colours };
   resolved.set(name, made);
   return made;
+}
+
+/**
+ * @param {string} name of a style for lines
+ * @returns {string} the name of a style that fills with the colour of these lines
+ */
+export function filledStyle(name) {
+  const filled = `filled ${name}`;
+  const { stroke, opacity } = styleOf(name);
+  if (!resolved.has(filled)) resolved.set(filled, { fill: stroke, opacity });
+  return filled;
 }

@@ -1,8 +1,12 @@
 // Lays out text in a picture: breaks or shortens long lines, and keeps labels apart.
 
+import { clamp } from '../trace/clamp.js';
 import { textWidth } from './pen.js';
 
-/** @typedef {import('./pen.js').Box} Box */
+/** @import { Box, Size } from './pen.js' */
+
+/** No text of a picture is smaller, in px. One that does not fit is shortened or left out. */
+export const TEXT_MIN = 12;
 
 /**
  * @param {import('./pen.js').Point} center
@@ -66,53 +70,45 @@ export function fitted(text, width, size, weight = 400) {
 }
 
 /**
- * @typedef {object} Label
- * @property {number} x its mark, in pixels; the label starts there if it has length
- * @property {number} width
- * @property {number} rank labels with a lower rank are placed first
+ * Places a label: it takes the first candidate that covers nothing.
+ * @template {Box} Candidate
+ * @param {Candidate[]} candidates the best first
+ * @param {Box[]} taken the chosen candidate is added
+ * @param {Size} [picture] which the label must not leave
+ * @returns {Candidate | undefined} undefined if none is free
  */
-
-const GAP = 10;
-/** How far a label may start after its mark. Further away it would seem to belong to another. */
-const LATE_MAX = 4;
-
-/**
- * Places labels along a line so that each is at its mark and they do not touch each other.
- * @param {Label[]} labels
- * @param {number} length the length of the line in pixels
- * @returns {(number | null)[]} the start of each label, null if there is no space for it
- */
-export function placeLabels(labels, length) {
-  /** @type {{ from: number, to: number }[]} */
-  const taken = [];
-  /** @type {(number | null)[]} */
-  const starts = labels.map(() => null);
-  const order = labels.map((_, index) => index).sort((a, b) => labels[a].rank - labels[b].rank);
-  for (const index of order) {
-    const { x, width } = labels[index];
-    const wanted = Math.max(Math.min(x, length - width), 0);
-    const free = [wanted, ...taken.flatMap(({ from, to }) => [to + GAP, from - GAP - width])]
-      .filter((at) => at >= 0 && at + width <= length && at <= x + LATE_MAX && at + width >= x)
-      .filter((at) => taken.every(({ from, to }) => at >= to + GAP || at + width <= from - GAP))
-      .sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
-    if (free[0] === undefined) continue;
-    starts[index] = free[0];
-    taken.push({ from: free[0], to: free[0] + width });
-  }
-  return starts;
+export function placeLabel(candidates, taken, picture) {
+  const free = candidates.find(
+    (box) => (!picture || isInside(box, picture)) && !taken.some((other) => overlap(box, other)),
+  );
+  if (free) taken.push(free);
+  return free;
 }
 
 /**
- * How much of a box the others cover.
  * @param {Box} box
- * @param {Box[]} others
- * @returns {number} in square px
+ * @param {Size} picture
  */
-export const coveredBy = ({ x, y, width, height }, others) =>
-  others.reduce(
-    (area, other) =>
-      area +
-      Math.max(0, Math.min(x + width, other.x + other.width) - Math.max(x, other.x)) *
-        Math.max(0, Math.min(y + height, other.y + other.height) - Math.max(y, other.y)),
-    0,
-  );
+const isInside = ({ x, y, width, height }, picture) =>
+  x >= 0 && y >= 0 && x + width <= picture.width && y + height <= picture.height;
+
+/**
+ * Candidates for a label: below an anchor, above it, at its sides, and at its corners.
+ * @param {Box} anchor
+ * @param {Size} label
+ * @param {Size} picture
+ * @param {number[]} gaps between anchor and label, in px
+ * @returns {Box[]}
+ */
+export function boxesBeside(anchor, { width, height }, picture, gaps) {
+  const center = clamp(anchor.x + (anchor.width - width) / 2, 0, picture.width - width);
+  const middle = clamp(anchor.y + (anchor.height - height) / 2, 0, picture.height - height);
+  return gaps.flatMap((gap) => {
+    const sides = [anchor.x + anchor.width + gap, anchor.x - width - gap];
+    const rows = [anchor.y + anchor.height + gap, anchor.y - height - gap];
+    return [
+      ...rows.map((y) => ({ x: center, y, width, height })),
+      ...[middle, ...rows].flatMap((y) => sides.map((x) => ({ x, y, width, height }))),
+    ];
+  });
+}

@@ -4,6 +4,7 @@
 
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { literalOf, valueName } from '../trace/votes.js';
+import { TEXT_MIN } from './text-layout.js';
 import { isolateName } from '../i18n/given-name.js';
 
 /**
@@ -129,7 +130,7 @@ export function valueStyle(value, most = LITERAL_MAX) {
 export function fittedValue(value, width, size) {
   const { length } = literalOf(value);
   // A character is about 0.6 times as wide as the font is high.
-  const fitted = Math.min(size, Math.max(9, width / (0.6 * length)));
+  const fitted = Math.max(TEXT_MIN, Math.min(size, width / (0.6 * length)));
   const { letter } = valueStyle(value, Math.max(1, Math.round(width / (0.6 * fitted))));
   return { text: letter, size: fitted };
 }

@@ -9,7 +9,7 @@ import { programIn } from '../store/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
 import { invitesActions, stepShows } from '../store/lesson-state.js';
-import { lessonActions } from '../ui/fault-menus.js';
+import { lessonTimers } from '../ui/fault-menus.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { entriesSoFar, entryIndex, storyList } from '../views/story/list.js';
@@ -388,7 +388,7 @@ export const mount = defineView(({ el, store }, control) => {
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, trial } = step;
     const program = goal?.against ? lies(state, goal) : programPart(step, lesson, control);
-    const tools = [invitesActions(state) ? actions : nothing, program];
+    const tools = [stepShows(state, 'timeouts') ? actions : nothing, program];
     const failure = store.run()?.report.output?.error;
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');
     return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
@@ -406,7 +406,7 @@ export const mount = defineView(({ el, store }, control) => {
   return {
     reads: [...reads, hasEnded, () => entryIndex(store)],
     render: template,
-    dispose: lessonActions(actions, store, control),
+    dispose: lessonTimers(actions, store, control),
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // After a step, the focus goes to the new heading. It does not move when the lesson opens.

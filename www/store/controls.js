@@ -19,6 +19,7 @@ import { MS, SECOND } from '../trace/time.js';
  * @property {(position: string) => Changes} change also moves what would not fit the position
  */
 
+const NODES_MIN = 3;
 const LOSSES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
 const DELAYS = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '500ms'];
 /** The value of the delay where it depends on the regions of the nodes. */
@@ -78,16 +79,16 @@ export function faultyChanges({ faulty, given, values }, n, count) {
 /**
  * How many nodes there are, and how many of them are faulty. At least one is not.
  * @param {Valid} valid
- * @param {{ most: number, least?: number, faultyMost?: number }} range of the number of nodes
+ * @param {{ most: number, faultyMost?: number }} range of the number of nodes
  * @returns {Control[]}
  */
-export const sizeControls = (valid, { most, least = 3, faultyMost = most - 1 }) => [
+export const sizeControls = (valid, { most, faultyMost = most - 1 }) => [
   {
     name: 'n',
     form: 'stepper',
     label: t('control-nodes'),
     value: String(valid.n),
-    positions: wholeNumbers(least, most),
+    positions: wholeNumbers(NODES_MIN, most),
     change: (nodes) => ({
       n: nodes,
       ...faultyChanges(valid, +nodes, Math.min(valid.faulty.length, +nodes - 1)),

@@ -26,7 +26,7 @@
  * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]}
  *   controls above the stage: seven at most beside the seed
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
- * @property {(scene: Scene, size: Size) => Skin<any>} skin how the stage draws a run
+ * @property {(scene: Scene) => Skin<any>} skin how the stage draws a run
  * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for
  *   screen readers
  * @property {(run: Run) => Entry[]} story the main events, by time; the same list for the same run
@@ -34,12 +34,14 @@
  * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
  * @property {Record<string, string[]>} sources the papers about each built-in algorithm
  * @property {Question[]} [questions] that “How it works” answers
- * @property {FamilyView} [toolbar] over the stage
+ * @property {FamilyView} [toolbar] beside the legend
+ * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
+ *   [actions] its own buttons for a selected node. In a lesson they replace the usual ones
  * @property {import('../views/spacetime/scene.js').SpacetimeParts} [spacetime] what that diagram
  *   shows beside the values
  * @property {(run: Run, event: RunEvent) => EventWords} [event] what the sentence about an event
  *   needs beside the usual
- * @property {(run: Run, state: State, commands: Commands) => unknown} [next] buttons after the end
+ * @property {(run: Run, state: State, commands: Commands) => unknown} [next] buttons after the Story
  * @property {(state: State) => FamilyView | null} [beside] what a lesson shows beside the stage
  * @property {(valid: import('../pkg/types.js').Valid) => ShownResult | null} [resultWithoutRun] of
  *   a scenario with too many messages, if the core knows it

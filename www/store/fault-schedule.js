@@ -1,21 +1,30 @@
 // Edits the faults of a run: its schedule, and who is faulty from the start. An edit keeps what
-// happened before the playhead, and drops later faults.
+// happened before the playhead, and drops later faults. At the end of a run, a new fault applies
+// from the start, and all others stay.
 
 import { programKindOf } from '../trace/fields.js';
-import { keysOf, lieIn, withoutLies, withoutParams, withParams } from '../trace/scenario.js';
+import {
+  keysOf,
+  lieIn,
+  listOf,
+  paramsOf,
+  withoutLies,
+  withoutParams,
+  withParams,
+} from '../trace/scenario.js';
 import { tickOf, writeTime } from '../trace/time.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
 /** @import { Valid } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
-/** @import { Changes } from '../trace/scenario.js' */
 
 /** @typedef {{ run: Run, scenario: string, valid: Valid, now: number }} RunMoment */
 /**
  * An entry of the fault schedule. `message` is an id in the trace. `value` is the number of ticks,
  * the name of the new value, or the command of a request.
  * @typedef {{ kind: 'heal' }
- *   | { kind: 'corrupt' | 'restore' | 'crash' | 'restart' | 'isolate' | 'timeout', node: number }
+ *   | { kind: 'corrupt' | 'restore' | 'crash' | 'restart' | 'timeout', node: number }
+ *   | { kind: 'isolate', nodes: number[] }
  *   | { kind: 'cut', node: number, peer: number }
  *   | { kind: 'request', node: number, value: string }
  *   | { kind: 'drop', message: number }
@@ -24,12 +33,13 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
 /**
  * What the reader has changed, for a sentence about it. A message is from `node` to `peer`.
  * @typedef {{ kind: Fault['kind'] | 'say' | 'remove' | 'input'
- *   | 'link' | 'unlink', tick: number, node?: number, peer?: number, value?: number | string,
- *   count?: number }} FaultEdit
+ *   | 'edges', tick: number, node?: number, peer?: number, value?: number | string,
+ *   nodes?: number[], count?: number }} FaultEdit
  */
 /**
- * `text` is its scenario. `dropped` counts the later entries of the schedule that it lacks.
- * @typedef {{ text: string, edit: FaultEdit, dropped?: number }} EditedRun
+ * `text` is its scenario. `dropped` counts the later entries of the schedule that it lacks. It is
+ * shown from the tick of its edit, and with `plays` it plays from there.
+ * @typedef {{ text: string, edit: FaultEdit, dropped?: number, plays?: boolean }} EditedRun
  */
 
 /**
@@ -64,6 +74,7 @@ function entryOf({ run, now }, fault) {
   }
   const at = `at-${writeTime(Math.floor(now))}`;
   if (fault.kind === 'heal') return `heal-${at}`;
+  if (fault.kind === 'isolate') return `isolate-${fault.nodes.join('-')}-${at}`;
   if (fault.kind === 'cut') return `cut-${fault.node}-from-${fault.peer}-${at}`;
   const payload = fault.kind === 'request' ? `(${JSON.stringify(fault.value)})` : '';
   return `${fault.kind}-${fault.node}-${at}${payload}`;
@@ -82,19 +93,54 @@ const keptEntries = ({ run, now }) =>
     )
     .map(({ text }) => text);
 
+/** At the end of a run, these entries let it go on. */
+const CONTINUING = ['heal', 'restart', 'request'];
+
+/** @param {RunMoment} moment */
+export const isOver = ({ run, now }) => now >= run.trace.header.ticks;
+
+/**
+ * The tick at which a new fault applies. A message can be changed only while it is in transit.
+ * @param {RunMoment} moment
+ * @param {Fault} fault
+ */
+function tickFor(moment, fault) {
+  const { run, now } = moment;
+  if ('message' in fault)
+    return isInTransit(run, fault.message, now) ? now : run.trace.messages.queued[fault.message];
+  return isOver(moment) && !CONTINUING.includes(fault.kind) ? 0 : now;
+}
+
+/**
+ * @param {RunMoment} moment
+ * @returns {number} how many entries an edit at this moment drops
+ */
+const countDropped = (moment) =>
+  (moment.run.report.schedule?.length ?? 0) - keptEntries(moment).length;
+
 /**
  * @param {RunMoment} moment
  * @param {Fault} fault
  * @returns {EditedRun}
  */
 export function addFault(moment, fault) {
-  const { from, to } = moment.run.trace.messages;
+  const { run, scenario, now } = moment;
+  const { from, to } = run.trace.messages;
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
-  const kept = keptEntries(moment);
+  const tick = tickFor(moment, fault);
+  const latest = { ...moment, now: Math.max(now, tick) };
+  const schedule = [...keptEntries(latest), entryOf({ ...moment, now: tick }, fault)];
+  // A run that has reached its time limit gets the same time again.
+  const { limit } = run.report;
+  const needsTime = isOver(moment) && CONTINUING.includes(fault.kind) && limit?.code === 'until';
   return {
-    text: withParams(moment.scenario, { schedule: [...kept, entryOf(moment, fault)] }),
-    edit: { ...fault, ...ends, tick: moment.now },
-    dropped: (moment.run.report.schedule?.length ?? 0) - kept.length,
+    text: withParams(scenario, {
+      schedule,
+      ...(needsTime && { until: writeTime(2 * tickOf(limit)) }),
+    }),
+    edit: { ...fault, ...ends, tick },
+    dropped: countDropped(latest),
+    plays: isOver(moment),
   };
 }
 
@@ -139,16 +185,21 @@ export function isInTransit({ trace: { messages, header } }, message, tick) {
 }
 
 /**
- * The changes that make a node faulty from the start, or honest and without its lies.
- * @param {string} text
- * @param {Valid} valid
+ * The scenario in which a node is faulty during the whole run, or honest and without its lies.
+ * @param {RunMoment} moment
  * @param {number} node
- * @returns {Changes}
+ * @param {boolean} isFaulty
  */
-function toggledFromStart(text, valid, node) {
-  const faulty = new Set(valid.faulty);
-  if (!faulty.delete(node)) faulty.add(node);
-  return { faulty: [...faulty].sort((a, b) => a - b), t: null, ...withoutLies(text, node) };
+function withRole({ scenario, valid }, node, isFaulty) {
+  const others = valid.faulty.filter((id) => id !== node);
+  const faulty = isFaulty ? [...others, node].sort((a, b) => a - b) : others;
+  const changesSide = new RegExp(`^(corrupt|restore)-${node}-`);
+  const schedule = listOf(paramsOf(scenario).schedule).filter((entry) => !changesSide.test(entry));
+  const { m, f, power } = valid.values;
+  const text = withParams(scenario, { m, f, faulty, t: null, schedule });
+  // A single number is the power of the faulty nodes together.
+  const isPowerUnused = faulty.length === 0 && listOf(power).length === 1;
+  return withParams(text, { ...withoutLies(text, node), ...(isPowerUnused && { power: null }) });
 }
 
 /**
@@ -158,15 +209,11 @@ function toggledFromStart(text, valid, node) {
  * @returns {EditedRun}
  */
 export function toggleFaulty(moment, node) {
-  const { run, scenario, valid, now } = moment;
-  const wasFaulty = run.index.faults.faulty(now, node);
+  const wasFaulty = moment.run.index.faults.faulty(moment.now, node);
   const kind = wasFaulty ? 'restore' : 'corrupt';
-  const { m = null, f = null } = valid.values;
-  const text =
-    now === 0 && wasFaulty === valid.faulty.includes(node)
-      ? withParams(scenario, { m, f, ...toggledFromStart(scenario, valid, node) })
-      : addFault(moment, { kind, node }).text;
-  return { text, edit: { kind, node, tick: now } };
+  const plays = isOver(moment);
+  if (moment.now > 0 && !plays) return addFault(moment, { kind, node });
+  return { text: withRole(moment, node, !wasFaulty), edit: { kind, node, tick: 0 }, plays };
 }
 
 /**
@@ -175,10 +222,12 @@ export function toggleFaulty(moment, node) {
  * @param {string} scenario
  * @param {number[]} nodes
  * @param {string} value its letter
+ * @param {number} [tick] all other nodes start with the value that they hold then
  * @returns {EditedRun}
  */
-export function setInputs({ trace: { header } }, scenario, nodes, value) {
-  const inputs = header.inputs.map((input) => header.values[input]);
+export function setInputs({ trace: { header }, index }, scenario, nodes, value, tick = 0) {
+  const held = (/** @type {number} */ node) => (tick > 0 ? index.votes.held(tick, node) : null);
+  const inputs = header.inputs.map((input, node) => header.values[held(node) ?? input]);
   for (const node of nodes) inputs[node] = value;
   return {
     text: withParams(scenario, { inputs, shares: null }),
@@ -187,26 +236,25 @@ export function setInputs({ trace: { header } }, scenario, nodes, value) {
 }
 
 /**
- * Adds the edge between two nodes, or removes it. The scenario then lists all its edges.
+ * Adds or removes the edge from a node to each of some others. The scenario then lists all its edges.
  * @param {Run} run
  * @param {string} scenario
- * @param {number} node
- * @param {number} peer
+ * @param {number[]} nodes the common end comes first
  * @returns {EditedRun}
  */
-export function toggleEdge({ trace: { header } }, scenario, node, peer) {
+export function toggleEdges({ trace: { header } }, scenario, [node, ...peers]) {
   const ids = [...Array(header.n).keys()];
   const listed = header.complete
     ? ids.flatMap((a) => ids.slice(a + 1).map((b) => [a, b]))
     : header.edges;
   const nameOf = (/** @type {number[]} */ ends) => ends.toSorted((a, b) => a - b).join('-');
   const edges = new Set(listed.map(nameOf));
-  const existed = edges.delete(nameOf([node, peer]));
-  if (!existed) edges.add(nameOf([node, peer]));
+  for (const edge of peers.map((peer) => nameOf([node, peer])))
+    if (!edges.delete(edge)) edges.add(edge);
   const graph = edges.size > 0 ? { edges: [...edges] } : { graph: 'random', p: 0 };
   return {
     text: withParams(withoutParams(scenario, keysOf('graph')), graph),
-    edit: { kind: existed ? 'unlink' : 'link', node, peer, tick: 0 },
+    edit: { kind: 'edges', node, nodes: peers, tick: 0 },
   };
 }
 
@@ -235,6 +283,7 @@ export function setLies(moment, node, targets, value) {
   return {
     text: withParams(moment.scenario, { schedule: [...others, ...lies] }),
     edit: { kind: 'say', node, tick: moment.now },
+    dropped: countDropped(moment),
   };
 }
 

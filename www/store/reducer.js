@@ -118,8 +118,14 @@ const CHANGES = {
   speed: (_, { speed }) => ({ speed }),
   select: (state, { target, isOnStage }) => ({
     selection: sameTarget(state.selection, target) ? state.selection : target,
+    picked: target && state.picked,
     view: target && isOnStage && opensDetails(state) ? 'details' : state.view,
   }),
+  pick: ({ picked }, { node }) => {
+    const [first = node, ...others] = picked ?? [];
+    const toggled = others.includes(node) ? others.filter((id) => id !== node) : [...others, node];
+    return { picked: [...new Set([first, ...toggled])], playing: false };
+  },
   hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
   stage: (_, { options }) => ({ stage: options }),
   view: (_, { view }) => ({ view }),

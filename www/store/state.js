@@ -82,6 +82,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {number} speed
  * @property {Target | null} selection
  * @property {Target | null} hover
+ * @property {number[] | null} picked the nodes that the reader is picking for an action. The
+ *   first is the one whose action it is
  * @property {StageOptions} stage
  * @property {string} view the name of the view that was chosen
  * @property {Theme} theme
@@ -111,6 +113,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'seek', now: number, entry?: number, isStep?: boolean }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null, isOnStage?: boolean }
+ *   | { type: 'pick', node: number }
  *   | { type: 'hover', target: Target | null }
  *   | { type: 'stage', options: StageOptions }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
@@ -143,6 +146,7 @@ export const NO_RUN = Object.freeze({
   playing: false,
   selection: null,
   hover: null,
+  picked: null,
   progress: null,
 });
 

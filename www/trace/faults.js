@@ -24,7 +24,7 @@ import { groupBy, lastUpTo, rowsByNode } from './binary-search.js';
  * @property {(tick: number, node: number) => boolean} crashed  it has crashed and not restarted
  * @property {(tick: number, node: number) => boolean} offline  it has crashed, or is away for a
  *   while
- * @property {(tick: number) => [number, number][]} cutLinks  the cut links to draw
+ * @property {(tick: number) => [number, number][]} cutLinks  links that are cut within a group
  * @property {(tick: number) => boolean} partitioned  whether a partition or a cut is in force
  * @property {(tick: number, one: number, two: number) => boolean} isCut
  * @property {(tick: number) => number[][]} groups  into which partitions divide the nodes, the
@@ -50,8 +50,6 @@ const KINDS = [
   'fire_early',
   'request',
 ];
-/** How many links of a partition are drawn at most. */
-const LINKS_MAX = 300;
 
 /**
  * @param {Trace} trace
@@ -119,7 +117,7 @@ export function faultsOf(trace, kinds) {
  * @param {AppliedFault[]} all
  * @returns {Pick<Faults, 'partitioned' | 'isCut' | 'groups' | 'cutLinks'>}
  */
-function cutsOf({ header: { n, edges }, groups: table }, all) {
+function cutsOf({ header: { n }, groups: table }, all) {
   const rows = rowsByNode(table, n);
   /** @type {(tick: number, node: number) => number | null} */
   function groupOf(tick, node) {
@@ -131,11 +129,16 @@ function cutsOf({ header: { n, edges }, groups: table }, all) {
     const past = changes.filter((change) => change.tick <= tick);
     return past.slice(past.findLastIndex(({ kind }) => kind === 'heal') + 1);
   });
+  /** @type {Faults['isCut']} whether two nodes are in different groups */
+  function areApart(tick, one, two) {
+    const ends = [groupOf(tick, one), groupOf(tick, two)];
+    return ends[0] !== ends[1] && !ends.includes(null);
+  }
+
   /** @type {Faults['isCut']} */
   function isCut(tick, one, two) {
     if (inForce(tick).length === 0) return false;
-    const ends = [groupOf(tick, one), groupOf(tick, two)];
-    if (ends[0] !== ends[1] && !ends.includes(null)) return true;
+    if (areApart(tick, one, two)) return true;
     return inForce(tick).some(
       ({ node, peer }) => node === Math.min(one, two) && peer === Math.max(one, two),
     );
@@ -148,18 +151,9 @@ function cutsOf({ header: { n, edges }, groups: table }, all) {
   }
   /** @type {Faults['cutLinks']} */
   function cutLinks(tick) {
-    if (inForce(tick).length === 0) return [];
-    if (edges.length > 0) return edges.filter((edge) => isCut(tick, ...edge)).slice(0, LINKS_MAX);
-    /** @type {[number, number][]} */
-    const links = inForce(tick).flatMap(({ node, peer }) => (peer === null ? [] : [[node, peer]]));
-    const [larger, ...smaller] = groups(tick);
-    for (const group of smaller) {
-      for (const one of group) {
-        if (links.length < LINKS_MAX) for (const two of larger) links.push([one, two]);
-      }
-      larger.push(...group);
-    }
-    return links.slice(0, LINKS_MAX);
+    return inForce(tick).flatMap(({ node, peer }) =>
+      peer === null || areApart(tick, node, peer) ? [] : [[node, peer]],
+    );
   }
   return { partitioned: (tick) => inForce(tick).length > 0, isCut, groups, cutLinks };
 }

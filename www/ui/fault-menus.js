@@ -1,5 +1,5 @@
-// The menus that edit the fault schedule: one for a node, one for a message, and the list of the
-// run's faults. They stand in Details. A lesson may show the buttons for a node.
+// The rarer ways to edit the fault schedule: a menu for a node, one for a message, and the list of
+// the run's faults. They stand in Details. The main actions are in views/stage/actions.js.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -9,18 +9,17 @@ import { capitalize, t, tFor } from '../i18n/index.js';
 import {
   addFault,
   isInTransit,
-  nextCommand,
+  isOver,
   pendingMessages,
   removeFault,
   setLies,
-  toggleFaulty,
 } from '../store/fault-schedule.js';
 import { invitesActions, stepShows } from '../store/lesson-state.js';
 import { isClient, withoutClients } from '../trace/clients.js';
 import { hasValues, kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
-import { nodeNamesOf } from './names.js';
+import { nodeNamesOf, nodesText } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
 import { defineView, inputValue } from './view.js';
@@ -37,14 +36,12 @@ import { MS, tickOf } from '../trace/time.js';
 /**
  * What all parts of a menu need.
  * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openEdited'> & { name: (node:
- *   number) => string, isOver: boolean }} Menu
+ *   number) => string }} Menu
  */
 
 /** How many messages in transit, and how many pending messages, a node's menu shows. */
 const IN_TRANSIT_MAX = 8;
 const PENDING_MAX = 24;
-/** How many other values a message's menu offers as buttons. */
-const BUTTONS_MAX = 8;
 
 /**
  * @param {State} state
@@ -53,12 +50,11 @@ const BUTTONS_MAX = 8;
  * @param {Pick<Commands, 'openEdited'>} commands
  * @returns {Menu | null}
  */
-function menuOf({ preview, scenario, now, ticks }, { dispatch }, run, { openEdited }) {
+export function menuOf({ preview, scenario, now }, { dispatch }, run, { openEdited }) {
   const valid = preview?.valid;
-  if (!valid || !run.trace.header.has_messages) return null;
+  if (!valid) return null;
   const { name } = nodeNamesOf(run.trace.header);
-  const isOver = now > 0 && now >= ticks;
-  return { run, scenario, valid, now, dispatch, openEdited, name, isOver };
+  return { run, scenario, valid, now, dispatch, openEdited, name };
 }
 
 /** @param {unknown} text */
@@ -77,8 +73,8 @@ const section = (name, title, body) => html`<section class="part faults" data-fa
  * @param {Menu} menu
  * @param {Fault} fault
  */
-const faultButton = (menu, fault) => html`<button data-fault=${fault.kind}
-  @click=${() => menu.openEdited(addFault(menu, fault))}>${t(`fault-add.${fault.kind}`)}</button>`;
+export const faultButton = (menu, fault) => html`<button data-fault=${fault.kind}
+  title=${t(`fault-help.${fault.kind}`)} @click=${() => menu.openEdited(addFault(menu, fault))}>${t(`fault-action.${fault.kind}`)}</button>`;
 
 /**
  * A form for a fault that needs a value.
@@ -101,7 +97,7 @@ function faultForm(menu, kind, field, faultWith) {
  * @param {Menu} menu
  * @returns {string[]} the names of the values that a message can have
  */
-const valuesOf = ({ run, valid }) => [
+export const valuesOf = ({ run, valid }) => [
   ...valueNames(run.trace.header).slice(0, run.trace.header.scenario_values),
   ...(valid.proposals ? ['u'] : []),
 ];
@@ -120,11 +116,15 @@ function choiceText(run, value) {
  * @param {FaultEdit} edit
  * @param {Run} run
  */
-export function editText({ kind, node = 0, peer = 0, count = 1, value }, run) {
+export function editText(
+  { kind, node = 0, peer = 0, nodes = [node], count = nodes.length, value },
+  run,
+) {
   const { name } = nodeNamesOf(run.trace.header);
   return tFor(run.trace.header, `fault-edited.${kind}`, {
     node: name(node),
     peer: name(peer),
+    nodes: nodesText(run.trace.header, nodes),
     count,
     value: kind === 'alter' || kind === 'input' ? choiceText(run, String(value)) : value,
     ms: Number(value) / MS,
@@ -226,7 +226,7 @@ function cutForm(menu, node) {
  * Whether the reader can give a node a plain value. A program with clients expects their commands.
  * @param {Run} run
  */
-const takesRequests = ({ trace: { header } }) =>
+export const takesRequests = ({ trace: { header } }) =>
   Boolean(header.program?.request) && header.clients === 0;
 
 /**
@@ -280,8 +280,10 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
  * @param {Menu} menu
  * @param {number} node
  */
-function canTimeOut({ run: { trace, index }, now, isOver }, node) {
-  if (isOver || index.faults.crashed(now, node) || !hasTimers(trace)) return false;
+export function canTimeOut(menu, node) {
+  const { trace, index } = menu.run;
+  const now = isOver(menu) ? 0 : menu.now;
+  if (index.faults.crashed(now, node) || !hasTimers(trace)) return false;
   return !hasStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
 }
 
@@ -291,7 +293,7 @@ function canTimeOut({ run: { trace, index }, now, isOver }, node) {
  */
 function timeoutButtons(menu) {
   const button = (/** @type {number} */ node) => html`<button data-timeout=${node}
-    ?disabled=${!canTimeOut(menu, node)}
+    ?disabled=${isOver(menu) || !canTimeOut(menu, node)}
     @click=${() => menu.openEdited(addFault(menu, { kind: 'timeout', node }))}
     >${capitalize(menu.name(node))}</button>`;
   const buttons = [...Array(menu.valid.n).keys()].map(button);
@@ -299,56 +301,7 @@ function timeoutButtons(menu) {
 }
 
 /**
- * The faults of a node that take one click, as far as they have an effect now. Each has its own
- * place in the list, so that a button with the focus does not become an unrelated one.
- * @param {Menu} menu
- * @param {number} node
- */
-function nodeButtons(menu, node) {
-  const { run, now, isOver } = menu;
-  const { faults } = run.index;
-  const isUp = !faults.crashed(now, node);
-  const isAlone = faults.groups(now).some((group) => group.length === 1 && group[0] === node);
-  /** @type {(Fault | false)[]} */
-  const possible = [
-    isUp ? !isOver && { kind: 'crash', node } : { kind: 'restart', node },
-    canTimeOut(menu, node) && { kind: 'timeout', node },
-    !isOver && !isAlone && { kind: 'isolate', node },
-    faults.partitioned(now) && { kind: 'heal' },
-    isUp && takesRequests(run) && { kind: 'request', node, value: nextCommand(menu) },
-  ];
-  const button = (/** @type {Fault} */ fault) => html`<button data-fault=${fault.kind}
-    title=${t(`fault-help.${fault.kind}`)} @click=${() => menu.openEdited(addFault(menu, fault))}
-    >${t(`fault-action.${fault.kind}`)}</button>`;
-  return possible.map((fault) => (fault ? button(fault) : nothing));
-}
-
-/**
- * Makes a node faulty or honest.
- * @param {Menu} menu
- * @param {number} node
- */
-function roleButton(menu, node) {
-  const when = menu.now === 0 ? 'start' : 'now';
-  const role = menu.run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
-  return html`<button data-fault="turn" @click=${() => menu.openEdited(toggleFaulty(menu, node))}
-    >${tFor(menu.valid, `fault-make-${when}.${role}`)}</button>`;
-}
-
-/**
- * @param {Menu} menu
- * @param {number} node
- */
-function nodeForms(menu, node) {
-  if (menu.run.index.faults.crashed(menu.now, node)) return nothing;
-  if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
-  const canLie = menu.run.index.faults.faulty(menu.now, node) && hasValues(menu.run.trace);
-  return html`${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
-    ${canLie ? lieForms(menu, node) : nothing}`;
-}
-
-/**
- * All that the reader can do to a node at the playhead.
+ * The rarer faults of a node.
  * @param {State} state
  * @param {Store} store
  * @param {Run} run
@@ -357,53 +310,42 @@ function nodeForms(menu, node) {
  */
 export function nodeFaultMenu(state, store, run, node, commands) {
   const menu = menuOf(state, store, run, commands);
-  if (!menu) return nothing;
   const { header } = run.trace;
+  if (!menu || !header.has_messages || run.index.faults.crashed(menu.now, node)) return nothing;
   // The clients of a program never fail. Only their messages can.
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
-  const canTurn =
-    !isClient(header, node) && !menu.isOver && !run.index.faults.crashed(menu.now, node);
-  const body = html`<div class="fault-row">${nodeButtons(menu, node)}${
-    canTurn ? roleButton(menu, node) : nothing
-  }</div>${nodeForms(menu, node)}`;
+  const canLie = run.index.faults.faulty(menu.now, node) && hasValues(run.trace);
+  // The timers of a program are among its main actions.
+  const hasTimer = !header.program && canTimeOut(menu, node);
+  const body = html`<div class="fault-row"
+      >${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}</div>
+    ${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
+    ${canLie ? lieForms(isOver(menu) ? { ...menu, now: 0 } : menu, node) : nothing}`;
   return section('node', t('fault-title'), body);
 }
 
 /**
- * The buttons of a step that invites them: for the selected node, or for all timers.
+ * The buttons of a step in which the reader fires timers.
  * @type {Mount<Pick<Commands, 'openEdited'>>}
  */
-export const lessonActions = defineView(({ store }, commands) => ({
-  reads: ['lesson', 'selection', 'now', store.run],
+export const lessonTimers = defineView(({ store }, commands) => ({
+  reads: ['lesson', 'now', store.run],
   render(state) {
     const run = store.run();
     const menu = run && invitesActions(state) && menuOf(state, store, run, commands);
-    if (menu && stepShows(state, 'timeouts')) return timeoutButtons(menu);
-    if (!menu || state.selection?.kind !== 'node') return nothing;
-    const node = state.selection.id;
-    const row = html`<div class="fault-row">${nodeButtons(menu, node)}</div>`;
-    return section('node', capitalize(menu.name(node)), [
-      row,
-      menu.isOver ? note(t('fault-over')) : nothing,
-    ]);
+    return menu && stepShows(state, 'timeouts') ? timeoutButtons(menu) : nothing;
   },
 }));
 
 /**
- * @param {Menu} menu
+ * Whether a fault can change a message at any time.
+ * @param {Run} run
  * @param {number} message
  */
-function alterButtons(menu, message) {
-  const { header, messages } = menu.run.trace;
-  const says = valueName(header, messages.value[message]);
-  const others = says === null ? [] : valuesOf(menu).filter((value) => value !== says);
-  if (others.length === 0) return note(t('fault-no-value'));
-  const button = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
-    @click=${() => menu.openEdited(addFault(menu, { kind: 'alter', message, value }))}>
-    ${letterLabel(value)}</button>`;
-  return html`<div class="fault-row" role="group" aria-label=${t('fault-label.alter')}>
-    <span>${t('fault-label.alter')}</span>${others.slice(0, BUTTONS_MAX).map(button)}</div>`;
-}
+export const isChangeable = (run, message) =>
+  !run.index.faults.isExtra(message) &&
+  run.trace.header.outcomes[run.trace.messages.outcome[message]] !== 'lost' &&
+  isInTransit(run, message, run.trace.messages.queued[message]);
 
 /**
  * Gives a program's message any value.
@@ -426,16 +368,10 @@ function alterForm(menu, message) {
  * @param {number} message
  */
 function messageActions(menu, message) {
-  const { run, dispatch } = menu;
-  if (run.index.faults.isExtra(message)) return nothing;
+  const { run } = menu;
+  if (!isChangeable(run, message)) return nothing;
   const { queued, departed, arrived } = run.trace.messages;
   const sentAt = Math.max(queued[message], departed[message]);
-  if (!isInTransit(run, message, menu.now)) {
-    if (menu.isOver) return note(t('fault-over'));
-    const seek = html` <button class="plain link" data-fault="go"
-      @click=${() => dispatch({ type: 'seek', now: sentAt })}>${t('fault-go-to-sending')}</button>`;
-    return note([t('fault-not-in-transit'), isInTransit(run, message, sentAt) ? seek : nothing]);
-  }
   /**
    * @param {string} ms
    * @returns {Fault}
@@ -446,11 +382,10 @@ function messageActions(menu, message) {
     <input id="delay-ms" name="value" class="field" type="number" inputmode="decimal" required
       min="0.001" max="1000000000" step="0.001" .value=${String(latency / MS)}>
     <span class="quiet">ms</span>`;
-  return html`${note(t('fault-intro'))}
-    <div class="fault-row">${faultButton(menu, { kind: 'drop', message })}
+  return html`<div class="fault-row">
       ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>
     ${faultForm(menu, 'delay', field, delayBy)}
-    ${alterButtons(menu, message)}${alterForm(menu, message)}`;
+    ${alterForm(menu, message)}`;
 }
 
 /**
@@ -468,6 +403,7 @@ export function messageFaultMenu(state, store, run, message, commands) {
   const applied = [...kinds].map(
     (kind) => html`<p class="small" data-applied=${kind}>${t(`fault-applied.${kind}`)}</p>`,
   );
+  if (kinds.size === 0 && !isChangeable(run, message)) return nothing;
   return section('message', t('fault-title'), [applied, messageActions(menu, message)]);
 }
 

@@ -8,11 +8,6 @@ const icon = (paths) =>
 
 export const play = icon(svg`<path class="solid" d="M4 2.5v11l9.5-5.5z"/>`);
 export const pause = icon(svg`<path class="solid" d="M3.5 2.5h3v11h-3zM9.5 2.5h3v11h-3z"/>`);
-export const toStart = icon(
-  svg`<path class="solid"
-  d="M2.5 3h2v10h-2zM13.5 3v10L5.5 8z"/>`,
-);
-export const toEnd = icon(svg`<path class="solid" d="M11.5 3h2v10h-2zM2.5 3v10l8-5z"/>`);
 export const stepBack = icon(
   svg`<path class="solid"
   d="M12 3v10h-1.8V3zM8.8 3v10L2.5 8z"/>`,
@@ -21,6 +16,8 @@ export const stepForward = icon(svg`<path class="solid" d="M4 3v10h1.8V3zM7.2 3v
 export const undo = icon(svg`<path d="M6.5 3 3 6.5 6.5 10M3 6.5h6a3.5 3.5 0 0 1 0 7H6"/>`);
 export const redo = icon(svg`<path d="M9.5 3 13 6.5 9.5 10M13 6.5H7a3.5 3.5 0 0 0 0 7h3"/>`);
 export const close = icon(svg`<path d="m4 4 8 8m0-8-8 8"/>`);
+export const external = icon(svg`<path d="m3 13 10-10M6 3h7v7"/>`);
+export const enlarge = icon(svg`<path d="M9 2h5v5m0-5L9.5 6.5M7 14H2V9m0 5 4.5-4.5"/>`);
 export const plus = icon(svg`<path d="M8 3v10M3 8h10"/>`);
 export const minus = icon(svg`<path d="M3 8h10"/>`);
 export const fit = icon(svg`<path d="M8 2.5v11M5.5 5 8 2.5 10.5 5m-5 6L8 13.5l2.5-2.5"/>`);

@@ -7,7 +7,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { t } from '../i18n/index.js';
 import { nextSeed } from '../store/controls.js';
 import { exampleOf, EXAMPLES } from '../store/examples.js';
-import { usableSettings } from '../store/state.js';
+import { showNotice, usableSettings } from '../store/state.js';
 import { amountOf } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
 import { options } from '../ui/fields.js';
@@ -22,11 +22,11 @@ import { defineView, inputValue } from '../ui/view.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @typedef {(control: Control, move: (position: string) => void) => unknown} Form */
+/** @typedef {(control: Control, move: (position: string, notice?: string) => void) => unknown} Form */
 
 /**
  * The buttons go to the next position. A typed number may be between two positions; if it is out
- * of range, it becomes the nearest one within it.
+ * of range, it becomes the nearest one within it, and a notice says so.
  * @type {Form}
  */
 function stepper({ name, label, value, positions }, move) {
@@ -45,8 +45,12 @@ function stepper({ name, label, value, positions }, move) {
     >${way === 'less' ? icons.minus : icons.plus}</button>`;
   const typed = (/** @type {Event} */ event) => {
     const field = /** @type {HTMLInputElement} */ (event.target);
-    field.value = field.value === '' ? value : within(Math.round(field.valueAsNumber));
-    if (field.value !== value) move(field.value);
+    const got = Math.round(field.valueAsNumber);
+    const used = field.value === '' ? value : within(got);
+    field.value = used;
+    if (got < least || got > most)
+      move(used, t('control-clamped', { label, got, used, least, most }));
+    else if (used !== value) move(used);
   };
   return html`<span class="field counter">${button('less', less)}
     <input id="control-${name}" type="number" min=${least} max=${most} .value=${value}
@@ -118,14 +122,16 @@ export const mount = defineView(({ store, update }, { commands }) => {
    * The change is computed later, from the scenario that the changes before it have made.
    * @param {Control} control
    * @param {string} position
+   * @param {string} [notice] shown with the new run
    */
-  function move({ name }, position) {
+  async function move({ name }, position, notice) {
     const { family } = store.state();
     chosen.set(name, position);
-    change((valid) => {
+    await change((valid) => {
       const control = family?.controls(valid).find((one) => one.name === name);
       return control?.change(position) ?? {};
     });
+    if (notice) store.dispatch(showNotice('REPAIRED', notice));
   }
 
   /** @param {Control} control */
@@ -134,7 +140,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     const shown = { ...control, value: chosen.get(name) ?? control.value };
     return html`<div class="control" data-control=${name}>
       <label for="control-${name}">${label}</label>
-      ${FORMS[form](shown, (position) => move(control, position))}</div>`;
+      ${FORMS[form](shown, (position, notice) => move(control, position, notice))}</div>`;
   }
 
   /** @param {string} seed */

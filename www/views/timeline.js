@@ -1,11 +1,10 @@
-// The timeline: a slider for the playhead, with the numbers of the story's entries, and the buttons
-// to play and step.
+// The timeline: a slider for the playhead, with a mark for each entry of the story, and the
+// buttons to play and step.
 
 import { html, svg } from 'lit';
 import { defineView, inputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { SPEEDS } from '../store/state.js';
-import { placeLabels } from '../draw/text-layout.js';
 import { t } from '../i18n/index.js';
 import { spreadOut } from '../trace/time-scale.js';
 import { MS } from '../trace/time.js';
@@ -35,32 +34,6 @@ function timeText({ now, ticks: end }) {
 }
 
 /**
- * Places the labels so that they do not touch, and hides those without space.
- * @param {HTMLElement} el
- */
-function positionLabels(el) {
-  const line = el.querySelector('.labels');
-  if (!line) return;
-  const spans = /** @type {HTMLElement[]} */ ([...line.querySelectorAll('.label')]);
-  if (spans.length === 0) return;
-  const width = line.clientWidth;
-  const starts = placeLabels(
-    spans.map((span, index) => ({
-      x: Number(span.dataset.share) * width - span.offsetWidth / 2,
-      width: span.offsetWidth,
-      // Of entries at one tick, the last is the most important.
-      rank: -index,
-    })),
-    width,
-  );
-  spans.forEach((span, index) => {
-    const start = starts[index];
-    span.classList.toggle('label-off', start === null);
-    span.style.setProperty('inset-inline-start', `${start ?? 0}px`);
-  });
-}
-
-/**
  * @param {Store} store
  * @param {PointerEvent} event
  */
@@ -85,15 +58,10 @@ function slider(state, store) {
   const x = percent(state.now);
   const story = listedEntries(storyOf(state, run));
   const lines = story.map(
-    ({ tick }) => svg`<line class="mark"
-    x1=${percent(tick)} x2=${percent(tick)} y1="12" y2="24" />`,
+    ({ tick, wrong }) => svg`<line class="mark" ?data-wrong=${wrong && tick <= state.now}
+    x1=${percent(tick)} x2=${percent(tick)} y1="4" y2="20" />`,
   );
-  const labels = story.map(
-    ({ tick, wrong }, i) => html`<span class="label" ?data-wrong=${wrong && tick <= state.now}
-    data-share=${share(tick)}>${i + 1}</span>`,
-  );
-  return html`<div class="line">
-    <div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
+  return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
       aria-valuetext=${timeText(state)} aria-disabled=${ready ? 'false' : 'true'}
       @pointerdown=${(/** @type {PointerEvent} */ event) => {
@@ -112,9 +80,7 @@ function slider(state, store) {
         <rect class="played" y="9.5" width=${x} height="5" rx="2.5" />
         <circle class="knob" cx=${x} cy="12" r="9" />
       </svg>
-    </div>
-    <div class="labels" aria-hidden="true">${labels}</div>
-  </div>`;
+    </div>`;
 }
 
 /**
@@ -134,11 +100,9 @@ function button(label, icon, onClick, off, extra = '') {
  */
 function controls(state, store) {
   const off = state.phase !== 'ready';
-  const seek = (/** @type {number} */ tick) => () => store.dispatch({ type: 'seek', now: tick });
   const step = (/** @type {1 | -1} */ by) => () => store.dispatch(stepFrom(store, by));
-  const { playing, ticks, speed } = state;
+  const { playing } = state;
   return html`<div class="tools">
-    ${button(t('timeline-start'), icons.toStart, seek(0), off)}
     ${button(t('timeline-previous'), icons.stepBack, step(-1), off)}
     ${button(
       playing ? t('timeline-pause') : t('timeline-play'),
@@ -148,37 +112,23 @@ function controls(state, store) {
       'tool-play',
     )}
     ${button(t('timeline-next'), icons.stepForward, step(1), off)}
-    ${button(t('timeline-end'), icons.toEnd, seek(ticks), off)}
-    <label class="speed"><span class="unseen">${t('timeline-speed')}</span>
-      <select @change=${(/** @type {Event} */ event) =>
-        store.dispatch({ type: 'speed', speed: Number(inputValue(event)) })}>${SPEEDS.map(
-        (one) =>
-          html`<option value=${one} .selected=${one === speed}
-            >${t('timeline-speed.option', { speed: one })}</option>`,
-      )}</select></label>
   </div>`;
 }
 
-export const mount = defineView(({ el, store }) => {
-  /**
-   * The story whose numbers are in place.
-   * @type {unknown}
-   */
-  let positionedFor;
-  const observer = new ResizeObserver(() => positionLabels(el));
-  const onUpdate = (/** @type {State} */ state) => {
-    const story = storyOf(state, store.run());
-    if (story === positionedFor) return;
-    positionedFor = story;
-    // Called after the page has laid out the timeline. Reading widths here would force an extra
-    // layout.
-    observer.unobserve(el);
-    observer.observe(el);
-  };
-  return {
-    reads: ['now', 'phase', 'playing', 'speed', 'ticks', (state) => storyOf(state, store.run())],
-    render: (state) => html`${controls(state, store)}${slider(state, store)}`,
-    updated: onUpdate,
-    dispose: () => observer.disconnect(),
-  };
-});
+export const mount = defineView(({ store }) => ({
+  reads: ['now', 'phase', 'playing', 'ticks', (state) => storyOf(state, store.run())],
+  render: (state) => html`${controls(state, store)}${slider(state, store)}`,
+}));
+
+export const speed = defineView(({ store }) => ({
+  reads: ['speed'],
+  render(state) {
+    const choose = (/** @type {Event} */ event) =>
+      store.dispatch({ type: 'speed', speed: Number(inputValue(event)) });
+    const options = SPEEDS.map(
+      (speed) => html`<option value=${speed} .selected=${speed === state.speed}
+        >${t('timeline-speed.option', { speed })}</option>`,
+    );
+    return html`<select aria-label=${t('timeline-speed')} @change=${choose}>${options}</select>`;
+  },
+}));

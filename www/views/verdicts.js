@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { titleOfProperty, violationText, withEnd } from '../i18n/core.js';
+import { textWidth } from '../draw/pen.js';
 import { has, idFor, t } from '../i18n/index.js';
 import { hasCome } from '../trace/timeline.js';
 import { TAMPERED, valueName } from '../trace/votes.js';
@@ -17,8 +18,8 @@ import { knownResult } from './placeholder.js';
 /** @import { Run } from '../trace/run.js' */
 /** @typedef {{ name: string, verdict: Verdict, label: string, help: string }} Badge */
 
-/** More badges with the same verdict become one, unless they are violated. */
-const ALIKE_MAX = 4;
+/** The size of a badge's text, and the width of all else in it and beside it, in px. */
+const BADGE = { size: 13, frame: 40 };
 
 /**
  * The core's reason, with the values as the stage shows them. A family may have its own words.
@@ -75,20 +76,23 @@ function badgeOf(property, verdict, reason = '') {
 }
 
 /**
- * Where many badges are held, or many are open, one stands for them.
+ * One badge for all. It names a violation first.
  * @param {Badge[]} all
- * @param {'held' | 'open'} verdict
- * @returns {Badge[]}
+ * @returns {Pick<Badge, 'verdict' | 'label'>}
  */
-function joined(all, verdict) {
-  const alike = all.filter((badge) => badge.verdict === verdict);
-  if (alike.length <= ALIKE_MAX) return all;
-  const label = t(`verdict-many.${verdict}`, { count: alike.length });
-  const help = alike.map((badge) => badge.label).join(', ');
-  return [
-    ...all.filter((badge) => !alike.includes(badge)),
-    { name: verdict, verdict, label, help },
-  ];
+function summaryOf(all) {
+  const having = (/** @type {Verdict} */ verdict) => all.filter((one) => one.verdict === verdict);
+  const [violated, ...more] = having('violated');
+  if (more.length > 0)
+    return {
+      ...violated,
+      label: t('verdict-many.violated', { label: violated.label, count: more.length }),
+    };
+  if (violated) return violated;
+  const verdict = having('open').length > 0 ? 'open' : 'held';
+  const counted = verdict === 'open' ? all : having('held');
+  if (counted.length < 2) return counted[0] ?? all[0];
+  return { verdict, label: t(`verdict-many.${verdict}`, { count: counted.length }) };
 }
 
 /**
@@ -118,26 +122,47 @@ export function badges(run, tick) {
 /**
  * @param {State} state
  * @param {Run | null} run
+ * @returns {Badge[]}
  */
-export function verdicts(state, run) {
+function shownBadges(state, run) {
   const { now, preview } = state;
   const known = knownResult(state) && preview?.valid?.result?.verdict;
-  const all = run
+  return run
     ? badges(run, now)
     : (preview?.valid?.properties ?? []).map((property) =>
         badgeOf(property, known?.[property.name] ?? 'open'),
       );
-  const items = joined(joined(all, 'held'), 'open').map(
-    ({ name, verdict, label, help }) => html`<li class="verdict-item verdict-${verdict}"
-      data-verdict-name=${name} data-verdict=${verdict} title=${help}>
-      ${icons.verdict[verdict]}<span>${label}</span><span class="unseen"> ${help}</span>
-    </li>`,
-  );
-  return html`<ul class="verdicts" aria-label=${t('verdict-list')}
-    data-digest=${run?.report.digest ?? nothing}>${items}</ul>`;
 }
 
-export const mount = defineView(({ store }) => ({
-  reads: ['now', 'phase', 'preview'],
-  render: (state) => verdicts(state, store.run()),
+/**
+ * The badges in a row. If they do not fit, one stands for all, and opens their list.
+ * @param {State} state
+ * @param {Run | null} run
+ * @param {number} [width] of the row, in px
+ */
+export function verdicts(state, run, width = Infinity) {
+  const all = shownBadges(state, run);
+  const labels = all.map(({ label }) => label).join('');
+  const isNarrow = textWidth(labels, BADGE.size) + all.length * BADGE.frame > width;
+  const summary = isNarrow && summaryOf(all);
+  const button = summary
+    ? html`<button class="verdict-item verdict-${summary.verdict}" popovertarget="verdict-list"
+        >${icons.verdict[summary.verdict]}<span>${summary.label}</span></button>`
+    : nothing;
+  const items = all.map(
+    ({ name, verdict, label, help }) => html`<li class="verdict-item verdict-${verdict}"
+      data-verdict-name=${name} data-verdict=${verdict} title=${help}>
+      ${icons.verdict[verdict]}<span>${label}</span><span class=${isNarrow ? 'quiet' : 'unseen'}> ${help}</span>
+    </li>`,
+  );
+  return html`<div data-digest=${run?.report.digest ?? nothing}>${button}
+    <ul id="verdict-list" class="verdicts" aria-label=${t('verdict-list')} ?popover=${isNarrow}
+      >${items}</ul></div>`;
+}
+
+export const mount = defineView(({ el, store }) => ({
+  responsive: true,
+  // Measuring the row at each tick would force a layout.
+  reads: ['preview', store.run, (state) => JSON.stringify(shownBadges(state, store.run()))],
+  render: (state) => verdicts(state, store.run(), el.clientWidth),
 }));

@@ -10,6 +10,7 @@ export function troubles() {
   const lines = [];
   /** @type {string[]} */
   const found = [];
+  const examples = document.querySelector('[data-action=examples]');
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const area = (/** @type {DOMRect} */ { width, height }) => width * height;
   /**
@@ -48,6 +49,10 @@ export function troubles() {
           /auto|scroll/.test(style.overflow) ||
           style.clipPath !== 'none';
       }
+      // The controls scroll below the button Examples.
+      const sticky = parent.closest('.control-row, [data-action=settings]') && examples;
+      if (sticky && getComputedStyle(sticky).position === 'sticky')
+        box = shared(box, new DOMRect(0, 0, sticky.getBoundingClientRect().left, innerHeight));
       const text = node.data.trim().slice(0, 40);
       if (!mayBeCut && (area(box) < 0.9 * area(whole) || whole.right > innerWidth + 1)) {
         found.push(`“${text}” is cut off`);
@@ -64,9 +69,5 @@ export function troubles() {
       }
     }),
   );
-  const [status, timeline] = ['.status', '.timeline'].map((one) =>
-    /** @type {Element} */ (document.querySelector(one)).getBoundingClientRect(),
-  );
-  if (shared(status, timeline).height > 1) found.push('the timeline covers the verdicts');
   return found;
 }

@@ -92,7 +92,7 @@ const FRAMED = ['notebook-4-2', 'neighbours-cell', 'crash-gossip', 'double-spend
  */
 async function choose(page, node, share) {
   await seek(page, share);
-  await page.locator('#stage canvas').focus();
+  await page.locator('.stage-canvas').focus();
   for (let i = 0; i <= node; i++) await page.keyboard.press('ArrowRight');
   await page.evaluate(() => document.getElementById('panel')?.scrollIntoView());
 }

@@ -83,11 +83,10 @@ export const KEPT = [
   },
   {
     name: 'stage-blocks',
-    scenario: 'lottery-forks',
+    scenario: 'four-miners',
     view: stage.picture,
     size: [1000, 660],
-    share: 0.42,
-    change: { stage: { layout: 'network' } },
+    share: 0.485,
   },
   {
     name: 'graph-notebook',

@@ -6,8 +6,7 @@ import { styleOf } from '../../../www/draw/styles.js';
 import { overlap } from '../../../www/draw/text-layout.js';
 
 /** @import { Picture } from '../../../www/ui/picture.js' */
-/** @import { Pen } from '../../../www/draw/pen.js' */
-/** @import { Box } from '../../../www/draw/text-layout.js' */
+/** @import { Box, Pen } from '../../../www/draw/pen.js' */
 
 /** @typedef {'name' | 'label' | 'text' | 'peer' | 'messenger' | 'camp' | 'flag' | 'letter'} Kind */
 /** @typedef {Box & { kind: Kind, what: string, style?: string }} Part */
@@ -182,4 +181,61 @@ export function troublesOf(picture) {
   );
   const strays = straysOf(parts).map(({ what }) => `“${what}” is at another peer`);
   return [...clipped, ...covered, ...strays];
+}
+
+/**
+ * Measures a picture. Backgrounds and dividing lines do not count.
+ * @param {Picture} picture
+ * @returns {{ span: number, smallTexts: string[] }} the larger share of the width and of the height
+ *   that it spans, and its texts below 12 px
+ */
+export function measure({ size, draw }) {
+  const xs = [Infinity, -Infinity];
+  const ys = [Infinity, -Infinity];
+  const smallTexts = new Set();
+  let now = { x: 0, y: 0, scale: 1 };
+  /** @type {[number, number][]} */
+  let path = [];
+  /** @param {[number, number][]} points */
+  const add = (...points) => (path.push(...points), pen);
+  /** @param {string} style */
+  function paint(style) {
+    for (const point of ['paper', 'ring'].includes(style) ? [] : path) {
+      const x = now.x + now.scale * point[0];
+      const y = now.y + now.scale * point[1];
+      xs.splice(0, 2, Math.min(xs[0], x), Math.max(xs[1], x));
+      ys.splice(0, 2, Math.min(ys[0], y), Math.max(ys[1], y));
+    }
+    path = [];
+  }
+  /** @type {Pen} */
+  const pen = {
+    move: (x, y) => add([x, y]),
+    line: (x, y) => add([x, y]),
+    rect: (x, y, width, height) => add([x, y], [x + width, y + height]),
+    ellipse: (x, y, rx, ry = rx) => add([x - rx, y - ry], [x + rx, y + ry]),
+    curve: () => pen,
+    bend: () => pen,
+    close: () => pen,
+    shape: () => pen,
+    paint,
+    text(text, x, y, name, ink) {
+      const { size: usual = 12, anchor = 'start' } = styleOf(name);
+      const height = ink?.size ?? usual;
+      const width = WIDE * textWidth(text, height);
+      const left = x - { start: 0, middle: width / 2, end: width }[anchor];
+      if (text && now.scale * height < 11.99) smallTexts.add(`${name}: ${text}`);
+      add([left, y - HIGH * height], [left + width, y]).paint(name);
+    },
+    group({ x = 0, y = 0, scale = 1 }, body) {
+      const before = now;
+      now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
+      body();
+      now = before;
+    },
+    cached: (_key, _box, body) => body(pen),
+  };
+  draw(pen);
+  const span = Math.max((xs[1] - xs[0]) / size.width, (ys[1] - ys[0]) / size.height);
+  return { span, smallTexts: [...smallTexts] };
 }

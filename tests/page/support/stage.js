@@ -4,6 +4,7 @@ import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { drawFrame, frameOf, layOut } from '../../../www/views/stage/frame.js';
+import { drawLegend, LEGEND_HEIGHT, legendOf } from '../../../www/views/stage/legend.js';
 import { sceneOf } from '../../../www/views/stage/scene.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
@@ -24,5 +25,6 @@ export function draw(scene, size = { width: 1060, height: 700 }) {
   const frame = frameOf(scene, layOut(scene, size));
   const { pen, tree } = svgPen(size, LIGHT);
   drawFrame(pen, frame);
+  drawLegend(pen, legendOf(frame), { ...size, height: LEGEND_HEIGHT });
   return { ...frame, text: serialize(tree), drawn: frame.messages.map(({ id }) => id) };
 }

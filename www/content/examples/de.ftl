@@ -1,6 +1,8 @@
 ### The title of each example in this folder, and what to look for. The header opens the first
 ### example of an algorithm.
 
+example-four-generals = Vier Generäle, ein Verräter
+    .text = Der Befehlshaber befiehlt den Angriff. General 3 ist ein Verräter und sagt immer Rückzug.
 example-seven-generals = Sieben Generäle, zwei Verräter
     .text = Der Befehlshaber befiehlt den Angriff. Zwei von sieben Generälen sind Verräter und sagen
         immer Rückzug.
@@ -16,6 +18,8 @@ example-notebook-9-3 = Neun Generäle, drei Verräter
 example-fifteen-ten = Fünfzehn Generäle, zehn Verräter
     .text = Die Generäle müssten 19.029.436.804 Nachrichten senden. Die Seite sendet sie nicht. Sie
         berechnet das Ergebnis mit einer Formel.
+example-small-grid = Ein kleines Gitter
+    .text = Jeder Knoten nimmt den Wert, den die meisten seiner Nachbarn haben. Enden alle gleich?
 example-neighbours-cell = Mehrheit der Nachbarn: nacheinander
     .text = Jeder Knoten hört nur seine Nachbarn. Die Knoten stimmen nacheinander ab. Darum hören
         spätere Knoten die neuen Werte der früheren. Zwei Runden reichen.
@@ -28,9 +32,8 @@ example-neighbours-ring = Ein Ring, der sich nie einigt
 example-neighbours-field = Gebiete wachsen auf einem großen Gitter
     .text = Jeder von 4.096 Knoten folgt den vier neben sich und wirft bei Gleichstand eine Münze.
         Sieh zu, wie Gebiete entstehen und wachsen.
-example-three-miners = Drei ehrliche Miner
-    .text = Der Zufall entscheidet, wer von drei Minern den nächsten Block findet. Alle bauen auf der
-        längsten Kette weiter.
+example-four-miners = Vier Miner, eine Gabelung
+    .text = Jeder Miner würfelt für sich, immer wieder. Der Gewinner hängt einen Block an die Kette.
 example-lottery-forks = Blockchain: zu viele Blöcke
     .text = Die Knoten schürfen Blöcke fast so schnell, wie das Netz sie weitergeben kann. Es gibt
         viele Forks, und fast die Hälfte der Blöcke ist verloren.

@@ -1,6 +1,8 @@
 ### The title of each example in this folder, and what to look for. The header opens the first
 ### example of an algorithm.
 
+example-four-generals = Four generals, one traitor
+    .text = The commander orders attack. General 3 is a traitor, and always says retreat.
 example-seven-generals = Seven generals, two traitors
     .text = The commander orders attack. Two of seven generals are traitors, and always say retreat.
 example-three-m = 3m generals: one too few
@@ -15,6 +17,8 @@ example-notebook-9-3 = Nine generals, three traitors
 example-fifteen-ten = Fifteen generals, ten traitors
     .text = The generals would have to send 19,029,436,804 messages. The page does not send them. It
         uses a formula for the result.
+example-small-grid = A small grid
+    .text = Each node takes the value that most of its neighbours have. Will all end with the same?
 example-neighbours-cell = Majority of neighbours: one by one
     .text = Each node hears only its neighbours. The nodes vote one by one, so later nodes hear the
         new values of earlier ones. Two rounds are enough.
@@ -27,9 +31,8 @@ example-neighbours-ring = A ring that never agrees
 example-neighbours-field = Regions grow on a large grid
     .text = Each of 4,096 nodes follows the four beside it, and tosses a coin in a tie. Watch how
         regions form and grow.
-example-three-miners = Three honest miners
-    .text = Chance decides which of three miners finds the next block. All build on the longest
-        chain.
+example-four-miners = Four miners, one fork
+    .text = Each miner throws its own dice, again and again. The winner adds a block to the chain.
 example-lottery-forks = Blockchain: too many blocks
     .text = The nodes mine blocks almost as fast as the network can pass them on. There are many
         forks, and almost half of the blocks are lost.

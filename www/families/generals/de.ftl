@@ -178,16 +178,40 @@ tree-hidden =
 node-general = General { $name }
 node-commander = der Befehlshaber
 
-graph-caption =
-    .labelled = { $sent } von { $all } Nachrichten gesendet. Jede Beschriftung zeigt Runde (I, II, …) und Wert.
-    .unlabelled =
-        { $sent } von { $all } Nachrichten gesendet. Wähle einen General, um seine Pfeile zu beschriften.
 graph-commander = B
-graph-title = Ausführungsgraph: ein Pfeil für jedes Paar von Generälen und jede Runde
+    .legend = B: Befehlshaber
+graph-title = Ausführungsgraph: Die Pfeiltasten wählen Nachrichten
+graph-hint = Wähle einen Pfeil oder ein Feld, um seine Nachrichten zu sehen.
+graph-round = Runde { $number }
+    .says =
+        { $number ->
+            [1] der Befehl
+            [2] „B sagte mir …“
+            [3] „… sagt, B sagte ihm …“
+           *[other] noch einmal weitergegeben
+        }
+    .count =
+        { $isEven ->
+            [true] { $count } Nachrichten je Feld
+           *[false] bis zu { $count } je Feld
+        }
+graph-from = von
+graph-to = an { $name }
+graph-column =
+    .heard = alles Gehörte
+    .votes = Stimmen
+    .decision = Entschluss
+    .legend = Stimmen: der Befehl und eine Mehrheit zu jedem anderen General
+graph-lie = enthält eine Lüge
+graph-lost = verloren oder nicht gesendet
+graph-some = nur { $count } von { $n } Generälen
+graph-message =
+    .honest = { $path }: { $value }
+    .lie = { $path }: { $value }, eine Lüge statt { $held }
+    .lost = { $path }: { graph-lost }
 tree-title = Der Baum der Nachrichten.
 tree-legend =
-    Eine Fahne ist eine Nachricht. Jeder Kreis ist die Mehrheit seiner Fahne und der Kreise rechts
-    von ihm.
+    Ein Blatt ist eine Nachricht. Jeder andere Kreis ist die Mehrheit derer rechts von ihm.
     .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
 
 stage-city = die feindliche Stadt
@@ -320,7 +344,7 @@ story-vote =
     { CAPITALIZE($node) } zählte { $rule ->
         [flat] jede Nachricht als Stimme
         [order] nur den Befehl
-        [deep] den Befehl und für jeden anderen General, was die meisten Berichte über ihn sagen
+        [deep] den Befehl und je General die Mehrheit der Berichte
        *[recursive] den Befehl und eine Stimme für jeden anderen General
     }: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->
         [true] Das war ein Gleichstand, also

@@ -177,13 +177,39 @@ node-commander = the commander
 
 ## The execution graph and the tree
 
-graph-caption =
-    .labelled = { $sent } of { $all } messages sent. Each label shows the round (I, II, …) and the value.
-    .unlabelled = { $sent } of { $all } messages sent. Select a general to see the labels of its arrows.
 graph-commander = C
-graph-title = Execution graph: one arrow for each pair of generals and each round
+    .legend = C: commander
+graph-title = Execution graph: the arrow keys choose messages
+graph-hint = Choose an arrow or a square to see its messages.
+graph-round = Round { $number }
+    .says =
+        { $number ->
+            [1] the order
+            [2] “C told me …”
+            [3] “… says that C told it …”
+           *[other] passed on once more
+        }
+    .count =
+        { $isEven ->
+            [true] { $count } messages a square
+           *[false] up to { $count } a square
+        }
+graph-from = from
+graph-to = to { $name }
+graph-column =
+    .heard = heard in all
+    .votes = votes
+    .decision = decides
+    .legend = votes: the order, and what most reports say of each other general
+graph-lie = has a lie
+graph-lost = lost or not sent
+graph-some = only { $count } of { $n } generals
+graph-message =
+    .honest = { $path }: { $value }
+    .lie = { $path }: { $value }, a lie in place of { $held }
+    .lost = { $path }: { graph-lost }
 tree-title = The tree of messages.
-tree-legend = A flag is a message. Each circle is the majority of its flag and the circles to its right.
+tree-legend = A leaf is a message. Any other circle is the majority of those to its right.
     .flat = Each circle is a message, with the number of its sender. Each is one vote.
 
 ## The stage
@@ -321,7 +347,7 @@ story-vote =
     { CAPITALIZE($node) } counted { $rule ->
         [flat] every message as a vote
         [order] only the order
-        [deep] the order and, for each other general, what most reports say of that one
+        [deep] the order and what most reports say of each other general
        *[recursive] the order and one vote for each other general
     }: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->
         [true] That was a tie, so it

@@ -17,8 +17,8 @@ import { shownLevels, treePicture } from './tree.js';
 
 /** The greatest height of a tree in Details, in px. */
 const TREE_HEIGHT = 800;
-/** Beside the stage, so much of the height is for the words around the tree. */
-const WORDS_HEIGHT = 120;
+/** Beside the stage, so much of the height is for the legend and the words around the tree. */
+const WORDS_HEIGHT = 170;
 
 /**
  * How high the tree may be.
@@ -26,7 +26,7 @@ const WORDS_HEIGHT = 120;
  */
 function roomIn(el) {
   const stage = el.closest('.stage');
-  return stage ? Math.max(140, stage.clientHeight - WORDS_HEIGHT) : TREE_HEIGHT;
+  return stage ? Math.max(110, stage.clientHeight - WORDS_HEIGHT) : TREE_HEIGHT;
 }
 
 /**

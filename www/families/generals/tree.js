@@ -1,12 +1,12 @@
-// The reports of a general as a tree, with the commander's order at the left. A flag shows what a
-// report said, and a circle the majority of that flag and of the circles to its right. All
-// majorities are the core's. Levels for which there is no room are left out.
+// The reports of a general as a tree, with the commander's order at the left. A leaf is a
+// message, and any other circle is the majority of those to its right. All majorities are the
+// core's. Levels for which there is no room are left out.
 
-import { flag, glyph } from '../../draw/figures.js';
+import { glyph } from '../../draw/figures.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { highlightOf } from '../../views/stage/scene.js';
-import { isFlat, tracedGeneral } from './orders.js';
+import { highlightOf, sum } from '../../views/stage/scene.js';
+import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { Level, ReportTree } from '../../pkg/types.js' */
@@ -14,15 +14,14 @@ import { isFlat, tracedGeneral } from './orders.js';
 /** @import { Scene } from '../../views/stage/scene.js' */
 
 /**
- * @typedef {Point & { level: Level, i: number, parent: Report | null, branch: number }} Report
- *   `branch` is the general whose order it is about
+ * @typedef {Point & { level: Level, i: number, parent: Report | null, branch: number,
+ *   isMajority: boolean, isLast: boolean }} Report `branch` is the general whose order it is about.
+ *   Nothing stands to the right of the last ones
  */
 
 /** The height of a leaf, in px. */
 const ROW = { min: 12, max: 24 };
-/** The height of any other report, with its flag above and its sender below, in px. */
-const INNER_ROW = 48;
-const MARGIN = { x: 24, y: 14, right: 70 };
+const MARGIN = { x: 24, y: 4, right: 76 };
 
 /**
  * @param {Level[]} levels
@@ -30,8 +29,7 @@ const MARGIN = { x: 24, y: 14, right: 70 };
  * @returns {number} in px
  */
 function heightOf(levels, row) {
-  const [leaves, inner] = [levels.at(-1), levels.at(-2)].map((level) => level?.from.length ?? 0);
-  return Math.max(leaves * row, inner * INNER_ROW) + 2 * MARGIN.y;
+  return sum(levels.map(({ from }) => from.length)) * row + 2 * MARGIN.y;
 }
 
 /**
@@ -45,25 +43,53 @@ export const shownLevels = ({ levels }, height) =>
   );
 
 /**
+ * Each message has a row. What a general said itself comes first among the votes about it. With
+ * `rule=flat` there are no majorities, so it is the parent of its reports.
  * @param {Level[]} levels
- * @param {Size} size
- * @param {number} right the margin there
- * @returns {Report[][]} by level
+ * @param {Size} step from one level to the next, and from one row to the next
+ * @param {boolean} hasMajorities
+ * @returns {Report[]}
  */
-function layOut(levels, { width, height }, right) {
-  const step = (width - MARGIN.x - right) / Math.max(1, levels.length - 1);
-  /** @type {Report[][]} */
-  const all = [];
-  levels.forEach((level, depth) => {
-    all[depth] = level.from.map((from, i) => {
-      const parent = all[depth - 1]?.[Math.floor(i / levels[depth - 1].relays)] ?? null;
-      const y = MARGIN.y + ((i + 0.5) * (height - 2 * MARGIN.y)) / level.from.length;
-      const branch = depth > 1 && parent ? parent.branch : from;
-      return { level, i, parent, branch, x: MARGIN.x + depth * step, y };
-    });
-  });
-  return all;
+function layOut(levels, step, hasMajorities) {
+  /** @type {Report[]} */
+  const reports = [];
+  let y = MARGIN.y - step.height / 2;
+  /**
+   * @param {number} depth
+   * @param {number} i
+   * @param {Report | null} parent
+   */
+  function add(depth, i, parent) {
+    const level = levels[depth];
+    const x = MARGIN.x + depth * step.width;
+    y += step.height;
+    const branch = depth > 1 && parent ? parent.branch : level.from[i];
+    const isMajority = hasMajorities && level.relays > 0;
+    const isLast = depth === levels.length - 1;
+    const report = { level, i, parent, branch, x, y, isMajority, isLast };
+    reports.push(report);
+    if (isLast) return;
+    if (isMajority)
+      reports.push({
+        ...report,
+        x: x + step.width,
+        parent: report,
+        isMajority: false,
+        isLast: true,
+      });
+    for (let relay = 0; relay < level.relays; relay++)
+      add(depth + 1, i * level.relays + relay, report);
+    report.y = (report.y + y) / 2;
+  }
+  add(0, 0, null);
+  return reports;
 }
+
+/**
+ * @param {Report} report
+ * @returns {number | null} a majority has none
+ */
+const messageOf = ({ level, i, isMajority }) => (isMajority ? null : level.message[i]);
 
 /**
  * While a lesson traces the report of a general, the tree has grown only up to its branch, and the
@@ -77,29 +103,30 @@ export function treePicture(scene, tree, most) {
   const traced = tracedGeneral(scene);
   const levels = shownLevels(tree, most.height);
   const size = { width: most.width, height: Math.min(most.height, heightOf(levels, ROW.max)) };
-  const row = (size.height - 2 * MARGIN.y) / (levels.at(-1)?.from.length ?? 1);
+  const row = (size.height - 2 * MARGIN.y) / sum(levels.map(({ from }) => from.length));
   const isWhole = levels.length === tree.levels.length;
-  const reports = layOut(levels, size, isWhole ? MARGIN.right / 2 : MARGIN.right)
-    .flat()
-    .filter(({ branch }) => branch <= (traced ?? Infinity));
+  const width = size.width - MARGIN.x - (isWhole ? MARGIN.right / 2 : MARGIN.right);
+  const step = { width: width / Math.max(1, levels.length - 1), height: row };
+  const reports = layOut(levels, step, !isFlat(scene)).filter(
+    ({ branch }) => branch <= (traced ?? Infinity),
+  );
   /**
    * @param {Pen} pen
    * @param {Report} report
    * @param {() => void} draw
    */
-  function group(pen, { level, i, branch }, draw) {
-    const isFaint = traced !== null && branch !== traced;
-    const message = level.message[i];
+  function group(pen, report, draw) {
+    const isFaint = traced !== null && report.branch !== traced;
+    const message = messageOf(report);
     pen.group({ opacity: isFaint ? 0.35 : 1, data: message === null ? {} : { message } }, draw);
   }
   /** @param {Pen} pen */
   function draw(pen) {
     for (const report of reports) group(pen, report, () => drawEdge(pen, scene, report));
     for (const report of reports) {
-      const isLast = report.level === levels.at(-1);
-      const r = isLast ? Math.min(10, 0.45 * row) : 10;
+      const r = report.isLast ? Math.min(10, 0.45 * row) : 10;
       group(pen, report, () => {
-        drawReport(pen, scene, report, r, isLast);
+        drawReport(pen, scene, report, r);
         drawHighlight(pen, scene, report, r);
       });
     }
@@ -112,11 +139,12 @@ export function treePicture(scene, tree, most) {
  * @param {Scene} scene
  * @param {Report} report
  */
-function drawEdge(pen, { index }, { level, i, parent, x, y }) {
+function drawEdge(pen, { index }, report) {
+  const { level, i, parent, x, y, isMajority } = report;
   if (!parent) return;
-  const message = level.message[i];
+  const message = messageOf(report);
   const isLie = message !== null && index.isLie(message);
-  const style = { '-': 'branch-empty', s: 'silence' }[level.heard[i]];
+  const style = isMajority ? 'branch' : { '-': 'branch-empty', s: 'silence' }[level.heard[i]];
   const middle = (parent.x + x) / 2;
   pen.move(parent.x, parent.y).curve(middle, parent.y, middle, y, x, y);
   pen.paint(style ?? (isLie ? 'lie' : 'branch'));
@@ -130,24 +158,22 @@ function drawEdge(pen, { index }, { level, i, parent, x, y }) {
  * @param {Report} report
  * @param {number} r
  */
-function drawHighlight(pen, scene, { level, i, x, y }, r) {
-  const message = level.message[i];
+function drawHighlight(pen, scene, report, r) {
+  const message = messageOf(report);
   const highlight = message !== null && highlightOf(scene, 'message', message);
-  if (highlight) pen.ellipse(x, y, r + 4).paint(highlight);
+  if (highlight) pen.ellipse(report.x, report.y, r + 4).paint(highlight);
 }
 
 /**
- * Draws one circle of the tree. With `rule=flat` it shows its own report, not a majority.
+ * Draws one circle of the tree. In a majority, a missing message counts as retreat.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Report} report
  * @param {number} r
- * @param {boolean} isLast nothing is drawn to its right
  */
-function drawReport(pen, scene, { level, i, parent, x, y }, r, isLast) {
-  const heard = level.heard[i];
-  const isMajority = level.relays > 0 && !isFlat(scene);
-  const value = isFlat(scene) ? heard : level.answer[i];
+function drawReport(pen, scene, { level, i, x, y, isMajority, isLast }, r) {
+  const vote = level.heard[i] === 's' && !isFlat(scene) ? 'r' : level.heard[i];
+  const value = isMajority ? level.answer[i] : vote;
   if ('ar'.includes(value)) {
     const isSure = !isMajority || level.complete[i] === '1';
     pen.ellipse(x, y, r).paint(isSure ? `sure.${value}` : `unsure.${value}`);
@@ -155,18 +181,13 @@ function drawReport(pen, scene, { level, i, parent, x, y }, r, isLast) {
       isSure ? 'flag-shape' : `dot.${value}`,
     );
   } else pen.ellipse(x, y, r).paint('empty-disc');
-  const sender = parent ? String(level.from[i]) : t('graph-commander');
-  const votes = isMajority && value !== '-' ? `${level.attack[i]}:${level.retreat[i]}` : '';
+  const sender = level.from[i] === COMMANDER ? t('graph-commander') : String(level.from[i]);
+  const votes = isMajority && value !== '-' ? `${level.attack[i]} : ${level.retreat[i]}` : '';
   if (isLast) {
     pen.text(sender, x + r + 6, y + 4, 'twig-start');
     pen.text(votes, x + r + 24, y + 4, 'count-start');
     return;
   }
   pen.text(sender, x, y + r + 14, 'twig');
-  pen.text(votes, x + r + 4, y + r + 10, 'count-start');
-  if (!isMajority || !'ar'.includes(heard)) return;
-  pen.group({ x: x - r - 1, y: y - r - 12, scale: 0.52 }, () => {
-    pen.move(0, 0).line(0, 26).paint('pole');
-    flag(pen, heard);
-  });
+  pen.text(votes, x, y - r - 4, 'count-strong');
 }

@@ -11,6 +11,7 @@ import { tablesOf } from './tables.js';
 /** The position of the genesis block, which is also its id in the tables. */
 export const GENESIS = -1;
 export const GENESIS_ID = 2 ** 32 - 2;
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 /** Why the chain of a miner has changed, by the core's number. */
 const CAUSES = /** @type {const} */ (['unchanged', 'extended', 'longer', 'tie', 'published']);
 
@@ -47,6 +48,8 @@ const CAUSES = /** @type {const} */ (['unchanged', 'extended', 'longer', 'tie', 
  * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
  *   `head` contains a block
  * @property {(position: number) => number} heightOf  of the genesis block too
+ * @property {(position: number) => string} nameOf  its height, with a letter if the run has several
+ *   blocks of that height: 3a, 3b
  * @property {(payment: number) => Placement[]} placements  of any version, in the order of mining
  * @property {(payment: number, head: number) => Depth | null} depthIn  how deep the first placement
  *   of a payment is in the chain that ends in a head
@@ -55,12 +58,12 @@ const CAUSES = /** @type {const} */ (['unchanged', 'extended', 'longer', 'tie', 
 
 /**
  * @param {Trace} trace
- * @returns {Chain | null}  null if nobody mines
+ * @returns {Chain | null}  null for gossip
  */
 export function chainOf(trace) {
   const { header } = trace;
-  const { tips, blocks: table } = tablesOf(trace);
-  if (table.length === 0) return null;
+  const { tips } = tablesOf(trace);
+  if (header.algorithm !== 'lottery') return null;
   const miners = [...Array(header.n - header.clients).keys()];
   const correct = miners.filter((node) => !header.faulty.includes(node));
   const { blocks, roots, positions } = growTree(trace);
@@ -77,6 +80,7 @@ export function chainOf(trace) {
   const best = memoizeLast((/** @type {number} */ tick) => mostOf(heads(tick), heightOf));
   const ticks = blocks.map((block) => block.tick);
   const minedBy = (/** @type {number} */ tick) => upperBound(ticks, tick);
+  const names = namesOf(blocks);
   const placements = placementsOf(blocks);
   const paid = (/** @type {number} */ payment) => placements.get(payment) ?? [];
   return {
@@ -84,6 +88,7 @@ export function chainOf(trace) {
     head,
     best,
     heightOf,
+    nameOf: (position) => names[position] ?? '0',
     within,
     minedBy,
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
@@ -141,6 +146,25 @@ function growTree(trace) {
     (parent === GENESIS ? roots : blocks[parent].children).push(position);
   }
   return { blocks, roots, positions };
+}
+
+/**
+ * @param {Block[]} blocks
+ * @returns {string[]} by position. After 3z comes 3aa
+ */
+function namesOf(blocks) {
+  /** @type {(index: number) => string} */
+  const letters = (index) =>
+    index < 0
+      ? ''
+      : letters(Math.floor(index / LETTERS.length) - 1) + LETTERS[index % LETTERS.length];
+  /** @type {string[]} */
+  const names = [];
+  for (const [height, rivals] of groupBy(blocks, (block) => block.height))
+    rivals.forEach(
+      ({ position }, i) => (names[position] = height + (rivals.length > 1 ? letters(i) : '')),
+    );
+  return names;
 }
 
 /**

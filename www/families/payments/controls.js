@@ -12,12 +12,17 @@ import {
 } from '../../store/controls.js';
 import { listOf } from '../../trace/scenario.js';
 import { choiceControl } from '../../ui/fields.js';
+import { sum } from '../../views/stage/scene.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
 
-const [MINERS_MAX, NODES_MAX, CONFIRMATIONS_MAX] = [16, 40, 12];
-const POWERS = wholeNumbers(1, 12).map((twentieths) => String(+twentieths / 20));
+const MINERS = [...wholeNumbers(2, 16), '20', '25', '30', '40', '50', '75', '100'];
+const NODES_MAX = 40;
+const CONFIRMATIONS_MAX = 12;
+const POWERS = [5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 51, 55, 60].map((percent) =>
+  String(percent / 100),
+);
 const USUAL_POWER = '0.4';
 const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 
@@ -30,9 +35,31 @@ const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 export function attackerPower({ n, faulty, values }) {
   const listed = listOf(values.power).map(Number);
   if (listed.length === 1) return values.power;
-  const sum = (/** @type {number[]} */ miners) =>
-    miners.reduce((total, miner) => total + (listed[miner] ?? 1), 0);
-  return String(sum(faulty) / sum([...Array(n).keys()]));
+  const powerOf = (/** @type {number[]} */ miners) =>
+    sum(miners.map((miner) => listed[miner] ?? 1));
+  return String(Number((powerOf(faulty) / powerOf([...Array(n).keys()])).toFixed(4)));
+}
+
+/**
+ * Whether a scenario lists the power of each miner.
+ * @param {Valid['values']} values
+ */
+const listsPowers = ({ power }) => listOf(power).length > 1;
+
+/**
+ * Gives the attacker a share. Listed powers become percentages, and keep their proportions on
+ * either side.
+ * @param {Valid} valid
+ * @param {number} share
+ */
+function powerWith({ faulty, values }, share) {
+  const listed = listOf(values.power).map(Number);
+  const attacker = sum(faulty.map((miner) => listed[miner]));
+  const honest = sum(listed) - attacker;
+  if (!listsPowers(values) || attacker === 0 || honest === 0) return share;
+  const factorOf = (/** @type {number} */ miner) =>
+    faulty.includes(miner) ? share / attacker : (1 - share) / honest;
+  return listed.map((power, miner) => Number((100 * power * factorOf(miner)).toFixed(3)));
 }
 
 /**
@@ -55,6 +82,7 @@ const attackerControl = ({ faulty, values }) => ({
     ...(strategy === 'none'
       ? { strategy: null, t: null, faulty: null, power: null }
       : { strategy, ...(faulty.length === 0 && { t: 1, faulty: null, power: USUAL_POWER }) }),
+    ...(listsPowers(values) && { power: values.power }),
   }),
 });
 
@@ -63,7 +91,7 @@ const attackerControl = ({ faulty, values }) => ({
  * @returns {Control[]}
  */
 function lotteryControls(valid) {
-  const [miners] = sizeControls(valid, { least: 2, most: MINERS_MAX });
+  const [miners] = sizeControls(valid, { most: NODES_MAX });
   const hasAttacker = valid.faulty.length > 0;
   const power = setting(valid, 'power', {
     form: 'slider',
@@ -83,10 +111,16 @@ function lotteryControls(valid) {
     positions: wholeNumbers(1, CONFIRMATIONS_MAX),
   });
   return [
-    { ...miners, label: t('control-miners') },
+    { ...miners, positions: MINERS, label: t('control-miners') },
     attackerControl(valid),
     ...(hasAttacker && valid.values.draw !== 'normal'
-      ? [{ ...power, value: attackerPower(valid) }]
+      ? [
+          {
+            ...power,
+            value: attackerPower(valid),
+            change: (/** @type {string} */ share) => ({ power: powerWith(valid, +share) }),
+          },
+        ]
       : []),
     blockTime,
     hasAttacker && valid.values.strategy === 'private' ? confirmations : delayControl(valid),

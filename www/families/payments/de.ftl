@@ -136,12 +136,6 @@ stage-count =
     .payment = Zahlung { $payment } bei { stage-honest-nodes }
     .versions = Versionen der Zahlung bei { stage-honest-nodes }
     .payments = alle Zahlungen bei { stage-honest-nodes }
-    .chains =
-        { $count ->
-            [one] letzter Block von { $count } Kette
-           *[other] letzter Block von { $count } Ketten
-        }
-    .head = Block { $height }: { stage-nodes }
 
 table-title = Welcher Knoten hat welche Version?
 table-show-legend = Was die Tabelle zeigt
@@ -267,84 +261,50 @@ table-end-open =
     } sich nicht entschieden.
 table-no-version = keine
 
-blocks-title = Block { $height }
 blocks-genesis = Genesis
 blocks-stale = verwaist
-blocks-premined = im Voraus
-blocks-by = Miner { $name }
+blocks-by = von { $name }
 blocks-more = +{ $count }
-blocks-pays = zahlt an
-    .version = Version { $letter }
-    .merchant = Händler
-    .attacker = Angreifer
-blocks-draw = Miner { $name } · { $percent }
-    .wins = hat Block { $height } gewonnen
-blocks-next = neuer Block
-    .chance = Chance
-    .power = Leistung
-blocks-team =
-    .honest =
-        { $count ->
-            [one] Ehrlicher Miner
-           *[other] Ehrliche Miner
-        }
-    .attacker = Angreifer
-    .any = Miner
+blocks-version = Version { $letter }
+blocks-pool = Pool
+blocks-builds = baut auf
+    .share = { $percent } bauen darauf
+blocks-payment = Zahlung { $name }:
+blocks-legend = Die längste Kette zählt.
+    .win = hat gerade gewonnen
+    .dice = mehr Leistung, mehr Würfel
+    .dot = ein Miner, in der Farbe seines Zweigs
+    .secret = geheim
+    .merchant = zahlt an Händler
+    .attacker = zahlt an Angreifer
+    .confirmation = Bestätigung
+    .other = andere Nachricht
+    .hidden = Nachrichten sind nicht gezeichnet.
 blocks-miner =
     hat { $share } der Rechenleistung, schürft auf { $secret ->
-        [true] seinem geheimen Block { $height }
-       *[false] Block { $height }
+        [true] seinem geheimen Block { $name }
+       *[false] Block { $name }
     }
     .relay = gibt seine Rechenleistung dem Pool und leitet Blöcke nur weiter
-blocks-public = Öffentliche Kette
-    .note = Alle sehen sie. Die längste Kette zählt.
-blocks-secret = Geheime Kette
-    .note = Nur der Angreifer sieht die gestrichelten Blöcke.
-    .waits = Wird veröffentlicht, wenn sie nach der Lieferung die längere ist.
 blocks-attacker = Die Blöcke des Angreifers
-    .note = Er schürft heimlich und veröffentlicht später.
-blocks-split =
-    { $count ->
-        [one] Netz geteilt: Miner { $nodes } hört die anderen nicht
-       *[other] Netz geteilt: Die Miner { $nodes } hören die anderen nicht
-    }
-    .over =
-        { $count ->
-            [one] Miner { $nodes } war getrennt und ist wieder verbunden
-           *[other] Die Miner { $nodes } waren getrennt und sind wieder verbunden
-        }
+    .share = Angreifer: { $count } von { $all } Blöcken der öffentlichen Kette
 blocks-race =
-    .equal = Gleich lang
-    .ahead = Vorsprung: { $count }
-    .behind = Rückstand: { $count }
-blocks-followers =
-    { $count ->
-        [one] Gleichstand. Miner { $name } hörte den Block des Angreifers zuerst.
-       *[other] Gleichstand. { $count } ehrliche Miner hörten den Block des Angreifers zuerst.
-    }
-blocks-twice = Dasselbe Geld, zweimal ausgegeben
-    .note = Die längere Kette entscheidet, wer es hat.
+    .equal = Geheime Kette: so lang wie die öffentliche
+    .ahead = Geheime Kette: Vorsprung { $count }
+    .behind = Geheime Kette: Rückstand { $count }
+blocks-twice = dasselbe Geld, zweimal ausgegeben
+    .short = dasselbe Geld
 blocks-confirmations =
-    { $ship ->
+    { $confirmations ->
         [one] 1 Bestätigung
-       *[other] { $ship } Bestätigungen
+       *[other] { $confirmations } Bestätigungen
     }
-blocks-merchant-waits = Der Händler wartet
-    .note = auf { blocks-confirmations }, hat { $depth }
-blocks-merchant-shipped = Der Händler hat geliefert
-    .note = nach { blocks-confirmations }
-blocks-merchant-lost = Zahlung rückgängig: Der Händler verliert
-    .note = Er lieferte nach { blocks-confirmations }.
-blocks-tally =
-    .found = Mit Leistung und Glück fand der Angreifer { $count } von { $all } ({ $share })
-    .attacker = In der längsten öffentlichen Kette hat er { $count } von { $all } ({ $share })
-blocks-lost =
-    .attacker = Verwaist: { $own } seiner Blöcke, { $others } der anderen.
-    .ties = Gleichstände: { $won } von { $all } gewonnen.
-    .gain = Also wächst sein Anteil.
-    .loss = Also sinkt sein Anteil.
-    .secret = Mit seiner geheimen Kette bekommt er { $count } von { $all }.
-blocks-power = seine Rechenleistung: { $share }
+blocks-merchant-waits = Der Händler wartet auf { blocks-confirmations }, hat { $depth }
+    .short = Der Händler wartet: { $depth } von { $confirmations }
+blocks-merchant-shipped = Der Händler hat nach { blocks-confirmations } geliefert
+    .short = Der Händler hat geliefert
+blocks-merchant-lost = Zahlung nach { blocks-confirmations } rückgängig: Der Händler verliert
+    .short = Der Händler verliert
 
 details-type-hello = Ein Hello: öffnet eine Verbindung
 details-type-ping = Ein Ping: Bist du online?
@@ -359,31 +319,16 @@ details-type-block = Ein Block
 details-type-block_request = Eine Anfrage nach einem Block
 
 stage-merchant = Händler
-    .loss = verliert { $amount }
 stage-client = Client
-stage-final = endgültig
 stage-undelivered = verloren, ignoriert oder verpasst
     .short = verloren, verpasst
 stage-rejected = abgelehnt
 stage-payment = Zahlung { $letter }
     .forged = gefälschte Zahlung
     .signature = Signatur für { $letter }
-stage-partition = Netz geteilt
 stage-request = verbindet sich oder fragt
-stage-block = Block
-stage-behind = andere Kette als die meisten
 stage-pie = wie viele Zahlungen er hat
-stage-height = Länge seiner Kette
 stage-complete = alle Knoten sind mit allen verbunden
-stage-nodes =
-    { $count ->
-        [one] { $count } Knoten
-       *[other] { $count } Knoten
-    }
-stage-layout-blocks = Blöcke
-    .title = Der Blockbaum: Welche Kette ist die längste, und wer schürft wo?
-stage-layout-network = Netz
-    .title = Die Knoten und ihre Nachrichten
 stage-follow = Zeigen
     .all = alle Zahlungen
 
@@ -402,8 +347,7 @@ event-version =
         [none] einer Zahlung
        *[other] der Zahlung { $payment }
     }
-event-block = Block { $height } (Miner: { $miner })
-    .own = Block { $height }
+event-block = Block { $name }
     .unknown = einen Block
 event-payments =
     { $count ->
@@ -441,8 +385,8 @@ reason-chain =
         Andere Miner haben eine andere Kette, die { reason-blocks } hat und damit nicht länger
         ist.
     .relay = Er leitet Blöcke nur weiter. Seine Rechenleistung gehört seinem Pool.
-    .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $height }.
-    .picked = Er schürft noch auf Block { $height }, den er zu Beginn des Wartens wählte.
+    .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $name }.
+    .picked = Er schürft noch auf Block { $name }, den er zu Beginn des Wartens wählte.
 reason-blocks =
     { $height ->
         [one] 1 Block
@@ -516,11 +460,13 @@ story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die l�
            *[other] {"."}
         }
     .pool = Sie sind ein Pool, und { $node } schürft für alle.
-story-block = { CAPITALIZE($node) } schürfte Block { $height }.
-    .secret = Der Angreifer schürfte einen eigenen Block { $height } und hielt ihn geheim.
+story-block = { CAPITALIZE($node) } gewann Block { $name }.
+    .secret = Der Angreifer gewann Block { $name } und hielt ihn geheim.
 story-fork =
-    { CAPITALIZE($node) } schürfte noch einen Block { $height }, neben dem von { $rival }. Die
-    Kette gabelte sich.
+    { CAPITALIZE($node) } gewann Block { $name }{ $isUnaware ->
+        [true] , bevor er Block { $first } von { $rival } kannte.
+       *[false] {" "}neben Block { $first } von { $rival }.
+    } Die Kette gabelte sich.
 story-publication =
     Der Angreifer veröffentlichte seine geheime Kette bis Block { $secret }. Die öffentliche Kette
     endete mit Block { $open }.
@@ -535,7 +481,7 @@ story-switch =
         [tie] die gleich lange Kette des Angreifers
        *[longer] eine längere Kette
     } { $left ->
-        [one] 1 Block
+        [one] Block { $name }
        *[other] { $left } Blöcke
     } auf.
 story-payment =
@@ -543,7 +489,7 @@ story-payment =
         [only] die Zahlung
        *[other] Zahlung { $payment }
     }
-    .block = Block { $height } enthält { story-payment } an den Händler, { $merchant }.
+    .block = Block { $name } enthält { story-payment } an den Händler, { $merchant }.
     .shipped =
         Der Händler hatte in seiner Kette { $confirmations ->
             [one] 1 Bestätigung

@@ -132,12 +132,6 @@ stage-count =
     .payment = payment { $payment } at { stage-honest-nodes }
     .versions = versions of the payment at { stage-honest-nodes }
     .payments = all payments at { stage-honest-nodes }
-    .chains =
-        { $count ->
-            [one] last block of { $count } chain
-           *[other] last block of { $count } chains
-        }
-    .head = block { $height }: { stage-nodes }
 
 ## The table of payments
 
@@ -275,92 +269,50 @@ table-no-version = none
 
 ## The block tree. Texts inside a block have room for about ten letters.
 
-blocks-title = Block { $height }
 blocks-genesis = genesis
 blocks-stale = stale
-blocks-premined = head start
-blocks-by = miner { $name }
+blocks-by = by { $name }
 blocks-more = +{ $count }
-blocks-pays = pays the
-    .version = version { $letter }
-    .merchant = merchant
-    .attacker = attacker
-blocks-draw = Miner { $name } · { $percent }
-    .wins = won block { $height }
-blocks-next = next block
-    .chance = chance
-    .power = of power
-blocks-team =
-    .honest =
-        { $count ->
-            [one] Honest miner
-           *[other] Honest miners
-        }
-    .attacker =
-        { $count ->
-            [one] Attacker
-           *[other] Attackers
-        }
-    .any =
-        { $count ->
-            [one] Miner
-           *[other] Miners
-        }
+blocks-version = version { $letter }
+blocks-pool = pool
+blocks-builds = builds on
+    .share = { $percent } build on it
+blocks-payment = Payment { $name }:
+blocks-legend = The longest chain counts.
+    .win = has just won
+    .dice = more power, more dice
+    .dot = a miner, in the colour of its branch
+    .secret = secret
+    .merchant = pays the merchant
+    .attacker = pays the attacker
+    .confirmation = confirmation
+    .other = other message
+    .hidden = Messages are not drawn.
 blocks-miner =
     has { $share } of the computing power, mines on { $secret ->
-        [true] its secret block { $height }
-       *[false] block { $height }
+        [true] its secret block { $name }
+       *[false] block { $name }
     }
     .relay = gives its computing power to the pool, and only passes blocks on
-blocks-public = Public chain
-    .note = Everyone sees it. The longest chain counts.
-blocks-secret = Secret chain
-    .note = Only the attacker sees the dashed blocks.
-    .waits = Published if it is the longer one after the merchant has shipped.
 blocks-attacker = The attacker’s blocks
-    .note = It mines in secret, and publishes later.
-blocks-split =
-    { $count ->
-        [one] Network split: miner { $nodes } does not hear the others
-       *[other] Network split: miners { $nodes } do not hear the others
-    }
-    .over =
-        { $count ->
-            [one] Miner { $nodes } was cut off, and is connected again
-           *[other] Miners { $nodes } were cut off, and are connected again
-        }
+    .share = Attacker: { $count } of { $all } blocks in the public chain
 blocks-race =
-    .equal = Equal length
-    .ahead = Attacker leads by { $count }
-    .behind = Attacker trails by { $count }
-blocks-followers =
-    { $count ->
-        [one] A tie. Miner { $name } heard the attacker’s block first, and extends it.
-       *[other] A tie. { $count } honest miners heard the attacker’s block first, and extend it.
-    }
-blocks-twice = The same coin, spent twice
-    .note = The longer chain decides who has it.
+    .equal = Secret chain: as long as the public one
+    .ahead = Secret chain: leads by { $count }
+    .behind = Secret chain: trails by { $count }
+blocks-twice = the same coin, spent twice
+    .short = same coin
 blocks-confirmations =
-    { $ship ->
+    { $confirmations ->
         [one] 1 confirmation
-       *[other] { $ship } confirmations
+       *[other] { $confirmations } confirmations
     }
-blocks-merchant-waits = The merchant waits
-    .note = for { blocks-confirmations }, has { $depth }
-blocks-merchant-shipped = The merchant has shipped
-    .note = after { blocks-confirmations }
-blocks-merchant-lost = Payment reversed: the merchant loses
-    .note = It shipped after { blocks-confirmations }.
-blocks-tally =
-    .found = By power and luck, the attacker found { $count } of { $all } blocks ({ $share })
-    .attacker = In the longest public chain, it has { $count } of { $all } ({ $share })
-blocks-lost =
-    .attacker = Stale: { $own } of its blocks, { $others } of the others’.
-    .ties = Ties: it won { $won } of { $all }.
-    .gain = So its share grows.
-    .loss = So its share shrinks.
-    .secret = With its secret chain it gets { $count } of { $all }.
-blocks-power = its computing power: { $share }
+blocks-merchant-waits = The merchant waits for { blocks-confirmations }, has { $depth }
+    .short = The merchant waits: { $depth } of { $confirmations }
+blocks-merchant-shipped = The merchant has shipped after { blocks-confirmations }
+    .short = The merchant has shipped
+blocks-merchant-lost = Payment reversed after { blocks-confirmations }: the merchant loses
+    .short = The merchant loses
 
 ## Details
 
@@ -379,31 +331,16 @@ details-type-block_request = A request for a block
 ## The stage
 
 stage-merchant = merchant
-    .loss = loses { $amount }
 stage-client = client
-stage-final = final
 stage-undelivered = lost, ignored or missed
     .short = lost, missed
 stage-rejected = rejected
 stage-payment = payment { $letter }
     .forged = forged payment
     .signature = signature for { $letter }
-stage-partition = network split
 stage-request = connects or asks
-stage-block = block
-stage-behind = another chain than most
 stage-pie = how many payments it has
-stage-height = length of its chain
 stage-complete = all nodes are connected to all
-stage-nodes =
-    { $count ->
-        [one] { $count } node
-       *[other] { $count } nodes
-    }
-stage-layout-blocks = Blocks
-    .title = The block tree: which chain is the longest, and who mines where?
-stage-layout-network = Network
-    .title = The nodes and their messages
 stage-follow = Show
     .all = all payments
 
@@ -424,8 +361,7 @@ event-version =
         [none] a payment
        *[other] payment { $payment }
     }
-event-block = block { $height } of { $miner }
-    .own = block { $height }
+event-block = block { $name }
     .unknown = a block
 event-payments =
     { $count ->
@@ -460,8 +396,8 @@ reason-chain =
     .behind = Other miners have a chain of { reason-blocks }, which has not reached it in full.
     .fork = Other miners have another chain, of { reason-blocks }, which is not longer.
     .relay = It only passes blocks on. Its power belongs to its pool.
-    .own-branch = But it mines a branch of its own, on block { $height }.
-    .picked = It still mines on block { $height }, which it chose when it began to wait.
+    .own-branch = But it mines a branch of its own, on block { $name }.
+    .picked = It still mines on block { $name }, which it chose when it began to wait.
 reason-blocks =
     { $height ->
         [one] 1 block
@@ -547,11 +483,13 @@ story-lottery = Chance decides who mines the next block. The longest chain count
            *[other] {"."}
         }
     .pool = They are one pool, and { $node } mines for all.
-story-block = { CAPITALIZE($node) } mined block { $height }.
-    .secret = The attacker mined a block { $height } of its own, and kept it secret.
+story-block = { CAPITALIZE($node) } won block { $name }.
+    .secret = The attacker won block { $name }, and kept it secret.
 story-fork =
-    { CAPITALIZE($node) } mined another block { $height }, beside that of { $rival }. The chain
-    forked.
+    { CAPITALIZE($node) } won block { $name } { $isUnaware ->
+        [true] before it knew of
+       *[false] beside
+    } block { $first } of { $rival }. The chain forked.
 story-publication =
     The attacker published its secret chain up to block { $secret }. The public chain ended with
     block { $open }.
@@ -561,7 +499,7 @@ story-switch =
         [tie] the attacker’s equally long chain
        *[longer] a longer chain
     }, and gave up { $left ->
-        [one] 1 block.
+        [one] block { $name }.
        *[other] { $left } blocks.
     }
 story-payment =
@@ -569,7 +507,7 @@ story-payment =
         [only] the payment
        *[other] payment { $payment }
     }
-    .block = Block { $height } has { story-payment } to the merchant, { $merchant }.
+    .block = Block { $name } has { story-payment } to the merchant, { $merchant }.
     .shipped =
         The merchant’s chain had { $confirmations ->
             [one] 1 confirmation

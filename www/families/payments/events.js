@@ -19,7 +19,7 @@ const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
  * Here a value is a version of a payment.
  * @type {NonNullable<Family['event']>}
  */
-export function event(run, { kind, tick, node, message, about, letter, held }) {
+export function event(run, { kind, tick, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;
   const type = message === null ? '' : kindOf(trace, message);
@@ -37,7 +37,7 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
         payment: name,
         value: markedValue(header, version),
       }),
-      block: isBlock ? blockText(run, about, node) : null,
+      block: isBlock ? blockText(run, about) : null,
       count: message === null ? 0 : paymentsIn(trace, message).length,
       waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(waited),
       a: markedValue(header, 'a'),

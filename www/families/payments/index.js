@@ -1,14 +1,15 @@
 // The payments: gossip and the lottery.
 
 import { t } from '../../i18n/index.js';
-import { describeMiner, blocks } from './blocks/skin.js';
+import { describeMiner } from './blocks/miners.js';
+import { lottery } from './blocks/skin.js';
 import { controls } from './controls.js';
 import { details } from './details.js';
 import { event } from './events.js';
 import { manyRuns } from './many-runs.js';
 import { contentOf } from './network/nodes.js';
 import { network } from './network/skin.js';
-import { readersOf, showsBlockTree } from './readers.js';
+import { readersOf } from './readers.js';
 import { decideButtons, story } from './story.js';
 import * as table from './table/view.js';
 import * as toolbar from './toolbar.js';
@@ -35,7 +36,7 @@ export default {
   },
   manyRuns,
   controls,
-  skin: (scene) => (showsBlockTree(scene) ? blocks : network),
+  skin: (scene) => (readersOf(scene).chain ? lottery : network),
   describe(scene, node) {
     const [{ payments, chain, ledger }, { value }] = [readersOf(scene), contentOf(scene, node)];
     return [

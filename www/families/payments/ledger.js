@@ -23,7 +23,6 @@ import { tablesOf } from './tables.js';
  * @property {number} head the end of its chain; if unpaid, of its last chain with the payment
  * @property {boolean} unpaid goods were shipped, and their payment was reversed and is not
  *   back in the chain
- * @property {number} lost the value of these goods; an honest client's payments have none
  */
 /**
  * @typedef {Object} Ledger
@@ -31,7 +30,6 @@ import { tablesOf } from './tables.js';
  * @property {number} ship  the number of confirmations before it ships
  * @property {Sale[]} sales  by time
  * @property {(tick: number) => Entry[]} entries  every payment made up to the tick
- * @property {(tick: number) => number} lost      in total
  */
 
 /**
@@ -67,7 +65,6 @@ export function ledgerOf(trace, payments, chain) {
       shipped: past[0] ?? null,
       head: unpaid ? last.head : head,
       unpaid,
-      lost: unpaid ? (payment.versions[last.value]?.amount ?? 0) : 0,
     };
   };
   const entries = (/** @type {number} */ tick) =>
@@ -77,6 +74,5 @@ export function ledgerOf(trace, payments, chain) {
     ship,
     sales,
     entries,
-    lost: (tick) => entries(tick).reduce((sum, { lost }) => sum + lost, 0),
   };
 }

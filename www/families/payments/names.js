@@ -1,7 +1,6 @@
 // The names of payments, of their versions and of blocks, and their amounts.
 
 import { formatNumber, t } from '../../i18n/index.js';
-import { nodeNamesOf } from '../../ui/names.js';
 import { letterLabel } from '../../ui/values.js';
 import { VERSION } from './payments.js';
 import { readersOf } from './readers.js';
@@ -34,14 +33,13 @@ export const versionLabel = (value) => letterLabel(versionLetter(value));
 /**
  * @param {Run} run
  * @param {number | null} id
- * @param {number} [subject] a miner to leave out
  */
-export function blockText(run, id, subject) {
+export function blockText(run, id) {
   const { chain } = readersOf(run);
-  const block = chain?.blocks[chain.positionOf(id ?? -1) ?? -1];
-  if (!block) return t('event-block.unknown');
-  const args = { height: block.height, miner: nodeNamesOf(run.trace.header).name(block.miner) };
-  return t(block.miner === subject ? 'event-block.own' : 'event-block', args);
+  const position = chain?.positionOf(id ?? -1) ?? null;
+  return position === null
+    ? t('event-block.unknown')
+    : t('event-block', { name: chain?.nameOf(position) });
 }
 
 /** @param {number} amount */

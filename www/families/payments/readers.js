@@ -19,7 +19,7 @@ const read = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * `chain` is null if nobody mines, and `ledger` if there is no merchant.
+ * `chain` is null for gossip, and `ledger` if there is no merchant.
  * @param {{ trace: Trace }} run or a scene
  */
 export const readersOf = ({ trace }) => read(trace);
@@ -34,7 +34,3 @@ export function followedIn(scene) {
   const only = !chain && payments.list.length === 1 ? payments.list[0].id : -1;
   return payments.wave(Number(scene.options.follow)) ?? payments.wave(only);
 }
-
-/** @param {{ trace: Trace, options: StageOptions }} scene */
-export const showsBlockTree = (scene) =>
-  scene.options.layout !== 'network' && readersOf(scene).chain !== null;

@@ -136,7 +136,7 @@ export function reasonOf(run, tick, node, followed) {
   return sentences(
     isRelay(tick, node) && t('reason-chain.relay'),
     chainReason(run, chain, tick, node),
-    isElsewhere && t(id, { height: chain.heightOf(own) }),
+    isElsewhere && t(id, { name: chain.nameOf(own) }),
     paymentText(run, chain, tick, node, followed),
   );
 }

@@ -1,11 +1,10 @@
-// The toolbar over the stage: the choice of blocks or network, and the payment to follow.
+// The toolbar of the stage: the payment to follow.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { defineView, inputValue } from '../../ui/view.js';
-import { layoutChoice } from '../../views/stage/layout-choice.js';
 import { paymentName } from './names.js';
-import { readersOf, showsBlockTree } from './readers.js';
+import { readersOf } from './readers.js';
 
 /** @import { StageOptions } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -18,15 +17,15 @@ import { readersOf, showsBlockTree } from './readers.js';
  * @param {Choose} choose
  */
 function paymentMenu(run, { follow }, choose) {
-  const { payments, chain } = readersOf(run);
-  if (payments.list.length <= (chain ? 0 : 1)) return nothing;
+  const { payments } = readersOf(run);
+  if (payments.list.length <= 1) return nothing;
   const options = payments.list.map(
     (payment) => html`<option value=${payment.id} .selected=${String(payment.id) === follow}
       >${paymentName(payment)}</option>`,
   );
   const onChange = (/** @type {Event} */ event) =>
     choose({ follow: inputValue(event) || undefined });
-  return html`<label class="follow">${t('stage-follow')}
+  return html`<label class="stage-tools follow">${t('stage-follow')}
     <select class="field" data-follow @change=${onChange}>
       <option value="" .selected=${!follow}>${t('stage-follow.all')}</option>${options}
     </select></label>`;
@@ -41,8 +40,6 @@ export const mount = defineView(({ store }) => ({
     /** @type {Choose} */
     const choose = (change) =>
       store.dispatch({ type: 'stage', options: { ...options, ...change } });
-    const isTree = showsBlockTree({ ...run, options });
-    return html`<div class="stage-tools">${isTree ? nothing : paymentMenu(run, options, choose)}</div>
-      ${readersOf(run).chain ? layoutChoice(store, 'blocks', 'network') : nothing}`;
+    return paymentMenu(run, options, choose);
   },
 }));

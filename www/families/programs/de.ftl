@@ -17,21 +17,13 @@ stage-event =
     .request = Anfrage { $command }
     .fire_early = Timeout
     .restart = neu gestartet
-stage-command =
-    .open = Client, { $command }: offen
-    .committed = Client, { $command }: festgeschrieben
-    .lost = Client, { $command }: verloren
+stage-command = Client, { $fate }
+    .open = { $command }: offen
+    .committed = { $command }: festgeschrieben
+    .lost = { $command }: verloren
 stage-quorum = { $counted }, braucht { $quorum }
     .earlier = { $counted }, aber { $epoch }
 stage-proof = mit Beweis für { $value }
-stage-invitation = Wähle einen Knoten, um einzugreifen.
-stage-group = Partition: { $count } von { $n }
-    .named = Partition: { $nodes }
-stage-reaches =
-    { $count ->
-        [0] isoliert
-       *[other] in einer Partition mit { $nodes }
-    }
 stage-log =
     { $count ->
         [0] leeres Log

@@ -19,21 +19,13 @@ stage-event =
     .request = request { $command }
     .fire_early = timed out
     .restart = restarted
-stage-command =
-    .open = client’s { $command }: not committed
-    .committed = client’s { $command }: committed
-    .lost = client’s { $command }: lost
+stage-command = client’s { $fate }
+    .open = { $command }: not committed
+    .committed = { $command }: committed
+    .lost = { $command }: lost
 stage-quorum = { $counted }, needs { $quorum }
     .earlier = { $counted }, but { $epoch }
 stage-proof = with proof of { $value }
-stage-invitation = Select a node to act on it.
-stage-group = partition: { $count } of { $n }
-    .named = partition: { $nodes }
-stage-reaches =
-    { $count ->
-        [0] isolated
-       *[other] in a partition with { $nodes }
-    }
 stage-log =
     { $count ->
         [0] empty log

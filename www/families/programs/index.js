@@ -7,7 +7,7 @@ import { programReason } from '../../views/details/reason.js';
 import { dots } from '../../views/stage/dots/skin.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { formatOf } from './cards/content.js';
-import { layOut } from './cards/layout.js';
+import { CARDS_MAX } from './cards/layout.js';
 import { isReplicatedLog } from './cards/logs.js';
 import { cards, describeCard } from './cards/skin.js';
 import { controls } from './controls.js';
@@ -30,7 +30,7 @@ export default {
   },
   manyRuns,
   controls,
-  skin: (scene, size) => (layOut(scene, size) ? cards : dots),
+  skin: ({ trace }) => (trace.header.n <= CARDS_MAX ? cards : dots),
   describe: (scene, node) =>
     isClient(scene.trace.header, node)
       ? commandsOf(scene.run, node, scene.now).map((command) => commandText(command, scene.now))

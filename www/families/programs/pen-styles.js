@@ -11,8 +11,7 @@ addStyles({
   'card-role': { fill: 'ink', size: 12.5, anchor: 'middle' },
   'card-strong': { fill: 'value', weight: 700, anchor: 'middle' },
   'card-field': { fill: 'value', size: 12, weight: 700, anchor: 'end' },
-  'card-note': { fill: 'ink-2', size: 10, anchor: 'middle' },
-  'card-fault': { fill: 'violated', weight: 700, anchor: 'middle' },
+  'card-note': { fill: 'ink-2', size: 12, anchor: 'middle' },
   'plate-outline': { fill: 'surface', stroke: 'value', width: 1.6 },
   'entry-text': { fill: 'surface', weight: 700, anchor: 'middle' },
   event: { fill: 'accent' },
@@ -26,8 +25,5 @@ addStyles({
   'message-route': { stroke: 'value', width: 1.6 },
   'route-lost': { stroke: 'ink-2', width: 1.2, dash: [1, 5], opacity: 0.7 },
   'answer-yes': { stroke: 'held', width: 2.2 },
-  'partition-ground': { fill: 'paper' },
-  'partition-area': { fill: 'violated', opacity: 0.07 },
-  'partition-label': { fill: 'surface', stroke: 'violated', width: 1.3 },
   'sign-light': { stroke: 'surface', width: 2 },
 });

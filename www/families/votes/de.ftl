@@ -70,11 +70,10 @@ neighbours-fixed-point = Fixpunkt
     .note = Uneinig, und nichts ändert sich mehr.
 neighbours-cycle = Zyklus der Periode 2
     .note = Zwei Runden wiederholen sich ewig.
-neighbours-select = Wähle einen Knoten, um Wert oder Kanten zu ändern.
-neighbours-input = Knoten { $name } beginnt mit
-neighbours-edge = Kante ändern
-    .other = Kante von { $name } zu welchem Knoten? Klicke ihn an, oder nimm Pfeile und Enter.
-    .cancel = Abbrechen
+neighbours-input = beginnt mit
+pick-edges = Kanten…
+    .hint = Wähle die anderen Enden: Klick, oder Pfeile und Enter.
+    .done = Ändern
 
 field-shares = Anteil jedes Werts
     .short = Anteile
@@ -86,8 +85,7 @@ field-caption =
     .grid = jeder hört die neben sich
     .ring = der Ring wendet am Ende jeder Zeile
     .other = Nachbarn stehen nicht nebeneinander
-field-brush = Ziehen malt Anfangswerte:
-    .node = { CAPITALIZE($node) } bemalen
+field-brush = Ziehen malt
 
 story-enough =
     { $rule ->

@@ -71,11 +71,10 @@ neighbours-fixed-point = Fixed point
     .note = They disagree, and nobody changes.
 neighbours-cycle = Cycle of period 2
     .note = Two rounds repeat for ever.
-neighbours-select = Select a node to change its value or its edges.
-neighbours-input = Node { $name } starts with
-neighbours-edge = Change an edge
-    .other = Add or remove an edge from { $name }: click a node, or use arrows and Enter.
-    .cancel = Cancel
+neighbours-input = starts with
+pick-edges = Edges…
+    .hint = Pick the other ends: click, or arrows and Enter.
+    .done = Add or remove
 
 ## The field
 
@@ -93,8 +92,7 @@ field-caption =
     .grid = each hears those beside it
     .ring = the ring turns at the end of each row
     .other = neighbours do not stand beside each other
-field-brush = Drag to paint starting values:
-    .node = Paint { $node }
+field-brush = Drag to paint
 
 ## The story and events
 

@@ -2,15 +2,16 @@
 
 import { dots } from '../../views/stage/dots/skin.js';
 import { describeValues } from '../../views/stage/frame.js';
+import { actions } from './actions.js';
 import { controls } from './controls.js';
 import { details } from './details.js';
 import * as diagram from './diagram.js';
+import * as brush from './field/brush.js';
 import { hearingText } from './field/hearing.js';
 import { field } from './field/skin.js';
 import { hasRoundTable, isField } from './form.js';
 import { manyRuns } from './many-runs.js';
 import { describeTurn, neighbours } from './neighbours/skin.js';
-import * as tools from './neighbours/tools.js';
 import { event, story } from './story.js';
 import './pen-styles.js';
 
@@ -60,5 +61,6 @@ export default {
   event,
   details,
   diagram: () => diagram.mount,
-  toolbar: tools.mount,
+  toolbar: brush.mount,
+  actions,
 };

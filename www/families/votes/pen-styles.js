@@ -4,9 +4,10 @@ import { addStyles } from '../../draw/styles.js';
 
 addStyles({
   // the votes over time
-  'axis-end': { fill: 'ink-2', size: 11, anchor: 'end' },
-  'axis-end-strong': { fill: 'ink', size: 11, weight: 700, anchor: 'end' },
-  'cell-text-faulty': { fill: 'ink-2', size: 11, anchor: 'middle' },
+  'axis-end': { fill: 'ink-2', size: 12, anchor: 'end' },
+  'axis-end-strong': { fill: 'ink', size: 12, weight: 700, anchor: 'end' },
+  'cell-text-faulty': { fill: 'ink-2', size: 12, anchor: 'middle' },
+  'cell-turn': { fill: 'surface', size: 12 },
   'cell-faulty': { stroke: 'ink-2', width: 1 },
   'share-text': { fill: 'value', size: 12, weight: 700, anchor: 'start' },
   // what a node hears from its neighbours

@@ -4,7 +4,7 @@
 
 import { roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { wrapText } from '../../draw/text-layout.js';
+import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { valueName } from '../../trace/votes.js';
@@ -30,16 +30,16 @@ import { lastRound, nextTurn } from './turns.js';
 /** @typedef {{ node: number, round: number, box: Box }} Cell */
 
 /** The width of the column of counts, in px. */
-export const COUNTS = 84;
+export const COUNTS = 90;
 /** The width of the note beside the table, and its height under the table, in px. */
 export const NOTE = { width: 190, height: 32 };
 /**
  * The room for the labels of the rows, in px.
  * @param {number} rounds
  */
-export const labelWidth = (rounds) => (rounds < 100 ? 68 : 92);
+export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
 /** From this width on, a cell has room for the turn of its node. */
-const TURNS_FROM = 30;
+const TURNS_FROM = 36;
 const LATER_OPACITY = 0.25;
 
 /**
@@ -66,9 +66,9 @@ export function layOutTable(scene, { width, height }) {
   const aside = hasCoins(scene) ? COUNTS : NOTE.width;
   const beside = whole - labelWidth(0) - aside >= least * n ? wanted : null;
   const free = Math.max(2 * n, whole - label - (beside ? aside : 14));
-  const cell = { width: Math.min(42, free / n), height: height >= 480 ? 25 : 18 };
+  const cell = { width: free / n, height: height >= 480 ? 22 : 18 };
   const note = beside === 'note' ? 8 : NOTE.height + 4;
-  const most = Math.floor(((isBeside ? height - 36 : 0.35 * height) - note) / cell.height) - 1;
+  const most = Math.floor(((isBeside ? height - 36 : 0.3 * height) - note) / cell.height) - 1;
   const rows = Math.max(3, Math.min(7, most));
   const high = (rows + 1) * cell.height + note;
   const left = width - whole + label + (free - cell.width * n) / 2;
@@ -220,7 +220,7 @@ function drawCounts(pen, scene, round, x, y) {
   const room = done.length < 100 ? 2 : 1;
   counts.slice(0, room).forEach(({ letter, count }, i) => {
     const text = `${count}×${valueStyle(letter).letter}`;
-    pen.text(text, x + (i * (COUNTS - 12)) / 2, y, `share-text.${letter}`, { size: 11 });
+    pen.text(text, x + (i * (COUNTS - 12)) / 2, y, `share-text.${letter}`);
   });
 }
 
@@ -239,7 +239,7 @@ function drawTurns(pen, { run }, cells) {
   if (new Set(ticks).size < ticks.length) return;
   for (const { node, round, box } of cells) {
     const turn = ticks.filter((tick) => tick <= ticks[node]).length;
-    if (round > 0) pen.text(`${turn}.`, box.x + 7, box.y + 10, 'disc-letter', { size: 9 });
+    if (round > 0) pen.text(`${turn}.`, box.x + 1, box.y + 11, 'cell-turn');
   }
 }
 
@@ -252,7 +252,7 @@ function drawTurns(pen, { run }, cells) {
  */
 function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   const names = nodes.map((node) => nodeName(scene.names, node));
-  const widest = Math.max(...names.map((name) => textWidth(name, 11)));
+  const widest = Math.max(...names.map((name) => textWidth(name, TEXT_MIN)));
   const stride = Math.ceil((widest + 5) / cell.width);
   pen.text(t('neighbours-node'), left - 6, top - 5, 'axis-end');
   nodes.forEach((node, column) => {
@@ -272,7 +272,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
  */
 function drawKey(pen, _, { rows, cell, left, top, width }) {
   const x = Math.max(6, left - 56);
-  wrapText(t('votes-key'), width - x - 4, 11.5, ' · ')
+  wrapText(t('votes-key'), width - x - 4, TEXT_MIN, ' · ')
     .slice(0, 2)
     .forEach((line, i) => pen.text(line, x, top + rows * cell.height + 14 * (i + 1), 'note'));
 }

@@ -14,40 +14,39 @@ fault-label =
     .literal = Wert in Python
 fault-in-transit = Nachrichten unterwegs
     .more = und { $count } weitere
-fault-over = Hier endet der Lauf. Gehe für weitere Änderungen in der Zeit zurück.
 fault-dropped =
     Mit dieser Änderung { $count ->
         [one] entfällt ein späterer Eintrag
        *[other] entfallen { $count } spätere Einträge
     } des Fehlerplans. Du kannst sie rückgängig machen.
-fault-intro = Die Änderung beginnt am gezeigten Zeitpunkt. Frühere Ereignisse ändern sich nicht.
 fault-timeouts = Einen Timer jetzt ablaufen lassen
 fault-title = Diesen Lauf ändern
-fault-no-value = Diese Nachricht hat keinen Wert, den du ändern könntest.
-fault-go-to-sending = Zum Zeitpunkt, an dem sie gesendet wurde
-fault-not-in-transit = Zu diesem Zeitpunkt ist sie nicht unterwegs.
 fault-remove = Rückgängig
 fault-list = Eingriffe in diesen Lauf
+fault-deselect = Auswahl aufheben
+pick-split = Abtrennen…
+    .hint = { CAPITALIZE($nodes) }. Weitere: Klick, oder Pfeile und Enter.
+    .done = Abtrennen
 fault-action =
     .crash = Ausfall
     .restart = Neustart
     .timeout = Timeout
-    .isolate = Isolieren
     .heal = Heilen
     .request = Anfrage
+    .drop = Verlieren
+    .duplicate = Duplizieren
 fault-help =
-    .crash = Jetzt ausfallen lassen
+    .crash = Bis zu einem Neustart anhalten
     .restart = Jetzt neu starten
-    .isolate = Von allen anderen trennen
     .heal = Alle Verbindungen wiederherstellen
     .timeout = Nächsten Timer auslösen
     .request = Einen neuen Befehl eines Clients senden
+    .drop = Sie kommt nie an
+    .duplicate = Sie kommt zweimal an
 fault-add =
     .request = Senden
     .cut = Beenden
-    .drop = Diese Nachricht verlieren
     .delay = Verzögern
-    .duplicate = Duplizieren
     .alter = Ändern
 fault-make-now =
     .faulty = Jetzt fehlerhaft machen
@@ -66,7 +65,11 @@ fault-edited =
     .restore = { CAPITALIZE($node) } wird ehrlich
     .crash = { CAPITALIZE($node) } fällt aus
     .restart = { CAPITALIZE($node) } startet neu
-    .isolate = { CAPITALIZE($node) } wird von allen anderen getrennt
+    .isolate =
+        { CAPITALIZE($nodes) } { $count ->
+            [one] wird
+           *[other] werden
+        } von allen anderen getrennt
     .heal = Alle Verbindungen funktionieren wieder
     .timeout = Ein Timer { INFLECT($node, "von") } läuft ab
     .request = { CAPITALIZE($node) } erhält eine Anfrage
@@ -76,14 +79,13 @@ fault-edited =
             [one] { CAPITALIZE($node) } beginnt
            *[other] { $count } bemalte Knoten beginnen
         } mit { $value }
-    .link = Neue Kante zwischen { INFLECT($node, "dem") } und { INFLECT($peer, "dem") }
-    .unlink = Keine Kante zwischen { INFLECT($node, "dem") } und { INFLECT($peer, "dem") }
     .drop = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } verloren
     .duplicate = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } dupliziert
     .delay = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } um { $ms } ms verzögert
     .alter = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } sagt { $value }
     .say = Neue Nachrichten { INFLECT($node, "von") }
     .remove = Ein Eingriff rückgängig gemacht
+    .edges = Kanten { INFLECT($node, "von") } geändert: { $nodes }
 fault-subject =
     .order = Der Befehl
     .said = Was { $node } gesagt hat

@@ -9,6 +9,7 @@ control-step =
     .less = { $label }: eins weniger
     .more = { $label }: eins mehr
 control-range = Von { $least } bis { $most }. Mehr geht unter „Alle Einstellungen“.
+control-clamped = { $label }: { $got } geht hier nicht, also gilt { $used }. { control-range }
 control-removed = Diese Änderung hat { $what } entfernt. Du kannst sie rückgängig machen.
     .inputs = die Werte am Anfang
     .power = die Leistung der einzelnen Miner

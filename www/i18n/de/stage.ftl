@@ -11,6 +11,11 @@ stage-node =
             [one] { $count } wartet auf seinen Boten
            *[other] { $count } warten auf seinen Boten
         }
+    .group =
+        { $count ->
+            [one] isoliert
+           *[other] in einer Partition: { $nodes }
+        }
 
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
@@ -26,6 +31,8 @@ stage-lie = eine Lüge: nicht das, was der Knoten sagen müsste
 stage-missing = eine fehlende Nachricht
     .short = fehlt
 stage-cut = Verbindung getrennt
+stage-group = Partition: Eine Gruppe hört nur sich
+    .short = Partition
 stage-signatures = Signaturen
 stage-forged = gefälscht
 

@@ -10,8 +10,6 @@ narration-unreadable =
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.
 narration-progress = { $sent } von { details-all-messages } gesendet
     .open = { details-all-messages } gesendet
-narration-button =
-    .play = Diesen Lauf abspielen
 narration-long = Das kann einige Sekunden dauern und viel Speicher brauchen.
 
 story-participants = Es gibt { $n } Knoten.

@@ -16,7 +16,8 @@ verdict-violated = { CAPITALIZE($property) } ist verletzt
     .property_error = Eine Eigenschaft hat einen Fehler
 verdict-many =
     .held = { $count } Eigenschaften gelten
-    .open = { $count } Eigenschaften sind offen
+    .open = { $count } Eigenschaften
+    .violated = { $label } +{ $count }
 verdict-here =
     { $verdict ->
         [violated] Hier gilt das nicht.

@@ -22,6 +22,7 @@ view-events = Alle Ereignisse
 ## Around the views.
 
 panel-tabs = Ansichten des Laufs
+panel-enlarge = Vergrößern
 panel-no-run = Es gibt keinen Lauf, den die Seite zeigen kann.
 panel-load-failed = Diese Ansicht konnte nicht geladen werden. Lade die Seite neu.
 

@@ -16,40 +16,39 @@ fault-label =
     .literal = Value in Python
 fault-in-transit = Messages on their way
     .more = and { $count } more
-fault-over = The run ends here. Go back in time for more changes.
 fault-dropped =
     { $count ->
         [one] One later entry of the schedule is
        *[other] { $count } later entries of the schedule are
     } gone with this change. You can undo it.
-fault-intro = The change begins at the moment shown. Earlier events do not change.
 fault-timeouts = Let a timer expire now
 fault-title = Change this run
-fault-no-value = This message has no value that you could change.
-fault-go-to-sending = Go to the moment when it was sent
-fault-not-in-transit = It is not on its way at this moment.
 fault-remove = Undo
 fault-list = Changes in this run
+fault-deselect = Clear the selection
+pick-split = Split off…
+    .hint = { CAPITALIZE($nodes) }. Pick more: click, or arrows and Enter.
+    .done = Split off
 fault-action =
     .crash = Crash
     .restart = Restart
     .timeout = Time out
-    .isolate = Isolate
     .heal = Heal
     .request = Request
+    .drop = Lose it
+    .duplicate = Duplicate it
 fault-help =
-    .crash = Let it crash now
+    .crash = Stop it until it is restarted
     .restart = Restart it now
-    .isolate = Separate it from all others
     .heal = Restore all connections
     .timeout = Fire its next timer
     .request = Let a client send it a new command
+    .drop = It never arrives
+    .duplicate = It arrives twice
 fault-add =
     .request = Send
     .cut = End
-    .drop = Lose this message
     .delay = Delay
-    .duplicate = Duplicate it
     .alter = Alter
 fault-make-now =
     .faulty = Make it faulty now
@@ -68,7 +67,11 @@ fault-edited =
     .restore = { CAPITALIZE($node) } becomes honest
     .crash = { CAPITALIZE($node) } crashes
     .restart = { CAPITALIZE($node) } restarts
-    .isolate = { CAPITALIZE($node) } is separated from all others
+    .isolate =
+        { CAPITALIZE($nodes) } { $count ->
+            [one] is
+           *[other] are
+        } separated from all others
     .heal = All connections work again
     .timeout = A timer of { $node } fires
     .request = { CAPITALIZE($node) } gets a request
@@ -78,14 +81,13 @@ fault-edited =
             [one] { CAPITALIZE($node) } starts
            *[other] { $count } painted nodes start
         } with { $value }
-    .link = New edge between { $node } and { $peer }
-    .unlink = No edge between { $node } and { $peer }
     .drop = Message from { $node } to { $peer } lost
     .duplicate = Message from { $node } to { $peer } duplicated
     .delay = Message from { $node } to { $peer } delayed by { $ms } ms
     .alter = Message from { $node } to { $peer } says { $value }
     .say = New messages of { $node }
     .remove = One change undone
+    .edges = Edges changed between { $node } and { $nodes }
 fault-subject =
     .order = The order
     .said = What { $node } said

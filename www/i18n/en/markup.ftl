@@ -4,6 +4,7 @@ markup-title = Bivouac: Byzantine generals, step by step
 markup-skip = Skip to the timeline
 markup-controls = Settings of the run
 markup-run = The run
+markup-actions = Actions
 markup-panel = Details
 markup-lesson = Lesson
 markup-needs = Bivouac needs JavaScript, WebAssembly and web workers to compute its runs.

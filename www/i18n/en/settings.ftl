@@ -9,6 +9,7 @@ control-step =
     .less = { $label }: one fewer
     .more = { $label }: one more
 control-range = From { $least } to { $most }. All settings allows more.
+control-clamped = { $label }: { $got } is out of range, so it is { $used }. { control-range }
 control-removed = This change removed { $what }. You can undo it.
     .inputs = the values at the start
     .power = the power of each miner

@@ -7,6 +7,11 @@ stage-node =
     .holds = holds { $value }
     .empty = holds no value yet
     .queued = { $count } waiting for its messenger
+    .group =
+        { $count ->
+            [one] isolated
+           *[other] in a partition: { $nodes }
+        }
 
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
@@ -22,6 +27,8 @@ stage-lie = a lie: not what the node should say
 stage-missing = a missing message
     .short = missing
 stage-cut = connection cut
+stage-group = partition: a group hears only itself
+    .short = partition
 stage-signatures = signatures
 stage-forged = forged
 

@@ -10,8 +10,6 @@ narration-unreadable =
 narration-question = The run is ready. Answer the question to see it.
 narration-progress = { $sent } of { details-all-messages } sent
     .open = { details-all-messages } sent
-narration-button =
-    .play = Play this run
 narration-long = This may take some seconds and much memory.
 
 ## The entries of a story. $counts is a list such as “A ×3 · B ×2”, and $nodes is node-list.

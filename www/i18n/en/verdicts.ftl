@@ -18,7 +18,8 @@ verdict-violated = { CAPITALIZE($property) } is violated
     .property_error = A property has an error
 verdict-many =
     .held = { $count } properties hold
-    .open = { $count } properties are open
+    .open = { $count } properties
+    .violated = { $label } +{ $count }
 verdict-here =
     { $verdict ->
         [held] Here this is true.

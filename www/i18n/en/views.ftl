@@ -22,6 +22,7 @@ view-events = All events
 ## Around the views.
 
 panel-tabs = Views of the run
+panel-enlarge = Enlarge
 panel-no-run = There is no run to show.
 panel-load-failed = This view could not be loaded. Reload the page to try again.
 

@@ -43,14 +43,14 @@ export function createHistoryCommands(store, client, openRun) {
      * lesson it starts to play, because small screens have no timeline there.
      * @param {EditedRun} edited
      */
-    async openEdited({ text, edit, dropped = 0 }) {
-      const { history, opened, now, playing, lesson } = store.state();
-      const scenario = atTick(withoutStaleLabels(history, text), now);
+    async openEdited({ text, edit, dropped = 0, plays = false }) {
+      const { history, opened, playing, lesson } = store.state();
+      const scenario = atTick(withoutStaleLabels(history, text), edit.tick);
       // If the worker is broken, the run says so.
       const preview = await client.parse(scenario, true).catch(() => null);
       if (store.state().opened !== opened) return;
       const error = preview?.errors.find(({ code }) => code !== 'E_COST');
-      const play = playing || lesson !== null;
+      const play = plays || playing || lesson !== null;
       const message = t('fault-dropped', { count: dropped });
       const notice = dropped > 0 && !lesson ? { code: 'REMOVED', key: null, message } : null;
       if (error) store.dispatch(showNotice(error.code, errorText(error)));

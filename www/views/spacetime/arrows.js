@@ -1,9 +1,10 @@
 // The messages in the space-time diagram. Each is an arrow in the colour of its value. Lies are
 // dashed, lost messages end in a cross, and withheld ones are dotted.
 
-import { cross, glyph } from '../../draw/figures.js';
+import { drawArrow } from '../../draw/arrow.js';
+import { glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { boxAround, overlap } from '../../draw/text-layout.js';
+import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { isClient } from '../../trace/clients.js';
@@ -32,7 +33,7 @@ const WITHHELD_MAX = 200;
 const LABELS_MAX = 24;
 /** Equal labels of kinds are at least this far apart in time, in px. */
 const REPEAT_MIN = 90;
-const OPACITY = { future: 0.22, unrelated: 0.4, failed: 0.45 };
+const OPACITY = { future: 0.22, unrelated: 0.4, failed: 0.6 };
 const WIDTH = { thin: 0.7, usual: 1, lie: 1.6, highlighted: 2.2 };
 /** The share of its way at which a message is crossed out: one that is lost, one that has reached a
  * node which does not take it, and one that was withheld. */
@@ -169,7 +170,7 @@ function contentOf({ run, trace }, id) {
  * @param {number[]} ids
  * @param {Box[]} tallies an arrow ends at the edge of the one that it points at
  */
-export function drawArrows(pen, scene, layout, ids, tallies) {
+export function drawMessages(pen, scene, layout, ids, tallies) {
   const { from, to, departed, arrived } = scene.trace.messages;
   const isEmphasized = (/** @type {number} */ id) => scene.index.isLie(id) || isNear(scene, id);
   const width =
@@ -186,7 +187,7 @@ export function drawArrows(pen, scene, layout, ids, tallies) {
     const shift = hues.get(ends) === hue ? 0 : TWIN_GAP * layout.scale;
     const group = { ...pointAt(layout, 0, shift), opacity: opacityOf(scene, id) };
     pen.group({ ...group, data: { message: id } }, () =>
-      drawArrow(pen, scene, layout, { id, width, tallies }),
+      drawMessage(pen, scene, layout, { id, width, tallies }),
     );
   }
 }
@@ -223,7 +224,7 @@ function pastShare({ now }, layout, { start, end }) {
  * @param {SpacetimeLayout} layout
  * @param {{ id: number, width: number, tallies: Box[] }} arrow
  */
-function drawArrow(pen, scene, layout, { id, width, tallies }) {
+function drawMessage(pen, scene, layout, { id, width, tallies }) {
   const { departed, arrived } = scene.trace.messages;
   const line = lineOf(scene, layout, id);
   const { value, hue } = contentOf(scene, id);
@@ -235,22 +236,23 @@ function drawArrow(pen, scene, layout, { id, width, tallies }) {
   const past = hasArrived ? 1 : pastShare(scene, layout, line);
   const isInFlight = departed[id] <= scene.now && past < whole;
   const end = pointOn(line, scene.isOnStage ? clamp(past, 0, whole) : whole);
-  const head = (/** @type {Point} */ { x, y }) =>
-    glyph(pen, valueStyle(value ?? 'u').shape, x, y, r).paint(`dot.${hue}`);
+  const { shape } = valueStyle(value ?? 'u');
 
   if (isSelected(scene, id)) segment(pen, line.start, end).paint('relay-path', { width: 7 });
   const isLie = scene.index.isLie(id);
   const isHighlighted = isSelected(scene, id) || scene.told?.has(id);
   const least = isHighlighted ? WIDTH.highlighted : isLie ? WIDTH.lie * layout.scale : 0;
+  const hasTip = !(isInFlight && scene.isOnStage) && !isUnfinished(scene.trace, id);
+  const tip = failure ? 'lost' : shape;
   pen.group({ opacity: failure && !isInFlight && !isHighlighted ? OPACITY.failed : 1 }, () =>
-    segment(pen, line.start, end).paint(`${isLie ? 'ride-lie' : 'ride'}.${hue}`, {
+    drawArrow(pen, { from: line.start, to: end }, `${isLie ? 'ride-lie' : 'ride'}.${hue}`, {
       width: Math.max(width, least),
+      tip: hasTip ? tip : null,
+      r,
     }),
   );
-  if (isInFlight && past > 0) head(pointOn(line, past));
-  if ((isInFlight && scene.isOnStage) || isUnfinished(scene.trace, id)) return;
-  if (failure) pen.group(end, () => cross(pen, 4 * layout.scale).paint('cut'));
-  else head(end);
+  const { x, y } = pointOn(line, past);
+  if (isInFlight && past > 0) glyph(pen, shape, x, y, r).paint(`dot.${hue}`);
 }
 
 /**
@@ -299,13 +301,12 @@ export function drawLabels(pen, scene, layout, ids) {
     const middle = pointOn(line, drawn / 2);
     if (!overlap(area, boxAround(middle, 1)) && !isSelected(scene, id)) continue;
     const text = labelOf(scene, id, isSelected(scene, id));
-    const half = textWidth(text, 11.5, 600) / 2 + 4;
+    const half = textWidth(text, TEXT_MIN, 600) / 2 + 4;
     const x = clamp(middle.x, area.x + half + 2, layout.size.width - half - 2);
     const y = clamp(middle.y, area.y + 12, area.y + area.height - 8);
     const box = boxAround({ x, y: y - 1 }, half, 8);
     const repeats = taken.some((one) => one.text === text && Math.abs(one.y - box.y) < REPEAT_MIN);
-    if (taken.some((one) => overlap(one, box)) || (repeats && around.includes(id))) continue;
-    taken.push({ ...box, text });
+    if ((repeats && around.includes(id)) || !placeLabel([{ ...box, text }], taken)) continue;
     pen.rect(box.x, box.y, box.width, box.height).paint('label-plate');
     pen.text(text, x, y + 3.5, scene.index.isLie(id) ? 'label-lie' : 'label-strong');
   }

@@ -1,9 +1,10 @@
 // Draws the space-time diagram: a lifeline for each node, a band for each phase or round, and an
 // arrow for each message. It also finds what is at a point of it.
 
+import { distanceTo } from '../../draw/arrow.js';
 import { cross, crown, mask } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { boxAround, fitted, overlap, wrapText } from '../../draw/text-layout.js';
+import { boxAround, fitted, placeLabel, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
 import { isClient } from '../../trace/clients.js';
 import { valueName } from '../../trace/votes.js';
@@ -11,13 +12,12 @@ import { clamp } from '../../trace/clamp.js';
 import { timeText } from '../../ui/names.js';
 import {
   countIn,
-  drawArrows,
+  drawMessages,
   drawLabels,
   drawWithheld,
   LANE_MIN,
   lineOf,
   messagesIn,
-  pointOn,
   segment,
 } from './arrows.js';
 import { drawHistory } from './history.js';
@@ -28,16 +28,15 @@ import { focused, formatOf, lastDrawn } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Target } from '../../store/state.js' */
-/** @import { Line } from './arrows.js' */
 /** @import { SpacetimeLayout, Span } from './layout.js' */
 /** @import { Phase } from './phases.js' */
 /** @import { SpacetimeScene } from './scene.js' */
 
 const BANDS_MAX = 400;
 /** The size of the name of a phase at scale 1. */
-const NAME_SIZE = 11.5;
+const NAME_SIZE = TEXT_MIN;
 /** The radius of a node at scale 1. A smaller node than `least` is only a number. */
-const NODE = { most: 14, least: 7, gap: 8 };
+const NODE = { most: 14, least: 8, gap: 8 };
 /** The width of the highlight of a lifeline, and the least distance of the numbers of nodes. */
 const LANE_MARK = 26;
 /** How far beside an arrow the pointer may be, in px. */
@@ -57,7 +56,7 @@ export function drawSpacetime(pen, scene, layout) {
   drawBands(pen, scene, layout);
   drawLifelines(pen, scene, layout);
   drawPlayhead(pen, scene, layout);
-  drawArrows(pen, scene, layout, shown, tallyBoxes);
+  drawMessages(pen, scene, layout, shown, tallyBoxes);
   if (layout.lane >= LANE_MIN) {
     drawWithheld(pen, scene, layout);
     drawMarks(pen, scene, layout);
@@ -112,9 +111,8 @@ function drawBands(pen, scene, layout) {
   /** @type {Box[]} */
   const taken = [];
   for (const band of bands.filter(isVisible)) {
-    const box = nameBoxes(band, layout).find((one) => !taken.some((other) => overlap(one, other)));
+    const box = placeLabel(nameBoxes(band, layout), taken);
     if (!box) continue;
-    taken.push(box);
     const size = layout.scale * NAME_SIZE;
     const text = fitted(band.name, box.width, size, 600);
     pen.text(text, box.x + box.width / 2, box.y + size, 'band-text', { size });
@@ -264,9 +262,9 @@ function drawNode(pen, scene, layout, node) {
   const value = isByzantine ? null : valueName(trace.header, index.decision(now, node) ?? held);
   if (focused(scene, 'node').includes(node))
     pen.ellipse(0, 0, r + 5).paint('selected', { width: 2 });
-  const size = Math.min(13 * layout.scale, r);
+  const size = clamp(r, TEXT_MIN, 13 * layout.scale);
   if (isClient(trace.header, node)) {
-    pen.text(t('spacetime-client'), 0, -0.2 * size, 'count', { size: 0.8 * size });
+    pen.text(t('spacetime-client'), 0, -0.2 * size, 'count');
     pen.text(String(node), 0, 0.9 * size, 'node-text', { size });
     return;
   }
@@ -324,24 +322,11 @@ export function hitTest(scene, layout, point) {
   /** @type {Target | null} */
   let found = null;
   for (const id of messagesIn(scene, layout) ?? []) {
-    const distance = distanceTo(lineOf(scene, layout, id), point);
+    const { start, end } = lineOf(scene, layout, id);
+    const distance = distanceTo({ from: start, to: end }, point);
     if (distance >= least) continue;
     least = distance;
     found = { kind: 'message', id };
   }
   return found;
-}
-
-/**
- * @param {Line} line
- * @param {Point} point
- * @returns {number}
- */
-function distanceTo(line, { x, y }) {
-  const { start, end } = line;
-  const dx = end.x - start.x;
-  const dy = end.y - start.y;
-  const share = ((x - start.x) * dx + (y - start.y) * dy) / (dx * dx + dy * dy || 1);
-  const nearest = pointOn(line, clamp(share, 0, 1));
-  return Math.hypot(nearest.x - x, nearest.y - y);
 }

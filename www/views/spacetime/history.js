@@ -13,7 +13,7 @@ import { lastDrawn } from './scene.js';
 /** @import { SpacetimeScene } from './scene.js' */
 
 /** The size of the text, and the height of one of its lines, at scale 1. */
-const TEXT = { size: 11, line: 13 };
+const TEXT = { size: 12, line: 13 };
 /** The greatest thickness of a bar at scale 1. Where time runs downward, it must hold the text. */
 const THICKNESS = { sideways: 20, downward: 84 };
 /** The share of its lane that a bar may fill. */

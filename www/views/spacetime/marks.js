@@ -3,7 +3,7 @@
 
 import { glyph, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { boxAround, overlap } from '../../draw/text-layout.js';
+import { boxAround, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../draw/values.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
@@ -22,8 +22,8 @@ import { formatOf, lastDrawn } from './scene.js';
 const STEP_RADIUS = 11;
 const FUTURE_OPACITY = 0.3;
 /** The measures of a tally and of a caption at scale 1. */
-const TALLY = { size: 11, height: 18, padding: 5 };
-const CAPTION = { size: 10.5, height: 12, gap: 10 };
+const TALLY = { size: TEXT_MIN, height: 18, padding: 5 };
+const CAPTION = { size: TEXT_MIN, height: 13, gap: 10 };
 /** Narrower lanes have no room for notes. */
 const NOTE_LANE_MIN = 36;
 
@@ -71,7 +71,7 @@ function drawMark(pen, kind, value, r) {
   else if (kind === 'decide') {
     pen.rect(-r, -r, 2 * r, 2 * r).paint(`decided.${value}`);
     const { text, size } = fittedValue(value, 2 * r, r * 1.4);
-    pen.text(text, 0, r * 0.5, 'flag-text', { size });
+    if (2 * r >= size) pen.text(text, 0, 0.36 * size, 'flag-text', { size });
   } else glyph(pen, valueStyle(value).shape, 0, 0, r).paint(`dot.${value}`);
 }
 
@@ -102,15 +102,16 @@ export function placeNotes({ run, now }, layout) {
   const captions = [];
   const hasRoom = layout.lane >= NOTE_LANE_MIN && layout.steps.length === 0;
   if (!spacetime || !hasRoom) return { tallies, captions };
-  const isFree = (/** @type {Box} */ box) =>
-    ![...tallies, ...captions].some((other) => overlap(other.box, box));
+  /** @type {Box[]} */
+  const taken = [];
   for (let node = 0; node < run.trace.header.n; node++) {
     const notes = spacetime.notesOf(run, node, layout.from, Math.min(now, layout.until));
     for (const { tick, tally, captions: lines } of notes.toReversed()) {
       const at = pointAt(layout, layout.along(tick), layout.across(node));
       const tallyBox = tally && tallyBoxAt(at, tally.text, layout);
-      if (tallyBox && isFree(tallyBox)) tallies.push({ ...tally, box: tallyBox, node });
-      const box = lines.length > 0 && captionBoxesAt(at, lines, layout).find(isFree);
+      if (tallyBox && placeLabel([tallyBox], taken))
+        tallies.push({ ...tally, box: tallyBox, node });
+      const box = lines.length > 0 && placeLabel(captionBoxesAt(at, lines, layout), taken);
       if (box) captions.push({ lines, box, node });
     }
   }

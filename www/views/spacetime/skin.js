@@ -7,7 +7,7 @@ import { idFor, has, t, tFor } from '../../i18n/index.js';
 import { historyOf } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
-import { entry, legendHeight, NARROW } from '../stage/legend.js';
+import { entry } from '../stage/legend.js';
 import { straightRoute } from '../stage/route.js';
 import { failureOf, messagesIn } from './arrows.js';
 import { drawSpacetime, hitTest, nodePoint, nodeRadius, undrawnText } from './draw.js';
@@ -29,13 +29,11 @@ const FLIGHT_MIN = { length: 36, share: 1 / 14 };
 const SAMPLE = 200;
 /** The share of the window that lies before the playhead while the window moves. */
 const PLAYHEAD_AT = 0.85;
-/** A stage that is lower has no room for the legend. */
-const LEGEND_FROM = 200;
 
 /** @type {Skin<ReturnType<typeof layOut>>} */
 export const spacetime = {
   detailed: false,
-  showsFaults: true,
+  showsCrashes: true,
   layOut,
   drawBackground: (pen, frame) => drawSpacetime(pen, onStage(frame), windowOf(frame)),
   // The background is the whole picture. The stage adds no figures and no labels.
@@ -70,14 +68,13 @@ function usualFlight(run) {
  * @param {Size} size
  */
 function layOut({ run }, size) {
-  const rows = size.height < LEGEND_FROM ? 0 : size.width < NARROW ? 2 : 1;
   const longerSide = Math.max(size.width, size.height);
   const flight = Math.max(FLIGHT_MIN.length, FLIGHT_MIN.share * longerSide);
   const request = {
     by: /** @type {const} */ ('events'),
     zoom: Math.log2(flight / usualFlight(run) / STEP.events(longerSide)),
     scrolled: 0,
-    foot: legendHeight(rows) + 4,
+    foot: 0,
   };
   const start = layOutSpacetime(run, size, request);
   const nodes = Array.from({ length: run.trace.header.n }, (_, node) => nodePoint(start, node));
@@ -90,7 +87,6 @@ function layOut({ run }, size) {
       straightRoute(nodes[from], nodes[to], r, nodes[from]),
     nodesOnly: true,
     figuresMax: 0,
-    legend: rows > 0 ? { rows, captionY: size.height - request.foot } : null,
     request,
     start,
   };
@@ -130,7 +126,7 @@ function legend(frame) {
    * @param {boolean} isReached
    */
   const tally = (count, isReached) => (/** @type {Pen} */ pen) =>
-    drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround({ x: 0, y: 0 }, 11, 8));
+    drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround({ x: 0, y: 0 }, 11, 9));
   const epochSymbol = (/** @type {Pen} */ pen) => pen.text('… 1', 0, 4, 'label-strong');
   const bar = (/** @type {'answered' | 'violated'} */ state) => (/** @type {Pen} */ pen) =>
     drawBar(pen, boxAround({ x: 0, y: 0 }, 12, 6), state);
@@ -141,7 +137,7 @@ function legend(frame) {
       symbol('spacetime-violating', bar('violated'), 26),
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
-    losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('cut')),
+    losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('undelivered')),
     crashes && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
     lies && symbol('stage-lie', line('ride-lie.u'), 26),
     withheld && symbol('stage-missing', line('silence'), 26),

@@ -3,12 +3,12 @@
 
 import { cross } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { nodeNamesOf } from '../../ui/names.js';
+import { nodeNamesOf, nodesText } from '../../ui/names.js';
 import { wordOf } from '../../ui/values.js';
 import { spacetime } from '../spacetime/skin.js';
 import { drawLabels } from './labels.js';
-import { drawLegend } from './legend.js';
-import { drawLinks } from './links.js';
+import { drawCuts, drawLinks, drawRelayPath } from './links.js';
+import { drawGroupMarks, drawGroupTints, groupsOf } from './partition.js';
 import { drawDots, locateMessages } from './messages.js';
 import { faultOf, isCrashed } from './scene.js';
 
@@ -27,7 +27,7 @@ const REACH = { message: 9, node: 20 };
  * @returns {Arrangement}
  */
 export function layOut(scene, size) {
-  const skin = scene.isSpacetime ? spacetime : scene.run.family.skin(scene, size);
+  const skin = scene.isSpacetime ? spacetime : scene.run.family.skin(scene);
   return { skin, layout: skin.layOut(scene, size) };
 }
 
@@ -50,12 +50,18 @@ export const frameOf = (scene, { skin, layout }) => ({
 export function drawFrame(pen, frame) {
   const { skin, layout } = frame;
   skin.drawBackground(pen, frame);
-  if (!layout.nodesOnly) (skin.drawLinks ?? drawLinks)(pen, frame);
+  drawGroupTints(pen, frame);
+  if (!layout.nodesOnly) {
+    drawCuts(pen, frame);
+    drawRelayPath(pen, frame);
+    (skin.drawLinks ?? drawLinks)(pen, frame);
+  }
   drawFollowed(pen, frame);
   // Dots would hide small nodes, and large nodes would hide dots.
   if (!skin.detailed) (skin.drawDots ?? drawDots)(pen, frame);
   skin.drawNodes(pen, frame);
-  if (!skin.showsFaults) drawCrashes(pen, frame);
+  if (!skin.showsCrashes) drawCrashes(pen, frame);
+  drawGroupMarks(pen, frame);
   if (skin.detailed) drawDots(pen, frame);
   for (const message of frame.messages) {
     const { id, box } = message;
@@ -64,7 +70,6 @@ export function drawFrame(pen, frame) {
   }
   skin.drawForeground(pen, frame);
   drawLabels(pen, frame);
-  drawLegend(pen, frame);
 }
 
 /**
@@ -149,12 +154,14 @@ export function describeNode(scene, id) {
   const { header } = scene.trace;
   const fault = faultOf(scene, id);
   const { count } = scene.index.waiting(scene.now, id);
+  const group = groupsOf(scene).find((ids) => ids.includes(id));
   return [
     capitalize(nodeNamesOf(header).name(id)),
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
     ...scene.run.family.describe(scene, id),
     count > 0 && t('stage-node.queued', { count }),
+    group && t('stage-node.group', { count: group.length, nodes: nodesText(header, group) }),
   ]
     .filter(Boolean)
     .join(', ');

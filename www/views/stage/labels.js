@@ -2,18 +2,18 @@
 // something is shortened or left out. While the run plays, only highlighted messages have labels.
 
 import { textWidth } from '../../draw/pen.js';
-import { boxAround, overlap } from '../../draw/text-layout.js';
+import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { messageLabel } from '../../draw/values.js';
 import { has, t, tFor } from '../../i18n/index.js';
 import { nodeName } from '../../ui/names.js';
 
-/** @import { Box, Pen, Size } from '../../draw/pen.js' */
+/** @import { Pen } from '../../draw/pen.js' */
 /** @import { Frame } from './scene.js' */
 
-const SIZE = 11.5;
+const HEIGHT = 16;
 const LABELS_MAX = 40;
 /** How far from its message a label may be, in px. */
-const GAPS = [1, 8];
+const GAPS = [2, 9];
 
 /**
  * @param {Pen} pen
@@ -23,17 +23,16 @@ export function drawLabels(pen, frame) {
   const { layout, skin, messages } = frame;
   const labels = labelsOf(frame);
   if (labels.length === 0) return;
-  const taken = [...skin.obstacles(layout), ...messages.flatMap(({ box }) => box ?? [])];
+  const taken = [...skin.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
   for (const { texts, style, anchor, required } of labels) {
-    const options = texts.flatMap((text) =>
-      boxesBeside(anchor, textWidth(text, SIZE, 700), layout.size).map((box) => ({ text, box })),
-    );
-    const free = options.find(({ box }) => !taken.some((other) => overlap(box, other)));
-    const chosen = required && free?.text !== texts[0] ? options[0] : free;
-    if (!chosen) continue;
-    const { text, box } = chosen;
-    taken.push(box);
-    pen.text(text, box.x + box.width / 2, box.y + SIZE, style);
+    const candidates = (required ? texts.slice(0, 1) : texts).flatMap((text) => {
+      const size = { width: textWidth(text, TEXT_MIN, 700), height: HEIGHT };
+      return boxesBeside(anchor, size, layout.size, GAPS).map((box) => ({ ...box, text }));
+    });
+    const label =
+      placeLabel(candidates, taken, layout.size) ??
+      (required && placeLabel(candidates, [], layout.size));
+    if (label) pen.text(label.text, label.x + label.width / 2, label.y + TEXT_MIN, style);
   }
 }
 
@@ -102,30 +101,4 @@ function faultTexts({ trace, index }, id, isLie) {
   const values = { held: messageLabel(trace, id, held[id]), value: messageLabel(trace, id) };
   const args = { ...values, round: round[id] };
   return ['stage-lie-label', 'stage-lie-label.short'].map((text) => tFor(trace.header, text, args));
-}
-
-/**
- * The boxes below, above and beside an anchor that are inside the picture, the best first.
- * @param {Box} anchor
- * @param {number} width
- * @param {Size} size
- * @returns {Box[]}
- */
-function boxesBeside(anchor, width, size) {
-  const height = SIZE + 4;
-  const center = Math.max(
-    3,
-    Math.min(anchor.x + (anchor.width - width) / 2, size.width - width - 3),
-  );
-  const bottom = anchor.y + anchor.height;
-  return GAPS.flatMap((gap) => {
-    const sides = [anchor.x + anchor.width + gap + 2, anchor.x - width - gap - 2];
-    const rows = [bottom + gap, anchor.y - height - gap];
-    return [
-      ...rows.map((y) => ({ x: center, y, width, height })),
-      ...[bottom - height, ...rows].flatMap((y) => sides.map((x) => ({ x, y, width, height }))),
-    ];
-  }).filter(
-    ({ x, y }) => x > 2 && x + width < size.width - 2 && y > 2 && y + height < size.height - 2,
-  );
 }

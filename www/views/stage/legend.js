@@ -1,13 +1,14 @@
-// The legend along the lower edge of the stage, and a caption that says what is not drawn one by
-// one. Both explain only what occurs in the run.
+// The legend of a picture. That of the stage explains only what occurs in the run, and has captions
+// that say what is not drawn one by one.
 
 import { cross } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { wrapText } from '../../draw/text-layout.js';
+import { TEXT_MIN } from '../../draw/text-layout.js';
 import { has, t, tFor } from '../../i18n/index.js';
 import { withoutClients } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
+import { drawGroupMark, groupsOf } from './partition.js';
 import { crossbar } from './route.js';
 import { sum } from './scene.js';
 
@@ -18,7 +19,7 @@ import { sum } from './scene.js';
 /**
  * @typedef {object} Entry
  * @property {string} text
- * @property {(pen: Pen) => void} draw its symbol, around the origin
+ * @property {(pen: Pen) => void} [draw] its symbol, around the origin; a caption has none
  * @property {string} [short] replaces the text where space is short
  * @property {number} [width] of the symbol
  * @property {boolean} [isFault] the text is red
@@ -27,11 +28,12 @@ import { sum } from './scene.js';
 
 /** A stage is narrow below this width. */
 export const NARROW = 640;
-export const LEGEND_HEIGHT = 30;
+/** The height of two rows. */
+export const LEGEND_HEIGHT = 40;
 export const MARGIN = 18;
-const GAP = 18;
+const GAP = 14;
 const SYMBOL = 20;
-const ROW = 19;
+const ROW = 18;
 
 /**
  * @param {string} text
@@ -41,50 +43,49 @@ const ROW = 19;
  */
 export const entry = (text, draw, more) => ({ text, draw, ...more });
 
-/** @param {number} rows */
-export const legendHeight = (rows) => rows && 6 + ROW * rows;
+/** @param {Entry} entry */
+const indentOf = ({ draw, width = SYMBOL }) => (draw ? width + 6 : 0);
 
 /** @param {Entry[]} entries */
 const widthOf = (entries) =>
-  sum(entries.map(({ text, width = SYMBOL }) => width + 6 + textWidth(text, 12) + GAP)) - GAP;
+  sum(entries.map((one) => indentOf(one) + textWidth(one.text, TEXT_MIN) + GAP)) - GAP;
 
 /**
- * @param {Pen} pen
  * @param {Frame} frame
+ * @returns {Entry[]}
  */
-export function drawLegend(pen, frame) {
-  const { size, legend } = frame.layout;
-  if (!legend) return;
+export function legendOf(frame) {
   const own = frame.skin.legend(frame);
-  const available = size.width - 2 * MARGIN;
-  const captions = [...(own.isWhole ? [] : captionsOf(frame)), ...own.captions].filter(Boolean);
-  const [caption] = wrapText(captions.join(' · '), available + 12, 12, ' · ');
-  const beside = available - (caption ? textWidth(caption, 12) + 24 : 0);
-  const all = [...own.entries, ...faultEntries(frame)].flatMap((one) => one || []);
-  const needed = all.filter(({ optional }) => !optional);
-  const rows =
-    rowsOf([all, needed], legend.rows ?? 1, beside) ?? shorten(needed, legend.rows ?? 1, available);
-  const baseline = size.height - 10;
-  rows.forEach((row, i) => drawRow(pen, row, size, baseline - ROW * (rows.length - 1 - i)));
-  const isBeside = size.width >= NARROW && widthOf(rows[rows.length - 1]) <= beside;
-  if (caption) pen.text(caption, MARGIN, isBeside ? baseline : legend.captionY, 'caption');
+  const captions = [...own.captions, ...(own.isWhole ? [] : captionsOf(frame))];
+  const partition =
+    groupsOf(frame).length > 0 &&
+    entry(t('stage-group'), (pen) => drawGroupMark(pen, 1), { short: t('stage-group.short') });
+  return [
+    partition,
+    ...own.entries,
+    ...faultEntries(frame),
+    ...captions.map((text) => text && { text }),
+  ].flatMap((one) => one || []);
 }
 
 /**
+ * Draws as many entries as fit.
  * @param {Pen} pen
  * @param {Entry[]} entries
  * @param {Size} size
- * @param {number} baseline
  */
-function drawRow(pen, entries, size, baseline) {
-  const width = widthOf(entries);
-  const left = size.width < NARROW ? (size.width - width) / 2 : size.width - MARGIN - width;
-  const box = { x: left - 4, y: baseline - 18, width: width + 2 * MARGIN, height: 28 };
-  pen.cached(`legend ${entries.map(({ text }) => text).join(' ')}`, box, (pen) => {
-    entries.forEach(({ text, draw, width = SYMBOL, isFault }, i) => {
-      const x = left + widthOf(entries.slice(0, i)) + GAP;
-      pen.group({ x: x + width / 2, y: baseline - 4 }, () => draw(pen));
-      pen.text(text, x + width + 6, baseline, isFault ? 'legend-lie' : 'legend');
+export function drawLegend(pen, entries, { width, height }) {
+  const most = Math.floor(height / ROW);
+  const needed = entries.filter(({ optional }) => !optional);
+  const rows = rowsOf([entries, needed], most, width) ?? shorten(needed, most, width);
+  rows.forEach((row, i) => {
+    const y = height / 2 + ROW * (i - (rows.length - 1) / 2);
+    row.forEach((one, position) => {
+      const { text, draw, width = SYMBOL, isFault } = one;
+      const x = widthOf(row.slice(0, position)) + GAP;
+      if (draw) pen.group({ x: x + width / 2, y }, () => draw(pen));
+      const style = isFault ? 'legend-lie' : 'legend';
+      pen.text(text, x + indentOf(one), y + 4, draw ? style : 'caption');
     });
   });
 }
@@ -105,7 +106,9 @@ function rowsOf(lists, most, width) {
     }
     return rows;
   };
-  return lists.map(wrap).find((rows) => rows.length <= most);
+  return lists
+    .map(wrap)
+    .find((rows) => rows.length <= most && rows.every((row) => widthOf(row) <= width));
 }
 
 /**
@@ -120,7 +123,7 @@ function shorten(entries, most, width) {
   const widestFirst = short.slice(1).sort((a, b) => widthOf([b]) - widthOf([a]));
   for (const one of widestFirst)
     if (!rowsOf([short], most, width)) short.splice(short.indexOf(one), 1);
-  return rowsOf([short], most, width) ?? [short];
+  return rowsOf([short], most, width) ?? [];
 }
 
 /** @param {Frame} frame */
@@ -168,9 +171,9 @@ function faultEntries({ run, index, trace, skin, layout, now }) {
   const hasLines = !layout.nodesOnly;
   return [
     crashes &&
-      !skin.showsFaults &&
+      !skin.showsCrashes &&
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
-    hasLines && index.faults.partitioned(now) && !skin.showsFaults && fault('stage-cut', cut),
+    hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
     hasLines && lies && fault('stage-lie', (pen) => line(pen).paint('lie')),
     hasLines && withheld && fault('stage-missing', (pen) => line(pen).paint('silence')),
   ];

@@ -2,8 +2,9 @@
 // message.
 
 import { groupBy } from '../../trace/binary-search.js';
-import { FAINT_MAX } from './messages.js';
-import { along, arrowhead, crossbar } from './route.js';
+import { FAINT_MAX, reachOf } from './messages.js';
+import { along, drawArrow } from '../../draw/arrow.js';
+import { crossbar } from './route.js';
 import { highlightOf } from './scene.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -14,7 +15,6 @@ import { highlightOf } from './scene.js';
 export const LINKS_MAX = 1500;
 /** So many links may be dark without hiding the messages. */
 export const DARK_MAX = 60;
-const BARS_MAX = 150;
 const LIES_MAX = 60;
 const ARROWS_MAX = 24;
 
@@ -25,7 +25,6 @@ const ARROWS_MAX = 24;
  */
 export function drawLinks(pen, frame, styleOf = linkStyle) {
   drawTopology(pen, frame, styleOf);
-  drawRelayPath(pen, frame);
   drawRoutes(pen, frame);
   for (const { route } of frame.withheld) along(pen, route).paint('silence');
 }
@@ -36,24 +35,26 @@ export function drawLinks(pen, frame, styleOf = linkStyle) {
  * @param {typeof linkStyle} styleOf
  */
 function drawTopology(pen, frame, styleOf) {
-  const { nodes, route } = frame.layout;
+  const { nodes } = frame.layout;
   const { edges } = frame.trace.header;
   const shown = edges.length > LINKS_MAX ? edges.filter((edge) => isRelated(frame, edge)) : edges;
-  const styles = groupBy(shown, (edge) =>
-    frame.index.faults.isCut(frame.now, ...edge) ? 'link-cut' : styleOf(frame, edge),
-  );
-  for (const [style, links] of styles) {
-    if (style === 'link-cut') continue;
+  const whole = shown.filter((edge) => !frame.index.faults.isCut(frame.now, ...edge));
+  for (const [style, links] of groupBy(whole, (edge) => styleOf(frame, edge))) {
     for (const [a, b] of links) pen.move(nodes[a].x, nodes[a].y).line(nodes[b].x, nodes[b].y);
     pen.paint(style);
   }
-  const listed = edges.length > 0 && edges.length <= LINKS_MAX;
-  const cut = listed ? styles.get('link-cut') : frame.index.faults.cutLinks(frame.now);
-  if (!cut?.length) return;
-  for (const link of cut) along(pen, route(...link));
-  pen.paint('link-cut');
-  for (const link of cut.slice(0, BARS_MAX)) crossbar(pen, route(...link).at(0.5));
-  pen.paint('cut-bar');
+}
+
+/**
+ * Draws the links that are cut one by one. Between the groups of a partition there is no line.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
+export function drawCuts(pen, { index, now, layout: { route } }) {
+  for (const link of index.faults.cutLinks(now)) {
+    along(pen, route(...link)).paint('link-cut');
+    crossbar(pen, route(...link).at(0.5)).paint('cut-bar');
+  }
 }
 
 /**
@@ -82,11 +83,8 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
   const target = hover?.kind === 'message' ? hover : selection;
   if (target?.kind !== 'message' || target.id >= trace.messages.length) return;
   const stops = [...index.path(target.id), trace.messages.to[target.id]];
-  for (let i = 1; i < stops.length; i++) {
-    const route = layout.route(stops[i - 1], stops[i]);
-    along(pen, route).paint('relay-path');
-    arrowhead(pen, route).paint('arrow-accent');
-  }
+  for (let i = 1; i < stops.length; i++)
+    drawArrow(pen, layout.route(stops[i - 1], stops[i]), 'relay-path');
 }
 
 /**
@@ -94,10 +92,13 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
  * @param {Pen} pen
  * @param {Frame} frame
  */
-function drawRoutes(pen, { messages, skin, form, paused }) {
+function drawRoutes(pen, frame) {
+  const { messages, skin, form, paused } = frame;
   const all = skin.detailed && form === 'figures';
   const shown = messages.filter(
-    (one) => all || one.isLie || one.isRelated || one.content === 'other',
+    (one) =>
+      (all || one.isLie || one.isRelated || one.content === 'other') &&
+      reachOf(frame, one.id) === 1,
   );
   const fewLies = shown.filter(({ isLie }) => isLie).length <= LIES_MAX;
   const fewRelated = shown.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;
@@ -112,8 +113,7 @@ function drawRoutes(pen, { messages, skin, form, paused }) {
     if (style === null) continue;
     const hasArrows = !style.endsWith('faint') && (all ? paused : style !== 'route');
     for (const route of new Set(alike.map((message) => message.route))) {
-      along(pen, route).paint(style);
-      if (hasArrows) arrowhead(pen, route).paint(alike[0].isLie ? 'arrow-lie' : 'arrow');
+      drawArrow(pen, route, style, { tip: hasArrows ? 'head' : null });
     }
   }
 }

@@ -2,7 +2,7 @@
 // the skin, thousands are dots, and still more are only counted.
 
 import { glyph } from '../../draw/figures.js';
-import { boxAround, overlap } from '../../draw/text-layout.js';
+import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { valueName } from '../../trace/votes.js';
@@ -37,6 +37,8 @@ import { highlightOf, isMessageShown } from './scene.js';
  */
 
 const DOTS_MAX = 20_000;
+/** A message that is sent over a cut link stops after this share of its route. */
+const CUT_AT = 0.35;
 const WITHHELD_MAX = 120;
 /** With more messages in flight, the faint ones are specks without a route. */
 export const FAINT_MAX = 600;
@@ -68,7 +70,7 @@ export function locateMessages(scene, layout, skin) {
     return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
   }
   const shareOf = (/** @type {number} */ id) =>
-    skin.shareOf?.(scene, layout, id) ?? progress(scene, id);
+    skin.shareOf?.(scene, layout, id) ?? Math.min(progress(scene, id), reachOf(scene, id));
   const messages = inFlight.map((id) => locate(scene, layout, skin, id, shareOf(id)));
   const prominent = messages.filter(({ content }) => content !== 'other');
   const form = formFor(prominent.length, layout);
@@ -87,6 +89,17 @@ export function locateMessages(scene, layout, skin) {
 export function progress({ trace, now }, id) {
   const { departed, arrived } = trace.messages;
   return (now - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+}
+
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {number} the share of its route that a message travels
+ */
+export function reachOf({ trace: { header, messages }, index }, id) {
+  const { outcome, departed, from, to } = messages;
+  const isLost = header.outcomes[outcome[id]] === 'lost';
+  return isLost && index.faults.isCut(departed[id], from[id], to[id]) ? CUT_AT : 1;
 }
 
 /** @param {Scene} scene */
@@ -149,9 +162,8 @@ function assignBoxes(scene, layout, skin, messages) {
     moveToLane(scene, message, isBox);
     const box = skin.messageBox(scene, layout, message);
     const mayCover = skin.detailed || message.isHighlighted;
-    if (!mayCover && taken.some((other) => overlap(box, other))) continue;
-    taken.push(box);
-    message.box = box;
+    if (mayCover) taken.push(box);
+    if (mayCover || placeLabel([box], taken)) message.box = box;
   }
 }
 

@@ -33,27 +33,6 @@ export function cacheRoutes(nodes, create) {
 }
 
 /**
- * Adds a route to the pen's path.
- * @param {Pen} pen
- * @param {Route} route
- */
-export const along = (pen, { from, bend, to }) =>
-  pen.move(from.x, from.y).bend(bend.x, bend.y, to.x, to.y);
-
-/**
- * Adds an arrowhead at the end of a route.
- * @param {Pen} pen
- * @param {Route} route
- */
-export function arrowhead(pen, route) {
-  const { x, y, angle } = route.at(1);
-  pen.move(x, y);
-  for (const side of [angle + 0.36, angle - 0.36])
-    pen.line(x - 9 * Math.cos(side), y - 9 * Math.sin(side));
-  return pen.close();
-}
-
-/**
  * Adds a short line across a route.
  * @param {Pen} pen
  * @param {Point & {angle: number}} at
@@ -102,10 +81,11 @@ function beginning(camp, next, clearance, name) {
  * @param {Point} to
  * @param {number} r  of a node
  * @param {Point} center
+ * @param {number} [offset] to the right, in px
  * @returns {Route}
  */
-export function straightRoute(from, to, r, center) {
-  const [clearance, offset] = [r + 6, Math.min(4, r / 3)];
+export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) {
+  const clearance = r + 6;
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length === 0) return loop(from, center, clearance);
   const [x, y] = [(offset * (from.y - to.y)) / length, (offset * (to.x - from.x)) / length];

@@ -2,7 +2,7 @@
 // shown. A skin, which the run's family chooses, decides where the nodes are, and what a node and a
 // message look like.
 
-import { followedNode, invitesActions, isFiltered, stepShows } from '../../store/lesson-state.js';
+import { followedNode, isFiltered, stepShows } from '../../store/lesson-state.js';
 import { namesIn } from '../../ui/names.js';
 import { shownEntry } from '../story/shown.js';
 
@@ -24,8 +24,6 @@ import { shownEntry } from '../story/shown.js';
  * @property {(from: number, to: number) => Route} route
  * @property {boolean} nodesOnly there is no space for links and messages
  * @property {number} figuresMax more messages than this are drawn as dots
- * @property {{captionY: number, rows?: number} | null} legend null if there is no space for one.
- *   The caption moves to `captionY` if it does not fit beside the entries.
  */
 /**
  * All that one picture is drawn from.
@@ -39,14 +37,14 @@ import { shownEntry } from '../story/shown.js';
  *   Otherwise a figure that would cover something becomes a dot, and only selected routes are
  *   drawn.
  * @property {(scene: Scene, size: Size) => L} layOut
- * @property {(layout: L) => Box[]} obstacles what labels must not cover
+ * @property {(frame: Frame<L>) => Box[]} obstacles what labels must not cover
  * @property {(scene: Scene, layout: L) => Box[]} [reserved] what figures must not cover, besides
  *   nodes
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
  * @property {(scene: Scene, id: number) => boolean} [isShown] replaces `isMessageShown`
- * @property {boolean} [showsFaults] it draws crashes and partitions itself
+ * @property {boolean} [showsCrashes] it draws crashes itself
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] replaces the usual links and routes
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] replaces the usual dots
  * @property {(scene: Scene, layout: L, id: number) => number} [shareOf] how far a message is on its
@@ -80,7 +78,7 @@ function showsSpacetime({ trace, family }, { lesson, stage }) {
  * @param {State} state
  */
 export function sceneOf(run, state) {
-  const { now, selection, hover } = state;
+  const { now, selection, hover, picked } = state;
   const entry = shownEntry(state, run);
   return {
     run,
@@ -89,6 +87,7 @@ export function sceneOf(run, state) {
     now,
     selection,
     hover,
+    picked,
     names: namesIn(run.trace.header),
     paused: !state.playing,
     options: state.stage,
@@ -99,7 +98,6 @@ export function sceneOf(run, state) {
     /** The tick of that entry of the story. The picture must not be older. */
     remarkedAt: entry?.tick ?? 0,
     hasIds: stepShows(state, 'ids'),
-    invitesActions: invitesActions(state) && stepShows(state, 'actions'),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,
   };
@@ -118,8 +116,10 @@ export const isMessageShown = (scene, id) =>
  * @param {number} id
  * @returns {'selected' | 'hovered' | null} also the name of a style
  */
-export function highlightOf({ selection, hover, remarked }, kind, id) {
-  if (selection?.kind === kind && selection.id === id) return 'selected';
+export function highlightOf({ selection, hover, remarked, picked }, kind, id) {
+  if (kind === 'node' && picked?.includes(id)) return 'selected';
+  // While the reader picks nodes, the selection is only the cursor of the keyboard.
+  if (selection?.kind === kind && selection.id === id) return picked ? 'hovered' : 'selected';
   const isHovered = hover?.kind === kind && hover.id === id;
   return isHovered || (kind === 'node' && id === remarked) ? 'hovered' : null;
 }

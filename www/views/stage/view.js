@@ -7,6 +7,7 @@ import { t, tFor } from '../../i18n/index.js';
 import { stepShows } from '../../store/lesson-state.js';
 import { defineView, paintCanvas, switchView, trackHover } from '../../ui/view.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
+import { drawLegend, LEGEND_HEIGHT, legendOf, MARGIN } from './legend.js';
 import { sceneOf } from './scene.js';
 
 /** @import { Size } from '../../draw/pen.js' */
@@ -23,19 +24,34 @@ const OPTIONS_MAX = 256;
 export const mount = defineView((host) => {
   const { el, store, query } = host;
   const layoutOf = layoutCache();
+  // The keyboard reaches the actions directly after the nodes.
+  const foot = query('.stage-foot');
   /**
    * The picture on the canvas.
    * @type {Frame | null}
    */
   let frame = null;
 
+  /** What the legend on the page was painted from. */
+  let legendKey = '';
+
+  /** @param {boolean} isForced the theme may have changed */
+  function paintLegend(isForced) {
+    const entries = frame ? legendOf(frame) : [];
+    const canvas = /** @type {HTMLCanvasElement} */ (query('.legend'));
+    const size = sizeOf(canvas);
+    const key = [size.width, ...entries.map(({ text }) => text)].join('\n');
+    if (key === legendKey && !isForced) return;
+    legendKey = key;
+    paintCanvas(canvas, { size, draw: (pen) => drawLegend(pen, entries, size) });
+  }
+
   function repaint() {
     const canvas = /** @type {HTMLCanvasElement} */ (query('.stage-canvas'));
     const scene = currentScene(store);
     frame = null;
     if (scene) {
-      const [width, height] = [canvas.clientWidth || 1, canvas.clientHeight || 1];
-      frame = frameOf(scene, layoutOf(scene, { width, height }));
+      frame = frameOf(scene, layoutOf(scene, sizeOf(canvas)));
       paintCanvas(canvas, pictureOf(frame));
     } else canvas.width = 0;
     // Browser tests and benchmarks compare this with the trace.
@@ -51,13 +67,18 @@ export const mount = defineView((host) => {
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => listBox(store, targetAt, columns),
+    render: () => html`${listBox(store, targetAt, columns)}${foot}`,
     // A responsive view is rendered again before its first frame, once its size is known.
-    updated(_, previous) {
-      if (previous) repaint();
+    updated(state, previous) {
+      if (!previous) return;
+      repaint();
+      paintLegend(state.now === previous.now);
     },
   };
 });
+
+/** @param {HTMLElement} el */
+const sizeOf = (el) => ({ width: el.clientWidth || 1, height: el.clientHeight || 1 });
 
 /** @param {Pick<Store, 'run' | 'state'>} store */
 function currentScene(store) {
@@ -92,8 +113,17 @@ function listBox(store, targetAt, columns) {
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
   const select = (target) => store.dispatch({ type: 'select', target, isOnStage: true });
+  /** @param {State['selection']} target */
+  function choose(target) {
+    if (!store.state().picked) select(target);
+    else if (target?.kind === 'node') store.dispatch({ type: 'pick', node: target.id });
+  }
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
+    if (store.state().picked && ['Enter', ' '].includes(event.key)) {
+      event.preventDefault();
+      return choose(store.state().selection);
+    }
     const next = selectionAfter(event.key, n, store.state().selection, columns());
     if (next === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
@@ -107,7 +137,7 @@ function listBox(store, targetAt, columns) {
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     aria-label=${scene ? tFor(scene.trace.header, 'stage-label.keys') : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
-    @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>
+    @click=${(/** @type {MouseEvent} */ event) => choose(targetAt(event))} @keydown=${onKey}>
     ${guard([n, active, description], options)}
   </canvas>`;
 }
@@ -134,19 +164,29 @@ export function selectionAfter(key, n, selection, columns = 1) {
 const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFrame(pen, frame) });
 
 /**
- * The stage for an export.
+ * The stage with its legend, for an export.
  * @param {Pick<Store, 'run' | 'state'>} store
  * @param {Size} size
  * @returns {Picture | null}
  */
 export function picture(store, size) {
   const current = currentScene(store);
-  const scene = current && { ...current, hover: null, paused: true };
-  return scene && pictureOf(frameOf(scene, layOut(scene, size)));
+  if (!current) return null;
+  const scene = { ...current, hover: null, paused: true };
+  const height = size.height - LEGEND_HEIGHT;
+  const frame = frameOf(scene, layOut(scene, { ...size, height }));
+  const legend = { width: size.width - 2 * MARGIN, height: LEGEND_HEIGHT };
+  return {
+    size,
+    draw(pen) {
+      drawFrame(pen, frame);
+      pen.group({ x: MARGIN, y: height }, () => drawLegend(pen, legendOf(frame), legend));
+    },
+  };
 }
 
 /**
- * The toolbar over the stage is the family's.
+ * The toolbar beside the legend is the family's.
  * @type {import('../../store/family.js').FamilyView}
  */
 export const toolbar = switchView((state, store) =>

@@ -76,13 +76,20 @@ export const entryIndex = (store) =>
   currentEntry(store.state(), storyOf(store.state(), store.run()));
 
 /** @type {import('../../store/family.js').FamilyView} */
-export const mount = defineView(({ el, store }) => {
+export const mount = defineView(({ el, store }, { commands }) => {
   const soFar = entriesSoFar();
   return {
-    reads: [(state) => storyOf(state, store.run()), () => entryIndex(store)],
-    render() {
-      if (!store.run()) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+    reads: [
+      'stage',
+      'description',
+      (state) => storyOf(state, store.run()),
+      () => entryIndex(store),
+    ],
+    render(state) {
+      const run = store.run();
+      if (!run) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
       return html`${storyList(store, soFar(store))}
+        ${state.now >= state.ticks ? run.family.next?.(run, state, commands) : nothing}
         <button class="plain link story-events" id="view-events"
           @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>`;
     },

@@ -1,33 +1,30 @@
-// The sentence above the stage, which screen readers get too, with a button for what to do next.
-// It is the latest entry of the story. While there is no run, the sentence says why.
+// The sentence above the stage, which screen readers get too. It is the latest entry of the story,
+// as far as that fits. While there is no run, the sentence says why.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { current } from '../../store/history.js';
-import { plainText } from '../../ui/values.js';
+import { coloredText, plainText } from '../../ui/values.js';
 import { messageCount, refusalOf } from '../../ui/cost.js';
 import { eventText, sentences } from '../../ui/events.js';
 import { editText } from '../../ui/fault-menus.js';
-import * as icons from '../../ui/icons.js';
 import { defineView } from '../../ui/view.js';
 import { knownResult } from '../placeholder.js';
-import { entryText } from './list.js';
 import { shownEntry } from './shown.js';
 import { eventAt } from './step.js';
 
 /** @import { Entry } from './entries.js' */
-/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /**
  * @typedef {object} Services
- * @property {Commands} commands
  * @property {(text: string) => void} announce gives a text to screen readers
  */
 
 /** How many notices are read aloud. A bad link may cause hundreds. */
 const NOTICES_MAX = 4;
+/** The place before the space between two sentences, unless it is inside the markup of a value. */
+const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}“„])(?![^{]*\})/u;
 
 /**
  * @param {State} state
@@ -76,19 +73,24 @@ function whyNoRun(state) {
 }
 
 /**
- * Play at the start, and at the end what the family offers. A lesson has next steps of its own.
- * @param {State} state
- * @param {Store} store
- * @param {Commands} commands
+ * @param {string} text
+ * @returns {unknown} an element for each of its sentences
  */
-function action(state, store, commands) {
-  const run = store.run();
-  if (!run || state.phase !== 'ready' || state.playing) return null;
-  if (state.now >= state.ticks)
-    return state.lesson ? null : run.family.next?.(run, state, commands);
-  if (state.now > 0) return null;
-  return html`<button class="big" data-action="big-play"
-    @click=${() => store.dispatch({ type: 'play', on: true })}>${icons.play} ${t('narration-button.play')}</button>`;
+const sentenceSpans = (text) =>
+  text && text.split(SENTENCE_END).map((one) => html`<span>${coloredText(one)}</span>`);
+
+/**
+ * Hides sentences from the end until the rest fits. The first one about a violation always stays.
+ * The Story has them all.
+ * @param {HTMLElement} el
+ */
+function shorten(el) {
+  const told = [...el.querySelectorAll('p > span')];
+  const wrong = [...el.querySelectorAll('.wrong > span')];
+  const byImportance = [...wrong.slice(0, 1), ...told, ...wrong.slice(1)];
+  for (const span of byImportance) span.removeAttribute('hidden');
+  while (byImportance.length > 1 && el.scrollHeight > el.clientHeight)
+    byImportance.pop()?.setAttribute('hidden', '');
 }
 
 /**
@@ -102,11 +104,23 @@ function announcement(state, sentence) {
   return sentences(plainText(sentence), ...messages);
 }
 
-export const mount = defineView(({ store }, /** @type {Services} */ services) => ({
-  render: (state) => html`<p class="narration-text">${entryText(sentenceOf(state, store.run()))}</p>
-    ${action(state, store, services.commands)}`,
-  updated(state) {
+export const mount = defineView(({ el, store }, /** @type {Services} */ { announce }) => {
+  /** @param {State} state */
+  function wholeText(state) {
     const { text, wrong } = sentenceOf(state, store.run());
-    services.announce(announcement(state, sentences(text, wrong)));
-  },
-}));
+    return sentences(text, wrong);
+  }
+  return {
+    responsive: true,
+    reads: [wholeText, 'notices', 'lesson', 'phase'],
+    render(state) {
+      const { text, wrong } = sentenceOf(state, store.run());
+      return html`<p class="narration-text" ?data-whole=${state.phase !== 'ready'}
+        >${sentenceSpans(text)} ${wrong && html`<b class="wrong">${sentenceSpans(wrong)}</b>`}</p>`;
+    },
+    updated(state, previous) {
+      shorten(el);
+      if (state !== previous) announce(announcement(state, wholeText(state)));
+    },
+  };
+});

@@ -4,7 +4,7 @@
 import { arrowsOf } from './arrows.js';
 import { army } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { boxAround, overlap, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
 import { COMMANDER, orderHeld } from '../orders.js';
@@ -120,10 +120,7 @@ export function drawArmy(pen, { at, scale, flip, value, label, box }, { size, na
   pen.group({ x: at.x, y: at.y + 12 * scale, scale, flip }, () => army(pen, value));
   const half = box.width / 2;
   const [x, y] = [Math.max(half, Math.min(at.x, size.width - half)), at.y - 23 * scale - 2];
-  const covers = names.some(
-    (name) =>
-      Math.abs(name.y - y) < 15 &&
-      Math.abs(name.x - x) < half + textWidth(name.text, name.size, 600) / 2,
-  );
-  if (label && !covers) pen.text(label, x, y, `army-text.${value}`);
+  const taken = names.map((name) => boxAround(name, textWidth(name.text, name.size, 600) / 2, 7));
+  if (label && placeLabel([boxAround({ x, y }, half, 8)], taken))
+    pen.text(label, x, y, `army-text.${value}`);
 }

@@ -1,13 +1,16 @@
 // The arrows that stay when the riders have arrived: who told whom what. One arrow stands for all
 // messages from one general to another, and its tag says their values.
 
-import { roundedRect, cross } from '../../../draw/figures.js';
+import { drawArrow } from '../../../draw/arrow.js';
+import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { boxAround, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
-import { along, arrowhead } from '../../../views/stage/route.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { reachOf } from '../../../views/stage/messages.js';
+import { straightRoute } from '../../../views/stage/route.js';
 import { highlightOf, isMessageShown } from '../../../views/stage/scene.js';
 import { COMMANDER, tracedGeneral } from '../orders.js';
 
@@ -31,6 +34,8 @@ const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
 /** A longer tag would hide its arrow. */
 const LETTERS_MAX = 6;
+/** Between camps of a smaller scale, words would hide the arrows. */
+const WORDS_FROM = 0.68;
 /** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not
  * compete. */
 const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
@@ -59,11 +64,20 @@ export function isShown(scene, id) {
 }
 
 /**
+ * The route of some messages, as far as any of them has come.
  * @param {Frame} frame
- * @returns {Arrow[]}
+ * @param {number[]} ids with the same ends
  */
-export function arrowsOf(frame) {
-  const { trace, index, layout, followedNode } = frame;
+function wayOf(frame, ids) {
+  const { from, to } = frame.trace.messages;
+  const route = frame.layout.route(from[ids[0]], to[ids[0]]);
+  const reach = Math.max(...ids.map((id) => reachOf(frame, id)));
+  return reach < 1 ? straightRoute(route.from, route.at(reach), 0, route.to) : route;
+}
+
+/** @type {(frame: Frame) => Arrow[]} */
+export const arrowsOf = memoizeWeak((frame) => {
+  const { trace, index, followedNode } = frame;
   const { n, values, outcomes } = trace.header;
   const { from, to, arrived, value, outcome, length } = trace.messages;
   if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
@@ -78,27 +92,31 @@ export function arrowsOf(frame) {
     (id) => arrived[id] <= frame.now && outcomes[outcome[id]] !== 'withheld' && isWanted(id),
   );
   return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
-    route: layout.route(from[ids[0]], to[ids[0]]),
+    route: wayOf(frame, ids),
     values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
     hasLie: ids.some(index.isLie),
   }));
-}
+});
 
 /**
  * @param {Pen} pen
  * @param {Pick<Arrow, 'route' | 'values' | 'hasLie'>} arrow
  */
-export function drawArrow(pen, { route, values, hasLie }) {
-  const hue = hueOf(values);
-  if (values.every((value) => value === null)) {
-    along(pen, route).paint('silence');
-    pen.group(route.at(1), () => cross(pen, 6).paint('crashed'));
-    return;
-  }
-  along(pen, route).paint(hasLie ? 'lie-strong' : `trail.${hue}`);
-  arrowhead(pen, route).paint(hasLie ? 'arrow-lie' : `dot.${hue}`);
+export function drawTrail(pen, { route, values, hasLie }) {
+  drawArrow(pen, route, trailStyle(values, hasLie), {
+    tip: values.some(Boolean) ? 'head' : 'lost',
+  });
+}
+
+/**
+ * @param {Arrow['values']} values
+ * @param {boolean} hasLie
+ */
+export function trailStyle(values, hasLie) {
+  if (!values.some(Boolean)) return 'silence';
+  return hasLie ? 'lie-strong' : `trail.${hueOf(values)}`;
 }
 
 /**
@@ -154,36 +172,32 @@ export function drawTag(pen, at, words, size) {
 }
 
 /** @param {number} scale of the camps */
-const textSize = (scale) => Math.min(14, Math.max(10.5, 14 * scale));
+const textSize = (scale) => Math.min(14, Math.max(TEXT_MIN, 14 * scale));
 
 /**
- * Draws the tag of each arrow where it covers nothing, at best no other arrow, or else not at all.
- * @param {Pen} pen
+ * Places the tag of each arrow where it covers nothing, at best no other arrow, or else not at all.
  * @param {Arrow[]} arrows
  * @param {number} scale of the camps
  * @param {Box[]} obstacles
  * @param {boolean} hasLetters even where words would fit
  */
-export function drawTags(pen, arrows, scale, obstacles, hasLetters) {
+export function placeTags(arrows, scale, obstacles, hasLetters) {
   const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
   const size = textSize(scale);
-  for (const { route, values, isFaint } of arrows) {
-    if (isFaint || values.length > LETTERS_MAX) continue;
+  return arrows.flatMap(({ route, values, isFaint }) => {
+    if (isFaint || values.length > LETTERS_MAX) return [];
     const lines = arrows
       .filter((other) => other.route !== route && !other.isFaint)
       .flatMap((other) =>
         Array.from({ length: 41 }, (_, i) => boxAround(other.route.at(i / 40), 1)),
       );
-    const options = (hasLetters || scale < 0.5 ? [false] : [true, false])
+    const options = (hasLetters || scale < WORDS_FROM ? [false] : [true, false])
       .map((hasWords) => wordsOf(values, hasWords))
-      .flatMap((words) => SHARES.map((share) => ({ words, at: route.at(share) })));
-    const freeOf = (/** @type {Box[]} */ boxes) =>
-      options.find(({ at, words }) => !boxes.some((box) => overlap(tagBox(at, words, size), box)));
-    const free = freeOf([...taken, ...lines]) ?? freeOf(taken);
-    if (!free) continue;
-    taken.push(tagBox(free.at, free.words, size));
-    drawTag(pen, free.at, free.words, size);
-  }
+      .flatMap((words) => SHARES.map((share) => ({ words, at: route.at(share) })))
+      .map(({ words, at }) => ({ ...tagBox(at, words, size), words, at, size }));
+    const offLines = placeLabel(options, [...taken, ...lines]);
+    return placeLabel(offLines ? [offLines] : options, taken) ?? [];
+  });
 }
 
 /**
@@ -218,10 +232,7 @@ export function receiptsOf(arrows, scale, width) {
  */
 export function drawReceipts(pen, receipts) {
   for (const { at, words, size, lost } of receipts) {
-    if (lost) {
-      pen.move(lost.from.x, lost.from.y).line(lost.to.x, lost.to.y).paint('silence');
-      pen.group(lost.to, () => cross(pen, 5).paint('crashed'));
-    }
+    if (lost) drawArrow(pen, lost, 'silence', { tip: 'lost' });
     drawTag(pen, at, words, size);
   }
 }

@@ -51,10 +51,11 @@ function tent(pen) {
 /**
  * @param {Pen} pen
  * @param {string | null} value the value that the flag shows, if there is one
+ * @param {number} scale at which the pen draws
  */
-export function banner(pen, value) {
+export function banner(pen, value, scale) {
   pen.move(0, -38).line(0, -82).paint('pole');
-  if (value !== null) pen.group({ x: 0.8, y: -82 }, () => flag(pen, value));
+  if (value !== null) pen.group({ x: 0.8, y: -82 }, () => flag(pen, value, scale));
   else pen.shape('M 0 -82 Q 4 -76 2 -70 Q 0 -66 1 -62').paint('furled');
 }
 
@@ -87,9 +88,8 @@ const GATE = 'M -11 0 L -11 -13 C -11 -24 11 -24 11 -13 L 11 0 Z';
 /**
  * The walled city, with its gate at the origin.
  * @param {Pen} pen
- * @param {string} name
  */
-export function city(pen, name) {
+export function city(pen) {
   pen.ellipse(0, 2, 104, 13).paint('ground');
   tower(pen, -34, -30, 22, 40);
   tower(pen, 34, -30, 22, 36);
@@ -110,7 +110,6 @@ export function city(pen, name) {
   tower(pen, -80, 0, 26, 52);
   tower(pen, 80, 0, 26, 52);
   pen.shape(GATE).paint('gate');
-  pen.text(name, 0, 20, 'city');
 }
 
 /** @param {Pen} pen */

@@ -43,11 +43,10 @@ const LARGEST = 1.2;
 /**
  * @param {number} n
  * @param {Size} size
- * @param {number} bottom  the margin that stays free
  * @returns {Ring}
  */
-export function arrangeCamps(n, { width, height }, bottom) {
-  const { ring, scale } = fit(n, width, height - bottom);
+export function arrangeCamps(n, { width, height }) {
+  const { ring, scale } = fit(n, width, height);
   const sideOf = (/** @type {number} */ x) => (x < ring.x - ring.rx * 0.02 ? -1 : 1);
   const nodes = spread(n, ring).map(({ x, y }, id) => ({ id, x, y, side: sideOf(x) }));
   const gap = n > 1 ? Math.hypot(nodes[0].x - nodes[1].x, nodes[0].y - nodes[1].y) : Infinity;
@@ -71,7 +70,7 @@ export function arrangeCamps(n, { width, height }, bottom) {
  * @returns {{ring: Ellipse, scale: number}}
  */
 function fit(n, width, height) {
-  const limit = Math.min(width / 600, height / 520);
+  const limit = Math.min(width / 600, height / 500);
   let scale = Math.min(LARGEST, Math.max(0.1, limit));
   let ring = ringFor(scale, width, height);
   for (let i = 0; i < 8; i++) {
@@ -97,8 +96,8 @@ function ringFor(scale, width, height) {
   return {
     x: width / 2,
     y: over + ry,
-    rx: Math.min(rx, ry * 1.72),
-    ry: Math.min(ry, rx * 1.3),
+    rx: Math.min(rx, ry * 2),
+    ry: Math.min(ry, rx * 1.7),
   };
 }
 

@@ -23,7 +23,7 @@ export function resultWithoutRun(valid) {
     picture: (size) => ({
       size,
       draw(pen) {
-        const layout = arrangeCamps(n, size, 0);
+        const layout = arrangeCamps(n, size);
         drawBackground(pen, { layout });
         for (const { id, x, y } of layout.nodes.toSorted((a, b) => a.y - b.y)) {
           const traitor = faulty.includes(id);

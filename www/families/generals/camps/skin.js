@@ -1,22 +1,24 @@
 // The skin of the generals: nodes are camps around a city, and messages are riders with flags.
 
-import { crown, flag, glyph, mask } from '../../../draw/figures.js';
+import { crown, flag, FLAG_SCALE_MIN, glyph, mask } from '../../../draw/figures.js';
 import { banner, city, rider, tents } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { fitted } from '../../../draw/text-layout.js';
+import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
-import { entry, LEGEND_HEIGHT, NARROW } from '../../../views/stage/legend.js';
+import { entry } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
 import { isFiltered } from '../../../store/lesson-state.js';
 import { faultOf, highlightOf, nodeOpacity } from '../../../views/stage/scene.js';
 import { COMMANDER, isOral, orderHeld, tracedGeneral } from '../orders.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
 import {
   arrowsOf,
-  drawArrow,
   drawReceipts,
-  drawTags,
+  drawTag,
+  drawTrail,
+  placeTags,
   hueOf,
   isShown,
   receiptsOf,
@@ -34,14 +36,12 @@ import { drawQueue, drawScrolls, drawTally, nameWidth, votesPerBrick } from './t
 
 /** The boxes around the figures, at scale 1. */
 const CITY_BOX = { x: -125, y: -97, width: 250, height: 124 };
-const CAMP_BOX = { x: -60, y: -101, width: 120, height: 124 };
+const CAMP_BOX = { x: -62, y: -101, width: 124, height: 124 };
 const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
 /** The area that each rider needs at scale 1, in square pixels. */
 const RIDER_AREA = 16_000;
-/** On a lower stage there is no legend: the flags also have letters. */
-const LEGEND_FROM = 170;
-/** Beside an inbox, which names the values too, the camps need the space. */
-const LEGEND_BESIDE_INBOX_FROM = 320;
+/** The name would be wider than a city of a smaller scale. */
+const CITY_NAME_FROM = 0.6;
 
 /** @type {Skin<CampLayout>} */
 export const camps = {
@@ -62,10 +62,7 @@ export const camps = {
  * @param {Size} size
  */
 function layOut(scene, size) {
-  const least = scene.followedNode === null ? LEGEND_FROM : LEGEND_BESIDE_INBOX_FROM;
-  const hasLegend = size.height >= least;
-  const bottom = hasLegend ? LEGEND_HEIGHT + (size.width < NARROW ? 14 : 0) : 4;
-  const arranged = arrangeCamps(scene.trace.header.n, size, bottom);
+  const arranged = arrangeCamps(scene.trace.header.n, size);
   const { scale, riderScale, figure } = arranged;
   return {
     ...arranged,
@@ -74,7 +71,6 @@ function layOut(scene, size) {
     outline: { x: 0, y: figure === 'disc' ? 0 : -26 * scale, rx: 50 * scale, ry: 56 * scale },
     nodesOnly: false,
     figuresMax: (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
-    legend: hasLegend ? { captionY: size.height - 30 } : null,
   };
 }
 
@@ -86,7 +82,7 @@ function layOut(scene, size) {
  */
 function layOutNames(scene, arranged) {
   const { nodes, scale, gap } = arranged;
-  const size = Math.min(14, Math.max(11, 13.5 * scale));
+  const size = Math.min(14, Math.max(TEXT_MIN, 13.5 * scale));
   const texts = nodes.map(({ id }) => {
     const width = id === COMMANDER ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
     const usual = id === COMMANDER ? t('stage-commander') : t('node-general', { name: String(id) });
@@ -111,11 +107,13 @@ const nameBox = ({ text, x, y, size }) =>
   scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2);
 
 /**
- * The city, and of each camp its tents, flag, tally, queue and name.
- * @param {CampLayout} layout
+ * The city, and of each camp its tents, flag, tally, queue and name; and the tags of arrows.
+ * @param {CampFrame} frame
  */
-function obstacles({ nodes, city, scale, names }) {
+function obstacles(frame) {
+  const { nodes, city, scale, names } = frame.layout;
   return [
+    ...tagsOf(frame),
     scaled(city, city.scale, 0, 150, 60),
     ...nodes.flatMap((camp) => [
       scaled(camp, scale, 0, 100, 48),
@@ -154,7 +152,9 @@ export function drawBackground(pen, { layout }) {
   pen.ellipse(x, y, rx, ry).paint('ring');
   for (const share of [0.7, 0.42]) pen.ellipse(x, y, rx * share, ry * share);
   pen.paint('ring-inner');
-  pen.group(layout.city, () => pen.cached('city', CITY_BOX, (pen) => city(pen, t('stage-city'))));
+  pen.group(layout.city, () => pen.cached('city', CITY_BOX, city));
+  if (layout.city.scale >= CITY_NAME_FROM)
+    pen.text(t('stage-city'), layout.city.x, layout.city.y + 18, 'city');
 }
 
 /**
@@ -162,14 +162,13 @@ export function drawBackground(pen, { layout }) {
  * @param {CampFrame} frame
  */
 function drawNodes(pen, frame) {
-  const { layout, followedNode } = frame;
+  const { layout } = frame;
   const [arrows, armies] = [arrowsOf(frame), armiesOf(frame)];
-  const isTraced = tracedGeneral(frame) !== null;
   for (const one of armies) drawMarch(pen, one);
   const faint = armies.filter(({ isFaint }) => isFaint);
   for (const one of faint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
   for (const arrow of arrows)
-    pen.group({ opacity: arrow.isFaint ? 0.3 : 1 }, () => drawArrow(pen, arrow));
+    pen.group({ opacity: arrow.isFaint ? 0.3 : 1 }, () => drawTrail(pen, arrow));
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
     if (layout.figure === 'disc') continue;
@@ -179,17 +178,27 @@ function drawNodes(pen, frame) {
   }
   for (const one of armies) if (!one.isFaint) drawArmy(pen, one, layout);
   if (!isOral(frame)) drawReceipts(pen, receiptsOf(arrows, layout.scale, layout.size.width));
-  // The inbox says more clearly what many messages on one arrow say.
-  else if (
-    arrows.length > 0 &&
-    (followedNode === null || isTraced || (frame.trace.header.rounds <= 2 && !isFiltered(frame)))
-  ) {
-    const tents = layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48));
-    const taken = [...tents, ...layout.names.map(nameBox), ...armies.map(({ box }) => box)];
-    drawTags(pen, arrows, layout.scale, taken, isTraced);
-  }
+  for (const { at, words, size } of tagsOf(frame)) drawTag(pen, at, words, size);
   drawEmptyRiders(pen, frame);
 }
+
+const tagsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
+  const { layout, followedNode, trace } = frame;
+  const isTraced = tracedGeneral(frame) !== null;
+  // The inbox says more clearly what many messages on one arrow say.
+  const isInInbox = followedNode !== null && (trace.header.rounds > 2 || isFiltered(frame));
+  if (!isOral(frame) || (isInInbox && !isTraced)) return [];
+  const taken = [
+    ...layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48)),
+    ...layout.nodes.map((camp) => scaled(camp, layout.scale, 2, 60, 82)),
+    ...layout.nodes
+      .filter(({ id }) => frame.index.waiting(frame.now, id).count > 0)
+      .map((camp) => scaled(camp, layout.scale, -66 * camp.side, 24, 34, 34)),
+    ...layout.names.map(nameBox),
+    ...armiesOf(frame).map(({ box }) => box),
+  ];
+  return placeTags(arrowsOf(frame), layout.scale, taken, isTraced);
+});
 
 /**
  * Two generals count no votes, and the inbox of a followed general replaces the tallies.
@@ -238,7 +247,7 @@ export function drawCampFigure(pen, { scale, figure }, { id, value, traitor }) {
   pen.cached(`camp ${figure} ${value} ${commands} ${traitor}`, CAMP_BOX, (pen) => {
     if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
     tents(pen, figure);
-    banner(pen, value);
+    banner(pen, value, scale);
     if (commands) pen.group({ y: -85 }, () => crown(pen));
     if (traitor) pen.group({ x: -17, y: -66 }, () => mask(pen));
   });
@@ -290,7 +299,7 @@ function drawEmptyRiders(pen, frame) {
  */
 function drawMessage(pen, { layout }, { x, y, angle, value, isLie, isHighlighted }) {
   const scale = layout.riderScale / 2;
-  const flagScale = Math.max(0.62, 1.5 * scale);
+  const flagScale = Math.max(FLAG_SCALE_MIN, 1.5 * scale);
   const flip = Math.cos(angle) < 0;
   const [pole, top] = [x + (flip ? 3 : -3) * scale, y - 90 * scale];
   const width = Math.max(104 * scale, 55 * scale + 35 * flagScale);
@@ -305,7 +314,7 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isLie, isHighlighted
       rider(pen, 'rider-rim');
       rider(pen, isLie ? 'rider-lie' : 'rider');
     });
-    pen.group({ x: pole, y: top, scale: flagScale }, () => flag(pen, value));
+    pen.group({ x: pole, y: top, scale: flagScale }, () => flag(pen, value, flagScale));
   });
 }
 
@@ -347,10 +356,8 @@ function legend(frame) {
       hasQueues && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
       hasQueues && entry(t('stage-returning'), returning, { width: 30, optional: true }),
       ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
-      // Beside the entries for shared messengers, there is no space for this one.
-      !hasQueues &&
-        header.faulty.some((id) => isTraitor(frame, id)) &&
-        entry(tFor(header, 'stage-byzantine'), traitor, { width: 14, optional: true }),
+      header.faulty.some((id) => isTraitor(frame, id)) &&
+        entry(tFor(header, 'stage-byzantine'), traitor, { width: 14 }),
       isMixed && entry(t('stage-mixed'), mixed, { short: t('stage-mixed.short') }),
     ],
     captions: [figure !== 'disc' && hasTallies(frame) && bricks, ways],

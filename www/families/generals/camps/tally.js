@@ -4,6 +4,7 @@
 import { glyph } from '../../../draw/figures.js';
 import { CAMP } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
+import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle, shownOrder } from '../../../draw/values.js';
 import { highlightOf } from '../../../views/stage/scene.js';
 import { votesOf } from '../votes.js';
@@ -76,7 +77,7 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
  */
 function hasNumbers(scene, { scale }, id, text, width) {
   return (
-    (scale >= NUMBERS_FROM && textWidth(text, 11, 700) <= width) ||
+    (scale >= NUMBERS_FROM && textWidth(text, TEXT_MIN, 700) <= width) ||
     highlightOf(scene, 'node', id) !== null
   );
 }
@@ -90,7 +91,7 @@ function hasNumbers(scene, { scale }, id, text, width) {
  */
 export function nameWidth({ trace }, { scale, gap }) {
   if (scale < NUMBERS_FROM) return Math.max(128 * scale, 0.7 * gap);
-  const half = 11 + textWidth(String(votesOf(trace).most), 11, 700);
+  const half = 11 + textWidth(String(votesOf(trace).most), TEXT_MIN, 700);
   return Math.min(128 * scale, 2 * (CAMP.score * scale - half));
 }
 
@@ -142,7 +143,7 @@ export function drawQueue(pen, scene, layout, { id, x, y, side }) {
   );
   const width = layout.gap - 2 * QUEUE_AT * layout.scale - 8;
   if (hasNumbers(scene, layout, id, String(scene.index.mostHeard), width)) {
-    pen.text(String(count), at, y + 16, 'count', { size: 11 });
+    pen.text(String(count), at, y + 16, 'count');
   }
 }
 

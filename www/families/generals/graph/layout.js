@@ -1,183 +1,140 @@
-// Lays out the execution graph. Four generals are drawn without a crossing, with the commander in
-// the middle; others stand on a ring. There is one arrow for each pair and round.
-// Labels cover no node and no other label.
+// Lays out the execution graph: a panel for each round, and then the table of what the generals
+// heard. They wrap like words, and are as large as the room allows.
 
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, overlap } from '../../../draw/text-layout.js';
-import { groupBy } from '../../../trace/binary-search.js';
-import { COMMANDER } from '../orders.js';
+import { TEXT_MIN } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
+import { cacheRoutes, straightRoute } from '../../../views/stage/route.js';
+import { COMMANDER, isFlat, isOral } from '../orders.js';
+import { graphOf } from './rounds.js';
 
-/** @import { Size } from '../../../draw/pen.js' */
-/** @import { Box } from '../../../draw/text-layout.js' */
-/** @import { Trace } from '../../../trace/decode.js' */
+/** @import { Box, Size } from '../../../draw/pen.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { Round } from './rounds.js' */
 
-/** @typedef {{x: number, y: number}} Point */
+/** @typedef {ReturnType<typeof layOutGraph>} GraphLayout */
 /**
- * @typedef {Object} Arc
- * @property {number} from
- * @property {number} to
- * @property {number[]} messages  those of one round, by departure
- * @property {Point} start
- * @property {Point} bend
- * @property {Point} end
- */
-/**
- * @typedef {Object} GraphLayout
- * @property {Size} size
- * @property {Point[]} nodes  by id
- * @property {number} radius  of a node
- * @property {Arc[]} arcs
+ * Its box is below the headings, and right of the names of its rows. The table has no round.
+ * @typedef {Box & { round: Round | null, hasNames: boolean }} Panel
  */
 
-const FOOT = 40;
+/** Among more generals, a panel is a matrix. */
+const ARROWS_MAX = 5;
+export const MARGIN = 10;
+export const NODE_RADIUS = 16;
+/** The height of a line of text, and the width of the names of rows, in px. */
+export const LINE = 15;
+export const NAMES = 40;
+/** The widths of the columns of the table, in px. */
+export const COLUMN = { heard: 44, votes: 28, decision: 78 };
+const GAP = 10;
+/** How far an arrow lies beside the line between its ends, so that the opposite one has room. */
+const LANE = 7;
+/** The side of a square in px. It is below `usual` only where the width demands it. */
+const SQUARE = { most: 36, usual: 19, least: 12 };
+/** The side of a graph by the number of generals: from it on, all tags have room. */
+const GRAPH_SIDE = [0, 130, 130, 170, 215, 300];
+const GRAPH_SIDE_MAX = 380;
+/** The upper half of a graph has few arrows, so it has only this share of its height. */
+const FLATTENING = 0.6;
+/** The height of a row of the table beside graphs. */
+const TABLE_ROW = 24;
 
 /**
- * @param {Trace} trace
- * @param {Size} size
- * @returns {GraphLayout}
+ * Whether the generals decide by other votes than their messages.
+ * @param {Run} run
  */
-export function layOutGraph({ header, messages }, size) {
-  const radius = Math.max(5, Math.min(19, (size.width / header.n) * 0.22 + 4));
-  const nodes = layOutNodes(header.n, size, radius);
-  const pairs = messagesByPair(messages, header.n);
-  const arcs = [...pairs.values()].flatMap((groups) => {
-    const [from, to] = [messages.from[groups[0][0]], messages.to[groups[0][0]]];
-    const lanes = groups.length + (pairs.get(to * header.n + from)?.length ?? 0);
-    const outward =
-      header.n === 4 ? awayFrom(nodes[from], nodes[to], nodes[COMMANDER]) * (lanes / 2 - 0.5) : 0;
-    return groups.map((group, lane) => ({
-      from,
-      to,
-      messages: group,
-      ...curve(nodes[from], nodes[to], { lane, lanes, outward }, radius),
-    }));
-  });
-  return { size, nodes, radius, arcs };
-}
+export const hasVotes = (run) => isOral(run) && !isFlat(run);
 
 /**
- * @param {Trace['messages']} messages
- * @param {number} n
- * @returns {Map<number, number[][]>}  by from * n + to, the messages of each round
+ * What the messages of a round say, or how many a square has.
+ * @param {Run} run
+ * @param {Round} round
  */
-function messagesByPair({ from, to, round, departed, length }, n) {
-  const ids = [...Array(length).keys()].sort((a, b) => departed[a] - departed[b]);
-  const pairs = [...groupBy(ids, (id) => from[id] * n + to[id])];
-  return new Map(pairs.map(([key, all]) => [key, [...groupBy(all, (id) => round[id]).values()]]));
-}
-
-/**
- * @param {number} n
- * @param {Size} size
- * @param {number} radius
- * @returns {Point[]}  by id
- */
-function layOutNodes(n, { width, height }, radius) {
-  const margin = radius + 26;
-  if (n === 4) return triangle({ width, height }, margin);
-  const middle = { x: width / 2, y: (height - FOOT) / 2 };
-  const [rx, ry] = [middle.x - margin, middle.y - margin];
-  return Array.from({ length: n }, (_, id) => {
-    const angle = (id / n) * 2 * Math.PI;
-    return { x: middle.x + rx * Math.sin(angle), y: middle.y - ry * Math.cos(angle) };
+export function subtitleOf(run, { number, bundles }) {
+  if (!isOral(run)) return t('stage-receipt', { number: number - 1 });
+  if (number <= 2 || run.trace.header.n <= ARROWS_MAX) return t('graph-round.says', { number });
+  const counts = bundles.map(({ ids }) => ids.length);
+  return t('graph-round.count', {
+    count: Math.max(0, ...counts),
+    isEven: new Set(counts).size < 2,
   });
 }
 
 /**
- * Places four generals so that no arrows cross: the commander is inside the triangle of the others.
- * @param {Size} size
- * @param {number} margin
- * @returns {Point[]}
+ * @param {Run} run
+ * @param {number} width
+ * @param {number} side of a square, or of a graph
  */
-function triangle({ width, height }, margin) {
-  const middle = width / 2;
-  const deep = Math.min(height - FOOT - 2 * margin - 60, (middle - margin) * 2);
-  const wide = Math.min(middle - margin, deep * 0.62);
-  const corners = [
-    { x: middle, y: margin },
-    { x: middle + wide, y: margin + deep },
-    { x: middle - wide, y: margin + deep },
-  ];
-  return [{ x: middle, y: margin + deep * 0.64 }, ...corners];
-}
-
-/**
- * Arrows between the same two nodes run side by side, each direction on its right.
- * @param {Point} from
- * @param {Point} to
- * @param {{lane: number, lanes: number, outward: number}} place  lanes of both directions; how far
- *   all of them are moved away from what is inside, in lanes to the right
- * @param {number} radius
- * @returns {{start: Point, bend: Point, end: Point}}
- */
-function curve(from, to, { lane, lanes, outward }, radius) {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-  const spread = Math.min(56, (length * 0.9) / lanes);
-  const aside = lanes === 1 ? 0 : (lane + 0.5 + outward) * spread;
-  const bend = {
-    x: (from.x + to.x) / 2 - uy * aside,
-    y: (from.y + to.y) / 2 + ux * aside,
-  };
-  return { start: edge(from, bend, radius + 3), bend, end: edge(to, bend, radius + 4) };
-}
-
-/**
- * @param {Point} from
- * @param {Point} to
- * @param {Point} inside
- * @returns {number}  1 if `inside` is to the left of the way, else -1
- */
-function awayFrom(from, to, inside) {
-  const turn = (to.x - from.x) * (inside.y - from.y) - (to.y - from.y) * (inside.x - from.x);
-  return turn < 0 ? 1 : -1;
-}
-
-/**
- * @param {Point} node
- * @param {Point} towards
- * @param {number} distance
- * @returns {Point}
- */
-function edge(node, towards, distance) {
-  const length = Math.hypot(towards.x - node.x, towards.y - node.y) || 1;
-  return {
-    x: node.x + ((towards.x - node.x) * distance) / length,
-    y: node.y + ((towards.y - node.y) * distance) / length,
-  };
-}
-
-/**
- * @param {Pick<Arc, 'start' | 'bend' | 'end'>} arc
- * @param {number} u  0 at its start, 1 at its end
- * @returns {Point}
- */
-function arcAt({ start, bend, end }, u) {
-  const [a, b, c] = [(1 - u) * (1 - u), 2 * u * (1 - u), u * u];
-  return { x: a * start.x + b * bend.x + c * end.x, y: a * start.y + b * bend.y + c * end.y };
-}
-
-export const LABEL_SIZE = 12;
-const LABEL_OFFSETS = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72, 0.22, 0.78];
-
-/**
- * @param {GraphLayout} layout
- * @param {Arc[]} arcs    that want a label, the most important first
- * @param {(arc: Arc) => string} textOf
- * @returns {Map<Arc, Box>}  an arrow without room for its label has none
- */
-export function layOutLabels({ nodes, radius, size }, arcs, textOf) {
-  const taken = nodes.map((node) => boxAround(node, radius));
-  /** @type {Map<Arc, Box>} */
-  const placed = new Map();
-  for (const arc of arcs) {
-    const width = textWidth(textOf(arc), LABEL_SIZE, 700) + 2;
-    const boxes = LABEL_OFFSETS.map((u) => boxAround(arcAt(arc, u), width / 2, LABEL_SIZE / 2 + 1));
-    const inside = boxes.filter(({ x }) => x >= 0 && x + width <= size.width);
-    const box = inside.find((one) => !taken.some((other) => overlap(one, other)));
-    if (!box) continue;
-    taken.push(box);
-    placed.set(arc, box);
+function wrapPanels(run, width, side) {
+  const { rounds, receivers } = graphOf(run);
+  const isMatrix = run.trace.header.n > ARROWS_MAX;
+  const row = isMatrix ? side : TABLE_ROW;
+  /** The names of narrow columns take turns on two lines. */
+  const isStaggered = isMatrix && side < SQUARE.usual;
+  const head = LINE * (2 + Number(isMatrix) + Number(isStaggered)) + 6;
+  const tableWidth = 2 * COLUMN.heard + (hasVotes(run) ? 2 * COLUMN.votes : 0) + COLUMN.decision;
+  /** @param {Round | null} round */
+  function sizeOf(round) {
+    if (!round) return { width: tableWidth, height: row * receivers.length + LINE + 4 };
+    if (!isMatrix) return { width: side, height: (side * (1 + FLATTENING)) / 2 + NODE_RADIUS / 2 };
+    const least = textWidth(subtitleOf(run, round), TEXT_MIN);
+    return { width: Math.max(side * round.senders.length, least), height: row * receivers.length };
   }
-  return placed;
+  /** @type {Panel[]} */
+  const panels = [];
+  let bottom = 0;
+  for (const round of [...rounds, null]) {
+    const size = sizeOf(round);
+    const last = panels.at(-1);
+    const needsNames = !isMatrix && !round;
+    const next = last ? last.x + last.width + GAP + (needsNames ? NAMES : 0) : Infinity;
+    // The single column of the first round never has a line of its own.
+    const fits = last && (next + size.width <= width - MARGIN || (isMatrix && round?.number === 2));
+    const hasNames = needsNames || (isMatrix && !fits);
+    const x = fits ? next : MARGIN + (hasNames ? NAMES : 0);
+    const y = fits ? last.y : bottom + MARGIN + head;
+    panels.push({ x, y, ...size, round, hasNames });
+    bottom = Math.max(bottom, y + size.height);
+  }
+  const right = Math.max(...panels.map((panel) => panel.x + panel.width));
+  const size = { width: Math.max(width, right + MARGIN), height: bottom + LEGEND_HEIGHT + 4 };
+  return { size, panels, isMatrix, isStaggered, side, row, head };
+}
+
+/**
+ * The generals of a graph stand as on the stage: the commander at the top, General 1 to its left.
+ * @param {number} n
+ * @param {number} side
+ */
+function ring(n, side) {
+  const radius = side / 2 - NODE_RADIUS - 4;
+  const center = { x: side / 2, y: FLATTENING * radius + NODE_RADIUS + 2 };
+  const nodes = Array.from({ length: n }, (_, id) => {
+    const angle = (2 * Math.PI * id) / n;
+    const up = radius * Math.cos(angle);
+    return { x: center.x - radius * Math.sin(angle), y: center.y - Math.min(up, FLATTENING * up) };
+  });
+  // The commander gets no answers, so its arrows need no lane.
+  const route = cacheRoutes(nodes, (from, to) =>
+    straightRoute(from, to, NODE_RADIUS - 4, center, from === nodes[COMMANDER] ? 0 : LANE),
+  );
+  return { nodes, route };
+}
+
+/**
+ * @param {Run} run
+ * @param {Size} room the graph is higher or wider if it would not be legible otherwise
+ */
+export function layOutGraph(run, room) {
+  const { n } = run.trace.header;
+  const { most, usual, least } =
+    n > ARROWS_MAX ? SQUARE : { most: GRAPH_SIDE_MAX, usual: GRAPH_SIDE[n], least: GRAPH_SIDE[n] };
+  for (let side = most; ; side--) {
+    const layout = wrapPanels(run, room.width, side);
+    const { width, height } = layout.size;
+    const fits = width <= room.width && (height <= room.height || side <= usual);
+    if (fits || side === least) return { ...layout, ...ring(n, side) };
+  }
 }

@@ -5,11 +5,11 @@
 import { crown, flag, glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { banner, rider, tents } from '../camps/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { wrapText } from '../../../draw/text-layout.js';
+import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { orderHeld } from '../orders.js';
-import { drawArrow, drawTag, wordsOf } from '../camps/arrows.js';
+import { drawTrail, drawTag, wordsOf } from '../camps/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
 
 /** @import { Pen, Point, Size } from '../../../draw/pen.js' */
@@ -66,7 +66,7 @@ function layOut({ run, tick, groupSize }, { width, height }) {
   const wide = SPACING * (groupSize - 1);
   const hasWords = width >= WORDS_FROM;
   const scale = Math.min(1.15, width / ((hasWords ? 270 : 225) + 2.6 * wide), height / 290);
-  const text = Math.min(14, Math.max(11, 14 * scale));
+  const text = Math.min(14, Math.max(TEXT_MIN, 14 * scale));
   const side = Math.min(width / 2 - (wide / 2 + (wide ? 52 : 38)) * scale, 0.6 * height);
   const half = (wide / 2 + 34) * scale;
   // Between close groups there is no space for arrows, so they run under them.
@@ -167,14 +167,14 @@ function drawSide(pen, triangle, from, to) {
   const differs = Boolean(other && other.value !== message.value);
   const route = routeOf(triangle, from, to);
   const [at, values] = [route.at(0.48), [message.value]];
-  drawArrow(pen, { route, values, hasLie: message.isLie || differs });
+  drawTrail(pen, { route, values, hasLie: message.isLie || differs });
   const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y);
   drawTag(pen, at, wordsOf(values, hasWords && length > 80), text);
   if (message.isLie && from > 0) {
     pen.text(t('worlds-lie'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }
   if (!differs || to === 1 || !hasWords || route.to.y < corners[0].y + 2 * text + 14) return;
-  wrapText(t('worlds-two-orders'), 90, 11.5).forEach((line, i) =>
+  wrapText(t('worlds-two-orders'), 94, TEXT_MIN).forEach((line, i) =>
     pen.text(line, corners[0].x, route.to.y - 4 + 13 * i, 'label-lie'),
   );
 }
@@ -211,7 +211,7 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
     tents(pen, 'tent');
     if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));
     // The group of the commander only gives the order, so its other generals have no flag.
-    else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value));
+    else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value), scale);
     if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
   });
   // A group has one name, under its frame.
@@ -245,6 +245,6 @@ function drawMessage(pen, triangle, id) {
     pen.move(0, -34).line(0, -100).paint('lance', { width: 3 });
     const style = run.index.isLie(id) ? 'rider-lie' : 'rider';
     pen.group({ flip: Math.cos(angle) < 0 }, () => rider(pen, style));
-    pen.group({ y: -100, scale: 1.7 }, () => flag(pen, order));
+    pen.group({ y: -100, scale: 1.7 }, () => flag(pen, order, 1.7 * size));
   });
 }

@@ -1,6 +1,29 @@
-// The figures beside the block tree.
+// The figures of a lottery.
+
+import { roundedRect } from '../../../draw/figures.js';
+import { boxAround } from '../../../draw/text-layout.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
+
+/** The pips of each face of a die, as cells of a grid of three by three. */
+const FACES = [[4], [0, 8], [0, 4, 8], [0, 2, 6, 8], [0, 2, 4, 6, 8], [0, 2, 3, 5, 6, 8]];
+const STAR =
+  'M 0 -8 L 2 -2.6 L 7.6 -2.4 L 3.2 1.1 L 4.7 6.6 L 0 3.4 L -4.7 6.6 L -3.2 1.1 L -7.6 -2.4 L -2 -2.6 Z';
+export const DIE_SIDE = 20;
+
+/**
+ * @param {Pen} pen
+ * @param {number | 'win'} face any whole number from 0 on chooses one of the six
+ */
+export function die(pen, face) {
+  roundedRect(pen, boxAround({ x: 0, y: 0 }, DIE_SIDE / 2), 4).paint(
+    face === 'win' ? 'die-won' : 'scroll',
+  );
+  if (face === 'win') return pen.shape(STAR).paint('flag-shape');
+  for (const cell of FACES[face % FACES.length])
+    pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);
+  pen.paint('gate');
+}
 
 /**
  * The sign of a miner, around the origin.

@@ -1,115 +1,186 @@
-// Where the parts of the block tree are. Heights run from left to right, branches lie in lanes, and
-// the miners stand behind the block that they would find next.
+// Where the parts of a lottery are: the miners above, and the block tree below. In the tree, heights
+// run from left to right, and branches lie in lanes.
 
-import { boxAround } from '../../../draw/text-layout.js';
-import { groupBy } from '../../../trace/binary-search.js';
-import { GENESIS } from '../chain.js';
-import { memoizeWeak } from '../../../trace/memoize.js';
-import { minersOf } from '../miners.js';
-import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { clamp } from '../../../trace/clamp.js';
-import { straightRoute } from '../../../views/stage/route.js';
-import { faultOf, highlightOf, sum } from '../../../views/stage/scene.js';
-import { chainIn, columnsOf, steadyTick, treeOf } from './tree.js';
+import { withoutClients } from '../../../trace/clients.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { asSquares } from '../../../views/stage/dots/arrangements.js';
+import { cacheRoutes, measure, straightRoute } from '../../../views/stage/route.js';
+import { GENESIS } from '../chain.js';
 import { readersOf } from '../readers.js';
+import { chainIn, columnsOf, lanesOf, steadyTick, treeOf } from './tree.js';
 
-/** @import { Box, Point, Size } from '../../../draw/pen.js' */
-/** @import { Frame, Layout, Scene } from '../../../views/stage/scene.js' */
-/** @import { Team, Tree } from './tree.js' */
+/** @import { Point, Size } from '../../../draw/pen.js' */
+/** @import { Frame, Scene } from '../../../views/stage/scene.js' */
+/** @import { Tree } from './tree.js' */
 
+/** @typedef {Frame<ReturnType<typeof layOut>>} LotteryFrame */
 /** @typedef {ReturnType<typeof placeTree>} Placed */
 /**
- * @typedef {Point & {node: number, count: number, r: number}} Disc a miner, or the first of many
+ * How the miners stand. `height` is that of their part of the stage. `panel` is the room of each
+ * for its name, its dice and its block: three lines beside it in a ring, and below it in a row.
+ * @typedef {{ form: 'ring' | 'row' | 'dots', nodes: Point[], r: number, height: number,
+ *   panel: { width: number, line: number } }} Miners
  */
 
+/** More miners are dots. */
+const MINERS_MAX = 8;
+/** More dots stand in rows, and their messages are not drawn. */
+const RING_DOTS_MAX = 40;
+/** A narrower stage has no room for panels beside the miners. */
+const RING_FROM = 540;
+/** The least height of a miner in the ring, and of the whole row, in px. */
+const MINER_HEIGHT = { ring: 64, row: 104 };
+/** The share of the height for the miners: usually, above a merchant, and at most. */
+const SHARE = { usual: 0.52, merchant: 0.42, most: 0.56 };
+/** The heights of a line of labels and of the merchant, and the widths of a label after a tip. */
+export const NOTE = { line: 17, merchant: 28, long: 110, short: 24 };
+const FIGURES_MAX = 60;
 /** How long the columns take to move after a new block, in milliseconds at normal speed. */
 const SLIDE_MS = 300;
-/** In a larger team, the miners that nothing sets apart share one disc. */
-const DISCS_MAX = 6;
-/** Below this size, there are fewer and smaller texts. */
-const ROOMY = { width: 560, height: 420 };
-/** From this height on, a double spend on a smaller stage has short labels. */
-const LABELS_FROM = 280;
 
 /**
- * The tree moves, so nothing but the size is known in advance.
- * @param {Scene} _scene
- * @param {Size} size
- * @returns {Layout}
+ * Two columns that bulge outwards, so that no link passes through a miner. Ids go clockwise.
+ * @param {number} count
+ * @param {Size} area
+ * @returns {Miners}
  */
-export const layOut = (_scene, size) => ({
-  size,
-  nodes: [],
-  outline: { x: 0, y: 0, rx: 0, ry: 0 },
-  route: () => straightRoute({ x: 0, y: 0 }, { x: 1, y: 0 }, 0, { x: 0, y: 0 }),
-  nodesOnly: true,
-  figuresMax: 0,
-  legend: null,
-});
+function inRing(count, { width, height }) {
+  const rows = Math.ceil(count / 2);
+  const line = clamp(height / rows / 3.6, 19, 27);
+  const r = 1.2 * line;
+  const panel = { width: clamp(0.17 * width, 120, 160), line };
+  const rx = width / 2 - panel.width - r - 22;
+  const ry = height / 2 - 1.5 * line - 8;
+  const nodes = Array.from({ length: count }, (_, id) => {
+    const side = id < rows ? 1 : -1;
+    const inColumn = id < rows ? rows : count - rows;
+    const down = inColumn === 1 ? 0 : (2 * (id % rows)) / (inColumn - 1) - 1;
+    const inset = rows > 2 ? 0.45 * down ** 2 : 0;
+    return { x: width / 2 + side * rx * (1 - inset), y: height / 2 + side * ry * down };
+  });
+  return { form: 'ring', nodes, r, height, panel };
+}
 
 /**
- * The sizes that are the same during a whole run.
+ * @param {number} count
+ * @param {Size} area
+ * @returns {Miners}
+ */
+function inRow(count, { width, height }) {
+  const pitch = width / count;
+  const line = clamp(height / 9, 17, 24);
+  const r = Math.min(0.36 * pitch, clamp(height / 9, 12, 26));
+  const y = height - 3 * line - r - 8;
+  const nodes = Array.from({ length: count }, (_, id) => ({ x: pitch * (id + 0.5), y }));
+  return { form: 'row', nodes, r, height, panel: { width: pitch - 4, line } };
+}
+
+/**
+ * @param {number} count
+ * @param {Size} area
+ * @returns {Miners}
+ */
+function asDots(count, { width, height }) {
+  const common = { form: /** @type {const} */ ('dots'), height, panel: { width: 0, line: 0 } };
+  if (count > RING_DOTS_MAX) {
+    const { nodes, r } = asSquares(count, { x: 10, y: 2, width: width - 20, height: height - 14 });
+    return { ...common, nodes, r: 0.8 * r };
+  }
+  // Two arcs with equal distances from left to right. The ends of an ellipse would be crowded.
+  const columns = Math.ceil(count / 2);
+  const r = Math.min(18, height / 9, (0.38 * width) / columns);
+  const nodes = Array.from({ length: count }, (_, id) => {
+    const side = id < columns ? 1 : -1;
+    const across = (2 * (id % columns)) / (columns - 1) - 1;
+    const rise = (height / 2 - r - 10) * (1 - 0.6 * across ** 2);
+    return { x: width / 2 + side * across * (width / 2 - r - 16), y: height / 2 - side * rise };
+  });
+  return { ...common, nodes, r };
+}
+
+/**
  * @param {Scene} scene
- * @param {Tree['lanes']} lanes
  * @param {Size} size
  */
-function gridOf({ trace, index }, { open, secret }, { width, height }) {
-  const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
-  const margin = isRoomy ? 20 : 10;
-  const minersWidth = clamp(width * 0.17, 58, 170);
-  // A short chain has larger blocks. It needs room for the genesis block and the next one.
-  const heights =
-    2 +
-    (readersOf({ trace }).chain?.blocks ?? []).reduce(
-      (most, { height }) => Math.max(most, height),
-      0,
-    );
-  const fitting = (width - 2 * margin - minersWidth - 1) / heights;
-  const pitch = clamp(Math.max(width / 11.7, fitting), 36, 112);
-  const hasShop = readersOf({ trace }).ledger !== null;
-  const hasAttacker = trace.header.faulty.some(index.faults.everFaulty);
-  const isDoubleSpend = hasShop && secret > 0;
-  const hasTally = hasAttacker && !isDoubleSpend;
-  const hasLabels = isRoomy || (isDoubleSpend && height >= LABELS_FROM);
-  const heading = isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;
-  const hasDraw = !hasAttacker && (!hasShop || height >= LABELS_FROM);
-  const bar = hasDraw ? (isRoomy ? 40 : 22) : 0;
-  const above = heading + (bar && bar + (isRoomy ? 60 : hasShop ? 34 : 14));
-  const below = (secret === 0 ? 6 : isRoomy ? 52 : 18) + (hasTally ? (isRoomy ? 150 : 48) : 0);
-  const between = secret === 0 ? 0 : isRoomy ? 56 : hasLabels ? 0.12 * height : 14;
-  const free = Math.max(20, height - above - below - between);
-  const row = Math.min(isRoomy ? 132 : 84, free / (open + secret));
-  const over = Math.min(hasShop ? (isRoomy ? 32 : 19) : isRoomy ? 26 : 12, row * 0.4);
-  const top = above + (free - row * (open + secret)) / 2;
-  const block = {
-    width: pitch * 0.8,
-    height: Math.min(row - over, Math.max(pitch * 1.02, hasLabels ? 48 : 0)),
+function arrangeMiners({ trace: { header } }, { width, height }) {
+  const count = withoutClients(header);
+  const wanted = height * (header.clients > 0 ? SHARE.merchant : SHARE.usual);
+  if (count > MINERS_MAX) return asDots(count, { width, height: 0.8 * wanted });
+  const ring = Math.max(wanted, MINER_HEIGHT.ring * Math.ceil(count / 2));
+  if (width >= RING_FROM && ring <= SHARE.most * height)
+    return inRing(count, { width, height: ring });
+  return inRow(count, { width, height: Math.max(wanted, MINER_HEIGHT.row) });
+}
+
+/**
+ * The route between two miners of a row is an arc above it. A longer arc is higher.
+ * @param {Point} one
+ * @param {Point} other
+ * @param {Miners} miners
+ */
+function arcRoute(one, other, { nodes, r }) {
+  const y = one.y - r;
+  const share = Math.abs(other.x - one.x) / (nodes[nodes.length - 1].x - nodes[0].x || 1);
+  const from = { x: one.x, y };
+  const bend = { x: (one.x + other.x) / 2, y: y - 2 * share * (y - 12) };
+  const to = { x: other.x, y };
+  return { from, bend, to, at: measure(from, bend, to) };
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+export function layOut(scene, size) {
+  const miners = arrangeMiners(scene, size);
+  const { form, r, height } = miners;
+  // The client stands in the merchant's line.
+  const client = { x: size.width - 32, y: height + NOTE.merchant / 2 };
+  const nodes = [...miners.nodes, ...Array(scene.trace.header.clients).fill(client)];
+  return {
+    ...miners,
+    size,
+    nodes,
+    grid: gridOf(scene, size, height),
+    outline: { x: 0, y: 0, rx: r, ry: r },
+    route: cacheRoutes(nodes, (from, to) =>
+      form === 'row' && from.y === to.y
+        ? arcRoute(from, to, miners)
+        : straightRoute(from, to, r - 6, client, 0),
+    ),
+    nodesOnly: miners.nodes.length > RING_DOTS_MAX,
+    figuresMax: form === 'dots' ? 0 : FIGURES_MAX,
   };
+}
+
+/**
+ * The sizes of the tree. They are the same during a whole run.
+ * @param {Scene} scene
+ * @param {Size} size
+ * @param {number} start where the part of the miners ends
+ */
+function gridOf(scene, { width, height }, start) {
+  const { open, secret, byHeight } = lanesOf(scene.run);
+  const hasShop = readersOf(scene).ledger !== null;
+  const margin = width >= RING_FROM ? 20 : 10;
+  const length = width - 2 * margin - (width >= RING_FROM ? NOTE.long : NOTE.short);
+  // A short chain has larger blocks.
+  const pitch = clamp(length / Math.min(byHeight.size + 1, 9), 45, 140);
+  const top = start + (hasShop ? NOTE.merchant : 8);
+  const free = Math.max(20, height - top - (secret > 0 ? NOTE.line : 0));
+  const row = free / (open + secret);
+  /** The room between two lanes, for labels. */
+  const between = Math.min(0.36 * row, 2 * NOTE.line);
+  const side = Math.min(0.78 * pitch, 76);
   /**
    * With secret lanes, the first public lane is next to them.
    * @param {number} lane
    */
-  const y = (lane) => {
-    const place = lane < 0 ? open - 1 - lane : secret > 0 ? open - 1 - lane : lane;
-    return top + row * place + (lane < 0 ? between - over / 2 : 0) + (row + over) / 2;
-  };
-  const capacity = Math.max(2, (width - 2 * margin - minersWidth) / pitch);
-  return {
-    isRoomy,
-    hasLabels,
-    hasTally,
-    /** Where the bar of the draw is. Beside an attacker, the tally shows the shares. */
-    draw: bar > 0 ? { y: isRoomy ? top - heading - bar : top - bar - 6, height: bar } : null,
-    margin,
-    minersWidth,
-    pitch,
-    row,
-    over,
-    top,
-    block,
-    capacity,
-    y,
-  };
+  const y = (lane) => top + row * (0.5 + (secret > 0 ? open - 1 - lane : lane));
+  const block = { width: side, height: Math.min(row - between, Math.max(side, 46)) };
+  return { margin, pitch, block, y, capacity: Math.max(2, (length + 1) / pitch) };
 }
 
 /**
@@ -133,49 +204,12 @@ function slidingColumns(scene, tree, capacity, now) {
   return columns;
 }
 
-/**
- * Fills a box with the miners of a team. The area of a disc grows with its hash power.
- * @param {Scene} scene
- * @param {number[]} team
- * @param {Box} box
- * @returns {Disc[]}
- */
-function discsIn(scene, team, { x, y, width, height }) {
-  const isAlone = (/** @type {number} */ node) =>
-    team.length <= DISCS_MAX || highlightOf(scene, 'node', node) === 'selected';
-  const discs = [
-    ...groupBy(team, (node) =>
-      isAlone(node) ? node : faultOf(scene, node) === 'byzantine',
-    ).values(),
-  ];
-  const shares = discs.map((all) =>
-    sum(all.map((node) => minersOf(scene.run).share(scene.now, node))),
-  );
-  const most = Math.max(...shares) || 1;
-  const sideFor = (/** @type {number} */ rows) =>
-    Math.min(80, 44 + 110 * most, height / rows, width / Math.ceil(discs.length / rows));
-  let rows = 1;
-  for (let more = 2; more <= discs.length; more++) if (sideFor(more) > sideFor(rows)) rows = more;
-  const side = sideFor(rows);
-  return discs.map(([node, ...others], i) => {
-    const column = Math.floor(i / rows);
-    const inColumn = Math.min(rows, discs.length - column * rows);
-    return {
-      node,
-      count: others.length + 1,
-      x: x + side * (column + 0.5),
-      y: y + height / 2 + side * ((i % rows) - (inColumn - 1) / 2),
-      r: side * 0.46 * Math.max(0.7, Math.sqrt(shares[i] / most)),
-    };
-  });
-}
-
 /** Everything in one picture of the tree, with its place. */
-export const placeTree = memoizeWeak((/** @type {Frame} */ frame) => {
+export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
   const scene = { ...frame, now: steadyTick(frame) };
   const chain = chainIn(scene);
   const tree = treeOf(scene);
-  const grid = gridOf(scene, tree.lanes, frame.layout.size);
+  const { grid } = frame.layout;
   const columns = slidingColumns(scene, tree, grid.capacity, frame.now);
   const { block, pitch } = grid;
   /**
@@ -199,23 +233,5 @@ export const placeTree = memoizeWeak((/** @type {Frame} */ frame) => {
       positionsAt(height).map((one) => [one, at(height, tree.lanes.of(one))]),
     ),
   );
-  /**
-   * Miners without a free lane stand on the lower edge of their block.
-   * @param {Team} team
-   */
-  const placeTeam = (team) => {
-    const [tip, height] = [blocks.get(team.tip), chain.heightOf(team.tip) + 1];
-    const next = team.lane !== null && columns.has(height) ? at(height, team.lane) : null;
-    const [width, high] = [grid.minersWidth - pitch * 0.1, grid.row - (grid.isRoomy ? 20 : 2)];
-    const box = next
-      ? { x: next.x + pitch * 0.6, y: next.y - high / 2, width, height: high }
-      : tip &&
-        boxAround(
-          { x: tip.x, y: tip.y + block.height / 2 + 2 },
-          pitch * 0.48,
-          Math.min(16, grid.over * 0.7),
-        );
-    return { ...team, next, discs: box ? discsIn(scene, team.nodes, box) : [] };
-  };
-  return { ...tree, scene, chain, grid, columns, blocks, teams: tree.teams.map(placeTeam) };
+  return { ...tree, scene, chain, grid, blocks };
 });

@@ -22,8 +22,7 @@ const TOLD_MAX = 2;
 /** @param {Run} run */
 export function minersText(run) {
   const { byzantine, settings } = run.trace.header;
-  if (byzantine.length === 0 || !readersOf(run).chain)
-    return sentences(participantsText(run), t('story-lottery'));
+  if (byzantine.length === 0) return sentences(participantsText(run), t('story-lottery'));
   const { share, isRelay } = minersOf(run);
   return sentences(
     participantsText(run),
@@ -53,15 +52,15 @@ export function chainEntries(run, chain) {
    */
   const mined =
     (id) =>
-    ({ tick, height, miner }) => ({
+    ({ tick, position, miner }) => ({
       tick,
-      text: t(id, { node: name(miner), height }),
+      text: t(id, { node: name(miner), name: chain.nameOf(position) }),
       names: ['first-block'],
     });
   return [
     ...kept.slice(0, 1).map(mined('story-block.secret')),
     ...open.slice(0, 1).map(mined('story-block')),
-    ...forkEntries(run, open),
+    ...forkEntries(run, chain, open),
     ...publicationEntries(run, chain, secret),
     ...switchEntries(run, chain),
     ...merchantEntries(run, chain),
@@ -71,18 +70,25 @@ export function chainEntries(run, chain) {
 
 /**
  * @param {Run} run
+ * @param {Chain} chain
  * @param {Block[]} open the blocks that were never secret
  * @returns {Entry[]}
  */
-function forkEntries(run, open) {
+function forkEntries(run, chain, open) {
   const { name } = nodeNamesOf(run.trace.header);
   const siblings = [...groupBy(open, ({ parent }) => parent).values()];
   const forks = siblings
-    .flatMap(([first, second]) => (second ? { ...second, rival: first.miner } : []))
+    .flatMap(([first, second]) => (second ? { ...second, first } : []))
     .sort((a, b) => a.tick - b.tick);
-  return firstAfterEachFault(run, forks, TOLD_MAX, ({ tick, miner, height, rival }) => ({
+  return firstAfterEachFault(run, forks, TOLD_MAX, ({ tick, miner, position, first }) => ({
     tick,
-    text: t('story-fork', { node: name(miner), height, rival: name(rival) }),
+    text: t('story-fork', {
+      node: name(miner),
+      name: chain.nameOf(position),
+      first: chain.nameOf(first.position),
+      rival: name(first.miner),
+      isUnaware: chain.head(tick - 1, miner) === first.parent,
+    }),
   }));
 }
 
@@ -128,9 +134,15 @@ function switchEntries(run, chain) {
    * @param {(typeof switches)[number]} change
    * @returns {Entry}
    */
-  const entryOf = ({ tick, left, cause, nodes }) => ({
+  const entryOf = ({ tick, left, cause, nodes, old }) => ({
     tick,
-    text: t('story-switch', { nodes: nodesText(header, nodes), count: nodes.length, left, cause }),
+    text: t('story-switch', {
+      nodes: nodesText(header, nodes),
+      count: nodes.length,
+      left,
+      cause,
+      name: chain.nameOf(old),
+    }),
   });
   const harmless = switches.filter(({ tick }) => !violated.has(tick));
   const harmful = switches.filter(({ tick }) => violated.has(tick));
@@ -155,7 +167,7 @@ function merchantEntries(run, chain) {
     payment: nameInStory(payments, subject),
     merchant: nodeNamesOf(run.trace.header).name(ledger.shop),
     confirmations: found.depth,
-    height: block.height,
+    name: chain.nameOf(block.position),
   };
   return [
     { tick: block.tick, text: t('story-payment.block', args) },
@@ -205,7 +217,7 @@ export function chainsText(run) {
   const { hasCrash, everFaulty } = run.index.faults;
   const { chain, ledger, network } = readersOf(run);
   if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
-  if (!chain) return t('story-chains.no-blocks');
+  if (!chain?.blocks.length) return t('story-chains.no-blocks');
   const { same, nodeCount, height } = headsAt(run, chain, ticks);
   const isAgreed = run.report.verdict.same_chain === 'held';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';

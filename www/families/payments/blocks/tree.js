@@ -15,9 +15,9 @@ import { faultOf, isCrashed, sum } from '../../../views/stage/scene.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
 /**
- * Miners that extend the same block. `lane` is where their next block goes; null if none is free.
- * @typedef {{tip: number, nodes: number[], share: number, hides: boolean, lane: number | null}}
- *   Team
+ * Miners that extend the same block.
+ * @typedef {{tip: number, share: number, hides: boolean, isPublic: boolean}} Team `hides` if one of
+ *   them keeps its blocks secret, and `isPublic` if one does not
  */
 /**
  * The payment that is shown, the block that has it, and the end of the branch that confirms it.
@@ -37,7 +37,7 @@ export const chainIn = (scene) => /** @type {Chain} */ (readersOf(scene).chain);
  * Public lanes count from 0 upwards, those of secret blocks from -1 downwards. A block continues
  * the lane of its parent if it can. Its lane does not depend on later blocks.
  */
-const lanesOf = memoizeLast((/** @type {Run} */ run) => {
+export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = /** @type {Chain} */ (readersOf(run).chain);
   const { secrets } = minersOf(run);
   /** @type {number[]} */
@@ -94,13 +94,9 @@ export function treeOf(scene) {
   const chain = chainIn(scene);
   const lanes = lanesOf(scene.run);
   const mined = chain.blocks.slice(0, chain.minedBy(scene.now));
-  /** The greatest height in each lane. */
-  const ends = new Map([[0, 0]]);
-  for (const { position, height } of mined)
-    ends.set(lanes.of(position), Math.max(height, ends.get(lanes.of(position)) ?? 0));
-  const top = Math.max(...ends.values());
-  const teams = teamsOf(scene, lanes, ends);
-  const honest = teams.find(({ hides }) => !hides)?.tip ?? chain.best(scene.now);
+  const top = mined.reduce((most, { height }) => Math.max(most, height), 0);
+  const teams = teamsOf(scene);
+  const honest = teams.find(({ isPublic }) => isPublic)?.tip ?? chain.best(scene.now);
   const { isSecret } = minersOf(scene.run);
   const purchase = purchaseOf(scene);
   return {
@@ -111,7 +107,7 @@ export function treeOf(scene) {
     /** The last block of the longest public chain that somebody extends. */
     best: honest,
     /** The heights that must stay visible, the most important first. */
-    heights: [top + 1, top, ...pinnedHeights(scene, teams, purchase, lanes.secret === 0)],
+    heights: [top, ...pinnedHeights(scene, teams, purchase, lanes.secret === 0)],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
       chain.heightOf(position) <= chain.heightOf(honest) &&
@@ -123,76 +119,24 @@ export function treeOf(scene) {
 
 /**
  * @param {Scene} scene
- * @param {ReturnType<typeof lanesOf>} lanes
- * @param {Map<number, number>} ends
  * @returns {Team[]} the highest first
  */
-function teamsOf(scene, lanes, ends) {
+function teamsOf(scene) {
   const { now } = scene;
   const chain = chainIn(scene);
   const miners = minersOf(scene.run);
-  const active = miners.ids.filter((node) => !isCrashed(scene, node));
+  const active = miners.ids.filter((node) => !isCrashed(scene, node) && !miners.isRelay(now, node));
   const total = sum(active.map((node) => miners.share(now, node))) || 1;
-  // The members of a pool stand with the one that mines for them.
-  const leader = active.find(
-    (node) => faultOf(scene, node) === 'byzantine' && !miners.isRelay(now, node),
-  );
-  const minerFor = (/** @type {number} */ node) =>
-    miners.isRelay(now, node) ? (leader ?? node) : node;
-  const tipOf = (/** @type {number} */ node) => miners.tip(now, minerFor(node));
-  const hides = (/** @type {number} */ node) =>
-    lanes.secret > 0 && miners.hides(now, minerFor(node));
-  const groups = groupBy(active, (node) => `${tipOf(node)} ${hides(node)}`);
-  /** @type {Team[]} */
-  const teams = Array.from(groups.values(), (nodes) => ({
-    tip: tipOf(nodes[0]),
-    nodes,
-    share: sum(nodes.map((node) => miners.share(now, node))) / total,
-    hides: hides(nodes[0]),
-    lane: null,
-  })).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
-  const taken = new Set();
-  /**
-   * @param {Team} team
-   * @param {number} lane
-   */
-  const isFree = (team, lane) =>
-    !taken.has(lane) && (ends.get(lane) ?? 0) <= chain.heightOf(team.tip);
-  /** @param {Team} team */
-  const stays = (team) =>
-    Number(lanes.of(team.tip) < 0 === team.hides && isFree(team, lanes.of(team.tip)));
-  for (const team of teams.toSorted((a, b) => stays(b) - stays(a))) {
-    const lane = freeLane(lanes.of(team.tip), team.hides, (one) => isFree(team, one));
-    if (lane < lanes.open && lane >= -lanes.secret) taken.add((team.lane = lane));
-  }
-  // Honest miners on the attacker's block join it, if they have no lane of their own.
-  return teams.filter((team) => {
-    const host =
-      team.lane === null && teams.find((one) => one.tip === team.tip && one.lane !== null);
-    if (host)
-      Object.assign(host, {
-        nodes: [...host.nodes, ...team.nodes],
-        share: host.share + team.share,
-      });
-    return !host;
-  });
-}
-
-/**
- * The ties that are over: an honest block and one of the attacker were the highest at once.
- * @param {Chain} chain
- * @param {Tree} tree
- */
-export function tiesOf(chain, { mined, best, isAttacker }) {
-  let top = 0;
-  const tied = mined.flatMap((block, i) => {
-    const pair = block.height === top && mined[i - 1].height === top ? [mined[i - 1], block] : [];
-    top = Math.max(top, block.height);
-    const own = pair.filter(({ miner }) => isAttacker(miner));
-    return own.length === 1 && top < chain.heightOf(best) ? own : [];
-  });
-  const won = tied.filter(({ position }) => chain.within(position, best)).length;
-  return { won, all: tied.length };
+  const hides = (/** @type {number} */ node) => miners.hides(now, node);
+  return Array.from(
+    groupBy(active, (node) => miners.tip(now, node)),
+    ([tip, nodes]) => ({
+      tip,
+      share: sum(nodes.map((node) => miners.share(now, node))) / total,
+      hides: nodes.some(hides),
+      isPublic: !nodes.every(hides),
+    }),
+  ).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
 }
 
 /**
@@ -224,7 +168,7 @@ function purchaseOf(scene) {
  */
 function pinnedHeights(scene, teams, purchase, isOpen) {
   const { blocks, heightOf, within, reorganisations, placements, minedBy } = chainIn(scene);
-  const heights = teams.flatMap(({ tip }) => [heightOf(tip), heightOf(tip) + 1]);
+  const heights = teams.map(({ tip }) => heightOf(tip));
   let fork = teams[0]?.tip ?? GENESIS;
   while (!teams.every(({ tip }) => within(fork, tip))) fork = blocks[fork].parent;
   if (purchase && purchase.block !== null) {
@@ -269,7 +213,7 @@ export function columnsOf(important, capacity) {
   const add = (/** @type {number[]} */ ...more) => {
     if ((place([...chosen, ...more]).at(-1)?.[1] ?? 0) + 1 <= capacity) chosen.push(...more);
   };
-  for (const height of important) add(height);
+  for (const height of important) add(Math.min(height, top));
   for (const height of chosen.filter((one) => chosen.includes(one + 2))) add(height + 1);
   for (const height of latest) add(height, chosen.includes(height - 2) ? height - 1 : height);
   return new Map(place(chosen));

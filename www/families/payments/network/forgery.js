@@ -2,7 +2,7 @@
 // the way from it.
 
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround } from '../../../draw/text-layout.js';
+import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { valueName } from '../../../trace/votes.js';
@@ -12,11 +12,9 @@ import { rejectedCopies } from './links.js';
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
 
-const SIZE = 12;
-/** On a short arrow the type shrinks, down to this size. */
-const SIZE_MIN = 7;
-/** The end of the arrow stays free for the cross of a rejection. */
-const END = 10;
+const LINE = 18;
+/** How far a label may be from the middle of its arrow, in px. */
+const GAPS = [4, 20, 40];
 
 /**
  * The first forgery that was rejected, and the payment that it was made from.
@@ -31,19 +29,26 @@ function paymentsOf(frame) {
   const real = valueName(trace.header, got.value) ?? 'u';
   const { letter } = valueStyle(real);
   const signature = t('stage-payment.signature', { letter });
+  const taken = frame.skin.obstacles(frame);
   return [
     { route: layout.route(got.from, from[id]), name: real, text: t('stage-payment', { letter }) },
     { route: layout.route(from[id], to[id]), name: 't', text: t('stage-payment.forged') },
   ].flatMap(({ route, name, text }) => {
-    const width = Math.max(...[text, signature].map((line) => textWidth(line, SIZE, 700))) + 12;
-    const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y);
-    const size = SIZE * Math.min(1, (length - END) / width);
+    const width = Math.max(...[text, signature].map((line) => textWidth(line, TEXT_MIN, 700))) + 4;
     const lines = [
       { text, name },
       { text: signature, name: real },
     ];
-    const box = boxAround(route.at(0.5 - END / 2 / length), (size * width) / SIZE / 2, 1.6 * size);
-    return size < SIZE_MIN ? [] : { lines, size, box };
+    const middle = route.at(0.5);
+    const beside = boxesBeside(
+      boxAround(middle, 0),
+      { width, height: 2 * LINE },
+      layout.size,
+      GAPS,
+    );
+    taken.push(boxAround(route.to, 7));
+    const box = placeLabel([boxAround(middle, width / 2, LINE), ...beside], taken, layout.size);
+    return box ? { lines, box } : [];
   });
 }
 
@@ -52,11 +57,11 @@ function paymentsOf(frame) {
  * @param {DotFrame} frame
  */
 export function drawPayments(pen, frame) {
-  for (const { lines, size, box } of paymentsOf(frame)) {
+  for (const { lines, box } of paymentsOf(frame)) {
     lines.forEach(({ text, name }, i) => {
       const y = box.y + (i * box.height) / 2;
       pen.rect(box.x, y, box.width, box.height / 2).paint(`flag.${name}`);
-      pen.text(text, box.x + box.width / 2, y + 1.15 * size, 'flag-text', { size });
+      pen.text(text, box.x + box.width / 2, y + 13, 'flag-text', { size: TEXT_MIN });
     });
   }
 }

@@ -1,11 +1,13 @@
 // The lines between the nodes of gossip: who listens to whom, how the followed payment has spread,
 // and where messages were just lost.
 
+import { drawArrow } from '../../../draw/arrow.js';
 import { cross } from '../../../draw/figures.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { valueName } from '../../../trace/votes.js';
 import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
-import { along, arrowhead, crossbar } from '../../../views/stage/route.js';
+import { crossbar } from '../../../views/stage/route.js';
+import { reachOf } from '../../../views/stage/messages.js';
 import { faultOf } from '../../../views/stage/scene.js';
 import { followedIn, readersOf } from '../readers.js';
 
@@ -42,13 +44,11 @@ export function drawSpread(pen, frame) {
     if (from === null || tick > now) continue;
     const [route, name] = [layout.route(from, node), valueName(header, value)];
     const isForgery = isSmall && name === 't' && faultOf(frame, from) === 'byzantine';
-    along(pen, route).paint(isForgery ? 'lie' : `spread.${name}`);
-    if (isSmall) arrowhead(pen, route).paint(`dot.${name}`);
+    drawArrow(pen, route, isForgery ? 'lie' : `spread.${name}`, { tip: isSmall ? 'head' : null });
   }
   for (const id of rejectedCopies(frame)) {
     const route = layout.route(messages.from[id], messages.to[id]);
-    along(pen, route).paint('lie');
-    pen.group(route.at(1), () => cross(pen, 6).paint('undelivered'));
+    drawArrow(pen, route, 'lie', { tip: 'lost' });
   }
 }
 
@@ -70,14 +70,15 @@ export function rejectedCopies(scene) {
  * @param {Pen} pen
  * @param {Frame} frame
  */
-export function drawUndelivered(pen, { trace, layout, now }) {
+export function drawUndelivered(pen, frame) {
+  const { trace, layout, now } = frame;
   const { header, events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));
   for (const event of readersOf({ trace }).network.undelivered(now, span)) {
     const [id, kind] = [events.message[event], header.kinds[events.kind[event]]];
     if (id >= messages.length) continue;
     const route = layout.route(messages.from[id], messages.to[id]);
-    const { x, y, angle } = route.at(kind === 'lose' ? 0.5 : 1);
+    const { x, y, angle } = route.at(kind === 'lose' ? Math.min(0.5, reachOf(frame, id)) : 1);
     const opacity = 1 - (0.75 * (now - events.time[event])) / span;
     pen.group({ x, y, opacity, data: { undelivered: id } }, () => {
       if (kind === 'refuse') crossbar(pen, { x: 0, y: 0, angle });

@@ -1,27 +1,26 @@
-// The stage of gossip, and of a lottery as a network: the dots, with payments and blocks. A message
-// is a flag with its version, a row of symbols for several payments, or a square for a block.
+// The stage of gossip: the dots, with payments. A message is a flag with its version, or a row of
+// symbols for several payments.
 
 import { cross, glyph } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { kindOf } from '../../../trace/fields.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { valueName } from '../../../trace/votes.js';
 import { layOut } from '../../../views/stage/dots/layout.js';
-import { drawCheck, drawNodes } from '../../../views/stage/dots/nodes.js';
+import { drawNodes } from '../../../views/stage/dots/nodes.js';
 import { dots } from '../../../views/stage/dots/skin.js';
 import { drawTally } from '../../../views/stage/dots/tally.js';
 import { entry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
 import { carriedBy, hasControlMessages, isControlMessage, paymentsIn } from '../messages.js';
-import { followedIn, readersOf } from '../readers.js';
+import { followedIn } from '../readers.js';
 import { forgeriesIn } from '../story.js';
 import { drawPayments } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
-import { drawAwning, drawPie, look, tallyOf } from './nodes.js';
+import { drawPie, look, tallyOf } from './nodes.js';
 
-/** @import { Pen, Point } from '../../../draw/pen.js' */
+/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { DotFrame, DotLayout } from '../../../views/stage/dots/layout.js' */
 /** @import { Scene, Skin } from '../../../views/stage/scene.js' */
 
@@ -32,22 +31,12 @@ const PAYMENTS_MAX = 4;
 export const network = {
   ...dots,
   layOut(scene, size) {
-    const shop = readersOf(scene).ledger?.shop;
-    /**
-     * The inbox, and the merchant's loss.
-     * @param {Point} at
-     * @param {number} r
-     * @param {number} id
-     */
-    const marks = ({ x, y }, r, id) => [
-      boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5),
-      ...(id === shop ? [boxAround({ x, y: y + r + 10 }, 30, 6)] : []),
-    ];
-    return layOut(scene, size, { roles: new Map([[shop ?? -1, t('stage-merchant')]]), marks });
+    /** @type {(at: Point, r: number) => Box[]} */
+    const inbox = ({ x, y }, r) => [boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5)];
+    return layOut(scene, size, { marks: inbox });
   },
   contentOf,
   messageBox(scene, layout, message) {
-    if (message.content === 'block') return boxAround(message, 4.5);
     if (message.content !== 'versions') return dots.messageBox(scene, layout, message);
     const { length } = carriedBy(scene.trace, message.id);
     const box = boxAround(message, 4.5 + 4.5 * Math.min(PAYMENTS_MAX, length), 4.5);
@@ -62,9 +51,7 @@ export const network = {
     const { id, x, y, content } = message;
     if (content === 'value') return dots.drawMessage(pen, frame, message, box);
     if (message.isHighlighted) pen.ellipse(x, y, box.width / 2 + 10, 17).paint('halo');
-    pen.group({ x, y }, () =>
-      content === 'block' ? drawBlock(pen) : drawVersions(pen, frame, id),
-    );
+    pen.group({ x, y }, () => drawVersions(pen, frame, id));
   },
   drawForeground(pen, frame) {
     if (!frame.layout.nodesOnly) drawUndelivered(pen, frame);
@@ -88,14 +75,7 @@ function contentOf(scene, id) {
   if (isControlMessage(trace, id)) return { content: 'other', value };
   if (followed)
     return { content: paymentsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
-  if (kindOf(trace, id) === 'block') return { content: 'block', value };
   return { content: carried.length === 1 ? 'value' : 'versions', value };
-}
-
-/** @param {Pen} pen */
-function drawBlock(pen) {
-  pen.rect(-5.5, -5.5, 11, 11).paint('block');
-  pen.move(-5.5, -1.5).line(5.5, -1.5).move(0, -5.5).line(0, -1.5).paint('block-line');
 }
 
 /**
@@ -124,35 +104,21 @@ function drawVersions(pen, { trace }, id) {
 const SYMBOLS = {
   'stage-forged': (pen) => glyph(pen, 'cross', 0, 0, 5).paint('dot.t'),
   'stage-pie': (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3),
-  'stage-height': (pen) => {
-    pen.ellipse(0, 0, 8).paint('mark');
-    pen.text('1', 0, 4, 'count');
-  },
-  'stage-behind': (pen) => pen.ellipse(0, 0, 8).paint('disc-behind'),
-  'stage-merchant': (pen) => pen.group({ y: 11 }, () => drawAwning(pen, 10)),
-  'stage-block': drawBlock,
   'stage-client': (pen) => pen.rect(-7, -7, 14, 14).paint('mark'),
-  'stage-final': (pen) => drawCheck(pen, 7.5, 0),
   'stage-request': (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint'),
 };
 
 /** @param {DotFrame} frame */
 function legend(frame) {
   const { trace, layout } = frame;
-  const [{ chain, ledger }, followed] = [readersOf(frame), followedIn(frame)];
   /**
    * Which symbols occur, the most important first.
    * @type {Record<keyof typeof SYMBOLS, unknown>}
    */
   const occurs = {
     'stage-forged': forgeriesIn(trace).length > 0,
-    'stage-pie': !followed && !chain && trace.header.clients > 0,
-    'stage-height': chain && !followed,
-    'stage-behind': chain && !followed,
-    'stage-merchant': ledger,
-    'stage-block': chain,
+    'stage-pie': !followedIn(frame) && trace.header.clients > 0,
     'stage-client': trace.header.clients > 0,
-    'stage-final': chain && followed,
     'stage-request': hasControlMessages(trace),
   };
   const own = /** @type {(keyof typeof SYMBOLS)[]} */ (Object.keys(occurs))
@@ -161,6 +127,7 @@ function legend(frame) {
   const { events } = byKind(trace);
   const isLost = events('lose').length + events('refuse').length + events('miss').length > 0;
   const failure = isLost ? 'stage-undelivered' : events('reject').length > 0 && 'stage-rejected';
+  const isComplete = trace.header.complete && !frame.index.faults.partitioned(frame.now);
   const mark = (/** @type {Pen} */ pen) => cross(pen, 4).paint('undelivered');
   return {
     entries: [
@@ -168,6 +135,6 @@ function legend(frame) {
       ...own,
       failure && entry(t(failure), mark, { width: 10, isFault: true }),
     ],
-    captions: [trace.header.complete && !layout.nodesOnly && t('stage-complete')],
+    captions: [isComplete && !layout.nodesOnly && t('stage-complete')],
   };
 }

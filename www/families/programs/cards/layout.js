@@ -1,8 +1,7 @@
-// Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them be
-// largest. Ids go clockwise. A route bends round the cards between its ends.
+// Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them show
+// most. Ids go clockwise. A route bends round the cards between its ends.
 
 import { boxAround } from '../../../draw/text-layout.js';
-import { legendHeight } from '../../../views/stage/legend.js';
 import { cacheRoutes, measure } from '../../../views/stage/route.js';
 import { formatOf, TALLIES_MAX } from './content.js';
 
@@ -10,28 +9,43 @@ import { formatOf, TALLIES_MAX } from './content.js';
 /** @import { Route } from '../../../views/stage/route.js' */
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
 
-/** @typedef {NonNullable<ReturnType<typeof layOut>>} CardLayout */
+/** @typedef {ReturnType<typeof layOut>} CardLayout */
 /** @typedef {Frame<CardLayout>} CardFrame */
 
-/** The measures of a card at scale 1. The first lines stand beside its name and its timer. */
-export const CARD = { width: 192, padding: 9, line: 19, beside: 3, foot: 32 };
+/**
+ * The measures of a card, in px. The first lines stand `beside` the disc with its name and timer.
+ * `gap` is the least space between two cards.
+ */
+const LARGE = {
+  width: 200,
+  padding: 9,
+  line: 19,
+  beside: 3,
+  disc: 19,
+  foot: 30,
+  gap: { x: 70, y: 36 },
+};
+const MEDIUM = {
+  width: 168,
+  padding: 5,
+  line: 17,
+  beside: 1,
+  disc: 9,
+  foot: 24,
+  gap: { x: 50, y: 26 },
+};
+const SMALL = { ...MEDIUM, width: 140, gap: { x: 36, y: 20 } };
+const TINY = { ...MEDIUM, width: 112, gap: { x: 16, y: 14 } };
 /** The height of a tally with its chips, and without them. */
 export const TALLY = { full: 38, short: 17 };
-const NODES_MAX = 9;
+/** More nodes are dots. */
+export const CARDS_MAX = 9;
 const LINES = { least: 2, most: 5 };
-/** Lines are left out before cards get smaller than `good`, and rows of the legend before they get
- * smaller than `legible`. Below `least`, nodes are dots. Down to `large`, the shape matters more
- * than the size. */
-const SCALE = { least: 0.6, legible: 0.69, good: 0.74, large: 0.9, most: 1.04 };
-/** The least space between two cards at scale 1, side by side and one above the other. */
-const GAP = { x: 76, y: 42 };
-/** A stage of this size has space for the labels of a partition above and below the cards. */
-const SPACIOUS = { width: 640, height: 520 };
+/** The room for the tags on the upper and the lower edge of a card, in px. */
+export const TAG = 15;
 /** From low to high: how far the control point of a route may lie beside the straight line. */
 const BOWS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
 const SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
-/** The least height of the stage for each row of the legend. */
-const LEGEND_FROM = [200, 260, 340];
 const FIGURES_MAX = 150;
 
 /**
@@ -43,11 +57,11 @@ const contains = (box, { x, y }) =>
 
 /**
  * The cards with the tags on their upper and lower edges.
- * @param {{boxes: Box[], scale: number}} layout
+ * @param {{boxes: Box[]}} layout
  * @returns {Box[]}
  */
-export const withTags = ({ boxes, scale }) =>
-  boxes.map((box) => ({ ...box, y: box.y - 13 * scale, height: box.height + 26 * scale }));
+export const withTags = ({ boxes }) =>
+  boxes.map((box) => ({ ...box, y: box.y - TAG, height: box.height + 2 * TAG }));
 
 /**
  * @param {number} n
@@ -96,55 +110,31 @@ function stretch(points, area, card) {
 }
 
 /**
- * The height of a card at scale 1.
- * @param {number} lines
- * @param {number} foot the height of all that is below them
- */
-const cardHeight = (lines, foot) => 2 * CARD.padding + Math.max(44, lines * CARD.line) + foot;
-
-/**
- * The largest cards that fit. A flat ellipse has little space in its middle, so it is first tried
- * with larger gaps.
+ * The first shape in which the cards keep their distance. A flat ellipse has little space in its
+ * middle, so it is first tried with larger gaps.
  * @param {number} n
  * @param {Box} area
- * @param {number} height at scale 1
+ * @param {Size} card
+ * @param {Point} gap
+ * @returns {Point[] | undefined}
  */
-function arrange(n, area, height) {
+function arrange(n, area, card, gap) {
+  if (card.height > area.height) return undefined;
+  const areApart = (/** @type {Point[]} */ all, /** @type {number} */ gaps) =>
+    all.every((a, i) =>
+      all
+        .slice(0, i)
+        .every(
+          (b) =>
+            Math.abs(a.x - b.x) >= card.width + gaps * gap.x ||
+            Math.abs(a.y - b.y) >= card.height + gaps * gap.y,
+        ),
+    );
   // Between four high cards on an ellipse, labels would have no space.
-  const first = n === 4 && height > 0.8 * CARD.width ? inColumns : onEllipse;
-  return (
-    largest(n, area, height, [first, first], SCALE.large) ??
-    largest(n, area, height, [first, inColumns, inRows, onEllipse], SCALE.least)
-  );
-}
-
-/**
- * @param {number} n
- * @param {Box} area
- * @param {number} height of a card at scale 1
- * @param {((n: number) => Point[])[]} shapes
- * @param {number} least scale
- */
-function largest(n, area, height, shapes, least) {
-  for (let scale = SCALE.most; scale >= least; scale -= 0.02) {
-    const card = { width: scale * CARD.width, height: scale * height };
-    if (card.width > area.width || card.height > area.height) continue;
-    const areApart = (/** @type {Point[]} */ all, /** @type {number} */ gaps) =>
-      all.every((a, i) =>
-        all
-          .slice(0, i)
-          .every(
-            (b) =>
-              Math.abs(a.x - b.x) >= card.width + gaps * GAP.x ||
-              Math.abs(a.y - b.y) >= card.height + gaps * GAP.y,
-          ),
-      );
-    const nodes = shapes
-      .map((shape) => stretch(shape(n), area, card))
-      .find((all, i) => areApart(all, i === 0 ? 1.6 * scale : scale));
-    if (nodes) return { nodes, card, scale };
-  }
-  return null;
+  const first = n === 4 && card.height > 0.8 * card.width ? inColumns : onEllipse;
+  return [first, inColumns, inRows, onEllipse]
+    .map((shape) => stretch(shape(n), area, card))
+    .find((all, i) => areApart(all, i === 0 ? 1.3 : 1));
 }
 
 /**
@@ -196,20 +186,6 @@ function routeBetween(from, to, nodes, card, size) {
 }
 
 /**
- * The space for the cards. It leaves a margin for the border of a partition.
- * @param {Size} size
- * @param {number} rows of the legend
- * @returns {Box}
- */
-function areaOf({ width, height }, rows) {
-  const legend = legendHeight(rows);
-  const isSpacious = width >= SPACIOUS.width && height >= SPACIOUS.height;
-  const [top, bottom] = isSpacious ? [54, legend + 62] : [14, legend + 14];
-  const used = Math.min(width - (width < SPACIOUS.width ? 24 : 56), 2.9 * height);
-  return { x: (width - used) / 2, y: top, width: used, height: height - top - bottom };
-}
-
-/**
  * The lines and tallies that a card has, and those for which there is room around it. A fault can
  * keep some from ever appearing. So that no card moves then, a program with a quorum gets room for
  * all, or beside a log for one tally.
@@ -219,8 +195,8 @@ function contentsOf(trace) {
   const { names, needed, hasRole, hasQuorum, hasLog, slots } = formatOf(trace);
   const role = Number(hasRole);
   const beside = trace.header.program?.wake
-    ? CARD.beside
-    : Math.min(CARD.beside, names.length + role);
+    ? LARGE.beside
+    : Math.min(LARGE.beside, names.length + role);
   const lines = Math.max(LINES.least, Math.min(Math.max(needed + role, beside), LINES.most));
   const own = { lines, slots };
   if (!hasQuorum) return { own, room: own };
@@ -231,62 +207,60 @@ function contentsOf(trace) {
 }
 
 /**
- * Cards with as much as fits. Lines below the name go first, then the chips of tallies, then more
- * lines.
+ * The forms of a card, from the one that shows most to the one that shows least.
+ * @param {number} most lines
+ */
+function formsOf(most) {
+  const { full, short } = TALLY;
+  const fewer = Math.min(most, LINES.most - 1);
+  return [
+    { ...LARGE, lines: most, tally: full },
+    { ...LARGE, lines: fewer, tally: full },
+    { ...MEDIUM, lines: fewer, tally: full },
+    { ...SMALL, lines: fewer, tally: full },
+    { ...MEDIUM, lines: fewer, tally: short },
+    { ...SMALL, lines: fewer, tally: short },
+    { ...SMALL, lines: LINES.least, tally: short },
+    { ...TINY, lines: LINES.least, tally: short },
+    { ...TINY, lines: LINES.least, tally: 0 },
+    { ...TINY, lines: 1, tally: 0 },
+    { ...TINY, lines: 1, tally: 0, foot: 0 },
+  ];
+}
+
+/**
+ * Cards with as much as fits. Their texts never shrink.
  * @param {Scene['trace']} trace
  * @param {Box} area
  */
 function fit(trace, area) {
-  const foot = formatOf(trace).hasFoot ? CARD.foot : 4;
+  const { n } = trace.header;
   const { own, room } = contentsOf(trace);
-  const most = room.lines;
+  const forms = formsOf(room.lines);
   /**
-   * @param {number} linesMax
-   * @param {number} tally its height
+   * @param {(typeof forms)[number]} form
+   * @param {typeof own} content
    */
-  const attempt = (linesMax, tally) => {
-    const arranged = arrange(trace.header.n, area, cardHeight(linesMax, foot + room.slots * tally));
-    if (!arranged) return null;
-    const lines = Math.min(linesMax, own.lines);
-    const height = arranged.scale * cardHeight(lines, foot + own.slots * tally);
-    return { ...arranged, card: { ...arranged.card, height }, lines, tally };
-  };
-  for (const [tally, least] of [
-    [TALLY.full, Math.min(most, LINES.most - 1)],
-    [TALLY.short, LINES.least],
-  ]) {
-    for (let lines = most; lines >= least; lines--) {
-      const arranged = attempt(lines, tally);
-      if (arranged && arranged.scale >= SCALE.good) return arranged;
-    }
+  function sizeOf({ width, padding, line, lines, disc, tally, foot }, content) {
+    const head = Math.max(2 * disc + 4, line * Math.min(lines, content.lines) + 2);
+    const below = content.slots * tally + (formatOf(trace).hasFoot ? foot : 6);
+    return { width, height: 2 * padding + head + below };
   }
-  return attempt(LINES.least, TALLY.short) ?? attempt(LINES.least, 0);
+  const arrangements = forms.map((form) => arrange(n, area, sizeOf(form, room), form.gap));
+  const form = forms[arrangements.findIndex(Boolean)] ?? forms[forms.length - 1];
+  const card = sizeOf(form, own);
+  const nodes = arrangements.find(Boolean) ?? stretch(inColumns(n), area, card);
+  return { nodes, card, form: { ...form, lines: Math.min(form.lines, own.lines) } };
 }
 
 /**
- * As many rows as the legend probably needs, if the stage is high enough.
- * @param {Scene['trace']} trace
- * @param {Size} size
- */
-function legendRows(trace, { width, height }) {
-  return Math.min(
-    Math.ceil((formatOf(trace).hasLog ? 500 : 350) / (width - 36)),
-    LEGEND_FROM.filter((least) => height >= least).length,
-  );
-}
-
-/**
- * Null if the cards do not fit.
  * @param {Scene} scene
  * @param {Size} size
  */
 export function layOut({ trace }, size) {
-  if (trace.header.n > NODES_MAX) return null;
-  let rows = legendRows(trace, size);
-  let arranged = fit(trace, areaOf(size, rows));
-  while (rows > 0 && (arranged?.scale ?? 0) < SCALE.legible)
-    arranged = fit(trace, areaOf(size, --rows));
-  if (!arranged) return null;
+  const margin = Math.max(10, size.width / 40);
+  const area = { x: margin, y: TAG, width: size.width - 2 * margin, height: size.height - 2 * TAG };
+  const arranged = fit(trace, area);
   const { nodes, card } = arranged;
   return {
     ...arranged,
@@ -296,6 +270,5 @@ export function layOut({ trace }, size) {
     route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
     nodesOnly: false,
     figuresMax: FIGURES_MAX,
-    legend: rows > 0 ? { captionY: 14, rows } : null,
   };
 }

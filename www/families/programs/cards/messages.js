@@ -1,21 +1,20 @@
 // Draws the messages between cards: an arrow, and on it a label with the kind and the main fields.
 // Where a label has no space, an envelope travels. A cross marks a loss.
 
+import { along, drawArrow } from '../../../draw/arrow.js';
 import { cross, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { boxAround, overlap, placeLabel } from '../../../draw/text-layout.js';
 import { KIND_MAX, messageLabel, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clipped, programKindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { nodeName } from '../../../ui/names.js';
-import { progress } from '../../../views/stage/messages.js';
-import { along, arrowhead } from '../../../views/stage/route.js';
+import { progress, reachOf } from '../../../views/stage/messages.js';
 import { contentOf, formatOf } from './content.js';
 import { withTags } from './layout.js';
-import { drawEntry } from './nodes.js';
-import { LOSS, reachOf } from './partition.js';
+import { drawEntry, tagBoxes } from './nodes.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../../../views/stage/messages.js' */
@@ -23,11 +22,15 @@ import { LOSS, reachOf } from './partition.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
-/** The measures of a label at scale 1. */
+/** The measures of a label. */
 const LABEL = { height: 22, size: 12, start: 5, answer: 14, entry: 29 };
 const ENTRIES_MAX = 2;
-/** From this scale on, a label names its epoch in words. */
-const WORDS_FROM = 0.9;
+/** From this width of the stage on, a label names its epoch in words. */
+const WORDS_FROM = 800;
+/** The radius of the mark of a lost message. */
+const LOSS = 7.5;
+/** How far such a mark may move along its route to find room, as shares of the route. */
+const LOSS_SHIFTS = [0, 0.04, -0.04, 0.08, -0.08, 0.16, -0.16, 0.3];
 const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
 /** On a shorter share of its route a label would seem to stand still. */
 const SPAN_MIN = 0.1;
@@ -42,7 +45,7 @@ const LOSS_MS = 600;
  * @param {CardLayout} layout
  * @param {number} id
  */
-function createLabel({ trace, index, names }, { scale }, id) {
+function createLabel({ trace, index, names }, { size }, id) {
   const content = contentOf(trace, id);
   const { hasLog, epochName } = formatOf(trace);
   const { epoch, proven, earlier, value } = content;
@@ -53,7 +56,7 @@ function createLabel({ trace, index, names }, { scale }, id) {
     !hasLog &&
       !proven &&
       epoch !== null &&
-      `(${scale >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
+      `(${size.width >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
     earlier &&
       value &&
       `· ${clipped(earlier.name, KIND_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
@@ -82,24 +85,17 @@ const labelOf = (scene, layout, id) =>
   (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
 
 /**
- * Labels shrink less than cards.
- * @param {CardLayout} layout
- */
-const labelScale = ({ scale }) => Math.min(1, Math.max(0.84, scale));
-
-/**
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @param {Pick<Message, 'id' | 'x' | 'y'>} message
  * @returns {Box}
  */
 export function messageBox(scene, layout, { id, x, y }) {
-  const scale = labelScale(layout);
-  const half = (scale * labelOf(scene, layout, id).width) / 2;
+  const half = labelOf(scene, layout, id).width / 2;
   // A message that a partition stops leaves space for its cross.
-  const aside = reachOf(scene, layout, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
+  const aside = reachOf(scene, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
   const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + aside };
-  return boxAround(center, half, (scale * LABEL.height) / 2);
+  return boxAround(center, half, LABEL.height / 2);
 }
 
 /**
@@ -127,7 +123,7 @@ function freeSpan(scene, layout, id) {
  */
 export function shareOf(scene, layout, id) {
   const [start, end] = (cacheOf(layout).spans[id] ??= freeSpan(scene, layout, id));
-  return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, layout, id));
+  return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, id));
 }
 
 /**
@@ -136,7 +132,7 @@ export function shareOf(scene, layout, id) {
  * @param {number} id
  */
 function isStopped(scene, layout, id) {
-  const reach = reachOf(scene, layout, id);
+  const reach = reachOf(scene, id);
   return reach < 1 && shareOf(scene, layout, id) >= reach;
 }
 
@@ -167,7 +163,7 @@ function drawAnswer(pen, isYes) {
  */
 export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
   const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
-  pen.group({ x: box.x, y: box.y + box.height / 2, scale: labelScale(frame.layout) }, () => {
+  pen.group({ x: box.x, y: box.y + box.height / 2 }, () => {
     const outline = (by = 0) =>
       roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
     if (isHighlighted) outline(4).paint('halo');
@@ -191,47 +187,35 @@ export function drawDots(pen, frame) {
   const taken = frame.messages.flatMap(({ box }) => box ?? []);
   for (const { id, x, y, box } of frame.messages) {
     const own = boxAround({ x, y }, 10, 7.5);
-    if (box || isStopped(frame, frame.layout, id) || taken.some((one) => overlap(own, one)))
-      continue;
-    taken.push(own);
+    if (box || isStopped(frame, frame.layout, id) || !placeLabel([own], taken)) continue;
     const { hue, answer, value } = labelOf(frame, frame.layout, id);
     const isFree =
       value && !withTags(frame.layout).some((card) => overlap(boxAround({ x, y }, 6), card));
     pen.group({ x, y, data: { message: id } }, () => {
       drawEnvelope(pen, hue, answer === null && !isFree);
       if (answer !== null) drawAnswer(pen, answer);
-      else if (isFree)
-        pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`, { size: 11 });
+      else if (isFree) pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`);
     });
   }
 }
 
 /**
- * An arrow ends where its message will stop. The route of a lost message is dotted.
+ * An arrow ends where its message will stop. The route of a lost message is dotted up to there.
  * @param {Pen} pen
  * @param {CardFrame} frame
  */
-export function drawArrows(pen, frame) {
+export function drawRoutes(pen, frame) {
   const isCrowded = frame.messages.length > ARROWS_MAX;
-  for (const { route } of lossesOf(frame, frame.layout)) along(pen, route).paint('route-lost');
+  /** @param {{ id: number, route: Route }} message */
+  const wayOf = ({ id, route }) =>
+    reachOf(frame, id) < 1 ? { from: route.from, to: route.at(reachOf(frame, id)) } : route;
+  for (const loss of lossesOf(frame, frame.layout)) along(pen, wayOf(loss)).paint('route-lost');
   for (const { id, route, isLie, isRelated } of frame.messages) {
     const { hue } = labelOf(frame, frame.layout, id);
-    const reach = reachOf(frame, frame.layout, id);
     const style = isLie ? 'lie' : `message-route.${hue}`;
-    pen.group({ opacity: isCrowded && !isRelated && !isLie ? 0.3 : 1 }, () => {
-      if (reach === 1) {
-        along(pen, route).paint(style);
-        arrowhead(pen, route).paint(isLie ? 'arrow-lie' : `dot.${hue}`);
-        return;
-      }
-      along(pen, route).paint('route-lost');
-      pen.move(route.from.x, route.from.y);
-      for (let i = 1; i <= 12; i++) {
-        const { x, y } = route.at((reach * i) / 12);
-        pen.line(x, y);
-      }
-      pen.paint(style);
-    });
+    pen.group({ opacity: isCrowded && !isRelated && !isLie ? 0.3 : 1 }, () =>
+      drawArrow(pen, wayOf({ id, route }), style),
+    );
   }
 }
 
@@ -255,16 +239,20 @@ export function lossesOf(scene, layout) {
   for (const id of index.inFlightDuring(now - LOSS_MS * playbackSpeedAt(trace, now), now)) {
     if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
     if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
-    const [route, reach] = [layout.route(from[id], to[id]), reachOf(scene, layout, id)];
+    const [route, reach] = [layout.route(from[id], to[id]), reachOf(scene, id)];
     const card = withTags(layout)[to[id]];
     const isClear = (/** @type {number} */ share) => !overlap(card, boxAround(route.at(share), 5));
     const end = reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1);
-    const boxes = [0, 1, -1, 2, -2].map((i) =>
-      boxAround(route.at(Math.max(0, Math.min(1, end + 0.04 * i))), LOSS),
+    const boxes = LOSS_SHIFTS.map((shift) =>
+      boxAround(route.at(Math.max(0, Math.min(1, end + shift))), LOSS),
     );
-    const others = [card, ...marks.filter((one) => one.route !== route).map(({ box }) => box)];
-    const box = boxes.find((one) => !others.some((other) => overlap(one, other))) ?? boxes[0];
-    marks.push({ id, route, box });
+    const others = [
+      ...layout.boxes,
+      ...tagBoxes(scene, layout),
+      ...marks.filter((one) => one.route !== route).map(({ box }) => box),
+    ];
+    const box = placeLabel(boxes, others);
+    if (box) marks.push({ id, route, box });
   }
   return marks;
 }

@@ -1,21 +1,19 @@
 // The skin of programs with few nodes: each node is a card with its state, and each message is a
 // label with its kind.
 
+import { along } from '../../../draw/arrow.js';
 import { mask, roundedRect } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { KIND_MAX } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clipped, programKindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { nodeName } from '../../../ui/names.js';
-import { entry, NARROW } from '../../../views/stage/legend.js';
-import { drawRelayPath } from '../../../views/stage/links.js';
-import { along, crossbar } from '../../../views/stage/route.js';
+import { entry } from '../../../views/stage/legend.js';
 import { faultOf } from '../../../views/stage/scene.js';
 import { cardOf, entryText, formatOf } from './content.js';
 import { layOut } from './layout.js';
 import {
-  drawArrows,
+  drawRoutes,
   drawDots,
   drawEnvelope,
   drawLoss,
@@ -25,11 +23,10 @@ import {
   messageBox,
   shareOf,
 } from './messages.js';
-import { drawCards, drawTimer, lowerTags } from './nodes.js';
-import { borderLabels, drawBorderLabels, drawBorders } from './partition.js';
+import { drawCards, drawTimer, tagBoxes } from './nodes.js';
 import { tallyText } from './tallies.js';
 
-/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Trace } from '../../../trace/decode.js' */
 /** @import { Scene, Skin } from '../../../views/stage/scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
@@ -37,25 +34,19 @@ import { tallyText } from './tallies.js';
 /** How many entries of a log a screen reader gets, from its end. */
 const SPOKEN_MAX = 6;
 
-/** @param {{box: Box}[]} all */
-const boxesOf = (all) => all.map(({ box }) => box);
-
-/**
- * The skin with cards. It needs a run and a size for which `layOut` finds room.
- * @type {Skin<CardLayout>}
- */
+/** @type {Skin<CardLayout>} */
 export const cards = {
   detailed: false,
-  showsFaults: true,
-  layOut: (scene, size) => /** @type {CardLayout} */ (layOut(scene, size)),
-  obstacles: ({ boxes }) => boxes,
+  showsCrashes: true,
+  layOut,
+  obstacles: ({ layout }) => layout.boxes,
   reserved: (scene, layout) => [
-    ...lowerTags(scene, layout),
-    ...boxesOf([...borderLabels(scene, layout), ...lossesOf(scene, layout)]),
+    ...tagBoxes(scene, layout),
+    ...lossesOf(scene, layout).map(({ box }) => box),
   ],
   shareOf,
   messageBox,
-  drawBackground: drawBorders,
+  drawBackground() {},
   drawLinks,
   drawDots,
   drawNodes: drawCards,
@@ -65,32 +56,16 @@ export const cards = {
 };
 
 /**
- * Links that are cut by themselves, and not by a partition.
- * @param {Scene} scene
- */
-function singleCuts({ index: { faults }, now }) {
-  const groups = faults.groups(now);
-  const isInGroup = (/** @type {number[]} */ ends) =>
-    groups.some((group) => ends.every((end) => group.includes(end)));
-  return faults.cutLinks(now).filter(isInGroup);
-}
-
-/**
  * @param {Pen} pen
  * @param {CardFrame} frame
  */
 function drawLinks(pen, frame) {
   const { route } = frame.layout;
   const { edges, complete } = frame.trace.header;
-  for (const edge of complete ? [] : edges) along(pen, route(...edge)).paint('link');
-  for (const link of singleCuts(frame)) {
-    along(pen, route(...link)).paint('link-cut');
-    crossbar(pen, route(...link).at(0.5)).paint('cut-bar');
-  }
-  drawRelayPath(pen, frame);
-  drawArrows(pen, frame);
+  for (const edge of complete ? [] : edges)
+    if (!frame.index.faults.isCut(frame.now, ...edge)) along(pen, route(...edge)).paint('link');
+  drawRoutes(pen, frame);
   for (const message of frame.withheld) along(pen, message.route).paint('silence');
-  drawBorderLabels(pen, frame);
 }
 
 const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
@@ -115,7 +90,6 @@ function legend(frame) {
   const symbol = (id, draw, more = {}) => entry(t(id), draw, { width: 14, ...more });
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     roundedRect(pen, boxAround({ x: 0, y: 0 }, 6), 3).paint(style);
-  const cut = (/** @type {Pen} */ pen) => crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
   const entries = [
     kinds.length > 0 && entry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
     hasLog && symbol('stage-log.committed', square('plate.a')),
@@ -139,15 +113,13 @@ function legend(frame) {
       symbol(faults.includes('byzantine') ? 'stage-lost-or-withheld' : 'stage-lost', drawLoss, {
         isFault: true,
       }),
-    singleCuts(frame).length > 0 && symbol('stage-cut', cut, { isFault: true }),
     faults.includes('byzantine') &&
       symbol('stage-byzantine', (pen) => pen.group({ scale: 0.65 }, () => mask(pen))),
     faults.includes('crash') && symbol('stage-may-crash', square('may-crash'), { optional: true }),
     trace.signatures.length > 0 &&
       symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
   ];
-  const invites = frame.invitesActions && !frame.selection && frame.layout.size.width >= NARROW;
-  return { entries, captions: [invites && t('stage-invitation')] };
+  return { entries, captions: [] };
 }
 
 /**
@@ -157,11 +129,8 @@ function legend(frame) {
  * @returns {(string | false)[]}
  */
 export function describeCard(scene, id) {
-  const { trace, index, names } = scene;
+  const { trace } = scene;
   const { role, lines, tallies, log, committed } = cardOf(scene, id);
-  const groups = index.faults.groups(scene.now);
-  const others = groups.find((group) => group.includes(id))?.filter((other) => other !== id) ?? [];
-  const nodes = others.map((other) => nodeName(names, other)).join(', ');
   return [
     role,
     ...lines.map(({ name, text }) => text && `${name} ${clipped(text, 40)}`),
@@ -172,6 +141,5 @@ export function describeCard(scene, id) {
         committed: Math.min(committed, log.length),
         entries: log.slice(-SPOKEN_MAX).map(entryText).join('; '),
       }),
-    groups.length > 1 && t('stage-reaches', { count: others.length, nodes }),
   ];
 }

@@ -1,18 +1,14 @@
 // Draws what a node has collected from the others, such as votes: one chip for each node, and above
-// them how many there are and how many it needs. All measures are at scale 1.
+// them how many there are and how many it needs.
 
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { clipped } from '../../../trace/fields.js';
-import { CARD } from './layout.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Answer, Tally } from './content.js' */
-
-const INNER = CARD.width - 2 * CARD.padding;
-const SIZE = 11.5;
 
 /**
  * @param {Tally} tally
@@ -39,21 +35,23 @@ export function tallyText(tally) {
 /**
  * @param {Pen} pen
  * @param {Tally} tally
+ * @param {number} width
  * @param {boolean} hasChips
  */
-export function drawTally(pen, tally, hasChips) {
+export function drawTally(pen, tally, width, hasChips) {
   const { name, answers, count, quorum, entry } = tally;
-  const text = tallyText(tally);
-  const size = Math.min(SIZE, (SIZE * INNER) / (textWidth(name, 11) + textWidth(text, SIZE, 700)));
-  const space = INNER - textWidth(text, Math.max(9, size), 700);
-  const title = textWidth(name, 9) > space ? clipped(name, Math.max(2, space / 6)) : name;
+  const spaceBeside = (/** @type {string} */ text) => width - textWidth(text, TEXT_MIN, 700);
+  const fits = (/** @type {string} */ text) => spaceBeside(text) >= textWidth(name, TEXT_MIN);
+  const needed = quorum === null ? '' : ` ${count < quorum ? '<' : '≥'} ${quorum}`;
+  const short = (fits(countText(tally) + needed) ? countText(tally) : count) + needed;
+  // Why enough copies do not commit an entry matters more than the name of the tally.
+  const isExplained = entry?.earlier && !entry.isCommitted;
+  const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : short;
   const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
-  pen.text(title, 0, 13, 'note', { size: Math.max(9, size - 0.5) });
-  pen.text(text, INNER, 13, isReached ? 'tally-reached' : 'tally-open', {
-    size: Math.max(9, size),
-  });
+  pen.text(fitted(name, spaceBeside(text), TEXT_MIN), 0, 13, 'note');
+  pen.text(text, width, 13, isReached ? 'tally-reached' : 'tally-open');
   if (!hasChips) return;
-  const pitch = (INNER + 3) / answers.length;
+  const pitch = (width + 3) / answers.length;
   answers.forEach((answer, node) =>
     pen.group({ x: node * pitch, y: 18 }, () => drawChip(pen, node, answer, pitch - 3, entry)),
   );
@@ -79,5 +77,5 @@ function drawChip(pen, node, answer, width, entry) {
         ? [`plate-outline.${hue}`, `card-strong.${hue}`]
         : [hue ? `plate.${hue}` : 'tally-chip', 'entry-text'];
   roundedRect(pen, { x: 0, y: 0, width, height: 16 }).paint(plate);
-  pen.text(text, width / 2, 12, ink, { size: 11 });
+  pen.text(text, width / 2, 12, ink);
 }

@@ -1,20 +1,20 @@
-// The toolbar over a field. Dragging over the field paints starting values. Each stroke makes a new
-// scenario, so it has an undo and a link.
+// The toolbar of a field. Dragging over the field paints on what is shown, and the run starts again
+// from there. Each stroke makes a new scenario, so it has an undo and a link.
 
 import { html, nothing } from 'lit';
+import { distanceTo } from '../../../draw/arrow.js';
 import { t } from '../../../i18n/index.js';
 import { setInputs } from '../../../store/fault-schedule.js';
 import { valueNames } from '../../../trace/votes.js';
-import { clamp } from '../../../trace/clamp.js';
-import { nodeNamesOf } from '../../../ui/names.js';
-import { letterLabel } from '../../../ui/values.js';
+import { invitesActions } from '../../../store/lesson-state.js';
+import { defineView } from '../../../ui/view.js';
 import { sceneOf } from '../../../views/stage/scene.js';
+import { valueChoice } from '../actions.js';
+import { isField } from '../form.js';
 import { field } from './skin.js';
 
 /** @import { Point } from '../../../draw/pen.js' */
-/** @import { EditedRun } from '../../../store/fault-schedule.js' */
 /** @import { Run } from '../../../trace/run.js' */
-/** @import { Host } from '../../../ui/view.js' */
 
 /** A pointer that moves less than this many px clicks. */
 const DRAG_MIN = 5;
@@ -29,20 +29,11 @@ const BRUSH_RADIUS = 0.04;
  */
 export function nodesUnder({ nodes, r, square }, from, to) {
   const radius = Math.max(r, BRUSH_RADIUS * square.width);
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  return [...nodes.keys()].filter((id) => {
-    const [x, y] = [nodes[id].x - from.x, nodes[id].y - from.y];
-    const along = clamp((x * dx + y * dy) / (dx * dx + dy * dy || 1), 0, 1);
-    return Math.hypot(x - along * dx, y - along * dy) <= radius;
-  });
+  return [...nodes.keys()].filter((id) => distanceTo({ from, to }, nodes[id]) <= radius);
 }
 
-/**
- * @param {Host} host of the toolbar, which is inside the stage
- * @param {(edited: EditedRun) => void} open
- * @returns {(run: Run) => unknown} renders it
- */
-export function createBrush({ el, store, update, signal }, open) {
+/** @type {import('../../../store/family.js').FamilyView} */
+export const mount = defineView(({ el, store, update, signal }, { commands }) => {
   /** The number of the value that is painted. */
   let chosen = 0;
   /**
@@ -55,7 +46,8 @@ export function createBrush({ el, store, update, signal }, open) {
   /** @param {number[]} nodes */
   function paint(nodes) {
     const run = store.run();
-    if (run) open(setInputs(run, store.state().scenario, nodes, valueOf(run)));
+    const { scenario, now } = store.state();
+    if (run) commands.openEdited(setInputs(run, scenario, nodes, valueOf(run), now));
   }
 
   /** @param {import('../../../store/state.js').StageOptions['stroke']} stroke */
@@ -80,7 +72,6 @@ export function createBrush({ el, store, update, signal }, open) {
       drag.last = { x, y };
       if (nodes.size === 0) return;
       store.dispatch({ type: 'play', on: false });
-      store.dispatch({ type: 'seek', now: 0 });
       show({ nodes: [...nodes], value: valueOf(run) });
     },
     pointerup: () => drag?.nodes.size && paint([...drag.nodes]),
@@ -91,29 +82,26 @@ export function createBrush({ el, store, update, signal }, open) {
   for (const [type, listener] of Object.entries(listeners)) {
     const handle = (/** @type {Event} */ event) => {
       const run = store.run();
-      const isOnField = event.target instanceof HTMLCanvasElement && el.querySelector('.brush');
+      const isOnField =
+        /** @type {Element} */ (event.target).matches('.stage-canvas') &&
+        el.querySelector('.brush');
       if (run && isOnField) listener(/** @type {PointerEvent} */ (event), run);
     };
-    el.parentElement?.addEventListener(type, handle, { signal, capture: true });
+    el.closest('.stage')?.addEventListener(type, handle, { signal, capture: true });
   }
 
-  return (run) => {
-    const { header } = run.trace;
-    const { selection } = store.state();
-    const choose = (/** @type {number} */ value) => {
-      chosen = value;
-      update();
-    };
-    const values = valueNames(header).map(
-      (value, i) => html`<button class="layout-choice" data-input=${value}
-        aria-pressed=${value === valueOf(run)} @click=${() => choose(i)}
-        >${letterLabel(value)}</button>`,
-    );
-    const single = (/** @type {number} */ node) => html`<button data-action="paint"
-      @click=${() => paint([node])}
-      >${t('field-brush.node', { node: nodeNamesOf(header).name(node) })}</button>`;
-    return html`<div class="stage-tools brush"><span>${t('field-brush')}</span>
-      <div class="layouts" role="group" aria-label=${t('field-brush')}>${values}</div>
-      ${selection?.kind === 'node' ? single(selection.id) : nothing}</div>`;
+  /** @param {number} value */
+  function choose(value) {
+    chosen = value;
+    update();
+  }
+
+  return {
+    reads: ['lesson', store.run],
+    render(state) {
+      const run = store.run();
+      if (!run || !isField(run) || (state.lesson && !invitesActions(state))) return nothing;
+      return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), chosen, choose)}</div>`;
+    },
   };
-}
+});

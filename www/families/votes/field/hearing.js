@@ -1,5 +1,6 @@
 // What one node of a field hears from its neighbours, as a picture and as a sentence.
 
+import { drawArrow } from '../../../draw/arrow.js';
 import { mask } from '../../../draw/figures.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
@@ -8,7 +9,8 @@ import { neighboursOf } from '../../../trace/run.js';
 import { valueName } from '../../../trace/votes.js';
 import { nodeNamesOf } from '../../../ui/names.js';
 import { countValues } from '../../../ui/values.js';
-import { drawArrow, drawVote } from '../neighbours/figures.js';
+import { straightRoute } from '../../../views/stage/route.js';
+import { drawVote } from '../neighbours/figures.js';
 import { turnAt } from '../turns.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -109,7 +111,9 @@ export function drawHearing(pen, { run, trace: { header }, index, now, layout },
       x: center.x + DISTANCE * r * Math.cos(angle),
       y: center.y + DISTANCE * r * Math.sin(angle),
     };
-    drawArrow(pen, at, center, { value: nameOf(value), gap: r + 2, head: 0.6 * r });
+    drawArrow(pen, straightRoute(at, center, r - 3, center, 0), `ripple.${nameOf(value)}`, {
+      width: r / 7,
+    });
     drawNode(from, value, at);
   });
   drawNode(node, index.votes.held(now, node), center);

@@ -5,7 +5,7 @@ import { t } from '../../../i18n/index.js';
 import { valueNames } from '../../../trace/votes.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
 import { dots } from '../../../views/stage/dots/skin.js';
-import { entry, LEGEND_HEIGHT, MARGIN, NARROW } from '../../../views/stage/legend.js';
+import { entry, MARGIN, NARROW } from '../../../views/stage/legend.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawHearing } from './hearing.js';
@@ -20,10 +20,6 @@ import { drawShares } from './shares.js';
 const PANEL = { least: 96, most: 300, gap: 14 };
 /** From this side on, a square is drawn by itself, with its letter. */
 const LETTER_SIDE_MIN = 15;
-/** A stage that is lower has no room for the legend. */
-const LEGEND_FROM = 220;
-/** The line above the legend for a caption that does not fit beside it, in px. */
-const CAPTION_HEIGHT = 18;
 
 /** @type {Skin<ReturnType<typeof layOut>>} */
 export const field = {
@@ -104,9 +100,7 @@ function divide({ width, height }) {
  */
 function layOut({ trace: { header } }, size) {
   const { n, edges, settings } = header;
-  const hasLegend = size.height >= LEGEND_FROM;
-  const height = size.height - (hasLegend ? LEGEND_HEIGHT + CAPTION_HEIGHT : 4);
-  const { square, shares, hearing } = divide({ width: size.width, height });
+  const { square, shares, hearing } = divide(size);
   const columns = settings.graph === 'grid' ? gridWidth(n, edges) : Math.ceil(Math.sqrt(n));
   const side = square.width / columns;
   const nodes = Array.from({ length: n }, (_, id) => {
@@ -128,12 +122,11 @@ function layOut({ trace: { header } }, size) {
     middle: Math.floor(n / columns / 2) * columns + Math.floor(columns / 2),
     nodesOnly: true,
     names: [],
-    tally: { top: height, hasLegend, bar: null },
+    tally: { top: size.height, bar: null },
     outline: { x: 0, y: 0, rx: r, ry: r, isBox: true },
     route: (/** @type {number} */ from, /** @type {number} */ to) =>
       straightRoute(nodes[from], nodes[to], r, nodes[0]),
     figuresMax: 0,
-    legend: hasLegend ? { captionY: size.height - 10 - CAPTION_HEIGHT } : null,
   };
 }
 

@@ -1,9 +1,16 @@
 // The stage of a vote: the network as in dots/, and the table of nodes by rounds. Among neighbours
 // it also shows what one node hears, and what it makes of it.
 
+import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, overlap, wrapText } from '../../../draw/text-layout.js';
+import {
+  boxAround,
+  boxesBeside,
+  overlap,
+  placeLabel,
+  wrapText,
+} from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -13,20 +20,18 @@ import { nodeName } from '../../../ui/names.js';
 import { countValues } from '../../../ui/values.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/skin.js';
-import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
+import { straightRoute } from '../../../views/stage/route.js';
 import { faultOf, isCrashed } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
-import { drawArrow, drawVote } from './figures.js';
+import { drawVote } from './figures.js';
 
-/** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
+/** @import { Box, Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
 /** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
 /** @typedef {{node: number, turn: Turn}} Focus */
 
-/** A stage that is lower has no room for the legend. */
-const LEGEND_FROM = 330;
 /** A smaller network has a caption above it in place of the bubble. */
 const BUBBLE_FROM = { width: 520, height: 280 };
 /** Among more nodes, the bubble would cover some. */
@@ -37,9 +42,10 @@ const [VOTE, VOTES_MAX] = [24, 12];
 const LINE = 14;
 /** Up to so many arrows have labels. */
 const FEW = 6;
+const FLAGS_MAX = 16;
 
-/** How far the bubble may be from its node, in px, and in how many directions. */
-const [GAPS, DIRECTIONS] = [[12, 22, 40, 64, 100, 150], 24];
+/** How far the bubble may be from its node, in px. */
+const GAPS = [4, 16, 32, 64, 100, 150, 220];
 
 /** @type {Skin<ReturnType<typeof layOut>>} */
 export const neighbours = {
@@ -92,23 +98,23 @@ export function describeTurn(scene, node) {
  * @param {Size} size
  */
 function layOut(scene, size) {
-  const hasLegend = size.height >= LEGEND_FROM;
-  const height = size.height - (hasLegend ? LEGEND_HEIGHT : 0);
-  const table = layOutTable(scene, { width: size.width, height });
+  const table = layOutTable(scene, size);
   const { rest } = table;
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
-  const lines = hasBubble || !isExplained(scene) ? 0 : size.width < 640 ? 2 : 1;
-  const top = Math.max(20, LINE * lines + (hasLegend ? 30 : 14));
+  // The caption also stands in for a bubble that finds no room.
+  const lines = !isExplained(scene) ? 0 : size.width < 640 ? 2 : 1;
+  const top = LINE * lines + 4;
   // The table takes the place of the tally.
   const network = layOutDots(scene, rest, { top, hasTally: false });
-  const legend = hasLegend ? { captionY: LINE * (lines + 1) + 2 } : null;
-  return { ...network, size, table, lines, legend };
+  // Among neighbours, a flag for each message would hide what one node hears.
+  const figuresMax = isExplained(scene) ? FLAGS_MAX : network.figuresMax;
+  return { ...network, figuresMax, size, table, lines, hasBubble };
 }
 
 const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
   const focus = isExplained(frame) ? focusOf(frame) : null;
-  return { focus, bubble: focus && frame.layout.lines === 0 ? bubbleOf(frame, focus) : null };
+  return { focus, bubble: focus && frame.layout.hasBubble ? bubbleOf(frame, focus) : null };
 });
 
 /**
@@ -212,13 +218,16 @@ function drawHeard(pen, frame, { node, turn: { heard } }) {
   const { nodes, r } = frame.layout;
   const { from, value } = frame.trace.messages;
   const to = nodes[node];
-  const head = Math.min(14, Math.max(7, r * (heard.length <= FEW ? 0.6 : 0.4)));
+  const width = Math.max(1.5, r / (heard.length <= FEW ? 7 : 10));
   for (const id of heard) {
     const [name, start] = [nameOf(frame, value[id]), nodes[from[id]]];
     const isLie = frame.index.isLie(id);
     const isLong = Math.hypot(start.x - to.x, start.y - to.y) > 5 * r;
     pen.group({ data: { heard: from[id] } }, () => {
-      drawArrow(pen, start, to, { value: name, gap: 1.3 * r + 3, head, isLie });
+      const route = straightRoute(start, to, 1.3 * r, to, 0);
+      drawArrow(pen, { from: start, to: route.to }, isLie ? 'lie-strong' : `ripple.${name}`, {
+        width,
+      });
       const [x, y] = [to.x + 0.6 * (start.x - to.x), to.y + 0.6 * (start.y - to.y)];
       if (heard.length <= FEW && isLong) drawVote(pen, name, x, y, Math.min(11, r * 0.6));
     });
@@ -269,57 +278,30 @@ function drawCaption(pen, frame, focus) {
 }
 
 /**
- * Places for a box outside a circle, inside the picture.
- * @param {Point} center
- * @param {number} r
- * @param {Size} box
- * @param {Size} picture
- * @returns {Box[]}
- */
-function boxesAround(center, r, { width, height }, picture) {
-  /**
-   * @param {number} start
-   * @param {number} room
-   */
-  const inside = (start, room) => Math.max(4, Math.min(start, room - 4));
-  return GAPS.flatMap((gap) =>
-    Array.from({ length: DIRECTIONS }, (_, i) => {
-      const angle = (2 * Math.PI * i) / DIRECTIONS;
-      const x = center.x + (r + gap + width / 2) * Math.cos(angle) - width / 2;
-      const y = center.y + (r + gap + height / 2) * Math.sin(angle) - height / 2;
-      const [left, top] = [inside(x, picture.width - width), inside(y, picture.height - height)];
-      return { x: left, y: top, width, height };
-    }),
-  );
-}
-
-/**
- * The place around a node that covers least. Its neighbours and their arrows count most.
+ * A place near a node that covers no node, and if possible no arrow.
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
  * @param {Size} size
- * @returns {Box}
  */
-function bubbleBox({ layout: { nodes, names, r, table }, trace }, { node, turn }, size) {
+function bubbleBox({ layout: { nodes, r, table }, trace }, { node, turn }, size) {
   const at = nodes[node];
   const senders = turn.heard.map((id) => nodes[trace.messages.from[id]]);
   const arrows = senders.flatMap(({ x, y }) =>
     [0.3, 0.6].map((share) => ({ x: at.x + share * (x - at.x), y: at.y + share * (y - at.y) })),
   );
-  const weighted = [
-    { points: [at], weight: 50 },
-    { points: [...senders, ...arrows], weight: 4 },
-    { points: [...nodes, names[node]], weight: 1 },
-  ];
-  const boxes = boxesAround(at, 2 * r, size, table.rest);
-  const costs = boxes.map((box) =>
-    weighted.reduce(
-      (cost, { points, weight }) =>
-        cost + weight * points.filter((point) => overlap(box, boxAround(point, r))).length,
-      0,
-    ),
+  const candidates = boxesBeside(
+    boxAround(at, r),
+    size,
+    { ...table.rest, width: table.rest.width - GAPS[0] },
+    GAPS,
   );
-  return boxes[costs.indexOf(Math.min(...costs))];
+  const clearOf = (/** @type {typeof nodes} */ points) =>
+    placeLabel(
+      candidates,
+      points.map((point) => boxAround(point, r)),
+      table.rest,
+    );
+  return clearOf([...nodes, ...arrows]) ?? clearOf(nodes);
 }
 
 /**
@@ -337,21 +319,14 @@ function bubbleOf(frame, focus) {
     width: 16 + Math.max(...widths, VOTE * shown.length),
     height: 50 + row + (reason ? 16 : 0),
   };
-  return {
-    node: focus.node,
-    box: bubbleBox(frame, focus, size),
-    heading,
-    shown,
-    row,
-    line,
-    reason,
-  };
+  const box = bubbleBox(frame, focus, size);
+  return box && { node: focus.node, box, heading, shown, row, line, reason };
 }
 
 /**
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
- * @param {ReturnType<typeof bubbleOf>} bubble
+ * @param {NonNullable<ReturnType<typeof bubbleOf>>} bubble
  */
 function drawBubble(
   pen,

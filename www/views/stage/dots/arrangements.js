@@ -42,10 +42,10 @@ function radiusFor(nodes, most) {
 export function byLinks(n, edges, topology) {
   const isCircle = ['ring', 'complete'].includes(topology);
   const unit = topology === 'grid' ? lattice(n, edges) : byForces(n, isCircle ? [] : edges);
-  const [widest, tallest] = isCircle ? [1.5, 1.2] : [1.9, 1.4];
+  const [widest, tallest] = isCircle ? [1.7, 1.3] : [2.4, 1.5];
   return (area) => {
-    const most = Math.min(25, area.width / 20, area.height / 15);
-    const margin = most * 1.45 + 8;
+    const most = Math.min(28, area.width / 20, area.height / 12);
+    const margin = most * 1.3 + 12;
     const wide = Math.max(20, area.width / 2 - margin - 10);
     const high = Math.max(20, area.height / 2 - margin);
     const [rx, ry] = [Math.min(wide, high * widest), Math.min(high, wide * tallest)];

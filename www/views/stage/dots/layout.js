@@ -2,7 +2,7 @@
 // a free position for each name.
 
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { boxAround, fitted, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { cacheRoutes, straightRoute } from '../route.js';
@@ -23,7 +23,8 @@ const DISCS_MAX = 300;
 const FLAGS_MAX = 100;
 /** The area that each flag needs, in square pixels. */
 const FLAG_AREA = 3300;
-const CAPTION_HEIGHT = 20;
+/** A name that finds no room is shortened to this width, in px. */
+const SHORT_NAME = 64;
 /** Where a name may be: turns from the outer side in sixteenths, and distances in radii. */
 const TURNS = [0, 2, -2, 4, -4, 6, -6, 8, 1, -1, 3, -3, 5, -5, 7, -7];
 const DISTANCES = [1.5, 1.15];
@@ -36,10 +37,9 @@ const CLEARANCES = [1.35, 1.15];
  * @param {object} [options]
  * @param {number} [options.top] the height of the captions
  * @param {boolean} [options.hasTally]
- * @param {Map<number, string>} [options.roles] words beside the names of some nodes
  * @param {(node: Point, r: number, id: number) => Box[]} [options.marks] what names must not cover
  */
-export function layOut(scene, size, { top = CAPTION_HEIGHT, hasTally = true, ...labels } = {}) {
+export function layOut(scene, size, { top = 0, hasTally = true, marks } = {}) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
   const tally = layOutTally(size, hasTally);
   const margin = nodesOnly ? 18 : 0;
@@ -57,11 +57,10 @@ export function layOut(scene, size, { top = CAPTION_HEIGHT, hasTally = true, ...
     size,
     tally,
     nodesOnly,
-    names: nodesOnly ? [] : layOutNames(scene, arranged, area, labels),
+    names: nodesOnly ? [] : layOutNames(scene, arranged, area, marks),
     outline: { x: 0, y: 0, rx: r, ry: r },
     route: cacheRoutes(nodes, (from, to) => straightRoute(from, to, r, center)),
     figuresMax: Math.min(FLAGS_MAX, (area.width * area.height) / FLAG_AREA),
-    legend: tally.hasLegend ? { captionY: 14 } : null,
   };
 }
 
@@ -70,72 +69,59 @@ const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header: { n, edges,
 );
 
 /**
- * @param {Point} baseline its middle
- * @param {number} width
- * @returns {Box} of a line of text
- */
-const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
-
-/**
- * A name without a free position is shown only while its node is highlighted.
+ * A name that finds no room is shortened, and then replaced by the id. Without room for that, it
+ * is shown only while its node is highlighted.
  * @param {Scene} scene
  * @param {Arrangement} arranged
  * @param {Box} area
- * @param {NonNullable<Parameters<typeof layOut>[2]>} options
+ * @param {(node: Point, r: number, id: number) => Box[]} [marks]
  */
-function layOutNames({ trace, names, hasIds }, arranged, area, { roles, marks }) {
+function layOutNames({ trace, names, hasIds }, arranged, area, marks) {
   const { nodes, r } = arranged;
-  const size = Math.max(10, Math.min(12, r * 0.62));
+  const picture = { width: area.width, height: area.y + area.height };
   const taken = [
-    { x: 0, y: 0, width: area.width, height: Math.max(18, area.y - 11) },
+    { x: 0, y: 0, width: area.width, height: area.y },
     ...nodes.map((node, id) => boxAround(node, trace.header.faulty.includes(id) ? RING * r : r)),
     ...nodes.flatMap((node, id) => marks?.(node, r, id) ?? []),
   ];
   return nodes.map((node, id) => {
     const name = nodeName(names, id);
-    const below = { x: node.x, y: node.y + r + 12 };
-    const role = roles?.get(id);
-    for (const text of role ? [`${name} · ${role}`, name] : [name]) {
-      const width = textWidth(text, size);
-      const at = freePosition(node, width, arranged, area, taken);
-      if (!at) continue;
-      const fits = hasIds && width <= Math.max(2.4 * r, 30);
-      const isShown = r >= LABEL_RADIUS_MIN && (role || fits);
-      taken.push(textBox(at, width));
-      return { ...at, text, size, box: isShown ? textBox(at, width) : null };
+    const isShown = hasIds && r >= LABEL_RADIUS_MIN;
+    const texts = isShown ? [name, fitted(name, SHORT_NAME, TEXT_MIN), String(id)] : [];
+    for (const text of new Set(texts)) {
+      const box = placeLabel(nameBoxes(node, text, arranged, area), taken, picture);
+      if (box) return { x: centerOf(box).x, y: centerOf(box).y + 4, text, box };
     }
-    return { ...below, text: name, size, box: null };
+    return { x: node.x, y: node.y + r + 14, text: name, box: null };
   });
 }
 
 /**
  * Prefers the outer side, where there are no links. The name must not seem to be another node's.
  * @param {Point} node
- * @param {number} width of its name
+ * @param {string} name
  * @param {Arrangement} arranged
  * @param {Box} area
- * @param {Box[]} taken
- * @returns {Point | undefined}
+ * @returns {Box[]}
  */
-function freePosition(node, width, { nodes, r }, area, taken) {
+function nameBoxes(node, name, { nodes, r }, area) {
+  const half = textWidth(name, TEXT_MIN) / 2;
   const center = centerOf(area);
   const outwards = Math.atan2(node.y - center.y, node.x - center.x);
-  const free = DISTANCES.flatMap((distance) =>
+  const around = DISTANCES.flatMap((distance) =>
     TURNS.map((turn) => outwards + (turn * Math.PI) / 8).map((angle) => ({
-      x: node.x + (r * distance + 4 + width / 2) * Math.cos(angle),
-      y: node.y + (r * distance + 9) * Math.sin(angle) + 4,
+      x: node.x + (r * distance + 4 + half) * Math.cos(angle),
+      y: node.y + (r * distance + 9) * Math.sin(angle),
     })),
-  ).filter((at) => {
-    const box = textBox(at, width);
-    return box.x >= 0 && box.x + width <= area.width && !taken.some((other) => overlap(box, other));
-  });
+  );
   /**
    * @param {Point} at
    * @param {Point} other
    */
-  const gap = (at, { x, y }) =>
-    Math.hypot(Math.max(0, Math.abs(x - at.x) - width / 2), y - at.y + 4);
-  return CLEARANCES.map((times) =>
-    free.find((at) => nodes.every((one) => one === node || gap(at, one) > times * gap(at, node))),
-  ).find(Boolean);
+  const gap = (at, { x, y }) => Math.hypot(Math.max(0, Math.abs(x - at.x) - half), y - at.y);
+  return CLEARANCES.flatMap((times) =>
+    around.filter((at) =>
+      nodes.every((one) => one === node || gap(at, one) > times * gap(at, node)),
+    ),
+  ).map((at) => boxAround(at, half, TEXT_MIN / 2));
 }

@@ -3,6 +3,7 @@
 
 import { glyph, mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
@@ -16,6 +17,8 @@ import { LABEL_RADIUS_MIN } from './arrangements.js';
 
 /** The radius of the ring around a faulty node, in radii of its disc. */
 export const RING = 1.24;
+/** The size of the shape and the letter in a disc, in radii. */
+const GLYPH = 0.74;
 /**
  * How far the letter is below the middle of each shape.
  * @type {Record<string, number>}
@@ -79,8 +82,7 @@ function drawDiscs(pen, frame, look) {
       look.marks(pen, frame, id);
     });
     const name = names[id];
-    if (name.box || highlight)
-      pen.text(name.text, name.x, name.y, 'disc-name', { size: name.size });
+    if (name.box || highlight) pen.text(name.text, name.x, name.y, 'disc-name');
   });
 }
 
@@ -100,7 +102,7 @@ export function drawDisc(pen, r, value, isSquare = false) {
  * @param {Pen} pen
  * @param {number} r of the disc
  */
-export const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
+const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
 
 /**
  * @param {Pen} pen
@@ -108,14 +110,16 @@ export const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r *
  * @param {string} value
  */
 function drawValue(pen, r, value) {
-  if (literalOf(value)) {
+  // A small disc has room for the letter or for the shape, but not for both.
+  const isPlain = r >= LABEL_RADIUS_MIN && r * GLYPH < TEXT_MIN && value !== 't';
+  if (literalOf(value) || isPlain) {
     const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
     pen.ellipse(0, 0, r).paint(`dot.${value}`);
     if (r >= LABEL_RADIUS_MIN) pen.text(text, 0, size * 0.36, 'disc-letter', { size });
     return;
   }
   const { letter, shape } = valueStyle(value);
-  const size = r * 0.74;
+  const size = r * GLYPH;
   glyph(pen, shape, 0, 0, shape === 'bar' || shape === 'diamond' ? r * 0.82 : size);
   pen.paint(`dot.${value}`);
   if (r >= LABEL_RADIUS_MIN && shape !== 'cross')
@@ -171,7 +175,7 @@ function drawSquares(pen, frame, look) {
    * @param {number} half
    */
   const square = (id, half) => pen.rect(nodes[id].x - half, nodes[id].y - half, 2 * half, 2 * half);
-  const size = Math.min(13, r * 1.2);
+  const size = TEXT_MIN;
   for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id, look))) {
     for (const id of ids) square(id, r * (r > 3 ? 0.9 : 0.96));
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });

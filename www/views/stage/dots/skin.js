@@ -1,9 +1,9 @@
 // The skin of networks: nodes are discs. A message is a flag with its value, or a tag with its kind
 // or literal.
 
-import { flag, mask } from '../../../draw/figures.js';
+import { flag, FLAG_SCALE_MIN, mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { boxAround, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { messageLabel } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
@@ -21,13 +21,11 @@ import { countedNodes, countValues, drawTally, segmentsOf } from './tally.js';
 /** @import { Scene, Skin } from '../scene.js' */
 /** @import { DotFrame, DotLayout } from './layout.js' */
 
-const TEXT_SIZE = 11;
-
 /** @type {Skin<DotLayout>} */
 export const dots = {
   detailed: false,
   layOut,
-  obstacles: ({ nodes, names, r }) => [
+  obstacles: ({ layout: { nodes, names, r } }) => [
     ...nodes.map((node) => boxAround(node, r)),
     ...names.flatMap(({ box }) => box ?? []),
   ],
@@ -54,9 +52,6 @@ export const dots = {
 const isTag = (trace, id, value) =>
   programKindOf(trace, id) || literalOf(value) || valueFieldOf(trace, id);
 
-/** @param {DotLayout} layout */
-const flagScale = ({ r }) => Math.min(0.72, Math.max(0.5, r / 26));
-
 /**
  * @param {Scene} scene
  * @param {DotLayout} layout
@@ -65,11 +60,11 @@ const flagScale = ({ r }) => Math.min(0.72, Math.max(0.5, r / 26));
  */
 function messageBox({ trace }, layout, { id, x, y, value }) {
   if (isTag(trace, id, value)) {
-    const width = textWidth(messageLabel(trace, id), TEXT_SIZE, 700) + 10;
+    const width = textWidth(messageLabel(trace, id), TEXT_MIN, 700) + 10;
     const left = Math.max(0, Math.min(x - width / 2, layout.size.width - width));
     return { x: left, y: y - 14, width, height: 17 };
   }
-  const scale = flagScale(layout);
+  const scale = FLAG_SCALE_MIN;
   return { x: x - 2 * scale, y: y - 27 * scale, width: 35 * scale, height: 20 * scale };
 }
 
@@ -88,8 +83,8 @@ function drawMessage(pen, frame, message, box) {
     for (const style of ['flag-rim', `flag.${value}`, ...(isLie ? ['flag-lie'] : [])]) {
       pen.rect(box.x, box.y, box.width, box.height).paint(style);
     }
-    pen.text(messageLabel(frame.trace, id), center, box.y + 12.5, 'flag-text', { size: TEXT_SIZE });
-  } else pen.group({ x, y, scale: flagScale(frame.layout) }, () => drawFlag(pen, message));
+    pen.text(messageLabel(frame.trace, id), center, box.y + 12.5, 'flag-text', { size: TEXT_MIN });
+  } else pen.group({ x, y, scale: FLAG_SCALE_MIN }, () => drawFlag(pen, message));
 }
 
 /**
@@ -100,7 +95,7 @@ function drawFlag(pen, { value, isLie }) {
   pen.move(0, 2).line(0, -26).paint('pole');
   pen.ellipse(0, 2, 2.6).paint('rider');
   pen.rect(0, -26, 31, 18).paint('flag-rim');
-  pen.group({ y: -26 }, () => flag(pen, value));
+  pen.group({ y: -26 }, () => flag(pen, value, FLAG_SCALE_MIN));
   if (isLie) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
 }
 
@@ -109,17 +104,17 @@ function drawFlag(pen, { value, isLie }) {
  * @param {Pen} pen
  * @param {DotFrame} frame
  */
-function drawSignatures(pen, { layout, messages, index, names }) {
-  const taken = [...dots.obstacles(layout), ...messages.flatMap(({ box }) => box ?? [])];
+function drawSignatures(pen, frame) {
+  const { layout, messages, index, names } = frame;
+  const taken = [...dots.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
   for (const { id, box: figure } of messages) {
     if (!figure) continue;
     const text = index
       .signers(id)
       .map((node) => nodeName(names, node))
       .join('·');
-    const box = { ...figure, x: figure.x + figure.width + 1, width: textWidth(text, TEXT_SIZE) };
-    if (text === '' || taken.some((other) => overlap(box, other))) continue;
-    taken.push(box);
+    const box = { ...figure, x: figure.x + figure.width + 1, width: textWidth(text, TEXT_MIN) };
+    if (text === '' || !placeLabel([box], taken, layout.size)) continue;
     pen.text(text, box.x, box.y + box.height / 2 + 4, 'signature');
   }
 }

@@ -7,15 +7,15 @@ import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { withoutClients } from '../../../trace/clients.js';
 import { literalOf } from '../../../trace/votes.js';
-import { LEGEND_HEIGHT, MARGIN } from '../legend.js';
+import { MARGIN } from '../legend.js';
 import { sum } from '../scene.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
 /** @import { Scene } from '../scene.js' */
 /** @typedef {{style: string, text: string, count: number, value?: string}} Segment of the bar */
 
-/** The least height of the stage for each part, because the nodes are more important. */
-const SHOWN_FROM = { bar: 150, legend: 210 };
+/** On a lower stage, the nodes need the room of the bar. */
+const SHOWN_FROM = 170;
 const HEIGHT = { bar: 22, title: 20 };
 
 /**
@@ -23,14 +23,11 @@ const HEIGHT = { bar: 22, title: 20 };
  * @param {boolean} hasTally
  */
 export function layOutTally(size, hasTally) {
-  const height = hasTally ? size.height : 0;
-  const hasLegend = height >= SHOWN_FROM.legend;
+  if (!hasTally || size.height < SHOWN_FROM) return { top: size.height, bar: null };
   const width = size.width - 2 * MARGIN;
-  const top = size.height - (hasLegend ? LEGEND_HEIGHT : 8);
-  if (height < SHOWN_FROM.bar) return { top, hasLegend, bar: null };
-  const bar = { x: MARGIN, y: top - HEIGHT.bar - 4, width, height: HEIGHT.bar };
+  const bar = { x: MARGIN, y: size.height - HEIGHT.bar - 2, width, height: HEIGHT.bar };
   // On a circle, the name of the lowest node needs a line of its own.
-  return { top: bar.y - HEIGHT.title - 10, hasLegend, bar };
+  return { top: bar.y - HEIGHT.title - 10, bar };
 }
 
 /** Sorts 9 before 10. */

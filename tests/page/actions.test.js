@@ -1,0 +1,105 @@
+// The main actions work at every moment, and all families draw a partition in one way.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { EXAMPLES } from '../../www/store/examples.js';
+import { addFault, setInputs, toggleFaulty } from '../../www/store/fault-schedule.js';
+import { paramsOf } from '../../www/trace/scenario.js';
+import { parse } from './support/core.js';
+import { draw, sceneAt } from './support/stage.js';
+import { load } from './support/store.js';
+
+/**
+ * @param {string} scenario
+ * @param {number} [share] of the run that is over
+ */
+function momentOf(scenario, share = 1) {
+  const { valid, errors } = parse(scenario);
+  assert.deepEqual(errors, [], scenario);
+  const run = load(scenario);
+  assert.deepEqual(run.report.schedule?.filter(({ missed }) => missed) ?? [], [], scenario);
+  return { run, scenario, valid, now: Math.round(share * run.trace.header.ticks) };
+}
+
+const NAMES = [
+  'four-generals',
+  'small-grid',
+  'four-miners',
+  'lottery-forks',
+  'double-spend',
+  'push-waves',
+  'benor-b',
+];
+const SCENARIOS = [
+  ...EXAMPLES.filter(({ name }) => NAMES.includes(name)).map(({ text }) => text),
+  'v=2&alg=raft&n=5',
+  'v=2&alg=paxos&n=3',
+];
+
+for (const scenario of SCENARIOS) {
+  test(`at the end a fault applies from the start, and its cure at once: ${scenario}`, () => {
+    const end = momentOf(scenario);
+    const split = addFault(end, { kind: 'isolate', nodes: [0, 1] });
+    assert.deepEqual([split.edit.tick, split.plays], [0, true]);
+    const apart = momentOf(split.text);
+    assert.ok(apart.run.index.faults.isCut(0, 1, 2));
+    const healed = momentOf(addFault(apart, { kind: 'heal' }).text).run.index.faults;
+    assert.deepEqual([apart.now - 1, apart.now].map(healed.partitioned), [true, false]);
+
+    const crashed = momentOf(addFault(end, { kind: 'crash', node: 1 }).text);
+    const restarted = momentOf(addFault(crashed, { kind: 'restart', node: 1 }).text);
+    const { faults } = restarted.run.index;
+    assert.deepEqual(
+      [0, crashed.now].map((tick) => faults.crashed(tick, 1)),
+      [true, false],
+    );
+
+    for (const node of [1, end.valid.n - 1]) {
+      const turned = momentOf(toggleFaulty(end, node).text);
+      assert.notEqual(turned.valid.faulty.includes(node), end.valid.faulty.includes(node));
+    }
+  });
+
+  test(`a partition tints its groups, and a single cut stays visible: ${scenario}`, () => {
+    const { run, now } = momentOf(`${scenario}&schedule=isolate-0-1-at-0ms`, 0.5);
+    const { text } = draw(sceneAt(run, { now }));
+    assert.equal(text.match(/data-partition/g)?.length, 2);
+    assert.match(text, /data-partition="0 1"/);
+    assert.doesNotMatch(text, /connection cut|connected to all/);
+    const peer = run.trace.header.edges.find(([one]) => one === 0)?.[1] ?? 1;
+    const cut = momentOf(`${scenario}&schedule=cut-0-from-${peer}-at-0ms`, 0.5);
+    const dashed = draw(sceneAt(cut.run, { now: cut.now })).text.match(/dasharray="5 5"/g);
+    assert.equal(dashed?.length, 2, 'the link, and its entry in the legend');
+  });
+}
+
+test('after a cure or a request at the end, the run goes on', () => {
+  for (const algorithm of ['lottery&n=4', 'lottery&n=4&until=5s', 'raft&n=5', 'gossip&n=6']) {
+    const apart = momentOf(`v=2&alg=${algorithm}&schedule=isolate-0-1-at-0ms`);
+    assert.ok(momentOf(addFault(apart, { kind: 'heal' }).text).now > apart.now, algorithm);
+  }
+  const end = momentOf('v=2&alg=raft&n=3');
+  assert.ok(momentOf(addFault(end, { kind: 'request', node: 0, value: 'x' }).text).now > end.now);
+});
+
+test('a message that has arrived can still be lost, from the moment when it was sent', () => {
+  const end = momentOf('v=2&alg=om&n=4&t=1');
+  const { text, edit } = addFault(end, { kind: 'drop', message: 4 });
+  const { header, messages } = momentOf(text).run.trace;
+  assert.equal(header.outcomes[messages.outcome[4]], 'lost');
+  assert.equal(edit.tick, messages.queued[4]);
+});
+
+test('a new traitor reports the later crash that it drops, and keeps it at the end', () => {
+  const end = momentOf('v=2&alg=om&n=7&t=1&schedule=crash-1-at-50ms');
+  assert.equal(toggleFaulty({ ...end, now: 1000 }, 2).dropped, 1);
+  assert.equal(paramsOf(toggleFaulty(end, 2).text).schedule, 'crash-1-at-50ms');
+});
+
+test('painting in mid-run starts from what is shown', () => {
+  const { run, scenario, now } = momentOf('v=2&alg=neighbours&n=1024&tie=random', 0.3);
+  const shown = run.trace.header.inputs.map((_, node) => run.index.votes.held(now, node));
+  const painted = load(setInputs(run, scenario, [5], 'b', now).text);
+  assert.deepEqual(painted.trace.header.inputs, shown.with(5, 1));
+  assert.notDeepEqual(shown, run.trace.header.inputs);
+});

@@ -1,0 +1,182 @@
+// The main actions of the selected node or message. They take the place of the legend. Some let the
+// reader pick more nodes on the stage first. The rarer actions are in ui/fault-menus.js.
+
+import { html, nothing } from 'lit';
+import { capitalize, t, tFor } from '../../i18n/index.js';
+import { addFault, isOver, nextCommand, toggleFaulty } from '../../store/fault-schedule.js';
+import { invitesActions, stepShows } from '../../store/lesson-state.js';
+import { isClient } from '../../trace/clients.js';
+import { valueName } from '../../trace/votes.js';
+import {
+  canTimeOut,
+  faultButton,
+  isChangeable,
+  menuOf,
+  takesRequests,
+  valuesOf,
+} from '../../ui/fault-menus.js';
+import * as icons from '../../ui/icons.js';
+import { messageName, nodesText } from '../../ui/names.js';
+import { letterLabel } from '../../ui/values.js';
+import { defineView } from '../../ui/view.js';
+
+/** @import { EditedRun } from '../../store/fault-schedule.js' */
+/** @import { Target } from '../../store/state.js' */
+/** @import { Menu } from '../../ui/fault-menus.js' */
+
+/**
+ * An action for several nodes. Its sentences are `pick-<name>`.
+ * @typedef {object} GroupAction
+ * @property {string} name
+ * @property {(menu: Menu, nodes: number[]) => EditedRun | null} edit null if it would change nothing
+ */
+/** @typedef {Menu & { pickButton: (action: GroupAction, node: number) => unknown }} ActionMenu */
+
+/** How many other values a message can get by a button. */
+const VALUES_MAX = 8;
+
+/** @type {GroupAction} */
+const SPLIT = {
+  name: 'split',
+  edit(menu, picked) {
+    const groups = menu.run.index.faults.groups(menu.now);
+    // A client that reaches all nodes is in no group.
+    const nodes = picked.filter((id) => groups.some((group) => group.includes(id)));
+    const isPicked = (/** @type {number} */ id) => nodes.includes(id);
+    const divides = groups.some((group) => group.some(isPicked) && !group.every(isPicked));
+    return divides ? addFault(menu, { kind: 'isolate', nodes: nodes.sort((a, b) => a - b) }) : null;
+  },
+};
+
+/**
+ * @param {Menu} menu
+ * @param {number} node
+ */
+function roleButton(menu, node) {
+  const when = menu.now === 0 || isOver(menu) ? 'start' : 'now';
+  const role = menu.run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
+  return html`<button data-fault="turn" @click=${() => menu.openEdited(toggleFaulty(menu, node))}
+    >${tFor(menu.valid, `fault-make-${when}.${role}`)}</button>`;
+}
+
+/**
+ * Each button has its own place in the list, so that one with the focus does not become another.
+ * @param {ActionMenu} menu
+ * @param {number} node
+ * @param {boolean} isInLesson
+ */
+function nodeButtons(menu, node, isInLesson) {
+  const { run, now } = menu;
+  const { header } = run.trace;
+  const own = run.family.actions?.(menu, node);
+  // The clients of a program never fail.
+  const canFail = header.has_messages && !(header.program && isClient(header, node));
+  if (!canFail || (own && isInLesson)) return [own];
+  const isUp = !run.index.faults.crashed(now, node);
+  return [
+    own,
+    faultButton(menu, { kind: isUp ? 'crash' : 'restart', node }),
+    isUp &&
+      header.program &&
+      canTimeOut(menu, node) &&
+      faultButton(menu, { kind: 'timeout', node }),
+    menu.pickButton(SPLIT, node),
+    isUp &&
+      takesRequests(run) &&
+      faultButton(menu, { kind: 'request', node, value: nextCommand(menu) }),
+    isUp && !isInLesson && !isClient(header, node) && roleButton(menu, node),
+  ];
+}
+
+/**
+ * @param {Menu} menu
+ * @param {number} message
+ */
+function messageButtons(menu, message) {
+  if (!isChangeable(menu.run, message)) return [];
+  const { header, messages } = menu.run.trace;
+  const says = valueName(header, messages.value[message]);
+  const others = says === null ? [] : valuesOf(menu).filter((value) => value !== says);
+  const alter = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
+    @click=${() => menu.openEdited(addFault(menu, { kind: 'alter', message, value }))}
+    >${t('fault-label.alter')} ${letterLabel(value)}</button>`;
+  return [faultButton(menu, { kind: 'drop', message }), ...others.slice(0, VALUES_MAX).map(alter)];
+}
+
+/**
+ * @param {ActionMenu} menu
+ * @param {Target} selection
+ * @param {boolean} isInLesson
+ */
+function selectionRow(menu, { kind, id }, isInLesson) {
+  const isNode = kind === 'node';
+  const buttons = isNode ? nodeButtons(menu, id, isInLesson) : messageButtons(menu, id);
+  if (!buttons.some(Boolean) || (isInLesson && !isNode)) return null;
+  const name = isNode ? capitalize(menu.name(id)) : messageName(menu.run.trace, id);
+  return html`<b>${name}</b>${buttons.map((button) => button || nothing)}`;
+}
+
+/**
+ * @param {Menu} menu
+ * @param {GroupAction} action
+ * @param {number[]} picked
+ */
+function pickingRow(menu, { name, edit }, picked) {
+  const edited = edit(menu, picked);
+  function finish() {
+    if (!edited) return;
+    // The keyboard has moved the selection while it picked.
+    menu.dispatch({ type: 'select', target: { kind: 'node', id: picked[0] } });
+    menu.openEdited(edited);
+  }
+  const nodes = nodesText(menu.run.trace.header, picked);
+  return html`<span role="status">${t(`pick-${name}.hint`, { nodes })}</span>
+    <button class="primary" data-action="picked" aria-disabled=${!edited}
+      @click=${finish}>${t(`pick-${name}.done`)}</button>`;
+}
+
+/** @type {import('../../store/family.js').FamilyView} */
+export const mount = defineView(({ el, store }, { commands }) => {
+  /** The action for which the reader picks nodes. */
+  let pending = SPLIT;
+  const focusStage = () =>
+    /** @type {HTMLElement} */ (el.ownerDocument.querySelector('.stage-canvas')).focus();
+
+  /** @type {ActionMenu['pickButton']} */
+  function pickButton(action, node) {
+    function begin() {
+      pending = action;
+      store.dispatch({ type: 'pick', node });
+      focusStage();
+    }
+    return html`<button data-action=${action.name} @click=${begin}
+      >${t(`pick-${action.name}`)}</button>`;
+  }
+
+  function close() {
+    store.dispatch({ type: 'select', target: null });
+    focusStage();
+  }
+
+  return {
+    reads: ['selection', 'picked', 'now', 'lesson', 'preview', store.run],
+    render(state) {
+      const { selection, picked, lesson, now } = state;
+      const run = store.run();
+      const mayAct = !lesson || (invitesActions(state) && stepShows(state, 'actions'));
+      const menu = run && mayAct && menuOf(state, store, run, commands);
+      if (!menu) return nothing;
+      const row = picked
+        ? pickingRow(menu, pending, picked)
+        : selection && selectionRow({ ...menu, pickButton }, selection, lesson !== null);
+      const canHeal = !picked && run.index.faults.partitioned(now);
+      return html`${row && html`<div class="action-row">${row}</div>`}
+        ${canHeal ? faultButton(menu, { kind: 'heal' }) : nothing}
+        ${
+          row &&
+          html`<button class="ghost icon-only" data-action="deselect"
+          aria-label=${t('fault-deselect')} @click=${close}>${icons.close}</button>`
+        }`;
+    },
+  };
+});

@@ -1,0 +1,83 @@
+// A partition, in every skin: the nodes of a group have the same tint and the same Roman numeral.
+
+import { roundedRect } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { boxAround, TEXT_MIN } from '../../draw/text-layout.js';
+
+/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Frame, Scene } from './scene.js' */
+
+/** The values whose colours the groups have in turn. */
+const HUES = ['g', 'd', 'e', 'c', 'h', 'f'];
+const ROMAN_UNITS = ['', 'I', 'II', 'III', 'IV', 'V', 'VI', 'VII', 'VIII', 'IX'];
+/** How far the tint reaches beyond a node, and the radius of a mark, in px. */
+const MARGIN = 9;
+const MARK_RADIUS = 9;
+/** A numeral would hide a node with a smaller radius. There the mark is a dot. */
+const NUMERAL_FROM = 9;
+
+/** @param {number} group */
+const hueOf = (group) => HUES[group % HUES.length];
+
+/**
+ * @param {Scene} scene
+ * @returns {number[][]} the largest first; none without a partition
+ */
+export function groupsOf({ index: { faults }, now }) {
+  const groups = faults.partitioned(now) ? faults.groups(now) : [];
+  return groups.length > 1 ? groups : [];
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
+export function drawGroupTints(pen, frame) {
+  const { nodes, outline } = frame.layout;
+  const margin = Math.min(MARGIN, outline.rx / 2);
+  const rx = outline.rx + margin;
+  const ry = outline.ry + margin;
+  groupsOf(frame).forEach((ids, group) => {
+    for (const id of ids) {
+      if (outline.isBox) roundedRect(pen, boxAround(nodes[id], rx, ry), 2 * margin);
+      else pen.ellipse(nodes[id].x + outline.x, nodes[id].y + outline.y, rx, ry);
+    }
+    pen.group({ data: { partition: ids.join(' ') } }, () => pen.paint(`tint.${hueOf(group)}`));
+  });
+}
+
+/**
+ * Draws the mark of its group at the upper left of each node.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
+export function drawGroupMarks(pen, frame) {
+  const { nodes, outline } = frame.layout;
+  const hasNumerals = outline.rx >= NUMERAL_FROM && !frame.layout.columns;
+  const reach = outline.isBox ? 1 : 0.8;
+  groupsOf(frame).forEach((ids, group) => {
+    for (const id of ids) {
+      const x = nodes[id].x + outline.x;
+      const y = nodes[id].y + outline.y;
+      const corner = {
+        x: Math.max(MARK_RADIUS, x - reach * outline.rx - 2),
+        y: Math.max(MARK_RADIUS, y - reach * outline.ry - 2),
+      };
+      if (hasNumerals) pen.group(corner, () => drawGroupMark(pen, group));
+      else if (group > 0) pen.ellipse(x, y, 0.6 * outline.rx).paint(`group-mark.${hueOf(group)}`);
+    }
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} group counted from 0
+ */
+export function drawGroupMark(pen, group) {
+  const number = group + 1;
+  const numeral = 'X'.repeat(number / 10) + ROMAN_UNITS[number % 10];
+  const half = Math.max(MARK_RADIUS, textWidth(numeral, TEXT_MIN, 700) / 2 + 4);
+  roundedRect(pen, boxAround({ x: 0, y: 0 }, half, MARK_RADIUS));
+  pen.paint(`group-mark.${hueOf(group)}`);
+  pen.text(numeral, 0, 4, 'group-number');
+}
