@@ -21,6 +21,8 @@ import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 
 /** The height of a leaf, in px. */
 const ROW = { min: 12, max: 24 };
+/** The height of any other circle, with its votes above and its sender below, in px. */
+const INNER_ROW = 54;
 const MARGIN = { x: 24, y: 4, right: 76 };
 
 /**
@@ -29,7 +31,9 @@ const MARGIN = { x: 24, y: 4, right: 76 };
  * @returns {number} in px
  */
 function heightOf(levels, row) {
-  return sum(levels.map(({ from }) => from.length)) * row + 2 * MARGIN.y;
+  const counts = levels.map(({ from }) => from.length);
+  const inner = sum(counts.slice(0, -1));
+  return Math.max(sum(counts) * row, inner * INNER_ROW) + 2 * MARGIN.y;
 }
 
 /**
