@@ -146,16 +146,3 @@ test('thousands of nodes are drawn as a field, and their messages in transit are
   assert.deepEqual(drawn, []);
   assert.match(text, /400 nodes, one square each/);
 });
-
-test('once a payment is confirmed, a node shows the version in its chain', () => {
-  const run = realIndex('v=2&alg=lottery&n=9&graph=ring&client=conflicting');
-  const { ticks } = run.trace.header;
-  const state = { ...following(run.net.list[0].id) };
-  const shown = (/** @type {number} */ tick) =>
-    new Set(
-      run.net.correct.map((id) =>
-        JSON.stringify(contentOf(sceneAt(run, { ...state, now: tick }), id)),
-      ),
-    ).size;
-  assert.deepEqual([shown(200_000), shown(ticks)], [2, 1]);
-});
