@@ -3,11 +3,10 @@
 
 import { startEngine } from './worker/index.js';
 import { addressOfPage } from './platform/browser.js';
+import { withRetry } from './platform/loading.js';
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
-async function main() {
-  document.getElementById('not-started')?.remove();
-  const engine = startEngine(window);
+async function loadPage() {
   const { languageOf, translateMarkup } = await import('./i18n/preference.js');
   const { setLanguage } = await import('./i18n/index.js');
   const { searchParams } = new URL(addressOfPage());
@@ -15,6 +14,10 @@ async function main() {
   await setLanguage(language);
   document.documentElement.lang = language;
   translateMarkup(document);
-  (await import('./app/site.js')).startSite(engine, searchParams);
+  const { startSite } = await import('./app/site.js');
+  return () => startSite(engine, searchParams);
 }
-main();
+
+document.getElementById('not-started')?.remove();
+const engine = startEngine();
+withRetry(loadPage).then((start) => start());

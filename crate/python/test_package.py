@@ -28,10 +28,11 @@ ELECTION = Path(__file__).parents[2] / "tests/data/program/ordinary/raft-electio
 SPLIT = "v=2&alg=ben-or&n=6&strategy=split&rounds=40"
 
 
-def outputs_of(run):
+def outputs_of(run, allow_stdin=True):
     """What a notebook gets when this run is the last value of a cell."""
+    kernel = SimpleNamespace(get_parent=lambda: {"content": {"allow_stdin": allow_stdin}})
     with patch("bivouac._notebook.display") as display:
-        with patch("bivouac._notebook.get_ipython", lambda: SimpleNamespace(kernel=None)):
+        with patch("bivouac._notebook.get_ipython", lambda: SimpleNamespace(kernel=kernel)):
             run._ipython_display_()
     return [one.args[0] for one in display.call_args_list]
 
@@ -312,6 +313,15 @@ class ThePackage(unittest.TestCase):
         heading, _, *nodes = ElementTree.fromstring(data["image/svg+xml"]).itertext()
         self.assertIn("validity violated", heading)
         self.assertEqual(nodes, ["–", "0", "R", "1", "A", "2: faulty"])
+
+    def test_a_batch_tool_gets_no_widget_because_it_would_save_the_page(self):
+        with patch("bivouac._notebook.HTML") as widget:
+            self.assertEqual(len(outputs_of(bivouac.run("om"), allow_stdin=False)), 1)
+        widget.assert_not_called()
+
+    def test_the_picture_of_raft_shows_its_leader(self):
+        svg = outputs_of(bivouac.run("raft", n=5))[0]["image/svg+xml"]
+        self.assertEqual((svg.count("role = leader"), svg.count("role = follower")), (1, 4), svg)
 
     def test_every_algorithm_and_the_longest_program_can_be_shown_in_a_notebook(self):
         longest = bivouac.program("def start(me): me.decide('a')\n#".ljust(8215, "\U00020000"))

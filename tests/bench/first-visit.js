@@ -1,74 +1,91 @@
-// The first visit with a link to a run: how long it takes until the stage is drawn. Each visit has
-// a new browser with an empty cache, and no debugger, which would make it read every script twice.
+// The first visit: how long it takes until the stage is drawn, over loopback and over a slow line.
+// Each visit has a new browser with an empty cache, and no debugger, which would make it read every
+// script twice.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { serve } from '../browser/support/site.js';
-import { LAUNCH } from './support/browser.js';
+import { extname, join } from 'node:path';
+import { eightFrames } from '../browser/support/embeds.js';
+import { inBrowser, LAUNCH, newPage } from './support/browser.js';
 import { WAIT } from './support/rows.js';
-import { measure } from './support/sites.js';
+import { FOLDERS, measure } from './support/sites.js';
+import { slowLine } from './support/slow-line.js';
 
 const { executablePath = '', args = [] } = LAUNCH;
-const RUN = 'v=2&alg=om&n=7&t=2';
-const ROUNDS = 7;
+const GENERALS = 'v=2&alg=om&n=7&t=2';
+const ROUNDS = { loopback: 7, slow: 3 };
+
+/** The addresses that are opened over the slow line. */
+const SLOW_VISITS = {
+  'a link to the generals': `#${GENERALS}`,
+  'a link to the neighbours': '#v=2&alg=neighbours&n=9',
+  'a link to the lottery': '#v=2&alg=lottery&n=4',
+  'a link to Raft': '#v=2&alg=raft&n=5',
+  'the first lesson': '',
+  'a frame of the site': `?controls=basic#${GENERALS}`,
+  'embed.html': `embed.html#${GENERALS}`,
+};
+
+/** @type {Record<string, string>} */
+const TYPES = { '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
 
 /** In the page: tells the server when the first frame with a picture of the run has ended. */
 function watch() {
-  const stage = document.querySelector('#stage');
-  const drawn = document.querySelector('[data-digest]') && stage && 'drawn' in stage;
-  if (drawn) fetch(`drawn?${performance.now()}`);
+  const isPainted = Number(document.querySelector('.stage-canvas')?.getAttribute('width')) > 0;
+  if (isPainted && document.querySelector('[data-digest]')) fetch(`drawn?${performance.now()}`);
   else requestAnimationFrame(() => setTimeout(watch));
 }
 
 /** The browser has no time for a page while it starts. */
-const WAITING = `<script>setTimeout(() => location.replace('./' + location.hash), 1500)</script>`;
+const WAITING = `<script>setTimeout(() => location.replace('./' + location.hash.slice(1)), 1500)</script>`;
 
 /** @type {(ms: number) => void} */
 let tell = () => {};
 
 /**
- * Serves a site whose page tells when it is drawn.
- * @type {typeof serve}
+ * The files of a site. In its pages, the script that watches replaces the policy that forbids it.
+ * @param {string} folder
  */
-const watched = ({ folder = '' } = {}) =>
-  serve({
-    folder,
-    plugins: [
-      {
-        name: 'bivouac-watch-visit',
-        configurePreviewServer({ middlewares }) {
-          middlewares.use((request, response, next) => {
-            const [path, query] = (request.url ?? '').split('?');
-            const name = path.split('/').at(-1);
-            const html = () => readFileSync(join(folder, 'index.html'), 'utf8');
-            if (name === 'drawn') tell(Number(query));
-            response.setHeader(
-              'Content-Type',
-              name === 'watch.js' ? 'text/javascript' : 'text/html',
-            );
-            if (name === 'drawn') response.end();
-            else if (name === 'watch.js') response.end(`${watch}\nwatch();`);
-            else if (name === 'waiting') response.end(WAITING);
-            else if (name === '') {
-              response.end(html().replace('</head>', '<script src="./watch.js"></script></head>'));
-            } else {
-              response.removeHeader('Content-Type');
-              next();
-            }
-          });
-        },
-      },
-    ],
+function watchedFiles(folder) {
+  const page = (/** @type {string} */ name) =>
+    readFileSync(join(folder, name), 'utf8').replace(
+      /<meta http-equiv[^>]*>/,
+      `<script>(${watch})()</script>`,
+    );
+  /** @type {Map<string, Buffer>} */
+  const files = new Map();
+  files.set('/', Buffer.from(page('index.html')));
+  files.set('/embed.html', Buffer.from(page('embed.html')));
+  for (const name of readdirSync(join(folder, 'assets')))
+    files.set(`/assets/${name}`, readFileSync(join(folder, 'assets', name)));
+  return files;
+}
+
+/** @param {{ folder?: string, isSlow?: boolean }} options */
+async function host({ folder = '', isSlow = false } = {}) {
+  const files = watchedFiles(folder);
+  const line = slowLine(files);
+  const server = createServer(({ url = '' }, response) => {
+    const [path, query] = url.split('?');
+    response.setHeader('Content-Type', TYPES[extname(path)] ?? 'text/html');
+    if (path === '/drawn') tell(Number(query));
+    if (isSlow && files.has(path)) line.send(path, response);
+    else response.end(path === '/waiting' ? WAITING : files.get(path));
   });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  return { url: `http://127.0.0.1:${port}/`, line, close: async () => void server.close() };
+}
 
 /**
- * @param {string} url
+ * @param {string} url of the site
+ * @param {string} address relative to it
  * @returns {Promise<number[]>} milliseconds
  */
-async function visit(url) {
+async function visit(url, address) {
   const profile = mkdtempSync(join(tmpdir(), 'bivouac-visit-'));
   const drawn = new Promise((resolve) => {
     tell = resolve;
@@ -81,7 +98,7 @@ async function visit(url) {
       '--headless=new',
       '--window-size=1440,900',
       `--user-data-dir=${profile}`,
-      `${url}waiting#${RUN}`,
+      `${url}waiting#${address}`,
     ],
     { stdio: 'ignore', detached: true },
   );
@@ -96,7 +113,27 @@ async function visit(url) {
 
 await measure(
   [{ what: 'First visit with a link, until the stage is drawn', goal: WAIT }],
-  visit,
-  ROUNDS,
-  watched,
+  (url) => visit(url, `#${GENERALS}`),
+  ROUNDS.loopback,
+  host,
 );
+
+for (const [name, address] of Object.entries(SLOW_VISITS)) {
+  await measure(
+    [{ what: `First visit at 1.6 Mbit/s and 150 ms for each request: ${name}` }],
+    (url) => visit(url, address),
+    ROUNDS.slow,
+    (site) => host({ ...site, isSlow: true }),
+  );
+}
+
+await inBrowser(async (browser) => {
+  const { url, line, close } = await host({ folder: FOLDERS[0], isSlow: true });
+  const page = await newPage(browser);
+  await page.goto(`${url.replace('127.0.0.1', 'localhost')}notes`);
+  await page.setContent(eightFrames(url), { waitUntil: 'networkidle' });
+  for (const frame of page.mainFrame().childFrames())
+    await frame.locator('[data-digest]').first().waitFor({ state: 'attached' });
+  console.log(`Eight frames load ${Math.round(line.bytes / 1000)} KB together.`);
+  await close();
+});

@@ -89,6 +89,22 @@ test('embed.html starts if its server names another encoding', async ({ page }) 
   await expect(page.locator('#tab-many-runs')).toHaveText('Viele Läufe');
 });
 
+test('embed.html starts if its host strips indentation', async ({ page }) => {
+  const body = readFileSync(new URL(fileOf('embed.html')), 'utf8').replace(/^\s+/gm, '');
+  await page.route('**/embed.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
+  await page.goto(`./embed.html#${FOUR}`);
+  await expect(shown(page)).toHaveAttribute('data-digest', FOUR_DIGEST);
+});
+
+test('embed.html says why it does not start if its host forbids its script', async ({ page }) => {
+  const headers = { 'Content-Type': 'text/html', 'Content-Security-Policy': "script-src 'self'" };
+  await page.route('**/embed.html', async (route) =>
+    route.fulfill({ response: await route.fetch(), headers }),
+  );
+  await page.goto(`./embed.html#${FOUR}`);
+  await expect(page.getByText('Its host forbids scripts')).toBeVisible();
+});
+
 test('index.html says why it does not start if scripts are served as text', async ({ page }) => {
   await page.route('**/*.js', (route) => route.fulfill({ contentType: 'text/plain' }));
   await page.goto('./');
@@ -137,15 +153,17 @@ test('in a sandbox, Enter submits a form, and the page adds nothing to the histo
   expect(await entries()).toBe(before);
 });
 
-test('Share writes a frame with the chosen options, which links to the whole page', async ({
+test('Share writes a strict frame with the chosen options, which links to the whole page', async ({
   page,
 }) => {
   await page.goto(`./#${FOUR}&title=%22%3E%3Cb%3E`);
   await shown(page).waitFor();
   await openShare(page, 'embed');
   await page.locator('[data-embed-key=autoplay]').selectOption('on');
+  await page.locator('[data-embed-key=kind]').selectOption('strict');
   const code = page.locator('#embed-code');
-  await expect(code).toHaveValue(/controls=basic&amp;autoplay=on#v=2/);
+  await expect(code).toHaveValue(/embed.html#controls=basic&amp;autoplay=on&amp;v=2/);
+  await expect(code).not.toHaveValue(/allow-same-origin/);
   const frame = await host(page, await code.inputValue());
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
   await expect(frame.locator('#controls')).toBeHidden();
@@ -207,7 +225,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   await page.goto('./docs/slides.html');
   await page.locator('iframe[data-src]').evaluate(
     (frame, text) => {
-      frame.dataset.src = frame.dataset.src?.replace(/#.*/, `#lesson-text=${text}.1`);
+      frame.dataset.src = frame.dataset.src?.replace(/lesson=.*/, `lesson-text=${text}.1`);
     },
     pack(lessonText(question(), goal())),
   );
@@ -220,6 +238,8 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   const pixels = (/** @type {HTMLCanvasElement} */ { width, clientWidth }) =>
     Math.round(width / clientWidth);
   await expect.poll(() => run.locator('.stage-canvas').evaluate(pixels)).toBe(2);
+  // A click in the frame does not take the keys from the slides.
+  await run.locator('.stage-canvas').click();
   await next();
   await expect(title).toHaveText('A question for the audience');
   await expect(run.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');

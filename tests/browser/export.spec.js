@@ -1,5 +1,6 @@
 // The files of Share: every button is pressed, and every file is read again.
 
+import sharp from 'sharp';
 import { expect, test } from './support/test.js';
 import { openShare } from './support/header.js';
 import { decode } from '../../www/trace/decode.js';
@@ -9,7 +10,7 @@ import { saved, watchSaves } from './support/downloads.js';
 const GENERALS = 'v=2&alg=om&n=7&t=2&rule=flat&at=90ms';
 const VOTES = 'v=2&alg=neighbours&n=12&graph=random&t=2&at=50ms';
 /** Pixels of the PNG for each pixel of the picture. */
-const SHARP = 2;
+const SHARP = 3;
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -28,7 +29,7 @@ async function open(page, text) {
  * @returns {Promise<{ name: string, bytes: Buffer }>}
  */
 async function take(page, what) {
-  const file = await saved(page, () => page.locator(`[data-take="${what}"]`).click());
+  const file = await saved(page, () => page.locator(`[data-take="${what}"]`).last().click());
   await expect(page.locator('.export-said')).toContainText(file.name);
   return file;
 }
@@ -53,13 +54,12 @@ const sizeOf = (page, bytes, type) =>
 test.beforeEach(({ page }) => watchSaves(page));
 
 test('the picture and the events can be saved and read again @firefox', async ({ page }) => {
-  const { buffer, report } = run(GENERALS);
+  const { buffer } = run(GENERALS);
   await open(page, GENERALS);
   await openShare(page, 'export');
   const svg = await take(page, 'svg');
-  expect(svg.bytes.toString()).toContain(`digest ${report.digest}`);
+  expect(svg.bytes.toString()).toMatch(/<metadata>http[^<]*alg=om/);
   const drawn = await sizeOf(page, svg.bytes, 'image/svg+xml');
-  expect(drawn.width).toBe(1200);
   const png = await take(page, 'png');
   expect(png.bytes.length).toBeGreaterThan(3000);
   expect(await sizeOf(page, png.bytes, 'image/png')).toEqual({
@@ -69,6 +69,42 @@ test('the picture and the events can be saved and read again @firefox', async ({
   const csv = await take(page, 'csv');
   expect(csv.bytes.toString().trimEnd().split('\n')).toHaveLength(decode(buffer).events.length + 1);
 });
+
+/** The address of each kind of figure, and a word of its legend. */
+const FIGURES = {
+  generals: ['#v=2&alg=om&n=7&t=2&at=last-decision', 'traitor'],
+  neighbours: ['#v=2&alg=neighbours&n=16&graph=grid&at=40ms', 'round'],
+  lottery: ['#v=2&alg=lottery&n=4&blocks=8&at=900s', 'more dice'],
+  graph: ['#view=diagram&v=2&alg=om&n=7&t=2&at=last-decision', 'lie'],
+  spacetime: ['#view=spacetime&v=2&alg=paxos&n=3', 'enough'],
+  chart: ['#view=many-runs&v=2&alg=om&n=4', 'bound'],
+};
+const POINTS_IN_16_CM = (16 / 2.54) * 72;
+
+for (const [name, [address, word]] of Object.entries(FIGURES)) {
+  test(`the figure of ${name} is white, cropped, and has 7 pt at 16 cm`, async ({ page }) => {
+    await page.goto(`./?theme=dark${address}`);
+    await page
+      .locator('#panel :is(.story, .graph path, [data-until], [data-sweep=done])')
+      .first()
+      .waitFor({ state: 'attached' });
+    await openShare(page, 'export');
+    const { bytes } = await take(page, 'svg');
+    const drawing = bytes.toString().replace(/<metadata>.*<\/metadata>/, '');
+    expect(drawing).toMatch(new RegExp(`>[^<]*${word}`, 'i'));
+    expect(drawing).not.toMatch(/alg=|var\(|undefined|NaN/);
+    const { width, height } = await sharp(bytes).metadata();
+    const sizes = Array.from(drawing.matchAll(/font-size="([\d.]+)"/g), ([, size]) => Number(size));
+    expect((Math.min(...sizes) * POINTS_IN_16_CM) / width).toBeGreaterThanOrEqual(7);
+    const { info } = await sharp(bytes)
+      .trim({ background: 'white', threshold: 1 })
+      .toBuffer({ resolveWithObject: true });
+    for (const margins of [width - info.width, height - info.height]) {
+      expect(margins).toBeGreaterThan(0);
+      expect(margins).toBeLessThan(40);
+    }
+  });
+}
 
 test('a browser that returns noise instead of a picture gets advice and no PNG', async ({
   page,

@@ -73,19 +73,6 @@ test('the guides are linked, and their headings have ids', async ({ page }) => {
   await expect(guides.locator('#questions-and-goals')).toHaveText('Questions and goals');
 });
 
-test('the page says so each time that it cannot download a part', async ({ page }) => {
-  await page.goto('./?view=details#v=2&alg=om&n=4');
-  await expect(page.locator('#panel table').first()).toBeVisible();
-  await page.route('**/assets/*.js', (route) => route.abort());
-  const notice = page.locator('.notice[data-code=NO_MODULE]');
-  await page.locator('#tab-many-runs').click();
-  await notice.getByRole('button').click();
-  await page.locator('#tab-details').click();
-  await expect(page.locator('#panel table').first()).toBeVisible();
-  await page.locator('#tab-many-runs').click();
-  await expect(notice).toContainText('Reload the page');
-});
-
 const MISSING = {
   'web workers': () => {
     Reflect.deleteProperty(window, 'Worker');

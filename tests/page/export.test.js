@@ -1,5 +1,5 @@
-// Exports: a table from which the events can be read again, and a picture that looks the same as SVG
-// and as PNG.
+// Exports: a table from which the events can be read again, and a picture that another program can
+// draw.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,9 +9,9 @@ import { serialize, svgPen } from '../../www/draw/svg.js';
 import { csvOf } from '../../www/trace/csv.js';
 import { absent } from '../../www/trace/decode.js';
 import { valueName } from '../../www/trace/votes.js';
-import { asPng, asSvg } from '../../www/ui/picture.js';
 import { fileName } from '../../www/platform/browser.js';
 import * as stage from '../../www/views/stage/view.js';
+import { svgOf } from './support/pictures.js';
 import { load, storeAt } from './support/store.js';
 
 const SIZE = { width: 900, height: 800 };
@@ -51,13 +51,12 @@ test('any kind of message reads back, and none becomes a formula in a spreadshee
   assert.deepEqual([...found], ['a,"b"', "'=1+1", "'@x", "'+1+1"]);
 });
 
-test('the stage of every kind of run is a file with a caption', async () => {
+test('the stage of every kind of run is plain SVG', () => {
   for (const text of [GENERALS, VOTE, SPREAD, MINED]) {
     const picture = stage.picture(storeAt(text), SIZE);
     assert.ok(picture, text);
-    const svg = await asSvg(picture, 'digest & "more"', LIGHT).text();
+    const svg = svgOf(picture, LIGHT);
     assert.match(svg, /^<svg [^>]*xmlns="http:\/\/www.w3.org\/2000\/svg"/, text);
-    assert.match(svg, />digest &amp; &quot;more&quot;</, text);
     assert.doesNotMatch(svg, /NaN|undefined|Infinity|paint-order/, text);
     assert.ok(svg.length > 5000, text);
   }
@@ -73,8 +72,8 @@ const drawnElsewhere = (input) => sharp(Buffer.from(input)).png().toBuffer();
 test('an exported picture opens in another program', async () => {
   const picture = stage.picture(storeAt(GENERALS), SIZE);
   assert.ok(picture);
-  const png = await drawnElsewhere(await asSvg(picture, 'caption', LIGHT).text());
-  assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [900, 826]);
+  const png = await drawnElsewhere(svgOf(picture, LIGHT));
+  assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [900, picture.size.height]);
 });
 
 test('the outline of a text lies under its letters in programs without paint-order', () => {
@@ -104,64 +103,6 @@ function readBack(pieces) {
   }
   return lines.slice(0, -1);
 }
-
-/**
- * A canvas that notes the texts on it.
- * @param {string[]} texts
- * @param {(pixel: number) => number} [given] what it gives back of a pixel
- */
-function canvasFor(texts, given = (pixel) => pixel) {
-  /** @type {number[]} */
-  const pixels = [];
-  const own = {
-    globalAlpha: 1,
-    fillStyle: '',
-    fillText: (/** @type {string} */ text) => texts.push(text),
-    fillRect: () => pixels.push(...Buffer.from(`${own.fillStyle.slice(1)}ff`, 'hex')),
-    getImageData: () => ({ data: pixels.map(given) }),
-  };
-  const context = new Proxy(own, {
-    get: (target, key) => (key in target ? Reflect.get(target, key) : () => {}),
-    set: (target, key, value) => key !== 'fillStyle' || Reflect.set(target, key, value),
-  });
-  // Node has no Path2D, and this test only needs the texts.
-  globalThis.Path2D ??= /** @type {any} */ (class {});
-  return /** @type {any} */ ({
-    getContext: () => context,
-    toBlob: (/** @type {(blob: Blob) => void} */ done) => done(new Blob(['png'])),
-  });
-}
-
-test('if a browser returns noise instead of the picture, no PNG is saved', async () => {
-  const picture = stage.picture(storeAt(GENERALS), SIZE);
-  assert.ok(picture);
-  assert.equal(
-    await asPng(
-      picture,
-      'caption',
-      LIGHT,
-      canvasFor([], () => 255),
-    ),
-    null,
-  );
-});
-
-test('a PNG is drawn by the same strokes as the SVG', async () => {
-  const store = storeAt(GENERALS);
-  const picture = stage.picture(store, SIZE);
-  assert.ok(picture);
-  /** @type {string[]} */
-  const texts = [];
-  const canvas = canvasFor(texts);
-  const blob = await asPng(picture, 'caption', LIGHT, canvas);
-  assert.equal(await blob?.text(), 'png');
-  assert.deepEqual([canvas.width, canvas.height], [1800, 1652]);
-  const svg = await asSvg(picture, 'caption', LIGHT).text();
-  const written = Array.from(svg.matchAll(/<text ([^>]*)>([^<]*)</g))
-    .filter(([, attributes]) => !attributes.includes('aria-hidden'))
-    .map(([, , text]) => text);
-  assert.deepEqual(texts, written);
-});
 
 test('a file is named after its run, in plain letters', () => {
   assert.equal(

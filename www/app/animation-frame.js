@@ -6,6 +6,7 @@
  * @property {(task: (now: number) => void) => void} update run once in the next frame, before all
  *   paints
  * @property {(task: () => void) => void} paint run once in the next frame, however often asked
+ * @property {() => void} flush run the paints now
  */
 
 /**
@@ -25,6 +26,10 @@ export function createScheduler(request) {
     const due = updates;
     updates = new Set();
     for (const update of due) update(now);
+    flush();
+  }
+
+  function flush() {
     const dirty = paints;
     paints = new Set();
     for (const paint of dirty) paint();
@@ -37,6 +42,7 @@ export function createScheduler(request) {
   }
 
   return {
+    flush,
     update(task) {
       updates.add(task);
       schedule();

@@ -1,5 +1,7 @@
 // The list of families. Each is loaded when a scenario needs it. No other file imports a family.
 
+import { withRetry } from '../platform/loading.js';
+
 /** @import { Family } from '../store/family.js' */
 
 /**
@@ -17,7 +19,7 @@ export const FAMILIES = {
  * @param {string} name
  * @returns {Promise<Family>}
  */
-export const loadFamily = async (name) => (await FAMILIES[name]()).default;
+export const loadFamily = async (name) => (await withRetry(FAMILIES[name])).default;
 
 /**
  * In a world of a lesson, a program for the problem of the generals is drawn as generals.

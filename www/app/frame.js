@@ -153,6 +153,22 @@ function followSlide(store, holds) {
   });
 }
 
+/**
+ * A click moves the focus into the frame, and the slides around it would no longer get the keys of
+ * a clicker. So the focus goes back, unless the reader needs it here.
+ * @param {Store} store
+ */
+function returnFocusAfterClicks(store) {
+  document.addEventListener('click', ({ detail }) => {
+    const isByKeyboard = detail === 0;
+    const { lesson, dialog } = store.state();
+    const isTyping = document.activeElement?.matches('input, select, textarea');
+    const hasSelectedText = getSelection()?.type === 'Range';
+    if (isByKeyboard || isTyping || hasSelectedText || lesson || dialog) return;
+    if (store.state().view !== 'code') window.parent.focus();
+  });
+}
+
 /** A sandbox without `allow-forms` sends no event `submit`, although our forms never leave the
  * page. So it is sent from here. Enter in a field counts as a click on the form's button. */
 function submitFormsByScript() {
@@ -182,6 +198,8 @@ export function followParameters(store, query) {
     playInView(store, (seen) => new IntersectionObserver(seen, { threshold: 0.5 }), run);
   }
   if (!isFramed()) return;
-  followSlide(store, query.get('slide') === 'hold');
+  const holds = query.get('slide') === 'hold';
+  followSlide(store, holds);
+  if (hasFewControls(query) && !holds) returnFocusAfterClicks(store);
   submitFormsByScript();
 }

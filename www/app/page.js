@@ -14,16 +14,17 @@ import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/names.js';
 import { mountWarning } from '../ui/drafts.js';
-import { reducesMotion, setTimer, sleep } from '../platform/browser.js';
+import { isFramed, reducesMotion, setTimer, sleep } from '../platform/browser.js';
+import { withRetry } from '../platform/loading.js';
 import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
 import { convertOldDrafts } from '../store/old-drafts.js';
 import { reduce } from '../store/reducer.js';
-import { INITIAL_STATE, showNotice } from '../store/state.js';
+import { INITIAL_STATE } from '../store/state.js';
 import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
-import { formatNumber, t } from '../i18n/index.js';
+import { formatNumber, loadLaterSentences, t } from '../i18n/index.js';
 import * as check from '../views/check.js';
 import * as controls from '../views/controls.js';
 import * as notices from '../views/notices.js';
@@ -110,24 +111,26 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
  */
 export function createPage(options) {
-  const { client, environment } = options.engine;
+  const { client, whole, small } = options.engine;
   const scheduler = createScheduler((callback) => requestAnimationFrame(callback));
   const store = createStore(reduce, { ...INITIAL_STATE, ...options.initialState }, scheduler.paint);
   const notice = { code: 'QUIET', key: null, message: t('notice-stalled') };
   client.onStall = (stalled) => store.dispatch({ type: stalled ? 'notice' : 'dismiss', notice });
   applyTheme(store);
   allowTranslation();
-  // The bundler sends this event for every `import()` that fails.
-  window.addEventListener('vite:preloadError', () =>
-    store.dispatch(showNotice('NO_MODULE', t('notice-module-missing'))),
-  );
+  // The questions of a lesson need the whole core.
+  store.subscribe(({ lesson, phase }, before) => {
+    if (lesson && phase === 'ready' && before.phase !== 'ready') whole.prefetch();
+  });
+  // The results of checks have sentences that are loaded later.
+  const loadCore = () => withRetry(loadLaterSentences).then(whole.loadCore);
   const documents = createDocuments(window);
   convertOldDrafts(documents, client);
   const commands = createCommands({
     store,
     client,
-    otherClient: new Client(environment),
-    pool: new Pool(environment, workerCountFor(navigator)),
+    otherClient: new Client(whole, small),
+    pool: new Pool({ ...whole, loadCore }, workerCountFor(navigator)),
     programDrafts: documents.programs,
     loadFamily,
     familyOfWorld,
@@ -150,6 +153,9 @@ export function createPage(options) {
     setTimer(() => formatNumber(0), 0);
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
     mountParts(store, { commands, lessons, documents, ...options });
+    await firstRun;
+    // An iframe that is out of sight gets no animation frames, but it may be printed.
+    if (isFramed()) scheduler.flush();
   }
   return { store, commands, lessons, mount };
 }

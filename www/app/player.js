@@ -33,7 +33,7 @@ function readingTime(entry) {
 
 /**
  * @param {Store} store
- * @param {Scheduler} scheduler
+ * @param {Pick<Scheduler, 'update'>} scheduler
  * @param {() => boolean} reducedMotion true where motion is to be reduced
  * @returns {() => void} stop
  */

@@ -34,8 +34,12 @@ import.meta.glob('../families/*/style.css', { eager: true });
  */
 const isElementId = (text) => document.getElementById(text) !== null;
 
-/** @param {() => void} task */
-const afterNextFrame = (task) => requestAnimationFrame(() => setTimer(task, 0));
+/**
+ * An iframe gets no animation frames while it is out of sight, so it does not wait for one.
+ * @param {() => void} task
+ */
+const afterNextFrame = (task) =>
+  isFramed() ? task() : requestAnimationFrame(() => setTimer(task, 0));
 
 /** The page may not be mounted yet. */
 const showTask = () => void setTimer(scrollToPanel, 0);

@@ -34,6 +34,9 @@ export function applyTheme(store) {
     else root.dataset.theme = theme;
   };
   apply(store.state().theme);
+  // Views paint again when an attribute of the root changes, here for style/print.css.
+  window.addEventListener('beforeprint', () => (root.dataset.theme = 'paper'));
+  window.addEventListener('afterprint', () => apply(store.state().theme));
   store.subscribe(({ theme }, before) => {
     if (theme === before.theme) return;
     apply(theme);

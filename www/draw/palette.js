@@ -29,6 +29,21 @@ export const LIGHT = Object.freeze({
   serif: '"Iowan Old Style", Palatino, Georgia, "DejaVu Serif", serif',
 });
 
+/**
+ * For saved figures. The first two values differ in lightness, so that they can be printed in grey.
+ * The fonts are common, and no wider than those of the page.
+ * @type {Palette}
+ */
+export const PAPER = Object.freeze({
+  ...LIGHT,
+  paper: '#ffffff',
+  surface: '#ffffff',
+  attack: '#d9730d',
+  retreat: '#123a6b',
+  sans: 'Arial, Helvetica, "Liberation Sans", sans-serif',
+  serif: 'Georgia, "Liberation Serif", serif',
+});
+
 /** @type {Palette} */
 let last = LIGHT;
 

@@ -133,6 +133,7 @@ const TABLE = {
   'band-even': { fill: 'sunken', opacity: 0.7 },
   'band-text': { fill: 'ink', weight: 600, anchor: 'middle' },
   'lane-near': { fill: 'accent', opacity: 0.1 },
+  'chart-line': { stroke: 'ink', width: 1.5 },
   lifeline: { stroke: 'line-2', width: 1.4 },
   'ground-plain': { fill: 'surface' },
   ride: { stroke: 'value', width: 1.1 },

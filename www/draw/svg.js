@@ -12,7 +12,7 @@ import { styleOf } from './styles.js';
  *   children: (Tree | string)[]}} Tree
  */
 
-const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 /** An element of the page keeps these attributes, although no tree has them. */
 const KEPT = ['role', 'aria-label', 'class'];
 
@@ -98,7 +98,7 @@ export function svgPen({ width, height }, palette) {
  * @param {(Tree | string)[]} [children]
  * @returns {Tree}
  */
-function branch(tag, attributes, children = []) {
+export function branch(tag, attributes, children = []) {
   return { tag, attributes, children };
 }
 

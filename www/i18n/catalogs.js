@@ -66,6 +66,9 @@ export const ENGLISH = readCatalog('en');
  */
 export const loadCatalog = async (language) => readCatalog(language);
 
+/** In a browser, the sentences that `loadCatalog` has left out. Here it leaves out none. */
+export const loadLaterCatalog = loadCatalog;
+
 /**
  * Stops a test or a build. A browser only logs the mistake.
  * @type {(message: string) => void}

@@ -7,7 +7,7 @@
 // the name of a node into a grammatical case, as names.ftl defines it.
 
 import { FluentBundle } from '@fluent/bundle';
-import { ENGLISH, loadCatalog, reportBug } from './catalogs.js';
+import { ENGLISH, loadCatalog, loadLaterCatalog, reportBug } from './catalogs.js';
 
 /** @import { FluentResource } from '@fluent/bundle' */
 
@@ -43,10 +43,14 @@ function createBundle(tag, resource) {
 }
 
 const english = createBundle('en', ENGLISH);
-const ENGLISH_IDS = ENGLISH.body.flatMap(({ id, attributes }) => [
-  id,
-  ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
-]);
+/** @param {FluentResource} resource */
+const idsOf = ({ body }) =>
+  body.flatMap(({ id, attributes }) => [
+    id,
+    ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
+  ]);
+
+let englishIds = idsOf(ENGLISH);
 
 /**
  * The sentences of the reader's language, unless that is English.
@@ -65,6 +69,20 @@ export let language = 'en';
 export async function setLanguage(tag, load = loadCatalog) {
   own = tag === 'en' ? [] : [createBundle(tag, await load(tag))];
   language = tag;
+}
+
+let hasLaterSentences = false;
+
+/** Adds the sentences that no first picture needs. crate/xtask/build/catalogs.js lists them. */
+export async function loadLaterSentences() {
+  if (hasLaterSentences) return;
+  const loading = bundles().map(async (bundle) => {
+    const resource = await loadLaterCatalog(bundle.locales[0]);
+    bundle.addResource(resource, { allowOverrides: true });
+    if (bundle === english) englishIds = [...new Set([...englishIds, ...idsOf(resource)])];
+  });
+  await Promise.all(loading);
+  hasLaterSentences = true;
 }
 
 /**
@@ -131,7 +149,8 @@ export const inEnglish = (id) => format([english], id);
  * @param {string} prefix
  */
 export const suffixesOf = (prefix) =>
-  ENGLISH_IDS.filter((id) => id.startsWith(prefix))
+  englishIds
+    .filter((id) => id.startsWith(prefix))
     .map((id) => id.slice(prefix.length))
     .filter((suffix) => !suffix.includes('.'));
 

@@ -3,6 +3,7 @@
 
 import { t } from '../i18n/index.js';
 import { reducesMotion } from '../platform/browser.js';
+import { withRetry } from '../platform/loading.js';
 import { unpack } from '../platform/packed-text.js';
 import { createProgress } from './progress.js';
 
@@ -16,6 +17,8 @@ import { createProgress } from './progress.js';
 
 /** Longer texts are damaged or hostile. The parser has its own, lower limit. */
 const TEXT_BYTES_MAX = 1024 * 1024;
+
+const loadList = () => withRetry(() => import('./list.js'));
 
 const loadModules = () =>
   Promise.all([
@@ -59,9 +62,9 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
     await commands.openRun(firstRun, { from: 'link', notice });
   }
 
-  /** Imports each time, so that each failed download is reported. */
   async function load() {
-    const [{ createControl, createOpener }, panel, clicker, list, stepView] = await loadModules();
+    const [{ createControl, createOpener }, panel, clicker, list, stepView] =
+      await withRetry(loadModules);
     if (loaded) return loaded;
     const opener = createOpener(store, {
       commands,
@@ -89,10 +92,11 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
    * @param {number} [step]
    */
   async function open(name, step = progress.of(name).finished ? 0 : progress.of(name).step) {
-    const { LESSONS, SUCCESSORS } = await import('./list.js');
-    if (SUCCESSORS.has(name)) return (await load()).open(SUCCESSORS.get(name) ?? '', 0);
+    const control = await load();
+    const { LESSONS, SUCCESSORS } = await loadList();
+    if (SUCCESSORS.has(name)) return control.open(SUCCESSORS.get(name) ?? '', 0);
     if (!LESSONS.includes(name)) return refuse(t('lesson-unknown-lesson', { name }));
-    await (await load()).open(name, step);
+    await control.open(name, step);
   }
 
   /** @param {LessonAddress} address */
@@ -108,6 +112,6 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
     open,
     openFile: async (/** @type {string} */ text) => (await load()).openFile(text),
     current: progress.current,
-    list: async () => (await import('./list.js')).lessonList(progress, open),
+    list: async () => (await loadList()).lessonList(progress, open),
   };
 }

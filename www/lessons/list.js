@@ -3,6 +3,7 @@
 
 import { html } from 'lit';
 import { language, t } from '../i18n/index.js';
+import { withRetry } from '../platform/loading.js';
 import * as icons from '../ui/icons.js';
 import { parseLesson } from './parse.js';
 import { withPrograms } from './programs.js';
@@ -56,7 +57,7 @@ export const SUCCESSORS = new Map([
  * @returns {Promise<Lesson>}
  */
 export async function loadLesson(name) {
-  const text = await (fileOf(language, name) ?? fileOf('en', name))();
+  const text = await withRetry(fileOf(language, name) ?? fileOf('en', name));
   return parseLesson(withPrograms(text, (file) => PROGRAMS[`../content/lesson-programs/${file}`]));
 }
 

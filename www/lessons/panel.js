@@ -16,6 +16,7 @@ import { entriesSoFar, entryIndex, storyList } from '../views/story/list.js';
 import { createLies } from './lies.js';
 import { answerButton, outcome } from './templates.js';
 import { amountOf, decodeValue } from '../trace/scenario.js';
+import { withRetry } from '../platform/loading.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
@@ -356,7 +357,7 @@ function foot({ step, phase, guess }, steps, control, store) {
  */
 function runsPart(sets, { opened }, { watch }) {
   if (sets.length === 0) return nothing;
-  const part = import('../views/many-runs/runs.js').then(({ questionRuns }) =>
+  const part = withRetry(() => import('../views/many-runs/runs.js')).then(({ questionRuns }) =>
     questionRuns(sets, opened?.text ?? '', watch),
   );
   return html`<div class="lesson-runs">${until(part)}</div>`;

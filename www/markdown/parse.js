@@ -10,6 +10,7 @@ import { gfmTable } from 'micromark-extension-gfm-table';
 import { math } from 'micromark-extension-math';
 import { t } from '../i18n/index.js';
 import { shortened } from './source.js';
+import { withRetry } from '../platform/loading.js';
 
 /** @import { Definition, Nodes, Root, RootContent } from 'mdast' */
 /** @import { Problem } from '../store/lesson-state.js' */
@@ -113,5 +114,8 @@ export function readMarkdown(markdown, pictures, report) {
  * @param {{ formulas: Formula[] }} text
  * @returns {Promise<Problem[]>} the mistakes in the formulas
  */
-export const typeset = async ({ formulas }) =>
-  formulas.length > 0 ? formulas.flatMap((await import('./formulas.js')).typesetFormula) : [];
+export async function typeset({ formulas }) {
+  if (formulas.length === 0) return [];
+  const { typesetFormula } = await withRetry(() => import('./formulas.js'));
+  return formulas.flatMap(typesetFormula);
+}

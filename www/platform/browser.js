@@ -29,8 +29,32 @@ export const isFramed = () => window.parent !== window;
 /** A `srcdoc` has no address, so no link can lead to it. */
 export const hasAddress = () => location.protocol !== 'about:';
 
+/** The parameters of the page, at the start of a fragment. */
+const LEADING_PARAMETERS =
+  /^#((?:(?:controls|autoplay|slide|view|layout|follow|theme|lang)=[^&]*(?:&|$))+)(.*)/s;
+/** Mail and chat tools append these to a link. */
+const TRACKING = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
+
+/**
+ * The parameters of the page may begin the fragment, so that frames with different parameters
+ * share one download. This moves them to the query, and removes tracking parameters from the link.
+ * @param {string} href
+ */
+export function normalAddress(href) {
+  const [start] = href.split(/#|(?=[?&]s=)/, 1);
+  const untracked = start + href.slice(start.length).replace(TRACKING, '');
+  const [page] = untracked.split('#', 1);
+  const [, parameters, text] = LEADING_PARAMETERS.exec(untracked.slice(page.length)) ?? [];
+  if (!parameters) return untracked;
+  return `${page}${page.includes('?') ? '&' : '?'}${parameters.replace(/&$/, '')}#${text}`;
+}
+
 /** In a `srcdoc`, the name of the frame holds the query and the fragment. */
-export const addressOfPage = () => (hasAddress() ? location.href : `about:srcdoc${window.name}`);
+export const addressOfPage = () =>
+  normalAddress(hasAddress() ? location.href : `about:srcdoc${window.name}`);
+
+/** Whether this is embed.html, which has the core inside. */
+export const isOneFile = () => document.querySelector('script.core') !== null;
 
 /**
  * @param {string} text

@@ -75,6 +75,7 @@ const CHANGES = {
     // What the stage follows belongs to one run. The first is that of the link.
     stage: state.preview ? { layout: state.stage.layout } : state.stage,
   }),
+  starting: () => ({ phase: 'starting' }),
   running: () => ({ phase: 'running', progress: null }),
   asking: () => ({ phase: 'asking' }),
   refused: () => ({ phase: 'refused' }),

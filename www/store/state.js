@@ -103,7 +103,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
  *       family?: State['family'] }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
- *   | { type: 'invalid' }
+ *   | { type: 'starting' } | { type: 'invalid' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number }
  *   | { type: 'failed', notice: Notice }

@@ -1,46 +1,62 @@
-// Exports a picture as SVG or PNG, with a caption below it.
+// Saves a picture as a figure for paper: on white and cropped, as SVG or PNG.
 
-import { canvasPen } from '../draw/canvas.js';
-import { textWidth } from '../draw/pen.js';
-import { serialize, svgPen } from '../draw/svg.js';
+import { PAPER } from '../draw/palette.js';
+import { branch, serialize, show, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
 
-/** @import { Size, Pen } from '../draw/pen.js' */
-/** @import { Palette } from '../draw/palette.js' */
-
-/** @typedef {{ size: Size, draw: (pen: Pen) => void }} Picture */
-
-const FOOT = 26;
-const SHARP = 2;
+/** @import { Box, Size, Pen } from '../draw/pen.js' */
+/** @import { Tree } from '../draw/svg.js' */
 
 /**
- * @param {Picture} picture
- * @returns {Size} with the caption
+ * @typedef {object} Picture
+ * @property {Size} size
+ * @property {(pen: Pen) => void} draw
+ * @property {Tree} [chart] a part of a figure that no pen draws
  */
-const framed = ({ size }) => ({ width: size.width, height: size.height + FOOT });
+
+/** The usual room for a figure. At a width of 16 cm, a label of 12 px has 7.1 pt. */
+export const FIGURE_SIZE = { width: 750, height: 540 };
+/** The white around a figure, in px. */
+const MARGIN = 6;
+/** Pixels of a PNG for each px: about 360 dots per inch. */
+const PNG_SCALE = 3;
 
 /**
- * @param {Pen} pen
- * @param {Picture} picture
- * @param {string} caption
+ * The box around all that is drawn within a size, with the margin.
+ * @param {Tree} tree
+ * @param {Size} size
+ * @returns {Box}
  */
-function onPaper(pen, picture, caption) {
-  const { width, height } = framed(picture);
-  pen.rect(0, 0, width, height).paint('paper');
-  picture.draw(pen);
-  pen.rect(0, picture.size.height, width, FOOT).paint('paper');
-  const size = Math.min(11, (11 * (width - 24)) / textWidth(caption, 11));
-  pen.text(caption, 12, height - 9, 'note', { size });
+function croppedBox(tree, { width, height }) {
+  const svg = document.createElementNS(SVG_NAMESPACE, 'svg');
+  show(svg, tree);
+  for (const ground of svg.querySelectorAll(`path[fill="${PAPER.paper}"]:not([stroke])`))
+    ground.remove();
+  document.body.append(svg);
+  const drawn = svg.getBBox();
+  svg.remove();
+  const x = Math.floor(Math.max(drawn.x, 0)) - MARGIN;
+  const y = Math.floor(Math.max(drawn.y, 0)) - MARGIN;
+  const right = Math.ceil(Math.min(drawn.x + drawn.width, width)) + MARGIN;
+  const bottom = Math.ceil(Math.min(drawn.y + drawn.height, height)) + MARGIN;
+  return { x, y, width: right - x, height: bottom - y };
 }
 
 /**
  * @param {Picture} picture
- * @param {string} caption
- * @param {Palette} palette
+ * @param {string} link to its run, for the metadata
  * @returns {Blob}
  */
-export function asSvg(picture, caption, palette) {
-  const { pen, tree } = svgPen(framed(picture), palette);
-  onPaper(pen, picture, caption);
+export function asSvg({ size, draw, chart }, link) {
+  const drawing = svgPen(size, PAPER);
+  draw(drawing.pen);
+  if (chart) drawing.tree.children.push(chart);
+  const box = croppedBox(drawing.tree, size);
+  const { pen, tree } = svgPen(box, PAPER);
+  pen.rect(0, 0, box.width, box.height).paint('paper');
+  tree.children.unshift(branch('metadata', {}, [link]));
+  tree.children.push(
+    branch('g', { transform: `translate(${-box.x} ${-box.y})` }, drawing.tree.children),
+  );
   return new Blob([serialize(tree)], { type: 'image/svg+xml' });
 }
 
@@ -62,20 +78,19 @@ function isReadable(context) {
 
 /**
  * @param {Picture} picture
- * @param {string} caption
- * @param {Palette} palette
- * @param {HTMLCanvasElement} canvas to draw on
  * @returns {Promise<Blob | null>} null if the browser does not allow it
  */
-export function asPng(picture, caption, palette, canvas) {
-  const { width, height } = framed(picture);
-  canvas.width = Math.round(width * SHARP);
-  canvas.height = Math.round(height * SHARP);
+export async function asPng(picture) {
+  const image = new Image();
+  // In a sandbox, an image from a Blob would make the canvas unreadable.
+  image.src = `data:image/svg+xml,${encodeURIComponent(await asSvg(picture, '').text())}`;
+  await image.decode();
+  const canvas = document.createElement('canvas');
+  canvas.width = image.naturalWidth * PNG_SCALE;
+  canvas.height = image.naturalHeight * PNG_SCALE;
   const context = canvas.getContext('2d');
-  if (!context) return Promise.resolve(null);
-  if (!isReadable(context)) return Promise.resolve(null);
-  context.setTransform(SHARP, 0, 0, SHARP, 0, 0);
-  onPaper(canvasPen(context, palette), picture, caption);
+  if (!context || !isReadable(context)) return null;
+  context.drawImage(image, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve) => {
     canvas.toBlob(resolve, 'image/png');
   });

@@ -11,6 +11,8 @@ import { sameTarget } from '../store/state.js';
 /** @import { Target, State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
+/** About 300 dots per inch. */
+const PRINT_PIXEL_RATIO = 3;
 /** A group that can take the focus. */
 const GROUP = '[role=group][tabindex]';
 
@@ -22,6 +24,7 @@ const GROUP = '[role=group][tabindex]';
  * @property {boolean} [responsive] it is also rendered again when its size or the theme changes
  * @property {(state: State, previous: State | null) => void} [updated] runs after each rendering,
  *   to paint, scroll or start a command. `previous` is null the first time.
+ * @property {() => Picture | null} [figure] what Share saves of it
  * @property {() => void} [dispose] runs when the view is removed
  */
 /**
@@ -38,6 +41,15 @@ const GROUP = '[role=group][tabindex]';
  * @template [Services=any]
  * @typedef {(el: HTMLElement, store: Store, services?: Services) => () => void} Mount
  */
+
+/** @type {WeakMap<Element, View>} */
+const mounted = new WeakMap();
+
+/**
+ * @param {Element} el
+ * @returns {View['figure']} of the view that is mounted there
+ */
+export const figureIn = (el) => mounted.get(el)?.figure;
 
 /**
  * @template [Services=any]
@@ -73,6 +85,7 @@ export function defineView(create) {
       view.updated?.(state, previous);
     }
 
+    mounted.set(el, view);
     update();
     const unwatch = view.responsive ? watchAppearance(el, update) : null;
     const unsubscribe = store.subscribe(() => {
@@ -80,6 +93,7 @@ export function defineView(create) {
     });
     return () => {
       controller.abort();
+      mounted.delete(el);
       unsubscribe();
       unwatch?.();
       view.dispose?.();
@@ -234,12 +248,15 @@ export const inputValue = ({ target }) => /** @type {HTMLInputElement} */ (targe
 
 /**
  * How many pixels a canvas needs for one of the page. A deck of slides enlarges its frames, and a
- * frame cannot see by how much.
+ * frame cannot see by how much. A printer has finer pixels than the screen.
  * @param {Window} view
  * @returns {number}
  */
-const pixelRatio = ({ devicePixelRatio, document }) =>
-  devicePixelRatio * ('inDeck' in document.documentElement.dataset ? 2 : 1);
+function pixelRatio({ devicePixelRatio, document }) {
+  const { dataset } = document.documentElement;
+  if (dataset.theme === 'paper') return PRINT_PIXEL_RATIO;
+  return devicePixelRatio * ('inDeck' in dataset ? 2 : 1);
+}
 
 /**
  * Calls a function when the resolution changes: the window moved to another screen, or the page was

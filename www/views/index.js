@@ -1,8 +1,8 @@
 // The list of views, and the five tabs that hold them. The panel, the parameters of a frame,
 // lessons and the keyboard read it.
 
-import { html, render } from 'lit';
-import { t, tFor } from '../i18n/index.js';
+import { loadLaterSentences, tFor } from '../i18n/index.js';
+import { withRetry } from '../platform/loading.js';
 import { switchView } from '../ui/view.js';
 import * as story from './story/list.js';
 
@@ -22,12 +22,8 @@ export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
  */
 const lazy = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
-  let unmount = () => render(null, el);
-  load().then(
-    ({ mount }) => unmount && (unmount = mount(el, store, services)),
-    () =>
-      unmount && render(html`<p class="quiet pad" role="alert">${t('panel-load-failed')}</p>`, el),
-  );
+  let unmount = () => {};
+  withRetry(load).then(({ mount }) => unmount && (unmount = mount(el, store, services)));
   return () => {
     unmount?.();
     unmount = null;
@@ -56,7 +52,10 @@ export const VIEWS = {
   spacetime: { tab: 'diagram', mount: spacetime },
   events: { tab: 'story', mount: lazy(() => import('./events.js')) },
   'many-runs': { tab: 'many-runs', mount: lazy(() => import('./many-runs/view.js')) },
-  code: { tab: 'code', mount: lazy(() => import('./editor/view.js')) },
+  code: {
+    tab: 'code',
+    mount: lazy(() => loadLaterSentences().then(() => import('./editor/view.js'))),
+  },
 };
 
 /** What a link can name. */

@@ -1,11 +1,13 @@
-// Starts the core: compiles it, from a file beside the page or from within embed.html, and gives it
-// to a first worker. More workers can start in the same environment.
+// Compiles the cores, from files beside the page or from within embed.html, and makes the
+// environments in which their workers start.
 
-import wasmUrl from '../pkg/bivouac_wasm_bg.wasm?url';
-import source from '../pkg/worker.iife.js?raw';
+import { SMALL, WHOLE } from '../pkg/cores.js';
+import { addressOfPage, setTimer } from '../platform/browser.js';
+import { showProgress, withRetry } from '../platform/loading.js';
 import { Client } from './client.js';
+import { fitsSmallCore } from './small-core.js';
 
-/** @import { WorkerEnvironment } from './supervised-worker.js' */
+/** @typedef {typeof WHOLE} Core its address, its size, and the script of its worker */
 
 /**
  * @param {string} packed
@@ -19,66 +21,84 @@ function unpacked(packed) {
   return new Response(stream, { headers: { 'Content-Type': 'application/wasm' } });
 }
 
-/** @type {Promise<WebAssembly.Module> | null} */
-let core = null;
-
 /**
- * Compiles the core, once for all workers.
- * @param {Document} page
+ * @param {Response} response
+ * @param {number} bytes its length without compression
  */
-function loadCore(page) {
-  if (!core) {
-    // embed.html holds the core, gzipped and as base64.
-    const packed = page.getElementById('core')?.textContent;
-    core = compile(async () => (packed ? unpacked(packed) : download(wasmUrl)));
-    // Without a network, the next request tries again.
-    core.catch(() => {
-      core = null;
-    });
+async function followProgress({ body }, bytes) {
+  const reader = /** @type {ReadableStream<Uint8Array>} */ (body).getReader();
+  let received = 0;
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    received += part.value.length;
+    showProgress(received / bytes);
   }
-  return core;
-}
-
-/** @param {string} url */
-async function download(url) {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${response.status} ${response.statusText}: ${url}`);
-  return response;
 }
 
 /**
- * @param {() => Promise<Response>} get
+ * @param {Core} core
  * @returns {Promise<WebAssembly.Module>}
+ * @throws {TypeError} if the download fails
  */
-async function compile(get) {
-  try {
-    return await WebAssembly.compileStreaming(get());
-  } catch {
-    // Some servers send the file with another type, which compileStreaming refuses.
-    return WebAssembly.compile(await (await get()).arrayBuffer());
+async function compile({ url, bytes }) {
+  // embed.html holds the core, gzipped and as base64.
+  const packed = Array.from(document.querySelectorAll('script.core'), (part) => part.textContent);
+  if (packed.length > 0) return WebAssembly.compileStreaming(unpacked(packed.join('')));
+  const response = await fetch(url);
+  if (!response.ok) throw new TypeError(`${response.status} ${response.statusText}: ${url}`);
+  const downloading = followProgress(response.clone(), bytes);
+  // Some servers send the file with another type, which compileStreaming refuses.
+  const compiling =
+    response.headers.get('Content-Type') === 'application/wasm'
+      ? WebAssembly.compileStreaming(response)
+      : response.arrayBuffer().then(WebAssembly.compile);
+  const [download] = await Promise.allSettled([downloading, compiling]);
+  showProgress(null);
+  if (download.status === 'rejected') throw new TypeError(`${download.reason}: ${url}`);
+  return compiling;
+}
+
+/**
+ * @param {Core} core
+ * @param {(url: string) => string} trust makes the address of a script acceptable to the policy
+ */
+function environmentOf(core, trust) {
+  // Only a worker from a Blob also works in a sandbox and from a file, in every browser.
+  const url = URL.createObjectURL(new Blob([core.worker], { type: 'text/javascript' }));
+  /** @type {Promise<WebAssembly.Module> | null} */
+  let module = null;
+
+  /** Compiles the core once for all workers. After a failure, the next call tries again. */
+  function load() {
+    if (!module) {
+      module = compile(core);
+      module.catch(() => (module = null));
+    }
+    return module;
   }
+
+  return {
+    spawn: () => new Worker(trust(url)),
+    loadCore: () => withRetry(load),
+    /** Downloads the core before it is needed. The reader sees neither progress nor failure. */
+    prefetch: () => void load(),
+    setTimer,
+  };
 }
 
 /** @typedef {ReturnType<typeof startEngine>} Engine */
 
-/**
- * The first worker starts at once, so that it is ready when the page has loaded.
- * @param {Window & typeof globalThis} scope
- */
-export function startEngine(scope) {
+/** The first worker starts at once, so that it is ready when the page has loaded. */
+export function startEngine() {
   // With Trusted Types, the address of a script must come from a policy.
   const plain = { createScriptURL: (/** @type {string} */ url) => url };
-  const policy = Reflect.get(scope, 'trustedTypes')?.createPolicy('bivouac', plain) ?? plain;
-  // Only a worker from a Blob also works in a sandbox and from a file, in every browser.
-  const url = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
-  /** @type {WorkerEnvironment} */
-  const environment = {
-    spawn: () => new scope.Worker(policy.createScriptURL(url)),
-    loadCore: () => loadCore(scope.document),
-    setTimer: (task, ms) => scope.setTimeout(task, ms),
-  };
-  const client = new Client(environment);
-  // The first run reports a failure.
-  client.describe().catch(() => {});
-  return { client, environment };
+  const policy = Reflect.get(window, 'trustedTypes')?.createPolicy('bivouac', plain) ?? plain;
+  const trust = (/** @type {string} */ url) => policy.createScriptURL(url);
+  const whole = environmentOf(WHOLE, trust);
+  const small = SMALL && { ...environmentOf(SMALL, trust), fits: fitsSmallCore.bind(null, SMALL) };
+  const client = new Client(whole, small);
+  const { hash, searchParams } = new URL(addressOfPage());
+  // Otherwise the page must first find the scenario, which says what core it needs.
+  const isKnown = hash.startsWith('#v=') || (hash === '' && !searchParams.has('s'));
+  if (isKnown || !small) client.prepare(hash.slice(1));
+  return { client, whole, small };
 }

@@ -103,6 +103,11 @@ export class SupervisedWorker {
     for (const [id, { onProgress }] of this.#pending) if (onProgress) this.#stop(id);
   }
 
+  /** Ends the worker, which frees its memory. */
+  close() {
+    this.#fail(stopped());
+  }
+
   /** The worker starts while the core is compiled. Requests wait until it has the core. */
   async #start() {
     const worker = this.#spawn();

@@ -2,8 +2,8 @@
 //! scenarios.
 
 use crate::REGISTRY;
-use bivouac_protocol::Algorithm;
 use bivouac_protocol::report::Measure;
+use bivouac_protocol::{Algorithm, Registry};
 use bivouac_scenario::params::Param;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -24,17 +24,23 @@ pub struct Description {
     pub measures: &'static [Measure],
 }
 
+impl Description {
+    /// Describes the scenarios of the protocols in `registry`.
+    pub fn of(registry: &'static Registry) -> Self {
+        let protocols = || registry.protocols.iter();
+        Self {
+            engine: crate::MAJOR_VERSION,
+            algorithms: protocols().map(|protocol| protocol.algorithm()).collect(),
+            library: protocols()
+                .filter_map(|it| Some((it.name(), it.algorithm().title?)))
+                .collect(),
+            params: registry.params.all(),
+            measures: &registry.measures,
+        }
+    }
+}
+
 /// Describes everything that a scenario can contain.
 pub fn describe() -> Description {
-    Description {
-        engine: crate::MAJOR_VERSION,
-        algorithms: REGISTRY.protocols.iter().map(|protocol| protocol.algorithm()).collect(),
-        library: REGISTRY
-            .protocols
-            .iter()
-            .filter_map(|it| Some((it.name(), it.algorithm().title?)))
-            .collect(),
-        params: REGISTRY.params.all(),
-        measures: &REGISTRY.measures,
-    }
+    Description::of(&REGISTRY)
 }

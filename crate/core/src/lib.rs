@@ -25,7 +25,7 @@ pub use bivouac_protocol::preview::{Preview, preview};
 pub use bivouac_protocol::report::{FaultReport, Measure, NodeReport, Report};
 pub use bivouac_protocol::run::Run;
 pub use bivouac_protocol::violation::{NodeFields, RunEnd, Violation, ViolationReason};
-pub use bivouac_protocol::{Family, MAJOR_VERSION, Scenario};
+pub use bivouac_protocol::{Family, MAJOR_VERSION, Registry, Scenario};
 pub use bivouac_scenario::{ATTACK, InputError, Notice, Source, TEXT_MAX};
 pub use bivouac_sim::fields::MessageKind;
 pub use bivouac_sim::message_key::{MessageKey, Path, StepKey};
@@ -35,7 +35,7 @@ pub use bivouac_sim::omissions::Omissions;
 pub use bivouac_sim::rng::{Draws, Purpose, below, draw};
 pub use bivouac_sim::{NodeId, Tick, Value, milliseconds};
 pub use describe::{Description, describe};
-pub use registry::REGISTRY;
+pub use registry::{REGISTRY, REGISTRY_WITHOUT_PROGRAMS};
 pub use request::Request;
 
 pub use bivouac_algorithms::{generals, payments, votes};

@@ -6,19 +6,22 @@ use bivouac_programs::{LIBRARY, OWN_PROGRAM};
 use bivouac_protocol::{Protocol, Registry};
 use std::sync::LazyLock;
 
-/// In the order in which people choose between them.
-static BUILT_IN: &[&dyn Protocol] = &[
+/// The algorithms that agree on one value, in the order in which people choose between them.
+static ONE_VALUE: &[&dyn Protocol] = &[
     &generals::om::OralMessages,
     &votes::majority::MAJORITY,
     &votes::neighbours::NEIGHBOURS,
     &votes::ben_or::BenOr,
-    &OWN_PROGRAM,
-    &payments::gossip::GOSSIP,
-    &payments::lottery::LOTTERY,
 ];
+
+static PAYMENTS: &[&dyn Protocol] = &[&payments::gossip::GOSSIP, &payments::lottery::LOTTERY];
 
 /// All protocols of Bivouac. Whatever reads the text of a scenario takes it.
 pub static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {
     let library: Vec<_> = LIBRARY.iter().map(|program| program as &dyn Protocol).collect();
-    Registry::new(BUILT_IN, &library)
+    Registry::new(&[ONE_VALUE, &[&OWN_PROGRAM], PAYMENTS].concat(), &library)
 });
+
+/// Only the algorithms in Rust, for the page's small core.
+pub static REGISTRY_WITHOUT_PROGRAMS: LazyLock<Registry> =
+    LazyLock::new(|| Registry::new(&[ONE_VALUE, PAYMENTS].concat(), &[]));

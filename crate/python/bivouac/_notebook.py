@@ -21,21 +21,31 @@ def _frame(scenario):
     )
 
 
+def _has_reader():
+    """Whether a person runs this cell. nbconvert and other batch tools allow no input."""
+    kernel = getattr(get_ipython(), "kernel", None)
+    if kernel is None:
+        return False
+    request = kernel.get_parent() if hasattr(kernel, "get_parent") else {}
+    return request.get("content", {}).get("allow_stdin", True)
+
+
 def show(run):
     """Shows a picture of the run's end, and a widget, which hides the picture while it works.
 
     They are two outputs. Of a single one, Jupyter would show the widget even without a kernel. The
     page is in a widget because a notebook does not save the state of widgets unless it is asked to.
+    Batch tools do save it, so they get only the picture.
     """
     verdicts = ", ".join(f"{name} {word}" for name, word in run.verdict.items())
     heading = "The run has an error" if run.error else verdicts.capitalize()
-    svg = picture(run.report, heading)
+    svg = picture(run, heading)
     # A notebook that is not trusted shows no SVG, but it shows an img element.
     source = f"data:image/svg+xml;base64,{b64encode(svg.encode()).decode()}"
     name = f"bivouac-{uuid4().hex}"
     image = f'<img class="{name}" alt="{heading}" src="{source}">'
     display({"text/html": image, "image/svg+xml": svg, "text/plain": repr(run)}, raw=True)
-    if not hasattr(get_ipython(), "kernel"):
+    if not _has_reader():
         return
     widget = HTML(f"<style>img.{name} {{ display: none }}</style>{_frame(run.scenario)}")
     view = {"version_major": 2, "version_minor": 0, "model_id": widget.model_id}

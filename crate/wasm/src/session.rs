@@ -10,7 +10,7 @@ use bivouac::generals::om;
 use bivouac::programs;
 use bivouac::questions::Inquiry;
 use bivouac::trace::{Record, encode::encode};
-use bivouac::{REGISTRY, Run, Scenario, Source, sweep};
+use bivouac::{REGISTRY, REGISTRY_WITHOUT_PROGRAMS, Registry, Run, Scenario, Source, sweep};
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 
@@ -18,6 +18,9 @@ thread_local! {
     /// The session of this instance.
     pub(crate) static SESSION: RefCell<Session> = const { RefCell::new(Session::new()) };
 }
+
+/// In the small core, the match arms after a guard with this constant are dead code.
+const IS_SMALL: bool = cfg!(feature = "small");
 
 /// A run that needs more bytes than this is ended. The linker sets a higher maximum, so that there
 /// is memory for the report.
@@ -61,6 +64,21 @@ impl Session {
     pub(crate) fn begin(&mut self, request: Request) -> Result<Option<JsValue>, Failure> {
         Ok(Some(match request {
             Request::Run { text } => return self.begin_run(&text),
+            Request::Describe {} => to_js(&bivouac::Description::of(registry())),
+            Request::Parse { text, file } => {
+                let source = if file { Source::File } else { Source::Link };
+                to_js(&bivouac::preview(registry(), &text, source))
+            }
+            Request::ReportTree { tick, node } => {
+                let run = self.run()?;
+                let tree = om::report_tree(run.scenario(), run.trace(), tick as u64, node);
+                to_js(&tree.ok_or_else(no_general)?)
+            }
+            Request::RandomSeed {} => {
+                let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;
+                to_js(&seed.to_string())
+            }
+            _ if IS_SMALL => return Err(needs_whole_core()),
             Request::CheckPlan { from } => {
                 to_js(&Series::all(from..from.saturating_add(check::RUNS)))
             }
@@ -81,16 +99,6 @@ impl Session {
             Request::Grade { source, case, program } => {
                 return self.begin_grade(&source, case, &program);
             }
-            Request::Describe {} => to_js(&bivouac::describe()),
-            Request::Parse { text, file } => {
-                let source = if file { Source::File } else { Source::Link };
-                to_js(&bivouac::preview(&REGISTRY, &text, source))
-            }
-            Request::ReportTree { tick, node } => {
-                let run = self.run()?;
-                let tree = om::report_tree(run.scenario(), run.trace(), tick as u64, node);
-                to_js(&tree.ok_or_else(no_general)?)
-            }
             Request::ProgramCall { tick, node } => {
                 to_js(&programs::last_call(self.run()?.scenario(), tick as u64, node))
             }
@@ -109,17 +117,13 @@ impl Session {
                 self.work = Some(Work::Question(Box::new(inquiry)));
                 return Ok(None);
             }
-            Request::RandomSeed {} => {
-                let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;
-                to_js(&seed.to_string())
-            }
         }))
     }
 
     fn begin_run(&mut self, text: &str) -> Result<Option<JsValue>, Failure> {
         // The last run is removed before, so that two traces are never in memory together.
         *self = Self::new();
-        self.run = Some(Run::of(Scenario::parse(&REGISTRY, text)?, Record::Everything)?);
+        self.run = Some(Run::of(Scenario::parse(registry(), text)?, Record::Everything)?);
         self.work = Some(Work::Run);
         Ok(None)
     }
@@ -164,6 +168,7 @@ impl Session {
                 let run = self.run()?;
                 (to_js(&progress), progress.done.then(|| Ok(run_answer(run))))
             }
+            Some(_) if IS_SMALL => return Err(needs_whole_core()),
             Some(Work::Series { checker, series }) => {
                 let answer = series.advance(checker, slices).then(|| Ok(to_js(series)));
                 (to_js(series), answer)
@@ -204,6 +209,14 @@ fn run_answer(run: &Run) -> JsValue {
     let mut trace = TraceBuffer::default();
     encode(run, &mut trace);
     to_js(&RunAnswer { buffer: trace.bytes.buffer(), report: run.report() })
+}
+
+fn registry() -> &'static Registry {
+    if IS_SMALL { &REGISTRY_WITHOUT_PROGRAMS } else { &REGISTRY }
+}
+
+fn needs_whole_core() -> Failure {
+    Failure::misuse("the small core only parses and runs scenarios")
 }
 
 fn no_general() -> Failure {

@@ -20,6 +20,33 @@ const OUTSIDE = [
   /^\s*<p id="not-started".*\n/gm,
 ];
 
+/** It follows the script, so a slow download does not show it. */
+const NOT_STARTED =
+  '<p id="not-started" class="not-started">The page has not started. Its host forbids scripts ' +
+  'inside a page, or has changed this file. Save the file and open it from your disk, or ' +
+  'publish the site in many files.</p>';
+
+/** The core is written in this many parts. */
+const CORE_PARTS = 20;
+/** The core's share of the download. The script follows it. */
+const CORE_SHARE = 0.6;
+
+/**
+ * No script runs before the file is complete. So each part of the core is followed by a progress
+ * bar, and the style sheet shows the last bar that has arrived.
+ */
+function coreWithProgress() {
+  const core = gzipSync(readFileSync(CORE), { level: 9 }).toString('base64');
+  const length = Math.ceil(core.length / CORE_PARTS);
+  const parts = Array.from({ length: CORE_PARTS }, (_, i) => {
+    const text = core.slice(i * length, (i + 1) * length);
+    const done = (CORE_SHARE * (i + 1)) / CORE_PARTS;
+    return `<script type="text/plain" class="core">${text}</script>
+      <progress value="${done}" aria-hidden="true"></progress>`;
+  });
+  return parts.join('');
+}
+
 /**
  * @param {string} text
  * @param {(hex: string) => string} escape of a character beyond ASCII
@@ -35,9 +62,15 @@ const asciiStyle = (/** @type {string} */ code) => inAscii(code, (hex) => `\\${h
 
 /**
  * @param {string} code
- * @returns {string} the same, without what would end a script element
+ * @returns {string} the same, without what would end a script element. It is one line, because a
+ *   host that strips indentation would change its hash. Minified code has line breaks only in
+ *   template literals.
  */
-const inElement = (code) => code.trim().replace(/<(?=\/script|!--)/gi, '\\x3C');
+const inElement = (code) =>
+  code
+    .trim()
+    .replace(/<(?=\/script|!--)/gi, '\\x3C')
+    .replaceAll('\n', '\\n');
 
 /**
  * @param {string} page the built HTML
@@ -50,12 +83,10 @@ function together(page, { script, style }) {
   const head =
     `  <link rel="icon" href="data:image/svg+xml;base64,${ICON}">\n` +
     `<style>${style}</style>\n</head>`;
-  const core = gzipSync(readFileSync(CORE), { level: 9 }).toString('base64');
-  const body =
-    `<script type="text/plain" id="core">${core}</script>\n` +
-    `<script type="module">${script}</script>\n</body>`;
+  const body = `<script type="module">${script}</script>\n${NOT_STARTED}\n</body>`;
   // The replacements are functions, because in a string a dollar sign has a special meaning.
   return guarded(bare, embedPolicy(script, style))
+    .replace(/(?<=<\/progress>)/, coreWithProgress)
     .replace('</head>', () => head)
     .replace('</body>', () => body);
 }

@@ -1,14 +1,15 @@
-// Builds the site from www/ into a folder: node crate/xtask/build/site.js FOLDER. The compiled core
+// Builds the site from www/ into a folder: node crate/xtask/build/site.js FOLDER. The compiled cores
 // must already be in www/pkg. Without a folder, it only adds the other files that the page imports
 // from there.
 
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
+import { SMALL, WHOLE, writeCores } from './cores.js';
 import { writeGuides } from './guides.js';
 import { writeLibrary } from './library.js';
 import { embed, page, worker } from './vite.config.js';
 
-const WWW = new URL('../../../www/', import.meta.url);
+const PKG = new URL('../../../www/pkg/', import.meta.url);
 const [, , folder] = process.argv;
 
 /**
@@ -26,10 +27,15 @@ async function bundle(config, into) {
 }
 
 writeLibrary();
-await bundle(worker, new URL('pkg/', WWW));
+await bundle(worker(WHOLE), PKG);
+await writeCores({ hasSmall: false });
 if (folder) {
   const site = pathToFileURL(`${folder}/`);
+  await bundle(worker(SMALL), PKG);
+  await writeCores({ hasSmall: true });
   await bundle(page, site);
+  // embed.html and the server of `dev` have only the whole core.
+  await writeCores({ hasSmall: false });
   await bundle(embed, site);
   writeGuides(site);
 }

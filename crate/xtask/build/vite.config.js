@@ -98,18 +98,20 @@ export const embed = {
 };
 
 /**
- * The worker as one script that is no module.
- * @type {UserConfig}
+ * The worker as one script that is no module. Each core has its own bindings.
+ * @param {string} core the name of its files
+ * @returns {UserConfig}
  */
-export const worker = {
+export const worker = (core) => ({
   root,
+  resolve: { alias: { '../pkg/bivouac_wasm.js': `${root}/pkg/${core}.js` } },
   build: {
     target,
     lib: {
       entry: 'worker/worker.js',
       formats: ['iife'],
       name: 'bivouac',
-      fileName: () => 'worker.iife.js',
+      fileName: () => `${core}.worker.js`,
     },
   },
-};
+});

@@ -21,14 +21,16 @@ pub(crate) enum Profile {
 /// The most memory of an instance, in bytes. A phone does not give more to a page.
 const MEMORY_MAX: u32 = 256 << 20;
 
-/// The file that holds the core for the page.
-const MODULE: &str = "www/pkg/bivouac_wasm_bg.wasm";
+/// The names of the two cores' files.
+pub(crate) const WHOLE: &str = "bivouac_wasm";
+pub(crate) const SMALL: &str = "bivouac_small";
 
 /// Writes a compiled module and its JavaScript into `www/pkg`.
-pub(crate) fn generate(compiled: &Path, profile: Profile) -> Result<()> {
-    bind(compiled, &shell::root().join("www/pkg"))?;
+pub(crate) fn generate(compiled: &Path, profile: Profile, name: &str) -> Result<()> {
+    bind(compiled, &shell::root().join("www/pkg"), name)?;
     if matches!(profile, Profile::Full) {
-        let shrink = ["node", "node_modules/binaryen/bin/wasm-opt", MODULE, "-o", MODULE];
+        let module = format!("www/pkg/{name}_bg.wasm");
+        let shrink = ["node", "node_modules/binaryen/bin/wasm-opt", &module, "-o", &module];
         shell::run(&[&shrink[..], &["-O2", "--strip-debug", "--strip-producers"]].concat())?;
     }
     Ok(())
@@ -47,7 +49,7 @@ pub(crate) fn types() -> Result<()> {
 /// own script loads it, so it must not differ in anything else.
 pub(crate) fn sabotaged() -> Result<()> {
     let compiled = compile(Profile::Preview, &["--features", "sabotage"])?;
-    bind(&compiled, &shell::target_dir()?.join("sabotage"))
+    bind(&compiled, &shell::target_dir()?.join("sabotage"), WHOLE)
 }
 
 /// Compiles the core with these arguments for its features. Returns the path of the module.
@@ -74,9 +76,10 @@ pub(crate) fn remaps() -> Vec<String> {
 }
 
 /// Writes a compiled module, and its JavaScript, into `folder`.
-fn bind(compiled: &Path, folder: &Path) -> Result<()> {
+fn bind(compiled: &Path, folder: &Path, name: &str) -> Result<()> {
     Bindgen::new()
         .input_path(compiled)
+        .out_name(name)
         .web(true)?
         .typescript(true)
         // The page passes the module, because a worker that is made from a Blob has no relative

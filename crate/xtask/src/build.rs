@@ -18,6 +18,8 @@ pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
     };
     let _lock = lock()?;
     core(profile)?;
+    let small = bindings::compile(profile, &["--features", "small"])?;
+    bindings::generate(&small, profile, bindings::SMALL)?;
     println!("Bundling the page");
     shell::run(&["node", "crate/xtask/build/site.js", shell::text(&folder)?])?;
     notices::of_site(&folder)?;
@@ -47,7 +49,7 @@ pub(crate) fn pictures() -> Result<()> {
     shell::run(&["node", "crate/xtask/build/pictures.js"])
 }
 
-/// Puts the compiled core into `www/pkg`. npm downloads its packages while Rust compiles.
+/// Puts the whole core into `www/pkg`. npm downloads its packages while Rust compiles.
 fn core(profile: Profile) -> Result<()> {
     println!("Compiling the simulation");
     setup::target()?;
@@ -56,7 +58,7 @@ fn core(profile: Profile) -> Result<()> {
         let compiled = bindings::compile(profile, &[]);
         packages.join().expect("npm is started without a panic").and(compiled)
     })?;
-    bindings::generate(&compiled, profile)
+    bindings::generate(&compiled, profile, bindings::WHOLE)
 }
 
 /// Makes a second build wait until this file is closed, because two builds at once would overwrite

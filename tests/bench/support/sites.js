@@ -9,7 +9,7 @@ import { add, inTurns, median } from './rows.js';
 /** @import { Browser, Page } from '@playwright/test' */
 
 const { AGAINST } = process.env;
-const FOLDERS = [
+export const FOLDERS = [
   resolve(import.meta.dirname, '../../../dist'),
   ...(AGAINST ? [resolve(AGAINST)] : []),
 ];

@@ -30,3 +30,24 @@ export const sandbox = (address) =>
 export const srcdoc = (request) =>
   `<iframe sandbox="allow-scripts" width="720" height="480" name="${escapeXml(request)}"
     srcdoc="${escapeXml(readFileSync(new URL(fileOf('embed.html')), 'utf8'))}"></iframe>`;
+
+/**
+ * Notes with frames of the three algorithms, with different parameters. Most are out of sight.
+ * @param {string} site its address
+ */
+export const eightFrames = (site) =>
+  [
+    'controls=basic&v=2&alg=om&n=4&t=1&at=first-lie',
+    'controls=none&v=2&alg=neighbours&n=16',
+    'controls=basic&theme=dark&v=2&alg=lottery&n=4&at=60s',
+    'controls=basic&view=diagram&v=2&alg=om&n=7&t=2&at=last-decision',
+    'controls=basic&autoplay=on&v=2&alg=neighbours&n=9&graph=ring',
+    'controls=none&theme=light&v=2&alg=lottery&n=4&at=20s',
+    'controls=basic&view=spacetime&v=2&alg=om&n=4',
+    'controls=basic&lang=de&v=2&alg=om&n=3&t=1&at=last-decision',
+  ]
+    .map(
+      (fragment) => `<p><iframe sandbox="allow-scripts allow-same-origin" width="720" height="480"
+        style="max-width: 100%" src="${site}#${escapeXml(fragment)}"></iframe></p>`,
+    )
+    .join('');

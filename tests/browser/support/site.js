@@ -85,7 +85,7 @@ export async function serve({ port = 0, core, folder = '../dist', plugins = [] }
     plugins: [uncompressed, ...plugins, hosts(), ...(core ? [exchange(core)] : [])],
     logLevel: 'warn',
     build: { outDir: folder },
-    preview: { host: '127.0.0.1', port, strictPort: port !== 0 },
+    preview: { host: '127.0.0.1', port, strictPort: port !== 0, cors: false },
   });
   const url = server.resolvedUrls?.local[0];
   if (!url) throw new Error('the server has no address');

@@ -1,7 +1,7 @@
 // The pictures that are kept as text, one of every view.
 
 import { NAMED, themed } from './themed.js';
-import { asSvg } from '../../../www/ui/picture.js';
+import { serialize, svgPen } from '../../../www/draw/svg.js';
 import * as graph from '../../../www/families/generals/graph/view.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
@@ -134,6 +134,17 @@ export const KEPT = [
  */
 const lined = (svg) => `${svg.replaceAll('><', '>\n<')}\n`;
 
+/**
+ * @param {Picture} picture
+ * @param {import('../../../www/draw/palette.js').Palette} palette
+ */
+export function svgOf({ size, draw }, palette) {
+  const { pen, tree } = svgPen(size, palette);
+  pen.rect(0, 0, size.width, size.height).paint('paper');
+  draw(pen);
+  return serialize(tree);
+}
+
 /** @returns {AsyncGenerator<{ name: string, svg: string }, void>} as SVG */
 export async function* pictures() {
   const texts = scenarios();
@@ -149,7 +160,7 @@ export async function* pictures() {
     const store = storeAt(text, share, change);
     const picture = view(store, { width, height });
     if (!picture) throw new Error(`${name} is no picture`);
-    const svg = await asSvg(picture, `${scenario} at ${share}`, NAMED).text();
+    const svg = svgOf(picture, NAMED);
     yield { name, svg: lined(themed(svg)) };
   }
 }

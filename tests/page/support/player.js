@@ -29,7 +29,7 @@ export function play(text, { ms = Infinity, reducedMotion = false, isAtOnce = fa
     (notify) => paints.push(notify),
   );
   store.setRun(still.run());
-  startPlayer(store, { update: (task) => updates.push(task), paint() {} }, () => reducedMotion);
+  startPlayer(store, { update: (task) => updates.push(task) }, () => reducedMotion);
   store.dispatch({ type: 'play', on: true });
   for (let now = FRAME_MS; now <= ms && store.state().playing; now += FRAME_MS) {
     updates.shift()?.(now);

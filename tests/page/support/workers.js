@@ -6,7 +6,10 @@ import { Worker } from 'node:worker_threads';
 
 /** @import { WorkerEnvironment, WorkerLike } from '../../../www/worker/supervised-worker.js' */
 
-const script = readFileSync(new URL('../../../www/pkg/worker.iife.js', import.meta.url), 'utf8');
+const script = readFileSync(
+  new URL('../../../www/pkg/bivouac_wasm.worker.js', import.meta.url),
+  'utf8',
+);
 const wasm = new URL('../../../www/pkg/bivouac_wasm_bg.wasm', import.meta.url);
 const module = WebAssembly.compile(readFileSync(wasm));
 

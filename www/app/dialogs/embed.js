@@ -1,9 +1,9 @@
 // The part of Share that writes the HTML for a frame with this run or lesson.
 
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { escapeXml } from '../../draw/svg.js';
 import { t } from '../../i18n/index.js';
-import { addressOf } from '../../store/link.js';
+import { isOneFile } from '../../platform/browser.js';
 import { options } from '../../ui/fields.js';
 import { titleOf } from '../../ui/names.js';
 import { inputValue } from '../../ui/view.js';
@@ -12,18 +12,27 @@ import { FRAME_CHOICES } from '../frame.js';
 
 /** @import { Store } from '../../store/store.js' */
 
-const SANDBOX = 'allow-scripts allow-popups allow-downloads';
-
-/** @param {string} key */
-const defaultOf = (key) => FRAME_CHOICES[key][0];
+/** The page that a frame opens is outside the sandbox, so that it can keep drafts. */
+const SANDBOX = 'allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads';
 
 /**
- * @param {string} address
- * @param {string} title
+ * The frames of the site share their downloads. A strict frame has embed.html, and no origin.
+ * @type {Record<string, string[]>}
  */
-const iframeOf = (address, title) => `<iframe src="${escapeXml(address)}"
-  title="${escapeXml(title)}" width="720" height="480" loading="lazy"
-  sandbox="${SANDBOX}" allow="fullscreen; clipboard-write" style="max-width: 100%"></iframe>`;
+const CHOICES = { ...FRAME_CHOICES, kind: ['site', 'strict'] };
+
+/** @param {string} key */
+const defaultOf = (key) => CHOICES[key][0];
+
+/**
+ * `data-external` tells pandoc not to inline the frame. The link stays where a sanitizer removes the
+ * frame. The frame is not lazy, because it would be empty in print.
+ * @param {{ address: string, link: string, title: string, sandbox: string }} frame
+ */
+const htmlOf = ({ address, link, title, sandbox }) => `<iframe src="${escapeXml(address)}"
+  title="${escapeXml(title)}" width="720" height="480" style="max-width: 100%" data-external="1"
+  sandbox="${sandbox}" allow="fullscreen; clipboard-write"></iframe>
+<p><a href="${escapeXml(link)}">${escapeXml(title)}</a></p>`;
 
 /**
  * @param {Store} store
@@ -43,16 +52,22 @@ export function embedPart(store, redraw, copyField) {
     };
     return html`<label class="control"><span>${t(`embed-${key}`)}</span>
       <select class="field" data-embed-key=${key} @change=${choose}
-        >${options(FRAME_CHOICES[key], chosen[key] ?? defaultOf(key), nameOf)}</select></label>`;
+        >${options(CHOICES[key], chosen[key] ?? defaultOf(key), nameOf)}</select></label>`;
   }
 
   return (home, text) => {
     const state = store.state();
-    const changed = Object.entries(chosen).filter(([key, value]) => value !== defaultOf(key));
-    const address = addressOf(new URL('embed.html', home).href, text, Object.fromEntries(changed));
+    const { kind, ...parameters } = chosen;
+    const changed = Object.entries(parameters).filter(([key, value]) => value !== defaultOf(key));
+    const fragment = [...changed.map((pair) => pair.join('=')), text].join('&');
+    const [page] = home.split(/[?#]/, 1);
+    const address = `${kind === 'strict' ? new URL('embed.html', page) : page}#${fragment}`;
+    const sandbox = kind === 'strict' || isOneFile() ? SANDBOX : `${SANDBOX} allow-same-origin`;
+    const code = htmlOf({ address, sandbox, link: `${page}#${text}`, title: titleOf(state) });
     return html`<div class="control-row">${choice('controls')}
-        ${choice('view', (name) => viewTitle(state, name))}${choice('autoplay')}</div>
-      ${copyField(iframeOf(address ?? '', titleOf(state)), t('embed-code'), 'embed-code')}
+        ${choice('view', (name) => viewTitle(state, name))}${choice('autoplay')}
+        ${isOneFile() ? nothing : choice('kind')}</div>
+      ${copyField(code, t('embed-code'), 'embed-code')}
       <p class="small"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a> ·
         <a href="./docs/embedding.html" target="_blank" rel="noopener">${t('embed-guide')}</a></p>`;
   };

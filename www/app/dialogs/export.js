@@ -1,40 +1,43 @@
-// The part of Share that saves files: the stage as a picture, the events as a table, the scenario
-// and the program.
+// The part of Share that saves files: the stage and the open diagram as figures, the events as a
+// table, the scenario and the program.
 
 import { html } from 'lit';
-import { readPalette } from '../../draw/palette.js';
 import { t } from '../../i18n/index.js';
 import { download, fileName, isFramed, sleep } from '../../platform/browser.js';
 import { programOf } from '../../store/state.js';
 import { csvOf } from '../../trace/csv.js';
 import { atTick } from '../../trace/scenario.js';
-import { timeText, titleOf } from '../../ui/names.js';
+import { titleOf } from '../../ui/names.js';
 import { asPng, asSvg } from '../../ui/picture.js';
-import { picture } from '../../views/stage/view.js';
+import { figureIn } from '../../ui/view.js';
+import { activeView, viewTitle } from '../../views/index.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Picture } from '../../ui/picture.js' */
 
-const PICTURE_SIZE = { width: 1200, height: 760 };
+/**
+ * @typedef {object} Offer a file that can be saved
+ * @property {string} ending
+ * @property {string} [view] of which it is a figure
+ * @property {() => Blob | Promise<Blob | null>} make null: the browser does not allow it
+ */
+
 const PARTS_PER_PAUSE = 8;
 
 /**
- * The stage at this moment, its caption and its colours.
- * @param {Store} store
- * @param {Run} run
+ * @param {string} id of an element
+ * @param {string} view the name of what it shows
+ * @param {string} link
+ * @returns {Offer[]}
  */
-function stageOf(store, run) {
-  const state = store.state();
-  const caption = t('export-caption', {
-    title: titleOf(state),
-    digest: run.report.digest,
-    now: timeText(state.now),
-    end: timeText(state.ticks),
-  });
-  const palette = readPalette(getComputedStyle(document.documentElement));
-  const stage = /** @type {Picture} */ (picture(store, PICTURE_SIZE));
-  return /** @type {const} */ ([stage, caption, palette]);
+function figuresOf(id, view, link) {
+  const el = document.getElementById(id);
+  const picture = el && figureIn(el)?.();
+  if (!picture) return [];
+  return [
+    { ending: 'svg', view, make: () => asSvg(picture, link) },
+    { ending: 'png', view, make: () => asPng(picture) },
+  ];
 }
 
 /**
@@ -52,23 +55,20 @@ async function eventsOf({ trace }) {
 }
 
 /**
- * What can be saved of a run, by the ending of its file. Null: the browser does not allow it.
  * @param {Store} store
- * @returns {Record<string, () => Blob | Promise<Blob | null>>}
+ * @returns {Offer[]}
  */
-function filesOf(store) {
-  const [state, run] = [store.state(), store.run()];
-  return {
-    ...(run && {
-      svg: () => asSvg(...stageOf(store, run)),
-      png: () => asPng(...stageOf(store, run), document.createElement('canvas')),
-      csv: () => eventsOf(run),
-    }),
-    bivouac: () => new Blob([`${atTick(state.scenario, state.now)}\n`], { type: 'text/plain' }),
-    ...(programOf(state) && {
-      py: () => new Blob([state.program.text], { type: 'text/x-python' }),
-    }),
-  };
+function textsOf(store) {
+  const state = store.state();
+  const run = store.run();
+  const scenario = () =>
+    new Blob([`${atTick(state.scenario, state.now)}\n`], { type: 'text/plain' });
+  const program = () => new Blob([state.program.text], { type: 'text/x-python' });
+  return [
+    ...(run ? [{ ending: 'csv', make: () => eventsOf(run) }] : []),
+    { ending: 'bivouac', make: scenario },
+    ...(programOf(state) ? [{ ending: 'py', make: program }] : []),
+  ];
 }
 
 /** A sandbox may forbid downloads, and the page cannot find out. */
@@ -77,7 +77,7 @@ const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sand
 /**
  * @param {Store} store
  * @param {() => void} redraw
- * @returns {() => unknown} its template
+ * @returns {(link: string) => unknown} its template
  */
 export function exportPart(store, redraw) {
   /** What was done last. */
@@ -89,13 +89,14 @@ export function exportPart(store, redraw) {
     redraw();
   }
 
-  /** @param {string} ending */
-  async function save(ending) {
+  /** @param {Offer} offer */
+  async function save({ ending, view = 'stage', make }) {
     if (status === t('export-writing')) return;
     report(t('export-writing'));
-    const file = `${fileName(titleOf(store.state()))}.${ending}`;
+    const suffix = view === 'stage' ? '' : `-${view}`;
+    const file = `${fileName(titleOf(store.state()))}${suffix}.${ending}`;
     try {
-      const blob = await filesOf(store)[ending]();
+      const blob = await make();
       if (blob) download(file, blob);
       report(blob ? `${t('export-done', { file })} ${sandboxNote()}` : t('export-no-png'));
     } catch {
@@ -103,9 +104,19 @@ export function exportPart(store, redraw) {
     }
   }
 
-  return () =>
-    html`<div class="buttons">${Object.keys(filesOf(store)).map(
-      (ending) => html`<button data-take=${ending} @click=${() => save(ending)}
-      >${t(`export-file.${ending}`)}</button>`,
-    )}</div><p role="status" class="small export-said">${status}</p>`;
+  /** @param {Offer} offer */
+  function button(offer) {
+    const { ending, view = 'stage' } = offer;
+    const name = view === 'stage' ? t('export-file.stage') : viewTitle(store.state(), view);
+    return html`<button data-take=${ending} @click=${() => save(offer)}
+      >${t(`export-file.${ending}`, { name })}</button>`;
+  }
+
+  return (link) => {
+    const diagram = figuresOf('panel-body', activeView(store.state()), link);
+    const offers = [...figuresOf('stage', 'stage', link), ...diagram, ...textsOf(store)];
+    const hint = diagram.length === 0 ? t('export-open-first') : '';
+    return html`<div class="buttons">${offers.map(button)}</div>
+      <p role="status" class="small export-said">${status || hint}</p>`;
+  };
 }

@@ -151,6 +151,8 @@ export function settingsDialog(store, { commands }, redraw) {
     // If the worker is broken, the run says so.
     const answer = await commands.preview(typed.trim(), true).catch(() => null);
     if (text !== typed) return;
+    // The text may have needed the whole core, which has more parameters.
+    commands.describe();
     [preview, valid] = [answer, answer?.valid ?? valid];
     redraw();
   }
@@ -192,6 +194,7 @@ export function settingsDialog(store, { commands }, redraw) {
   return {
     open() {
       const state = store.state();
+      commands.describe();
       if (textOf(state) === original) return;
       original = text = textOf(state);
       [preview, valid] = [state.preview, state.preview?.valid ?? null];

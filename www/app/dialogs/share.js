@@ -88,7 +88,7 @@ export function shareDialog(store, { href }, redraw) {
         ? html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`
         : nothing;
       return html`${link ? linkPart(link) : noLink}
-        ${state.lesson ? nothing : section('export', files())}
+        ${state.lesson ? nothing : section('export', files(link ?? fragmentOf(store)))}
         ${link && section('embed', embed(href(), fragmentOf(store)))}
         ${
           digest &&

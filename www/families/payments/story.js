@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
-import { formatPercent, t } from '../../i18n/index.js';
+import { formatPercent, suffixesOf, t } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
@@ -80,14 +80,14 @@ function gossipEndText(run) {
  * Other algorithms can decide a contested payment of gossip: the followed one, or else the first.
  * @type {NonNullable<Family['next']>}
  */
-export function decideButtons({ report: { payments = [] } }, { stage, description }, commands) {
+export function decideButtons({ report: { payments = [] } }, { stage }, commands) {
   const contested = payments.filter(({ decide }) => Object.keys(decide).length > 0);
   const payment = contested.find(({ subject }) => String(subject) === stage.follow) ?? contested[0];
   if (!payment) return null;
-  const buttons = description?.algorithms.map(({ name, has_program }) => {
+  const buttons = suffixesOf('narration-decide.').map((name) => {
     const text = payment.decide[name];
     const open = () =>
-      has_program
+      name === 'program'
         ? commands.openWithDraft(text, 'payment')
         : commands.openRun(text, { from: 'payment', play: true });
     return (

@@ -5,9 +5,11 @@ import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
 import { defineView, paint } from '../../ui/view.js';
+import { withLegend } from '../../views/stage/legend.js';
 import { sceneOf } from '../../views/stage/scene.js';
 import { isField } from './form.js';
 import { COUNTS, drawTable, labelWidth, nodeInTable, NOTE, roundInTable } from './table.js';
+import { FIGURE_SIZE } from '../../ui/picture.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -16,6 +18,8 @@ import { COUNTS, drawTable, labelWidth, nodeInTable, NOTE, roundInTable } from '
 /** @import { Table } from './table.js' */
 
 const [ROWS_MAX, ROW_HEIGHT, TOP] = [20, 24, 34];
+/** So many rows fill a sheet of A4. */
+const FIGURE_ROWS_MAX = 42;
 /** If columns would be narrower than this many px, some nodes are left out. */
 const COLUMN_MIN = 4;
 
@@ -24,14 +28,14 @@ const COLUMN_MIN = 4;
  * @param {number} width
  * @returns {Table}
  */
-export function layOutDiagram(run, width) {
+export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const [{ n }, { rounds }] = [run.trace.header, run.index.votes];
   const left = labelWidth(rounds);
   const free = Math.max(60, width - left - (isField(run) ? 14 : COUNTS + 6));
   const stride = Math.ceil((n * COLUMN_MIN) / free);
   const nodes = [...Array(n).keys()].filter((node) => node % stride === 0);
   const cell = { width: Math.min(42, free / nodes.length), height: ROW_HEIGHT };
-  const rows = Math.min(rounds + 1, ROWS_MAX);
+  const rows = Math.min(rounds + 1, rowsMax);
   // The stage of a field has the counts as a chart.
   const beside = isField(run) ? null : 'counts';
   return { nodes, rows, cell, left, top: TOP, width, beside, showsLater: true };
@@ -42,14 +46,34 @@ export function layOutDiagram(run, width) {
  * @param {Size} size of which the width counts
  * @returns {Picture | null}
  */
-export function picture(store, { width }) {
+export function picture(store, { width }, rowsMax = ROWS_MAX) {
   const run = store.run();
   if (!run) return null;
-  const table = layOutDiagram(run, width);
+  const table = layOutDiagram(run, width, rowsMax);
   return {
     size: { width, height: TOP + table.rows * ROW_HEIGHT + NOTE.height + 6 },
     draw: (pen) => drawTable(pen, sceneOf(run, store.state()), table),
   };
+}
+
+/**
+ * @param {Run | null} run
+ * @param {number} width
+ */
+function noteText(run, width) {
+  if (!run) return '';
+  const { nodes, beside } = layOutDiagram(run, width);
+  const { n } = run.trace.header;
+  return sentences(
+    t(beside ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
+    nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
+  );
+}
+
+/** @param {Store} store */
+function figureOf(store) {
+  const table = picture(store, FIGURE_SIZE, FIGURE_ROWS_MAX);
+  return table && withLegend(table, [{ text: noteText(store.run(), FIGURE_SIZE.width) }]);
 }
 
 export const mount = defineView(({ el, store, query }) => {
@@ -64,20 +88,11 @@ export const mount = defineView(({ el, store, query }) => {
     if (round !== undefined) store.dispatch({ type: 'seek', now: run.index.votes.endOf(round) });
     if (id !== null) store.dispatch({ type: 'select', target: { kind: 'node', id } });
   }
-  function noteText() {
-    const run = store.run();
-    if (!run) return '';
-    const { nodes, beside } = layOutDiagram(run, el.clientWidth);
-    const { n } = run.trace.header;
-    return sentences(
-      t(beside ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
-      nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
-    );
-  }
   return {
     responsive: true,
     render: () => html`<svg class="diagram" role="img" aria-label=${t('votes-diagram')}
-      @click=${onClick}></svg><p class="quiet small pad">${noteText()}</p>`,
+      @click=${onClick}></svg><p class="quiet small pad">${noteText(store.run(), el.clientWidth)}</p>`,
+    figure: () => figureOf(store),
     updated: () => paint(query('svg'), picture(store, { width: el.clientWidth, height: 0 })),
   };
 });

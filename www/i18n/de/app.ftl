@@ -53,9 +53,6 @@ keyboard-key =
     .PageDown = Bild ab
     .PageUp = Bild auf
 
-notice-module-missing =
-    Ein Teil der Seite konnte nicht geladen werden. Du bist offline, oder es gibt eine neue Version.
-    Lade die Seite neu, sobald du online bist.
 notice-link-too-long = Dieser Link hat mehr als { $max } Zeichen. Die Seite hat ihn nicht geöffnet.
 notice-ignored = Die Seite ignoriert es.
 notice-fallback = Die Seite verwendet { $value }.

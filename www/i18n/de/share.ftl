@@ -18,17 +18,19 @@ share-too-long = Dieser Lauf ist zu lang für einen Link von { $max } Zeichen. S
 share-title = Diesen Zeitpunkt teilen
 
 export-file =
-    .svg = Bild (SVG)
-    .png = Bild (PNG)
+    .svg = { $name } (SVG)
+    .png = { $name } (PNG)
     .csv = Ereignisse (CSV)
     .bivouac = Szenario
     .py = Programm
+    .stage = Bild
 export-writing = Wird gespeichert…
 export-done = Gespeichert als { $file }.
 export-failed = Die Datei konnte nicht erstellt werden.
 export-no-png =
     Dieser Browser lässt eine Seite nicht speichern, was sie gezeichnet hat. Bitte SVG wählen.
-export-caption = Bivouac · { $title } · { $now } von { $end } · Digest { $digest }
+export-open-first = Um ein gezeichnetes Diagramm zu speichern, öffne es zuerst. Tabellen lassen sich nicht
+    als Bild speichern.
 
 embed-preview = Vorschau
 embed-guide = Mehr zum Einbetten (englisch)
@@ -38,6 +40,9 @@ embed-controls = Bedienung
     .basic = Zeitleiste
     .none = keine
 embed-view = Ansicht
+embed-kind = Rahmen
+    .site = leicht
+    .strict = streng, eine Datei
 embed-autoplay = Spielt von selbst
     .off = nein
     .on = ja

@@ -1,4 +1,3 @@
-narration-starting = { narration-running }
 narration-running = Der Lauf wird berechnet…
 narration-stopped = Du hast diesen Lauf angehalten. Du kannst ihn noch einmal starten.
 narration-failed =

@@ -24,7 +24,6 @@ view-events = Alle Ereignisse
 panel-tabs = Ansichten des Laufs
 panel-enlarge = Vergrößern
 panel-no-run = Es gibt keinen Lauf, den die Seite zeigen kann.
-panel-load-failed = Diese Ansicht konnte nicht geladen werden. Lade die Seite neu.
 
 ## The digest, in the dialog Share.
 

@@ -59,9 +59,6 @@ keyboard-key =
 
 ## Notices above the run.
 
-notice-module-missing =
-    A part of the page could not be downloaded. You are offline, or the site has a new version.
-    Reload the page when you are online.
 notice-link-too-long = This link has more than { $max } characters. The page did not open it.
 notice-ignored = The page ignores it.
 notice-fallback = The page uses { $value }.

@@ -8,3 +8,6 @@ markup-actions = Actions
 markup-panel = Details
 markup-lesson = Lesson
 markup-needs = Bivouac needs JavaScript, WebAssembly and web workers to compute its runs.
+markup-loading = Loading…
+markup-load-failed = A download failed. Your work is kept. If trying again does not help, reload the page.
+markup-retry = Try again

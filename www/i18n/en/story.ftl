@@ -1,6 +1,5 @@
 ## While there is no run.
 
-narration-starting = { narration-running }
 narration-running = The run is being computed…
 narration-stopped = You stopped this run. You can run it again.
 narration-failed = The run could not be shown. Your scenario is kept. You can try again.

@@ -24,7 +24,6 @@ view-events = All events
 panel-tabs = Views of the run
 panel-enlarge = Enlarge
 panel-no-run = There is no run to show.
-panel-load-failed = This view could not be loaded. Reload the page to try again.
 
 ## The digest, in the dialog Share.
 

@@ -35,7 +35,7 @@ import { runSweep } from '../../worker/sweep.js';
  */
 export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, programDrafts, loadFamily } = parts;
-  const { openRun, stopRun, closeRun } = createOpenRun(store, client, loadFamily);
+  const { openRun, stopRun, closeRun, describe } = createOpenRun(store, client, loadFamily);
   const program = createEditProgram(store, client, openRun, programDrafts);
   const assignments = createAssignments(store, { client, openRun, programDrafts, program });
   return {
@@ -50,6 +50,7 @@ export function createCommands(parts) {
       })[file.kind](),
     stopRun,
     closeRun,
+    describe,
     changeControl: createChangeControl(store, client, openRun),
     ...createHistoryCommands(store, client, openRun),
     ...createQueries(store, client, sleep),

@@ -9,8 +9,9 @@ import { decode } from '../../trace/decode.js';
 import { mayBeOld, mayHaveChanged } from '../changed-runs.js';
 import { EXAMPLES } from '../examples.js';
 import { showNotice } from '../state.js';
-import { latest } from './task.js';
-import { has, t } from '../../i18n/index.js';
+import { latest, unlessAborted } from './task.js';
+import { has, loadLaterSentences, t } from '../../i18n/index.js';
+import { withRetry } from '../../platform/loading.js';
 import { sleep } from '../../platform/browser.js';
 
 /** @import { Store } from '../store.js' */
@@ -212,12 +213,15 @@ export async function computeRun(client, scenario, options) {
 export function createOpenRun(store, client, loadFamily, wait = sleep) {
   const { dispatch } = store;
 
-  /** The settings need the table of parameters. If the worker is broken, the run says so. */
-  async function describe() {
-    if (store.state().description) return;
+  /** The settings need the table of parameters, and its sentences. If the worker is broken, the run
+   * says so. */
+  async function describe({ isAwaited = true } = {}) {
+    await (isAwaited ? withRetry(loadLaterSentences) : loadLaterSentences());
     const description = await client.describe().catch(() => null);
     if (description) dispatch({ type: 'descriptionLoaded', description });
   }
+
+  const prefetchDescription = () => void describe({ isAwaited: false }).catch(() => {});
 
   /**
    * The core names the family of a text, but it may still be on its way. So the likely family
@@ -236,7 +240,7 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
    * @param {AbortSignal} signal
    */
   async function run(request, preview, signal) {
-    const family = preview.valid && (await loadFamily(preview.valid.family));
+    const family = preview.valid && (await unlessAborted(loadFamily(preview.valid.family), signal));
     signal.throwIfAborted();
     const parsed = { ...parsedAction(request, preview), family };
     const phase = phaseOf(request, preview);
@@ -272,8 +276,8 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
   const open = latest(async (signal, /** @type {Request} */ request) => {
     try {
       const { plain, moment } = withoutMoment(request.text);
-      const preview = await client.parse(plain, request.from !== 'link');
-      if (!signal.aborted) await run({ ...request, moment }, preview, signal);
+      const preview = await unlessAborted(client.parse(plain, request.from !== 'link'), signal);
+      await run({ ...request, moment }, preview, signal).finally(prefetchDescription);
     } catch (cause) {
       if (signal.aborted) return;
       const action = failureOf(cause);
@@ -289,7 +293,6 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
   async function openRun(text, { confirmed, notice, ...options } = {}) {
-    describe();
     preloadFamily(text);
     dispatch({ type: 'open', from: 'example', ...options, text });
     const opened = /** @type {Opened} */ (store.state().opened);
@@ -306,7 +309,7 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
   function closeRun() {
     open.abort();
     store.setRun(null);
-    dispatch({ type: 'running' });
+    dispatch({ type: 'starting' });
   }
-  return { openRun, stopRun, closeRun };
+  return { openRun, stopRun, closeRun, describe };
 }

@@ -32,3 +32,17 @@ export function latest(work) {
   }
   return Object.assign(call, { abort: () => newest.abort() });
 }
+
+/**
+ * Waits for a promise, but rejects as soon as the signal is aborted.
+ * @template T
+ * @param {Promise<T>} promise
+ * @param {AbortSignal} signal
+ * @returns {Promise<T>}
+ */
+export const unlessAborted = (promise, signal) =>
+  new Promise((resolve, reject) => {
+    promise.then(resolve, reject);
+    signal.throwIfAborted();
+    signal.addEventListener('abort', () => reject(signal.reason), { once: true });
+  });

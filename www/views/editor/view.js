@@ -1,9 +1,10 @@
 // The tab Code. For a program it is the workbench: the editor, the lines that ran last, and the
 // variables of the node that ran them. For a built-in algorithm it is “How it works”.
 
-import { html, nothing, render } from 'lit';
+import { html, nothing } from 'lit';
 import { violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
+import { withRetry } from '../../platform/loading.js';
 import { assignmentOf } from '../../store/assignment.js';
 import { showsCounterexample } from '../../store/fault-model.js';
 import { programOf } from '../../store/state.js';
@@ -81,9 +82,8 @@ export const mount = defineView(({ store, update, signal }, services) => {
 
   async function loadEditor() {
     isLoading = true;
-    const module = await import('./editor.js').catch(() => null);
-    if (!module) render(html`<p class="quiet pad">${t('panel-load-failed')}</p>`, container);
-    if (!module || signal.aborted) return;
+    const module = await withRetry(() => import('./editor.js'));
+    if (signal.aborted) return;
     const options = { label: t('editor-editor'), run, typed, lint: commands.lintProgram };
     editor = module.createEditor(container, options);
     update();

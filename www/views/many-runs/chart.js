@@ -2,9 +2,10 @@
 // and the bound, where the core gives them.
 
 import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
-import { html, nothing } from 'lit';
+import { html } from 'lit';
 import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
-import { figure, steps } from './figure.js';
+import { withLegend } from '../stage/legend.js';
+import { figure, savedChart, steps } from './figure.js';
 import { positionsOf } from './plan.js';
 import { isWrong } from './runs.js';
 import {
@@ -20,6 +21,7 @@ import {
 } from './texts.js';
 
 /** @import { PlotOptions, ScaleOptions } from '@observablehq/plot' */
+/** @import { Pen } from '../../draw/pen.js' */
 /** @import { RunSet } from '../../pkg/types.js' */
 /** @import { Axis } from '../../store/family.js' */
 /** @import { Plan } from './plan.js' */
@@ -190,7 +192,7 @@ function heatMap(plan, cells) {
  * @param {Plan} plan
  * @param {Cell[]} cells
  */
-function legend({ axes, baseline, sweep }, cells) {
+function legendOf({ axes, baseline, sweep }, cells) {
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
   const bound = [...new Set(bordersOf(cells).map((border) => border.bound))].join('; ');
   const hasOpenRuns = cells.some(({ runs }) => openCount(runs) > 0);
@@ -209,9 +211,47 @@ function legend({ axes, baseline, sweep }, cells) {
     formula: axes.length === 1 && formula && t(`runs-formula-${formula.name}`),
     baseline: baseline?.label,
   };
-  return html`<ul class="runs-legend">${Object.entries(entries).map(([kind, label]) =>
-    label ? html`<li data-line=${kind}>${label}</li>` : nothing,
-  )}</ul>`;
+  return Object.entries(entries).flatMap(([kind, text]) => (text ? { kind, text } : []));
+}
+
+/**
+ * @param {Plan} plan
+ * @param {(RunSet | undefined)[]} results by cell
+ * @returns {Cell[]}
+ */
+const cellsOf = ({ axes }, results) =>
+  positionsOf(axes).flatMap(([x, y = 0], i) => {
+    const runs = results[i];
+    return runs
+      ? [{ x, y, runs, value: runs.values.includes('error') ? null : figureOf(runs) }]
+      : [];
+  });
+
+/** @type {typeof points} */
+const optionsOf = (plan, cells) => (plan.axes.length > 1 ? heatMap : points)(plan, cells);
+
+/**
+ * The symbols of the lines in the legend of a figure.
+ * @type {Record<string, (pen: Pen) => void>}
+ */
+const LINES = {
+  bound: (pen) => pen.move(-9, 0).line(9, 0).paint('chart-line', { width: 3 }),
+  formula: (pen) => pen.move(-9, 0).line(9, 0).paint('chart-line'),
+  baseline: (pen) => pen.move(-9, 0).line(-3, 0).move(3, 0).line(9, 0).paint('chart-line'),
+};
+
+/**
+ * The chart with its legend, for a file.
+ * @param {Plan} plan
+ * @param {(RunSet | undefined)[]} results by cell
+ */
+export function chartFigure(plan, results) {
+  const cells = cellsOf(plan, results);
+  const entries = legendOf(plan, cells).map(({ kind, text }) => ({ text, draw: LINES[kind] }));
+  // The axes of a heat map do not say what its cells show.
+  const subject =
+    plan.axes.length > 1 ? [{ text: shownName(plan.sweep.fact, plan.sweep.marked) }] : [];
+  return withLegend(savedChart(optionsOf(plan, cells)), [...subject, ...entries]);
 }
 
 /**
@@ -223,12 +263,7 @@ function legend({ axes, baseline, sweep }, cells) {
 export function chart(plan, results, chosen, choose) {
   const { axes } = plan;
   const positions = positionsOf(axes);
-  const cells = positions.flatMap(([x, y = 0], i) => {
-    const runs = results[i];
-    return runs
-      ? [{ x, y, runs, value: runs.values.includes('error') ? null : figureOf(runs) }]
-      : [];
-  });
+  const cells = cellsOf(plan, results);
   const choices = positions.map((position, i) => ({
     label: cellText(cellName(axes, position), results[i]),
     isChosen: i === chosen,
@@ -237,7 +272,10 @@ export function chart(plan, results, chosen, choose) {
   const rows = (axes[1]?.values ?? [0]).map((_, y) =>
     choices.filter((_, i) => (positions[i][1] ?? 0) === y),
   );
-  const [name, options] =
-    axes.length > 1 ? ['cells', heatMap(plan, cells)] : ['points', points(plan, cells)];
-  return [figure(options, name, t('runs-chart'), rows), legend(plan, cells)];
+  const name = axes.length > 1 ? 'cells' : 'points';
+  const items = legendOf(plan, cells).map(
+    ({ kind, text }) => html`<li data-line=${kind}>${text}</li>`,
+  );
+  return html`${figure(optionsOf(plan, cells), name, t('runs-chart'), rows)}
+    <ul class="runs-legend">${items}</ul>`;
 }

@@ -4,8 +4,13 @@
 import { plot } from '@observablehq/plot';
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { PAPER } from '../../draw/palette.js';
+import { branch } from '../../draw/svg.js';
+import { TEXT_MIN } from '../../draw/text-layout.js';
 
 /** @import { PlotOptions } from '@observablehq/plot' */
+/** @import { Tree } from '../../draw/svg.js' */
+/** @import { Picture } from '../../ui/picture.js' */
 
 /**
  * @typedef {object} Choice
@@ -16,6 +21,7 @@ import { live } from 'lit/directives/live.js';
 
 /** The style sheet scales the chart, and leaves the same margins around the radio buttons. */
 const FRAME = { width: 400, marginTop: 24, marginRight: 8, marginBottom: 44, marginLeft: 48 };
+const SAVED_WIDTH = 560;
 
 /**
  * @param {string} name of its group
@@ -54,4 +60,34 @@ export function figure(options, name, label, rows) {
   return html`<div class="runs-figure">${chart}
     <div role="radiogroup" aria-label=${label} data-choices=${name}>
       ${rows.map((row) => html`<div>${row.map((choice) => radio(name, choice))}</div>`)}</div></div>`;
+}
+
+/**
+ * A part of a chart in the colours for paper. Other programs do not know the page's tokens.
+ * @param {Node} node
+ * @returns {Tree | string}
+ */
+function treeOf(node) {
+  if (!(node instanceof Element)) return node.textContent ?? '';
+  const attributes = Array.from(node.attributes, ({ name, value }) => [
+    name,
+    value.replace(/var\(--(.+)\)|currentColor/, (_, token = 'ink') => PAPER[token]),
+  ]);
+  return branch(node.tagName, Object.fromEntries(attributes), [...node.childNodes].map(treeOf));
+}
+
+/**
+ * @param {PlotOptions} options with a height
+ * @returns {Picture} the chart for a file
+ */
+export function savedChart(options) {
+  const size = { width: SAVED_WIDTH, height: Number(options.height) };
+  const marks = plot({ ...FRAME, ...options, ...size }).querySelectorAll(':scope > :not(style)');
+  const attributes = {
+    fill: PAPER.ink,
+    'font-family': PAPER.sans,
+    'font-size': String(TEXT_MIN),
+    'text-anchor': 'middle',
+  };
+  return { size, draw() {}, chart: branch('g', attributes, [...marks].map(treeOf)) };
 }

@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 import { usableSettings } from '../../store/state.js';
 import { labelOf, optionName, options } from '../../ui/fields.js';
 import { defineView, inputValue } from '../../ui/view.js';
-import { chart } from './chart.js';
+import { chart, chartFigure } from './chart.js';
 import { choiceOf, currentCell, factsOf, planOf, positionsOf } from './plan.js';
 import { runsPart } from './runs.js';
 import { cellName, shownName } from './texts.js';
@@ -197,6 +197,8 @@ export const mount = defineView(({ update }, { commands }) => {
       return html`<div class="many-runs">${selects(offer, valid, choice, choose)}
         ${status(plan, work, toggle)}${results(state, valid, plan, work)}</div>`;
     },
+    figure: () =>
+      kept.plan && kept.work?.phase === 'done' ? chartFigure(kept.plan, kept.work.cells) : null,
     dispose() {
       if (kept.work?.phase !== 'running') return;
       kept.work.controller.abort();

@@ -25,6 +25,8 @@ import { formatOf } from './scene.js';
 
 /** A usual message takes at least this length, in px, and this share of the stage. */
 const FLIGHT_MIN = { length: 36, share: 1 / 14 };
+/** The width of a lane in a figure, in px. */
+const FIGURE_LANE = 70;
 /** The median time of flight is taken from this many messages. */
 const SAMPLE = 200;
 /** The share of the window that lies before the playhead while the window moves. */
@@ -70,12 +72,28 @@ function usualFlight(run) {
 function layOut({ run }, size) {
   const longerSide = Math.max(size.width, size.height);
   const flight = Math.max(FLIGHT_MIN.length, FLIGHT_MIN.share * longerSide);
-  const request = {
-    by: /** @type {const} */ ('events'),
-    zoom: Math.log2(flight / usualFlight(run) / STEP.events(longerSide)),
-    scrolled: 0,
-    foot: 0,
-  };
+  return layOutAt(run, size, Math.log2(flight / usualFlight(run) / STEP.events(longerSide)));
+}
+
+/**
+ * Lays out the whole run. If it is too long for the width, time runs down a sheet of paper.
+ * @param {Scene} scene
+ * @param {number} width
+ */
+export function layOutWhole({ run }, width) {
+  const length = (FLIGHT_MIN.length * timeScaleOf(run, 'events').length) / usualFlight(run);
+  const lanes = FIGURE_LANE * (run.trace.header.n + 1);
+  const height = length < width ? Math.min(lanes, width - 1) : Math.round(width * Math.SQRT2);
+  return layOutAt(run, { width, height }, -Infinity);
+}
+
+/**
+ * @param {Run} run
+ * @param {Size} size
+ * @param {number} zoom the run is never shorter than the picture
+ */
+function layOutAt(run, size, zoom) {
+  const request = { by: /** @type {const} */ ('events'), zoom, scrolled: 0, foot: 0 };
   const start = layOutSpacetime(run, size, request);
   const nodes = Array.from({ length: run.trace.header.n }, (_, node) => nodePoint(start, node));
   const r = nodeRadius(start);

@@ -7,6 +7,7 @@ import { TIME_SCALES } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
+import { spacetimeFigure } from '../stage/view.js';
 import { drawSpacetime, hitTest } from './draw.js';
 import { layOutSpacetime, placeOf, ZOOM_MAX, zoomToFit } from './layout.js';
 import { heading, stepList, stepsOf } from './steps.js';
@@ -198,6 +199,7 @@ export const mount = defineView((host) => {
   trackHover(host, targetAt);
   return {
     responsive: true,
+    figure: () => spacetimeFigure(store),
     render(state) {
       const run = store.run();
       if (run && !run.trace.header.has_messages)

@@ -3,7 +3,7 @@
 
 import { cross } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { TEXT_MIN } from '../../draw/text-layout.js';
+import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { has, t, tFor } from '../../i18n/index.js';
 import { withoutClients } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -14,6 +14,7 @@ import { sum } from './scene.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
+/** @import { Picture } from '../../ui/picture.js' */
 /** @import { Frame } from './scene.js' */
 
 /**
@@ -88,6 +89,33 @@ export function drawLegend(pen, entries, { width, height }) {
       pen.text(text, x + indentOf(one), y + 4, draw ? style : 'caption');
     });
   });
+}
+
+/**
+ * A picture with its whole legend below it, for a figure. Long texts are wrapped.
+ * @param {Picture} picture
+ * @param {Entry[]} entries
+ * @returns {Picture}
+ */
+export function withLegend(picture, entries) {
+  const { size } = picture;
+  const width = size.width - 2 * MARGIN;
+  const lines = entries.flatMap((one) =>
+    wrapText(one.text, width - indentOf(one), TEXT_MIN).map((text, i) =>
+      i === 0 ? { ...one, text } : { text },
+    ),
+  );
+  const height = ROW * (rowsOf([lines], Infinity, width) ?? lines).length;
+  return {
+    ...picture,
+    size: { width: size.width, height: size.height + height + GAP },
+    draw(pen) {
+      picture.draw(pen);
+      pen.group({ x: MARGIN, y: size.height + GAP / 2 }, () =>
+        drawLegend(pen, lines, { width, height }),
+      );
+    },
+  };
 }
 
 /**

@@ -6,9 +6,11 @@ import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
 import { stepShows } from '../../store/lesson-state.js';
 import { defineView, paintCanvas, switchView, trackHover } from '../../ui/view.js';
+import { layOutWhole, spacetime } from '../spacetime/skin.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
-import { drawLegend, LEGEND_HEIGHT, legendOf, MARGIN } from './legend.js';
+import { drawLegend, LEGEND_HEIGHT, legendOf, withLegend } from './legend.js';
 import { sceneOf } from './scene.js';
+import { FIGURE_SIZE } from '../../ui/picture.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -68,6 +70,8 @@ export const mount = defineView((host) => {
     responsive: true,
     reads: [(state) => state, store.run],
     render: () => html`${listBox(store, targetAt, columns)}${foot}`,
+    figure: () =>
+      currentScene(store)?.isSpacetime ? spacetimeFigure(store) : picture(store, FIGURE_SIZE),
     // A responsive view is rendered again before its first frame, once its size is known.
     updated(state, previous) {
       if (!previous) return;
@@ -175,14 +179,20 @@ export function picture(store, size) {
   const scene = { ...current, hover: null, paused: true };
   const height = size.height - LEGEND_HEIGHT;
   const frame = frameOf(scene, layOut(scene, { ...size, height }));
-  const legend = { width: size.width - 2 * MARGIN, height: LEGEND_HEIGHT };
-  return {
-    size,
-    draw(pen) {
-      drawFrame(pen, frame);
-      pen.group({ x: MARGIN, y: height }, () => drawLegend(pen, legendOf(frame), legend));
-    },
-  };
+  return withLegend(pictureOf(frame), legendOf(frame));
+}
+
+/**
+ * The space-time diagram of the whole run with its legend, for an export.
+ * @param {Store} store
+ * @returns {Picture | null}
+ */
+export function spacetimeFigure(store) {
+  const current = currentScene(store);
+  if (!current?.trace.header.has_messages) return null;
+  const scene = { ...current, now: current.trace.header.ticks, hover: null, remarked: null };
+  const frame = frameOf(scene, { skin: spacetime, layout: layOutWhole(scene, FIGURE_SIZE.width) });
+  return withLegend(pictureOf(frame), legendOf(frame));
 }
 
 /**

@@ -79,12 +79,7 @@ export const entryIndex = (store) =>
 export const mount = defineView(({ el, store }, { commands }) => {
   const soFar = entriesSoFar();
   return {
-    reads: [
-      'stage',
-      'description',
-      (state) => storyOf(state, store.run()),
-      () => entryIndex(store),
-    ],
+    reads: ['stage', (state) => storyOf(state, store.run()), () => entryIndex(store)],
     render(state) {
       const run = store.run();
       if (!run) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;

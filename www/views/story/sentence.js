@@ -65,6 +65,8 @@ function stepText({ isStep, now, lesson }, run) {
 function whyNoRun(state) {
   const { phase } = state;
   const valid = state.preview?.valid;
+  // The element #loading says it.
+  if (phase === 'starting') return '';
   if (phase === 'ready') return t('narration-running');
   if (phase !== 'asking' && phase !== 'refused') return t(`narration-${phase}`);
   if (!valid) return t('narration-unreadable');

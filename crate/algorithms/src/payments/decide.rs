@@ -23,7 +23,7 @@ pub(super) fn inputs(scenario: &Scenario, held: &[Option<Value>]) -> Option<Vec<
 
 /// By algorithm, the scenario with these inputs. It has the nodes of gossip, and their graph if the
 /// algorithm can do without some links. In OM(m), node 0 orders its version: a is attack, b
-/// retreat. An algorithm that the registry lacks, or that refuses the scenario, is left out.
+/// retreat. An algorithm that refuses the scenario is left out.
 pub(super) fn scenarios(gossip: &Scenario, inputs: &[Value]) -> BTreeMap<&'static str, String> {
     let pair = |key: &str, value: ParamValue| format!("&{key}={}", value.text());
     let names = gossip.names.iter().take(gossip.n as usize).cloned().collect();
@@ -46,7 +46,11 @@ pub(super) fn scenarios(gossip: &Scenario, inputs: &[Value]) -> BTreeMap<&'stati
         ("program", format!("{votes}{graph}")),
     ];
     let canonical = |(name, settings)| {
-        let text = format!("alg={name}&{nodes}{settings}");
+        let text = format!("v=2&alg={name}&{nodes}{settings}");
+        // The page's small core has no programs. The whole core validates the text when it opens.
+        if gossip.registry.protocols.iter().all(|protocol| protocol.name() != name) {
+            return Some((name, text));
+        }
         Some((name, Scenario::parse(gossip.registry, &text).ok()?.text()))
     };
     algorithms.into_iter().filter_map(canonical).collect()

@@ -10,6 +10,7 @@ import { sceneOf } from '../../../views/stage/scene.js';
 import { bundleAt, drawGraph } from './draw.js';
 import { layOutGraph } from './layout.js';
 import { chosenBundle, endedIn, graphOf, outcomeOf, shortName } from './rounds.js';
+import { FIGURE_SIZE } from '../../../ui/picture.js';
 
 /** @import { Size } from '../../../draw/pen.js' */
 /** @import { Store } from '../../../store/store.js' */
@@ -122,6 +123,7 @@ export const mount = defineView((host) => {
       <div class="graph-messages small"
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
         >${messageList(graphIn(store, room()))}</div>`,
+    figure: () => picture(store, FIGURE_SIZE),
     updated: () => paint(query('svg'), picture(store, room())),
   };
 });

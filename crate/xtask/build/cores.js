@@ -1,0 +1,44 @@
+// Writes www/pkg/cores.js, which tells the page the compiled cores that it has.
+
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+
+/** @import { Description } from '../../../www/pkg/types.js' */
+
+const PKG = new URL('../../../www/pkg/', import.meta.url);
+
+/** The names of the two cores' files. */
+export const WHOLE = 'bivouac_wasm';
+export const SMALL = 'bivouac_small';
+
+/** @param {string} name */
+const moduleOf = (name) => new URL(`${name}_bg.wasm`, PKG);
+
+/** @param {string} name */
+const declaration = (name) => `
+import ${name}_url from './${name}_bg.wasm?url';
+import ${name}_worker from './${name}.worker.js?raw';
+const ${name} = { url: ${name}_url, worker: ${name}_worker, bytes: ${statSync(moduleOf(name)).size} };`;
+
+/** The algorithms and keys that the small core knows. */
+async function smallVocabulary() {
+  const { call, initSync } = await import(new URL(`${SMALL}.js`, PKG).href);
+  initSync({ module: readFileSync(moduleOf(SMALL)) });
+  const { algorithms, params } = /** @type {Description} */ (call({ describe: {} }));
+  return {
+    algorithms: algorithms.map(({ name }) => name),
+    keys: [...new Set(params.map(({ key }) => key))],
+  };
+}
+
+/** @param {{ hasSmall: boolean }} options */
+export async function writeCores({ hasSmall }) {
+  const small = hasSmall ? `{ ...${SMALL}, ...${JSON.stringify(await smallVocabulary())} }` : null;
+  const lines = [
+    declaration(WHOLE),
+    hasSmall ? declaration(SMALL) : '',
+    `export const WHOLE = ${WHOLE};`,
+    '/** @type {typeof WHOLE & { algorithms: string[], keys: string[] } | null} */',
+    `export const SMALL = ${small};`,
+  ];
+  writeFileSync(new URL('cores.js', PKG), lines.join('\n'));
+}

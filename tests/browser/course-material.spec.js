@@ -1,0 +1,95 @@
+// Frames of the site in notes and slides that have another origin, and on paper.
+
+import { expect, test } from './support/test.js';
+import { eightFrames, FOUR, FOUR_DIGEST, sandbox } from './support/embeds.js';
+import { openShare } from './support/header.js';
+
+/** @import { Page } from '@playwright/test' */
+
+const SITE = String(process.env.SITE);
+
+/**
+ * @param {Page} page
+ * @param {string} html
+ */
+async function openNotes(page, html) {
+  await page.goto(`${SITE.replace('127.0.0.1', 'localhost')}hosts/empty.html`);
+  await page.evaluate((text) => (document.body.innerHTML = text), html);
+  return page.frameLocator('iframe').first();
+}
+
+test('the frame from Share works on another origin without CORS headers @firefox', async ({
+  page,
+}) => {
+  const { headers } = await fetch(SITE, { headers: { Origin: 'http://localhost' } });
+  expect(headers.has('Access-Control-Allow-Origin')).toBe(false);
+  await page.goto(`./#${FOUR}`);
+  await page.locator('[data-digest]').first().waitFor();
+  await openShare(page, 'embed');
+  const frame = await openNotes(page, await page.locator('#embed-code').inputValue());
+  await expect(frame.locator('[data-digest]').first()).toHaveAttribute('data-digest', FOUR_DIGEST);
+  await expect(frame.locator('#controls')).toBeHidden();
+  await expect(page.locator('iframe')).toHaveAttribute('src', new RegExp(`^${SITE}#`));
+  await expect(page.locator('iframe')).toHaveAttribute('data-external', '1');
+
+  // The link beside the frame is the same run, also with the additions of a mail tool.
+  await page.goto(`${await page.locator('a').getAttribute('href')}&utm_source=b`);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', FOUR_DIGEST);
+  await expect(page.locator('.notice')).toHaveCount(0);
+});
+
+test('the page that a strict frame opens can keep drafts', async ({ page }) => {
+  await page.goto(`./embed.html#${FOUR}`);
+  await page.locator('[data-digest]').first().waitFor();
+  await openShare(page, 'embed');
+  const frame = await openNotes(page, await page.locator('#embed-code').inputValue());
+  const opening = page.context().waitForEvent('page');
+  await frame.getByRole('link', { name: 'Open whole page' }).click();
+  expect(await (await opening).evaluate(() => typeof localStorage)).toBe('object');
+});
+
+/** In a frame: notes whether its picture has any pixels when it is printed. */
+function notePrintedPixels() {
+  addEventListener('beforeprint', () => {
+    const canvas = [...document.querySelectorAll('canvas')].find((one) => one.checkVisibility());
+    const pixels = canvas?.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height);
+    document.body.dataset.printed = String(pixels?.data.some(Boolean));
+  });
+}
+
+test('notes with eight frames print eight pictures without scrolling, and no buttons', async ({
+  page,
+}) => {
+  await openNotes(page, eightFrames(SITE));
+  const frames = (await page.locator('iframe').all()).map((frame) => frame.contentFrame());
+  for (const frame of frames) await expect(frame.locator('[data-digest]').first()).toBeAttached();
+  await expect(frames[3].locator('.graph svg path').first()).toBeAttached();
+  await expect(frames[6].locator('.canvas-view')).toHaveAttribute('data-until');
+  for (const frame of page.mainFrame().childFrames()) await frame.evaluate(notePrintedPixels);
+  await page.pdf();
+  // The execution graph is no canvas.
+  for (const frame of frames.toSpliced(3, 1))
+    await expect(frame.locator('body')).toHaveAttribute('data-printed', 'true');
+  await page.emulateMedia({ media: 'print' });
+  for (const frame of frames) {
+    await expect(frame.locator('.narration')).toHaveText(/\w\./);
+    await expect(frame.locator('button:visible:not(.verdict-row *)')).toHaveCount(0);
+  }
+});
+
+test('the wheel scrolls the notes when it is over a space-time diagram', async ({ page }) => {
+  const address = `${SITE}embed.html?controls=basic&view=spacetime#v=2&alg=om&n=7&t=2`;
+  const frame = await openNotes(page, `${sandbox(address)}<canvas height="3000"></canvas>`);
+  await frame.locator('.canvas-view[data-until]').hover();
+  await page.mouse.wheel(0, 200);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+});
+
+test('after a click in a frame, Page Down reaches the page around it', async ({ page }) => {
+  const frame = await openNotes(page, sandbox(`${SITE}embed.html?controls=basic#${FOUR}`));
+  await page.evaluate(() => addEventListener('keydown', ({ key }) => (document.title = key)));
+  await frame.locator('.tool-play').click();
+  await expect(frame.locator('.tool-play')).toHaveAttribute('aria-label', 'Pause');
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveTitle('PageDown');
+});

@@ -1,0 +1,98 @@
+// What the site downloads and when, and what happens if the network fails.
+
+import { expect, test } from './support/test.js';
+import { pack } from '../../www/platform/packed-text.js';
+import { run } from '../page/support/core.js';
+import { FOUR, FOUR_DIGEST } from './support/embeds.js';
+import { openAlgorithm } from './support/header.js';
+
+/** @import { Page, Route } from '@playwright/test' */
+
+/** @param {Page} page */
+const shown = (page) => page.locator('[data-digest]').first();
+
+/**
+ * @param {Page} page
+ * @returns {string[]} the cores that it requests from now on
+ */
+function coresOf(page) {
+  /** @type {string[]} */
+  const cores = [];
+  page.on('request', (request) => {
+    if (request.url().endsWith('.wasm'))
+      cores.push(request.url().includes('small') ? 'small' : 'whole');
+  });
+  return cores;
+}
+
+test('a link loads only the core that it needs', async ({ page }) => {
+  const cores = coresOf(page);
+  for (const [text, core] of [
+    [FOUR, 'small'],
+    [`v=2&z=${pack('alg=lottery&n=4')}`, 'small'],
+    ['v=2&alg=raft&n=3', 'whole'],
+    [`v=2&z=${pack('alg=paxos&n=3')}`, 'whole'],
+  ]) {
+    await page.goto('about:blank');
+    await page.goto(`./#${text}`);
+    await expect(shown(page)).toHaveAttribute('data-digest', run(text).report.digest);
+    await page.locator('[data-action=settings]').click();
+    await expect(page.locator('#note-seed')).toContainText('random');
+    expect(cores.splice(0), text).toEqual([core]);
+  }
+});
+
+test('a lesson says that it loads, and fetches the whole core after its first picture', async ({
+  page,
+}) => {
+  const cores = coresOf(page);
+  /** @type {Route[]} */
+  const held = [];
+  await page.route('**/*.wasm', (route) => void held.push(route));
+  await page.route('**/*_later*', () => {});
+  await page.goto('./');
+  await page.locator('#lesson h2').waitFor();
+  await expect(page.locator('#loading progress')).toBeVisible();
+  await expect(page.getByText(/computed|messages sent/)).toHaveCount(0);
+  expect(cores).toEqual(['small']);
+  await held[0].continue();
+  await expect(shown(page)).toBeAttached();
+  await expect.poll(() => cores).toEqual(['small', 'whole']);
+  await expect(page.locator('#loading')).toBeHidden();
+});
+
+test('from generals to Many runs, to Raft and back, while the network fails in between', async ({
+  page,
+}) => {
+  const retry = page.getByRole('button', { name: 'Try again' });
+  const fail = (/** @type {RegExp} */ files) => page.route(files, (route) => route.abort());
+  await page.goto(`./#${FOUR}`);
+  await page.locator('[data-fonts]').waitFor();
+
+  await fail(/\.js$/);
+  await page.locator('#tab-many-runs').click();
+  await retry.waitFor();
+  await page.unrouteAll();
+  await fail(/\.wasm$/);
+  await retry.click();
+  await page.locator('[data-sweep=running]').waitFor();
+  await retry.waitFor();
+  await expect(shown(page)).toHaveAttribute('data-digest', FOUR_DIGEST);
+
+  // A scenario that waits for the whole core does not hold up the next one.
+  await page.locator('[data-action=algorithms]').click();
+  await page.locator('[data-algorithm=raft]').click();
+  await openAlgorithm(page, 'neighbours');
+  await openAlgorithm(page, 'om');
+  await page.unrouteAll();
+  await retry.click();
+  await page.locator('[data-sweep=done]').waitFor();
+
+  await page.locator('#tab-story').click();
+  await openAlgorithm(page, 'raft');
+  await expect(page.locator('#panel')).toContainText('leader');
+  await fail(/\.(js|wasm)$/);
+  await page.evaluate((text) => (location.hash = text), FOUR);
+  await expect(shown(page)).toHaveAttribute('data-digest', FOUR_DIGEST);
+  await expect(page.locator('#loading')).toBeHidden();
+});
