@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { openView } from './support/panel.js';
 import { expect, test } from './support/test.js';
+import { programIn } from '../../www/store/library.js';
 import { scenarioWith } from '../../www/trace/scenario.js';
 
 const py = readFileSync(
@@ -36,6 +37,16 @@ test('a newcomer gets a counterexample for the exercise with two clicks', async 
   await expect(steps).toHaveCount(0);
   await expect(result).not.toContainText('Violated');
   await expect(page.locator('.task')).toContainText('write the missing line');
+});
+
+test('the solved exercise says so, and leads to the first assignment', async ({ page }) => {
+  const solution = programIn('alg=missing-line').replace(/pass$/m, 'me.broadcast(message.value)');
+  await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, py: solution })}`);
+  await partsOf(page).button.click();
+  await expect(page.getByText('You have solved it.')).toBeVisible();
+  await page.locator('[data-action=next-exercise]').click();
+  await expect(page.locator('.assignment-cases')).toBeAttached();
+  await expect(page.getByText('You have solved it.')).toBeHidden();
 });
 
 test('a wrong Paxos is checked, and stepped through with its variables', async ({ page }) => {

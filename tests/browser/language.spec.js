@@ -23,7 +23,7 @@ async function open(page, address) {
 }
 
 test('the German sentences are loaded only for German', async ({ page }) => {
-  const isGerman = (/** @type {string} */ file) => /^de-.*\.js$/.test(file);
+  const isGerman = (/** @type {string} */ file) => /^de_.*\.js$/.test(file);
   expect((await open(page, `./#${FOUR}`)).some(isGerman)).toBe(false);
   const fetched = await open(page, `./?lang=de#${FOUR}`);
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');

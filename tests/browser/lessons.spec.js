@@ -274,17 +274,27 @@ test('the reader lets two proposers of Paxos outbid each other', async ({ page }
   const position = page.locator('#timeline [aria-valuetext]');
   await expect(position).toHaveAttribute('aria-valuetext', /^8 ms/);
   await page.locator('[data-timeout="2"]').click();
-  await expect(page.locator('.outcome')).toContainText('Not yet', { timeout: 30_000 });
-  await expect(page.locator('[data-timeout="0"]')).toBeDisabled();
-  await page.locator('.track[aria-disabled=false]').press('Home');
-  // The prepare of node 2 arrives at 18 ms.
-  for (const ms of [0, 8, 10, 18]) {
-    await page.locator('#timeline').getByRole('button', { name: 'Next event' }).click();
-    await expect(position).toHaveAttribute('aria-valuetext', new RegExp(`^${ms} ms`));
-  }
+  await expect(position).toHaveAttribute('aria-valuetext', /^23 ms/);
+  await expect(page.locator('[data-waiting]')).toBeVisible();
+  await expect(page.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
   await page.locator('[data-timeout="0"]').click();
   await page.locator('[data-action="to-end"]').click();
   await expect(page.locator('.outcome')).toContainText('Goal reached');
+});
+
+test('on a phone, a step turns to the inbox, or to the world that fails', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#lesson=oral-messages.1');
+  await page.locator('[data-answer=held]').click();
+  await expect(page.locator('.inbox')).toBeHidden();
+  await toEnd(page);
+  await expect(page.locator('.inbox')).toBeVisible();
+
+  await page.goto('./#lesson=three-generals.3');
+  await page.getByRole('button', { name: 'Obey the commander' }).click();
+  await toEnd(page);
+  await expect(page.locator('.world-title:visible')).toContainText('The commander lies');
+  await expect(page.locator('.world canvas:visible')).toHaveAttribute('width');
 });
 
 test('the lying primary of PBFT gives up after three tries', async ({ page }) => {

@@ -106,6 +106,10 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
 
   await page.goto('./?again#lesson=raft-election.4');
   await expect(sentence).toContainText('as long as its heartbeats arrive');
+  // The run waits for the crash, even if the reader presses Play.
+  await page.locator('.tool-play').click();
+  await expect(page.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
+  await expect(page.locator('[data-waiting]')).toBeVisible();
   for (let i = 0; i < 3; i++) await stage.press('ArrowRight');
   await page.getByRole('button', { name: 'Crash' }).click();
   await expect(node).toContainText('crashed');

@@ -6,9 +6,13 @@ import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { worldScenario } from '../../www/lessons/show.js';
 import { changedLesson } from '../../www/store/lesson-state.js';
-import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
+import { paramsOf, sameRun, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { parseTime } from '../../www/trace/time.js';
-import { ask, run } from './support/core.js';
+import { LIGHT } from '../../www/draw/palette.js';
+import { treePicture } from '../../www/families/generals/tree.js';
+import { votesOf } from '../../www/families/generals/votes.js';
+import { svgOf } from './support/pictures.js';
+import { ask, reportTree, run } from './support/core.js';
 import { lessonNames, lessonOf, lessonText } from './support/lessons.js';
 import { load, sentenceAt } from './support/store.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -146,8 +150,7 @@ test('each remark is shown at some moment of a run of its step', () => {
 
 /** By lesson and step: for each remark, the blocks that were mined so far, as height and miner. */
 const MINED = /** @type {const} */ ([
-  ['lottery', 0, ['', '1:1']],
-  ['lottery', 2, ['1:1 2:3', '1:1 2:3 3:1', '1:1 2:3 3:1 3:3', '1:1 2:3 3:1 3:3']],
+  ['lottery', 0, ['', '1:1', '1:1 2:1 3:0']],
   ['lottery', 4, ['1:0 1:2', '1:0 1:2 2:0', '1:0 1:2 2:0']],
   ['attacks', 0, ['1:3', '1:3 2:3', '1:3 2:3 1:0', '1:3 2:3 1:0 2:1', '1:3 2:3 1:0 2:1 3:3']],
   ['attacks', 3, ['', '1:1 2:2', '1:1 2:2 3:2', '1:1 2:2 3:2 2:1']],
@@ -165,7 +168,7 @@ test('the blocks that the remarks name are there when they appear', () => {
   }
 });
 
-test('the chain has six blocks, the fork heals, and version A stays', () => {
+test('the miners build on the blocks that the remarks name, and version A stays', () => {
   /**
    * The last block of each miner's chain.
    * @param {number} step
@@ -176,12 +179,64 @@ test('the chain has six blocks, the fork heals, and version A stays', () => {
     const blocks = [0, 1, 2, 3].map((miner) => chain?.blocks[chain.head(tick, miner)]);
     return blocks.map((block) => `${block?.height}:${block?.miner}`).join(' ');
   }
-  assert.equal(heads(1, Infinity), '6:1 6:1 6:1 6:1');
-  assert.equal(heads(3, 4_900_000), '4:0 3:1 3:3 3:3');
-  assert.equal(heads(3, Infinity), '4:0 4:0 4:0 4:0');
+  assert.equal(heads(2, momentsOf('lottery', 2)[0]), '1:0 1:0 1:0 1:0');
+  assert.equal(heads(3, momentsOf('lottery', 3)[0]), '3:0 3:0 4:2 4:2');
   assert.equal(heads(4, momentsOf('lottery', 4)[2]), '2:0 2:0 2:0 2:0');
   const [a, b, next] = readersOf(runOf('lottery', 4)).chain?.blocks ?? [];
   assert.deepEqual([a.payments[0].value, b.payments[0].value, next.parent], [0, 1, a.position]);
+});
+
+test('the miners that a cheat invents share its three dice', () => {
+  /** @param {number} step */
+  const dice = (step) =>
+    Array.from(
+      draw(sceneAt(runOf('lottery', step))).text.matchAll(/data-dice="(\d)"/g),
+      ([, count]) => count,
+    ).join();
+  assert.deepEqual([0, 1].map(dice), ['4,3,3', '4,3,1,1,1']);
+});
+
+test('every split of the four miners forks the chain, and healing leaves two stale blocks', () => {
+  for (const group of ['0', '1', '2', '3', '0-1', '0-2', '0-3']) {
+    const text = withParams(scenarioOf('lottery', 2), { schedule: `isolate-${group}-at-1s` });
+    assert.ok(measuresOf(text).forks > 0, text);
+  }
+  const { scenario, goal } = lessonOf('lottery').steps[3];
+  const healed = load(withParams(scenario, paramsOf(goal?.solution ?? '')));
+  const moves = readersOf(healed).chain?.reorganisations.map(({ node, left }) => [node, left]);
+  assert.deepEqual(moves?.map(String).sort(), ['0,2', '1,2']);
+});
+
+test('OM(2) repairs the very run that OM(1) has lost', () => {
+  const [lost, ...repaired] = [0, 1, 2].map((step) => scenarioOf('oral-messages', step));
+  for (const text of repaired) assert.ok(sameRun(text, withParams(lost, { m: 2 })), text);
+  /** @type {(step: number, general: number) => string} for attack and for retreat */
+  const votes = (step, general) =>
+    votesOf(runOf('oral-messages', step).trace).tally(Infinity, general).toReversed().join(':');
+  assert.equal(votes(0, 2), '3:3');
+  for (const general of [1, 2, 3, 4, 5]) assert.equal(votes(2, general), '4:2');
+  assert.deepEqual([votes(3, 2), votes(4, 2)], ['10:16', '1:4']);
+  assert.equal(
+    ask('decision of 2', withParams(scenarioOf('oral-messages', 3), { rule: null })).answer,
+    'a',
+  );
+});
+
+test('even a low tree shows the reports that the remark counts', () => {
+  for (const [step, traced, votes] of /** @type {const} */ ([
+    [1, 6, '3 : 2'],
+    [4, 1, '2 : 2'],
+    [4, 3, '2 : 2'],
+  ])) {
+    const scene = { ...sceneAt(runOf('oral-messages', step)), followedNode: 2, remarked: traced };
+    run(scenarioOf('oral-messages', step));
+    const tree = reportTree(scene.trace.header.ticks, 2);
+    const svg = svgOf(treePicture(scene, tree, { width: 300, height: 160 }), LIGHT);
+    assert.ok(
+      svg.includes(`>${votes}<`) && svg.includes(`>from ${traced} via 4<`),
+      `step ${step + 1}`,
+    );
+  }
 });
 
 test('the merchant ships, and the run of the double spend stops at the reversal', () => {

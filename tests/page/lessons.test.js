@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
 import { sentencesOf } from './support/fluent.js';
 import { withoutMoment } from '../../www/trace/scenario.js';
+import { normalAddress } from '../../www/platform/browser.js';
 import { pack, unpack } from '../../www/platform/packed-text.js';
 import { reduce } from '../../www/store/reducer.js';
 import { SHOW_ALL } from '../../www/store/lesson-state.js';
@@ -330,6 +331,7 @@ const lessonAt = (name, step) => ({
   problem: '',
   show: SHOW_ALL,
   remarks: [],
+  solutionTicks: [],
   runs: [],
   attempts: [],
 });
@@ -445,7 +447,7 @@ test('every frame and every button that the guide for lecturers names is there',
   const addresses = [...frames.matchAll(/src="([^"]+)"/g)].map(([, address]) => address);
   assert.equal(addresses.length, 2);
   for (const address of addresses) {
-    const { searchParams, hash } = new URL(address, 'https://example.org');
+    const { searchParams, hash } = new URL(normalAddress(address));
     assert.deepEqual(noticesOfParameters(searchParams), []);
     const place = lessonIn(hash.slice(1));
     if (place) assert.ok(lessonOf(place.name).steps[place.step]);

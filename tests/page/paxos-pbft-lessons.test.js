@@ -5,11 +5,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { lieEntry, pendingMessages } from '../../www/store/fault-schedule.js';
-import { withoutMoment, withParams } from '../../www/trace/scenario.js';
+import { changedLesson } from '../../www/store/lesson-state.js';
+import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { MS } from '../../www/trace/time.js';
 import { phasesOf } from '../../www/views/spacetime/phases.js';
 import { ask } from './support/core.js';
 import { lessonOf, lessonText } from './support/lessons.js';
+import { draw, sceneAt } from './support/stage.js';
 import { load } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -69,13 +71,12 @@ const TOLD = {
       ],
     },
     {
-      decisions: '-bb',
+      decisions: '-b-',
       notes: [
         [10, 1, 'promised 3'],
         [20, 1, 'promised 5'],
         [30, 1, '1×A'],
         [40, 1, '2×B*, accepted B, decides B'],
-        [50, 0, '1×B'],
       ],
     },
     { decisions: 'aaa', notes: [[10, 1, 'promised 3']] },
@@ -111,7 +112,7 @@ const TOLD = {
       ],
     },
     {
-      decisions: 'bbbb',
+      decisions: '---b',
       notes: [
         [20, 0, '4×B*, prepared B'],
         [30, 2, ''],
@@ -150,6 +151,61 @@ for (const [name, steps] of Object.entries(TOLD)) {
     }
   });
 }
+
+/**
+ * The picture of a step as SVG.
+ * @param {string} name
+ * @param {number} step from 1
+ * @param {number} tick
+ * @param {{ width: number, height: number }} [size]
+ */
+function pictureAt(name, step, tick, size) {
+  const run = load(scenarioOf(name, step));
+  const { ticks } = run.trace.header;
+  const { show, remarks } = lessonOf(name).steps[step - 1];
+  const lesson = changedLesson(null, { show, remarks, phase: 'done' });
+  return draw(sceneAt(run, { lesson, ticks, now: Math.min(tick, ticks), phase: 'ready' }), size)
+    .text;
+}
+
+test('each remark has at most three phases, and the tallies of one node', () => {
+  for (const name of Object.keys(TOLD)) {
+    lessonOf(name).steps.forEach(({ remarks }, index) => {
+      const phases = phasesOf(load(scenarioOf(name, index + 1)));
+      for (const { from, text } of remarks) {
+        const svg = pictureAt(name, index + 1, from ?? Infinity);
+        const drawn = phases.filter(({ ids }) =>
+          ids?.some((id) => svg.includes(`data-message="${id}"`)),
+        );
+        assert.ok(drawn.length > 0 && drawn.length <= 3, text);
+        assert.ok(new Set(svg.match(/data-counted="\d"/g)).size <= 1, text);
+      }
+    });
+  }
+});
+
+test('the last picture of a step has its cause, also on a phone', () => {
+  for (const [name, step, ...texts] of /** @type {const} */ ([
+    ['paxos', 5, 'promised 5', 'accept A too late: ballot 3 &lt; 5'],
+    ['pbft', 3, 'has decided B', 'decides A'],
+    ['pbft', 4, 'commits: 3×A'],
+    ['pbft', 5, 'wants A', 'view-change with proof of B', 'new-view B'],
+  ])) {
+    for (const size of [undefined, { width: 390, height: 314 }]) {
+      const svg = pictureAt(name, step, Infinity, size);
+      for (const text of texts) assert.ok(svg.includes(`>${text}<`), `${name}.${step}: ${text}`);
+    }
+  }
+});
+
+test('the others accept only B from the new primary', () => {
+  const whole = withParams(scenarioOf('pbft', 5), { until: null });
+  assert.equal(load(whole).report.decisions.join(''), 'bbbb');
+  const lies = [0, 2, 3].map((to) => `alter-1-to-${to}-msg-4-says-a`);
+  const schedule = [paramsOf(whole).schedule, ...lies];
+  const { index, report } = load(withParams(whole, { faulty: 1, strategy: 'honest', schedule }));
+  assert.deepEqual([index.decision(200 * MS, 2), report.decisions[2]], [null, 'b']);
+});
 
 test('the new primary hears the votes A, A and B', () => {
   const { trace, index } = load(scenarioOf('pbft', 3));

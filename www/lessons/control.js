@@ -10,7 +10,7 @@ import { showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds.js';
 import { problemsOfAnswers, readLesson, reasonOf } from './check.js';
 import { worldScenario } from './show.js';
-import { answerTo, withSettings } from './tasks.js';
+import { answerTo, solutionTicksOf, withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -88,6 +88,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
         problem: '',
         show,
         remarks,
+        solutionTicks: solutionTicksOf(goal),
         runs: [],
         attempts: [],
         phase: (question ?? trial) ? 'asking' : goal ? 'trying' : 'done',

@@ -8,7 +8,7 @@ import * as icons from '../ui/icons.js';
 import { programIn } from '../store/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
-import { invitesActions, stepShows } from '../store/lesson-state.js';
+import { invitesActions, nextActionTick, stepShows } from '../store/lesson-state.js';
 import { lessonTimers } from '../ui/fault-menus.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
@@ -166,6 +166,8 @@ function playButton(store, className) {
     }</button>`;
 }
 
+const waiting = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
+
 const working = () =>
   html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
 
@@ -277,7 +279,7 @@ function goalPart(goal, store, lesson, control, tools) {
       .filter(({ range, choices: all }) => range || all.length > 0)
       .map((one) => (one.range ? stepper : choices)(one, now(one.key), control))}
     ${lesson.phase === 'playing' ? watchPart(store) : nothing}
-    <div role="status">${goalStatus(goal, lesson, tried)}</div>`;
+    <div role="status">${isWaiting(store.state()) ? waiting() : goalStatus(goal, lesson, tried)}</div>`;
 }
 
 /**
@@ -315,6 +317,9 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
       phase === 'done' ? outcome(true, t('lesson-trial'), drawText(reached)) : nothing
     }</div>`;
 }
+
+/** @param {State} state */
+const isWaiting = (state) => state.phase === 'ready' && nextActionTick(state) === state.now;
 
 /** @param {State} state */
 const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
@@ -405,7 +410,7 @@ export const mount = defineView(({ el, store }, control) => {
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase']);
   return {
-    reads: [...reads, hasEnded, () => entryIndex(store)],
+    reads: [...reads, hasEnded, isWaiting, () => entryIndex(store)],
     render: template,
     dispose: lessonTimers(actions, store, control),
     updated: ({ lesson }, before) => {

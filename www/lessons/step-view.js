@@ -11,6 +11,7 @@ import * as worlds from '../views/worlds.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { FamilyView } from '../store/family.js' */
 /** @import { State } from '../store/state.js' */
+/** @import { Store } from '../store/store.js' */
 
 /** The stage itself draws these views. */
 const ON_STAGE = ['stage', 'spacetime'];
@@ -46,25 +47,46 @@ function pictureNames(state) {
   return lesson?.show.worlds.map((_, i) => t('worlds-number', { world: i + 1 })) ?? [];
 }
 
+/**
+ * The picture that the sentence is about: the first world that has failed, or the followed node's
+ * inbox once all its messages are there.
+ * @param {Store} store
+ * @returns {number} an index into `pictureNames`
+ */
+function mainPicture(store) {
+  const { lesson, now } = store.state();
+  if (!lesson || lesson.phase === 'asking') return 0;
+  if (lesson.runs.length > 0)
+    return Math.max(
+      0,
+      lesson.runs.findIndex((run) => worlds.violationIn(run, now) !== null),
+    );
+  const end = store.run()?.trace.header.ticks ?? Infinity;
+  return lesson.show.follow !== null && now >= end ? 1 : 0;
+}
+
 /** The choice of one picture, for a narrow stage. style/step-view.css hides the others. */
-export const choice = defineView(() => ({
-  reads: ['lesson', chosenView],
+export const choice = defineView(({ el, store }) => ({
+  reads: ['lesson', chosenView, () => mainPicture(store)],
+  // A world that was hidden must be painted.
+  updated: () => void el.dispatchEvent(new Event('change', { bubbles: true })),
   render(state) {
+    const main = mainPicture(store);
     const options = pictureNames(state).map(
       (name, i) =>
-        html`<label><input type="radio" name="picture" value=${i} ?checked=${i === 0}><span>${name}</span></label>`,
+        html`<label><input type="radio" name="picture" value=${i} ?checked=${i === main}><span>${name}</span></label>`,
     );
     if (options.length === 0) return nothing;
     const group = html`<fieldset class="segmented">
       <legend class="unseen">${t('lesson-picture')}</legend>${options}</fieldset>`;
-    // Each step begins with its first picture.
-    return keyed(state.lesson?.show, group);
+    // The reader's own choice stays until the step or its main picture changes.
+    return keyed(`${state.lesson?.name} ${state.lesson?.step} ${main}`, group);
   },
 }));
 
 /**
  * @param {HTMLElement} el
- * @param {import('../store/store.js').Store} store
+ * @param {Store} store
  * @param {Commands} commands
  * @returns {() => void} removes it
  */

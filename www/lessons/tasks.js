@@ -1,6 +1,6 @@
 // The tasks of a lesson: the settings of a goal, and whether an answer is right.
 
-import { amountOf, withParams, paramsOf } from '../trace/scenario.js';
+import { amountOf, listOf, withParams, paramsOf } from '../trace/scenario.js';
 import { programIn } from '../store/library.js';
 import { parseTime, writeTime } from '../trace/time.js';
 
@@ -34,6 +34,15 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
   const [before, indent, after] = aroundGap(programIn(changed));
   return withParams(changed, { py: before + indent + line.trim() + after });
 }
+
+/**
+ * @param {Goal | null} goal
+ * @returns {(number | null)[]} the tick of each entry in the schedule of its solution, if it has one
+ */
+export const solutionTicksOf = (goal) =>
+  listOf(paramsOf(goal?.solution ?? '').schedule).map((entry) =>
+    parseTime(/-at-([\w.]+)/.exec(entry)?.[1]),
+  );
 
 /** The most steps from one end of a range to the other. */
 const STEPS_MAX = 20;

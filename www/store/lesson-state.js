@@ -1,6 +1,7 @@
 // The state of the open lesson, and what it does not allow.
 
 import { listenerOf } from '../trace/run.js';
+import { listOf, paramsOf } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
@@ -68,6 +69,7 @@ export const SHOW_ALL = {
  * @property {string} problem why the core has no answer
  * @property {Show} show of the current step
  * @property {readonly Remark[]} remarks of the current step
+ * @property {readonly (number | null)[]} solutionTicks of the entries in the schedule of its solution
  * @property {readonly Run[]} runs one for each of its worlds, once they are computed
  * @property {readonly Attempt[]} attempts the choices that the reader has tried, the newest last
  */
@@ -88,6 +90,7 @@ const OPENING = Object.freeze({
   problem: '',
   show: SHOW_ALL,
   remarks: [],
+  solutionTicks: [],
   runs: [],
   attempts: [],
 });
@@ -107,6 +110,27 @@ export const ACTING_PARTS = ['actions', 'timeouts'];
  */
 export const invitesActions = ({ lesson }) =>
   lesson?.phase !== 'asking' && ACTING_PARTS.some((part) => stepShows({ lesson }, part));
+
+/**
+ * The tick at which the run waits for the reader: that of the next action in the step's solution.
+ * @param {State} state
+ * @returns {number} Infinity if none lies ahead
+ */
+export function nextActionTick({ lesson, scenario, now }) {
+  if (!lesson || lesson.answer === 'yes' || !invitesActions({ lesson })) return Infinity;
+  const tick = lesson.solutionTicks[listOf(paramsOf(scenario).schedule).length] ?? Infinity;
+  return tick >= now ? tick : Infinity;
+}
+
+/**
+ * The node that the remarks of a step have named last. It does not depend on the story, which has
+ * no remarks while a question is open, or after an action.
+ * @param {State} state
+ * @returns {number | null}
+ */
+export const subjectNode = ({ lesson, now, ticks }) =>
+  lesson?.remarks.findLast(({ node, from }) => node !== null && (from ?? ticks) <= now)?.node ??
+  null;
 
 /**
  * The node that a step follows: the selected one, or else the one that it names. It is never

@@ -2,7 +2,12 @@
 
 import { withPlayhead, withStep } from './history.js';
 import { clampTick, NO_RUN, sameTarget } from './state.js';
-import { changedLesson, invitesActions, isBlockedByLesson } from './lesson-state.js';
+import {
+  changedLesson,
+  invitesActions,
+  isBlockedByLesson,
+  nextActionTick,
+} from './lesson-state.js';
 
 /** @import { Action, Target, State } from './state.js' */
 
@@ -102,6 +107,8 @@ const CHANGES = {
   descriptionLoaded: (_, { description }) => ({ description }),
   tick: (state, action) => {
     const now = clampTick(state, action.now);
+    const pause = nextActionTick(state);
+    if (now > pause) return { now: pause, playing: false };
     const { entry = null } = action;
     return { now, entry, playing: state.playing && (now < state.ticks || entry !== null) };
   },

@@ -11,6 +11,8 @@ from ipywidgets import HTML
 from ._command import PAGE
 from ._picture import picture
 
+_VERDICTS_MAX = 3
+
 
 def _frame(scenario):
     """The page with this run. A notebook has no address for it, so the iframe contains it."""
@@ -19,6 +21,15 @@ def _frame(scenario):
         'height="480" sandbox="allow-scripts" style="max-width: 100%; border: 0" '
         f'srcdoc="{escape(PAGE.read_text(encoding="utf-8"))}"></iframe>'
     )
+
+
+def _verdicts(verdict):
+    """The verdicts in one line. Of many, those that held are only counted."""
+    told = [f"{name} {word}" for name, word in verdict.items()]
+    if len(told) <= _VERDICTS_MAX:
+        return ", ".join(told)
+    others = [text for text in told if not text.endswith(" held")]
+    return ", ".join([*others, f"{len(told) - len(others)} of {len(told)} properties held"])
 
 
 def _has_reader():
@@ -37,7 +48,7 @@ def show(run):
     page is in a widget because a notebook does not save the state of widgets unless it is asked to.
     Batch tools do save it, so they get only the picture.
     """
-    verdicts = ", ".join(f"{name} {word}" for name, word in run.verdict.items())
+    verdicts = _verdicts(run.verdict)
     heading = "The run has an error" if run.error else verdicts.capitalize()
     svg = picture(run, heading)
     # A notebook that is not trusted shows no SVG, but it shows an img element.

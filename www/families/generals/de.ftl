@@ -210,9 +210,12 @@ graph-message =
     .lie = { $path }: { $value }, eine Lüge statt { $held }
     .lost = { $path }: { graph-lost }
 tree-title = Der Baum der Nachrichten.
+tree-source = von { $node }
+    .relayed = von { $node } über { $relay }
 tree-legend =
     Ein Blatt ist eine Nachricht. Jeder andere Kreis ist die Mehrheit derer rechts von ihm.
     .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
+    .traced = Jeder Ast ergibt eine Stimme: die Mehrheit seiner Berichte.
 
 stage-city = die feindliche Stadt
 stage-receipt =

@@ -209,8 +209,11 @@ graph-message =
     .lie = { $path }: { $value }, a lie in place of { $held }
     .lost = { $path }: { graph-lost }
 tree-title = The tree of messages.
+tree-source = from { $node }
+    .relayed = from { $node } via { $relay }
 tree-legend = A leaf is a message. Any other circle is the majority of those to its right.
     .flat = Each circle is a message, with the number of its sender. Each is one vote.
+    .traced = Each branch gives one vote: the majority of its reports.
 
 ## The stage
 

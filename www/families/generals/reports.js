@@ -35,7 +35,9 @@ function roomIn(el) {
  * @param {number} height
  */
 function treePart(scene, tree, height) {
-  const hidden = tree ? tree.levels.length - shownLevels(tree, height).length : 0;
+  const isTraced = tracedGeneral(scene) !== null;
+  const legend = isTraced ? 'tree-legend.traced' : 'tree-legend';
+  const hidden = tree && !isTraced ? tree.levels.length - shownLevels(tree, height).length : 0;
   // The majorities about each general, for screen readers.
   const direct = tree?.levels[1];
   const votes = direct?.from.flatMap((from, i) =>
@@ -46,7 +48,7 @@ function treePart(scene, tree, height) {
         })
       : [],
   );
-  return html`<p class="inbox-note">${t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend')}
+  return html`<p class="inbox-note">${t(isFlat(scene) ? 'tree-legend.flat' : legend)}
       ${hidden > 0 ? t('tree-hidden', { count: hidden }) : nothing}</p>
     <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
 }
@@ -71,7 +73,7 @@ export const mount = defineView((host, { commands }) => {
       const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
       drawn = tree && { scene, tree };
       // Outside a lesson, the reason in Details has the result.
-      const hasResult = state.lesson !== null && tracedGeneral(scene) === null;
+      const hasResult = state.lesson !== null;
       return html`<div class="inbox" ?data-deep=${isDeep}
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
         <b>${t('inbox-of', { node: nodeNamesOf(run.trace.header).name(node) })}</b>

@@ -24,6 +24,8 @@ const ROW = { min: 12, max: 24 };
 /** The height of any other circle, with its votes above and its sender below, in px. */
 const INNER_ROW = 54;
 const MARGIN = { x: 24, y: 4, right: 76 };
+/** A traced branch is drawn down to the reports about its general, which have longer labels. */
+const TRACED = { levels: 3, row: 36, right: 96 };
 
 /**
  * @param {Level[]} levels
@@ -52,9 +54,10 @@ export const shownLevels = ({ levels }, height) =>
  * @param {Level[]} levels
  * @param {Size} step from one level to the next, and from one row to the next
  * @param {boolean} hasMajorities
+ * @param {number | null} traced the only general whose branch is opened
  * @returns {Report[]}
  */
-function layOut(levels, step, hasMajorities) {
+function layOut(levels, step, hasMajorities, traced) {
   /** @type {Report[]} */
   const reports = [];
   let y = MARGIN.y - step.height / 2;
@@ -69,7 +72,8 @@ function layOut(levels, step, hasMajorities) {
     y += step.height;
     const branch = depth > 1 && parent ? parent.branch : level.from[i];
     const isMajority = hasMajorities && level.relays > 0;
-    const isLast = depth === levels.length - 1;
+    const isClosed = traced !== null && depth === 1 && branch !== traced;
+    const isLast = isClosed || depth === levels.length - 1;
     const report = { level, i, parent, branch, x, y, isMajority, isLast };
     reports.push(report);
     if (isLast) return;
@@ -96,8 +100,28 @@ function layOut(levels, step, hasMajorities) {
 const messageOf = ({ level, i, isMajority }) => (isMajority ? null : level.message[i]);
 
 /**
- * While a lesson traces the report of a general, the tree has grown only up to its branch, and the
- * branches before it are faint.
+ * The levels of the picture, its rows, its greatest height, and the room for the labels of leaves.
+ * @param {ReportTree} tree
+ * @param {number} height that is available
+ * @param {boolean} isTraced
+ */
+function extentOf(tree, height, isTraced) {
+  if (isTraced) {
+    const levels = tree.levels.slice(0, TRACED.levels);
+    const rows = 1 + levels[0].relays + levels[1].relays;
+    return { levels, rows, height: rows * TRACED.row, right: TRACED.right };
+  }
+  const levels = shownLevels(tree, height);
+  return {
+    levels,
+    rows: sum(levels.map(({ from }) => from.length)),
+    height: heightOf(levels, ROW.max),
+    right: levels.length === tree.levels.length ? MARGIN.right / 2 : MARGIN.right,
+  };
+}
+
+/**
+ * While a lesson traces the report of a general, the other branches show only their votes.
  * @param {Scene} scene
  * @param {ReportTree} tree
  * @param {Size} most the picture may be lower
@@ -105,24 +129,20 @@ const messageOf = ({ level, i, isMajority }) => (isMajority ? null : level.messa
  */
 export function treePicture(scene, tree, most) {
   const traced = tracedGeneral(scene);
-  const levels = shownLevels(tree, most.height);
-  const size = { width: most.width, height: Math.min(most.height, heightOf(levels, ROW.max)) };
-  const row = (size.height - 2 * MARGIN.y) / sum(levels.map(({ from }) => from.length));
-  const isWhole = levels.length === tree.levels.length;
-  const width = size.width - MARGIN.x - (isWhole ? MARGIN.right / 2 : MARGIN.right);
+  const { levels, rows, height, right } = extentOf(tree, most.height, traced !== null);
+  const size = { width: most.width, height: Math.min(most.height, height) };
+  const row = (size.height - 2 * MARGIN.y) / rows;
+  const width = size.width - MARGIN.x - right;
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
-  const reports = layOut(levels, step, !isFlat(scene)).filter(
-    ({ branch }) => branch <= (traced ?? Infinity),
-  );
+  const reports = layOut(levels, step, !isFlat(scene), traced);
   /**
    * @param {Pen} pen
    * @param {Report} report
    * @param {() => void} draw
    */
   function group(pen, report, draw) {
-    const isFaint = traced !== null && report.branch !== traced;
     const message = messageOf(report);
-    pen.group({ opacity: isFaint ? 0.35 : 1, data: message === null ? {} : { message } }, draw);
+    pen.group({ data: message === null ? {} : { message } }, draw);
   }
   /** @param {Pen} pen */
   function draw(pen) {
@@ -175,7 +195,7 @@ function drawHighlight(pen, scene, report, r) {
  * @param {Report} report
  * @param {number} r
  */
-function drawReport(pen, scene, { level, i, x, y, isMajority, isLast }, r) {
+function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, r) {
   const vote = level.heard[i] === 's' && !isFlat(scene) ? 'r' : level.heard[i];
   const value = isMajority ? level.answer[i] : vote;
   if ('ar'.includes(value)) {
@@ -187,11 +207,21 @@ function drawReport(pen, scene, { level, i, x, y, isMajority, isLast }, r) {
   } else pen.ellipse(x, y, r).paint('empty-disc');
   const sender = level.from[i] === COMMANDER ? t('graph-commander') : String(level.from[i]);
   const votes = isMajority && value !== '-' ? `${level.attack[i]} : ${level.retreat[i]}` : '';
+  if (isLast && tracedGeneral(scene) !== null) {
+    const isRelayed = level.from[i] !== branch;
+    const source = t(isRelayed ? 'tree-source.relayed' : 'tree-source', {
+      node: branch,
+      relay: sender,
+    });
+    pen.text(branch === tracedGeneral(scene) ? source : sender, x + r + 6, y + 4, 'twig-start');
+    return;
+  }
   if (isLast) {
     pen.text(sender, x + r + 6, y + 4, 'twig-start');
     pen.text(votes, x + r + 24, y + 4, 'count-start');
     return;
   }
-  pen.text(sender, x, y + r + 14, 'twig');
+  // The majority at the root is the decision, and no message of the commander.
+  if (branch !== COMMANDER || !isMajority) pen.text(sender, x, y + r + 14, 'twig');
   pen.text(votes, x, y - r - 4, 'count-strong');
 }

@@ -24,6 +24,7 @@ stage-command = Client, { $fate }
 stage-quorum = { $counted }, braucht { $quorum }
     .earlier = { $counted }, aber { $epoch }
 stage-proof = mit Beweis für { $value }
+spacetime-outdated = { $message } zu spät: { $name } { $epoch } < { $newest }
 stage-log =
     { $count ->
         [0] leeres Log

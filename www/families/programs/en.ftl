@@ -26,6 +26,7 @@ stage-command = client’s { $fate }
 stage-quorum = { $counted }, needs { $quorum }
     .earlier = { $counted }, but { $epoch }
 stage-proof = with proof of { $value }
+spacetime-outdated = { $message } too late: { $name } { $epoch } < { $newest }
 stage-log =
     { $count ->
         [0] empty log

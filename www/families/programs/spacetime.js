@@ -1,9 +1,9 @@
 // What the space-time diagram shows of a program: the colours of its messages, the roles of its
 // nodes, and what changes on their cards.
 
-import { valueStyle } from '../../draw/values.js';
+import { messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { clipped } from '../../trace/fields.js';
+import { clipped, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { changesOf, fieldHistory } from '../../trace/node-state.js';
 import { cardOf, contentOf, formatOf } from './cards/content.js';
@@ -11,7 +11,7 @@ import { countText } from './cards/tallies.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Note } from '../../views/spacetime/scene.js' */
+/** @import { Note, SpacetimeParts } from '../../views/spacetime/scene.js' */
 /** @import { Card } from './cards/content.js' */
 
 const CAPTIONS_MAX = 2;
@@ -67,6 +67,8 @@ function changedTally(card, before, node) {
   const { values, count, quorum } = tally;
   const leading = values.filter(([, times]) => times === count);
   return {
+    name: tally.name,
+    total: tally.answers.filter((answer) => answer !== undefined).length,
     text: countText(tally),
     value: leading.length === 1 ? leading[0][0] : 'u',
     isReached: quorum !== null && count >= quorum,
@@ -121,9 +123,30 @@ function noteAt({ trace, index }, node, tick) {
   };
 }
 
-/** @type {import('../../views/spacetime/scene.js').SpacetimeParts} */
+/** @type {typeof contentOf} */
+const messageOf = (trace, id) => kept(contentsOf(trace), id, () => contentOf(trace, id));
+
+/**
+ * A message is too late if its receiver has sent one of a later epoch, and gives it no answer.
+ * @type {SpacetimeParts['keyLabel']}
+ */
+function keyLabel({ trace, index }, id, tick) {
+  const { from, to, departed, arrived } = trace.messages;
+  const { proven, epoch } = messageOf(trace, id);
+  if (proven)
+    return `${programKindOf(trace, id)} ${t('stage-proof', { value: valueStyle(proven).letter })}`;
+  const name = formatOf(trace).epochName;
+  if (epoch === null || !name || arrived[id] > tick) return null;
+  const sent = index.inFlightDuring(0, arrived[id]).filter((other) => from[other] === to[id]);
+  const newest = Math.max(epoch, ...sent.map((other) => messageOf(trace, other).epoch ?? epoch));
+  if (newest === epoch || sent.some((other) => departed[other] === arrived[id])) return null;
+  return t('spacetime-outdated', { message: messageLabel(trace, id), name, epoch, newest });
+}
+
+/** @type {SpacetimeParts} */
 export const spacetime = {
-  messageOf: (trace, id) => kept(contentsOf(trace), id, () => contentOf(trace, id)),
+  messageOf,
+  keyLabel,
   notesOf(run, node, from, until) {
     const { ticks, notes } = historiesOf(run)[node];
     return ticks

@@ -71,9 +71,7 @@ notice-keep-waiting = Weiter warten
 notice-dismiss = Schließen
 notice-program-failed = { $node } brach bei { $time } mit einem Fehler ab.
 notice-failure =
-    .NO_CORE =
-        Die Simulation konnte nicht heruntergeladen werden. Prüfe die Verbindung und lade die Seite
-        neu. Dein Szenario bleibt erhalten.
+    .NO_CORE = Dieser Browser konnte die Simulation nicht übersetzen. Dein Szenario bleibt erhalten.
     .NO_START =
         Die Simulation ist nicht innerhalb von 20 Sekunden gestartet. Vielleicht darf diese Seite
         keinen Web Worker starten.

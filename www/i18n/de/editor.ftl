@@ -8,6 +8,8 @@ editor-exercise =
     Knoten 0 sendet einen Befehl, und einer von vier Knoten darf lügen. Alle ehrlichen Knoten müssen
     gleich entscheiden. Wähle Prüfen, um zu sehen, wie dieses Programm scheitert. Ersetze dann „pass“
     durch die fehlende Zeile.
+editor-solved = Du hast die Aufgabe gelöst.
+    .next = Weiter: { $title }
 editor-uncalled =
     Niemand ruft { $name }() auf. Knoten rufen nur start, receive, end_round, wake, recover, request
     und show auf.

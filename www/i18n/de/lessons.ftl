@@ -33,6 +33,7 @@ lesson-tries =
     }.
 lesson-checking = Das Ergebnis wird berechnet …
 lesson-not-yet = Noch nicht. Sieh dir an, was schiefgeht.
+lesson-waiting = Der Lauf wartet auf dich.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile
 lesson-try-line = Diese Zeile versuchen

@@ -49,6 +49,7 @@ runs-heading = { $count } Läufe
     .squares = { $count } Läufe. Wähle einen, um ihn zu sehen.
     .bars = { $count } Läufe. Wähle einen Balken, um einen zu sehen.
     .same = { $count } Läufe, alle mit demselben Ergebnis.
+    .shown = Das Bild zeigt einen dieser { $count } Läufe. Wähle einen anderen, um ihn zu sehen.
 runs-watch = Einen ansehen
 runs-axis = Läufe
 runs-square = Lauf { $run }: { $result }

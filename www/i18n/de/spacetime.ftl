@@ -40,3 +40,4 @@ spacetime-quorum = genug
 spacetime-round = Runde { $round }
 spacetime-no-messages =
     Ein so großer Lauf zeichnet nur die Werte der Knoten auf, keine Nachrichten.
+spacetime-decided = hat { $value } entschieden

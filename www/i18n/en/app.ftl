@@ -77,9 +77,7 @@ notice-keep-waiting = Keep waiting
 notice-dismiss = Close
 notice-program-failed = { $node } stopped with an error at { $time }.
 notice-failure =
-    .NO_CORE =
-        The simulation could not be downloaded. Check your connection and reload the page. Your
-        scenario is kept.
+    .NO_CORE = This browser could not compile the simulation. Your scenario is kept.
     .NO_START =
         The simulation did not start within 20 seconds. Perhaps this page may not start a web
         worker.

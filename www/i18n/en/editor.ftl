@@ -6,6 +6,8 @@ editor-keys = Ctrl+Enter runs the program. Escape and then Tab leave the editor.
 editor-exercise =
     Node 0 sends an order, and one of four nodes may lie. All honest nodes must decide the same. Choose
     Check to see how this program fails. Then write the missing line in place of “pass”.
+editor-solved = You have solved it.
+    .next = Next: { $title }
 editor-uncalled =
     Nobody calls { $name }(). Nodes call only start, receive, end_round, wake, recover, request and
     show.

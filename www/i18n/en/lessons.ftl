@@ -33,6 +33,7 @@ lesson-tries =
     }.
 lesson-checking = Computing the result …
 lesson-not-yet = Not yet. Watch what goes wrong.
+lesson-waiting = The run waits for you.
 lesson-program = The program
 lesson-missing-line = The missing line
 lesson-try-line = Try this line

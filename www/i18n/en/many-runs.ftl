@@ -48,6 +48,7 @@ runs-heading = { $count } runs
     .squares = { $count } runs. Choose one to watch it.
     .bars = { $count } runs. Choose a bar to watch one.
     .same = { $count } runs, all with the same result.
+    .shown = The picture shows one of these { $count } runs. Choose another to watch it.
 runs-watch = Watch one
 runs-axis = runs
 runs-square = Run { $run }: { $result }

@@ -39,3 +39,4 @@ spacetime-epoch = number of the { $epoch }
 spacetime-quorum = enough
 spacetime-round = round { $round }
 spacetime-no-messages = So large a run records only the values of the nodes, and no messages.
+spacetime-decided = has decided { $value }

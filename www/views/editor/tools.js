@@ -1,11 +1,14 @@
 // What stands above the editor: the task, the fault model, Run and Check, and the result.
 
 import { html, nothing } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { until } from 'lit/directives/until.js';
 import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { assignmentOf } from '../../store/assignment.js';
-import { isExercise } from '../../store/commands/edit-program.js';
+import { assignmentOf, translated } from '../../store/assignment.js';
+import { EXERCISE, isExercise } from '../../store/commands/edit-program.js';
 import { firstLineEdit, isChecked } from '../../store/fault-model.js';
+import { programIn } from '../../store/library.js';
 import { programOf } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { algorithmPage } from '../algorithm/view.js';
@@ -33,6 +36,46 @@ function task(store, services) {
   }
   return html`<details class="task"><summary>${t('algorithm-page')}</summary>
     ${algorithmPage(state, store, services)}</details>`;
+}
+
+/**
+ * Whether an assignment has full marks, or the exercise has passed with its own fault model.
+ * @param {State} state
+ */
+function isSolved(state) {
+  const { isBusy, grades, report } = state.check;
+  if (isBusy || !isChecked(state)) return false;
+  if (assignmentOf(state))
+    return grades.length > 0 && grades.every((one) => one?.result === 'passed');
+  const [model] = programIn(EXERCISE).split('\n');
+  const { text } = state.program;
+  return isExercise(text) && text.startsWith(`${model}\n`) && report?.result === 'holds';
+}
+
+/**
+ * The exercise leads to the first of the page's assignments, and each of these to the next.
+ * @param {string | undefined} address of the solved assignment
+ * @param {ViewServices['commands']} commands
+ */
+async function nextButton(address, { shippedAssignments, openAssignment }) {
+  const all = await shippedAssignments();
+  const position = all.findIndex(([name]) => name === address);
+  const next = (!address || position >= 0) && all.at(position + 1);
+  if (!next) return nothing;
+  const [name, { title }] = next;
+  return html`<button data-action="next-exercise" @click=${() => openAssignment(name)}
+    >${t('editor-solved.next', { title: translated(title) })}</button>`;
+}
+
+/**
+ * @param {State} state
+ * @param {ViewServices['commands']} commands
+ */
+function solved(state, commands) {
+  if (!isSolved(state)) return nothing;
+  const address = assignmentOf(state)?.address;
+  return html`<p class="workbench-row"><b>${t('editor-solved')}</b>
+    ${guard([address], () => until(nextButton(address, commands)))}</p>`;
 }
 
 /** @param {State} state */
@@ -76,5 +119,6 @@ export function tools(store, services, editor, run) {
       <button class="primary" data-action="check"
         @click=${check}>${buttonText(state, 'check-start')}</button>
       <div class="workbench-status">${progress(state.check)}
-        <div class="check-result" role="status">${status(state)}</div></div></div></form>`;
+        <div class="check-result" role="status">${status(state)}</div></div></div></form>
+    ${solved(state, commands)}`;
 }

@@ -154,7 +154,10 @@ export function formOf({ statistic, values }) {
 export function runsPart(title, runs, watching) {
   const { formula, values } = runs;
   const form = formOf(runs);
-  const hint = t(`runs-heading.${form}`, { count: values.length });
+  const isShown = values.some((_, i) => scenarioOf(runs, i) === watching.shown);
+  const hint = t(`runs-heading.${isShown && form !== 'same' ? 'shown' : form}`, {
+    count: values.length,
+  });
   return html`<section class="run-set">
     <p>${title && html`<b>${title}.</b>`} ${values.length > 0 ? hint : nothing}</p>
     ${values.length > 0 ? FORMS[form](runs, watching) : nothing}

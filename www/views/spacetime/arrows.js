@@ -2,7 +2,7 @@
 // dashed, lost messages end in a cross, and withheld ones are dotted.
 
 import { drawArrow } from '../../draw/arrow.js';
-import { glyph } from '../../draw/figures.js';
+import { glyph, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../draw/values.js';
@@ -31,9 +31,12 @@ const MANY = 150;
 const FEW = 40;
 const WITHHELD_MAX = 200;
 const LABELS_MAX = 24;
+const LABEL_HEIGHT = 16;
+/** The shares of an arrow at which an excerpt tries to label it, the best first. */
+const LABEL_SHARES = [0.5, 0.65, 0.35, 0.8, 0.2];
 /** Equal labels of kinds are at least this far apart in time, in px. */
 const REPEAT_MIN = 90;
-const OPACITY = { future: 0.22, unrelated: 0.4, failed: 0.6 };
+const OPACITY = { future: 0.22, unrelated: 0.4, aside: 0.2, failed: 0.6 };
 const WIDTH = { thin: 0.7, usual: 1, lie: 1.6, highlighted: 2.2 };
 /** The share of its way at which a message is crossed out: one that is lost, one that has reached a
  * node which does not take it, and one that was withheld. */
@@ -60,7 +63,8 @@ export const countIn = (scene, layout) =>
 export function messagesIn(scene, layout) {
   if (countIn(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_MIN) return null;
   const ids = scene.index.inFlightDuring(layout.from, lastDrawn(scene, layout));
-  return ids.length > ARROWS_MAX ? null : ids;
+  if (ids.length > ARROWS_MAX) return null;
+  return scene.excerpt ? ids.filter(scene.excerpt.has) : ids;
 }
 
 /**
@@ -110,7 +114,7 @@ export const segment = (pen, start, end) => pen.move(start.x, start.y).line(end.
  * @param {Trace} trace
  * @param {number} id
  */
-const isUnfinished = ({ header, messages }, id) =>
+export const isUnfinished = ({ header, messages }, id) =>
   header.outcomes[messages.outcome[id]] === 'cut' && messages.arrived[id] >= header.ticks;
 
 /**
@@ -142,6 +146,14 @@ function isNear(scene, id) {
 }
 
 /**
+ * Whether an excerpt is about a node that neither sends nor receives this message.
+ * @param {SpacetimeScene} scene
+ * @param {number} id
+ */
+const isAside = ({ excerpt, trace: { messages } }, id) =>
+  excerpt !== undefined && ![null, messages.from[id], messages.to[id]].includes(excerpt.node);
+
+/**
  * @param {SpacetimeScene} scene
  * @param {number} id
  * @returns {number}
@@ -149,6 +161,7 @@ function isNear(scene, id) {
 function opacityOf(scene, id) {
   if (scene.told?.size) return scene.told.has(id) || isSelected(scene, id) ? 1 : OPACITY.unrelated;
   if (scene.trace.messages.departed[id] > scene.now) return OPACITY.future;
+  if (isAside(scene, id) && !isNear(scene, id)) return OPACITY.aside;
   const hasFocus = scene.selection !== null || scene.hover !== null;
   return hasFocus && !isNear(scene, id) ? OPACITY.unrelated : 1;
 }
@@ -291,7 +304,7 @@ export function drawLabels(pen, scene, layout, ids) {
   const others = ids.filter((id) => !isSelected(scene, id));
   const hasRoom = Boolean(told?.size) && ids.length <= MANY;
   const around = others.filter((id) => hasRoom && !isMain(id) && programKindOf(trace, id));
-  const area = boxAt(layout, layout.time, { start: 0, end: layout.lanes.end });
+  const area = labelArea(layout);
   /** @type {(Box & { text: string })[]} */
   const taken = [];
   for (const id of [...selected, ...others.filter(isMain), ...around]) {
@@ -301,15 +314,77 @@ export function drawLabels(pen, scene, layout, ids) {
     const middle = pointOn(line, drawn / 2);
     if (!overlap(area, boxAround(middle, 1)) && !isSelected(scene, id)) continue;
     const text = labelOf(scene, id, isSelected(scene, id));
-    const half = textWidth(text, TEXT_MIN, 600) / 2 + 4;
-    const x = clamp(middle.x, area.x + half + 2, layout.size.width - half - 2);
-    const y = clamp(middle.y, area.y + 12, area.y + area.height - 8);
-    const box = boxAround({ x, y: y - 1 }, half, 8);
+    const box = labelBox(text, middle, layout, 1);
     const repeats = taken.some((one) => one.text === text && Math.abs(one.y - box.y) < REPEAT_MIN);
     if ((repeats && around.includes(id)) || !placeLabel([{ ...box, text }], taken)) continue;
-    pen.rect(box.x, box.y, box.width, box.height).paint('label-plate');
-    pen.text(text, x, y + 3.5, scene.index.isLie(id) ? 'label-lie' : 'label-strong');
+    drawLabel(pen, text, box, scene.index.isLie(id) ? 'label-lie' : 'label-strong');
   }
+}
+
+/**
+ * In an excerpt, labels the messages on which its node turns, and then the values that it sends.
+ * Each text stands once.
+ * @param {Pen} pen
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {Box[]} taken by notes
+ */
+export function drawKeyLabels(pen, scene, layout, taken) {
+  const { run, trace, now, excerpt } = scene;
+  const { from, to, departed } = trace.messages;
+  const sent = (excerpt?.phases ?? [])
+    .flatMap(({ ids = [] }) => ids)
+    .filter((id) => departed[id] < now && !failureOf(trace, id));
+  const keyLabelOf = (/** @type {number} */ id) => run.family.spacetime?.keyLabel(run, id, now);
+  const received = sent.filter((id) => to[id] === excerpt?.node && keyLabelOf(id));
+  const own = sent.filter(
+    (id) => from[id] === excerpt?.node && contentOf(scene, id).value && !keyLabelOf(id),
+  );
+  const written = new Set();
+  for (const id of [...received, ...own]) {
+    const text = keyLabelOf(id) ?? messageLabel(trace, id);
+    const line = lineOf(scene, layout, id);
+    const places = LABEL_SHARES.filter((share) => share < pastShare(scene, layout, line)).map(
+      (share) => labelBox(text, pointOn(line, share), layout, layout.scale),
+    );
+    const box = !written.has(text) && placeLabel(places, taken);
+    if (!box) continue;
+    written.add(text);
+    drawLabel(pen, text, box, 'label-strong');
+    if (keyLabelOf(id)) roundedRect(pen, box, 3).paint('selected', { width: 1.5 });
+  }
+}
+
+/**
+ * The part of the picture in which labels stand.
+ * @param {SpacetimeLayout} layout
+ */
+const labelArea = (layout) => boxAt(layout, layout.time, { start: 0, end: layout.lanes.end });
+
+/**
+ * @param {string} text
+ * @param {Point} at
+ * @param {SpacetimeLayout} layout
+ * @param {number} scale
+ */
+function labelBox(text, at, layout, scale) {
+  const area = labelArea(layout);
+  const half = textWidth(text, scale * TEXT_MIN, 600) / 2 + 4;
+  const x = clamp(at.x, area.x + half + 2, layout.size.width - half - 2);
+  const y = clamp(at.y, area.y + 12, area.y + area.height - 8);
+  return boxAround({ x, y: y - 1 }, half, (scale * LABEL_HEIGHT) / 2);
+}
+
+/**
+ * @param {Pen} pen
+ * @param {string} text
+ * @param {Box} box
+ * @param {string} style
+ */
+function drawLabel(pen, text, { x, y, width, height }, style) {
+  const size = (TEXT_MIN * height) / LABEL_HEIGHT;
+  pen.rect(x, y, width, height).paint('label-plate');
+  pen.text(text, x + width / 2, y + height / 2 + 0.375 * size, style, { size });
 }
 
 /**

@@ -13,6 +13,7 @@ import { timeText } from '../../ui/names.js';
 import {
   countIn,
   drawMessages,
+  drawKeyLabels,
   drawLabels,
   drawWithheld,
   LANE_MIN,
@@ -64,7 +65,9 @@ export function drawSpacetime(pen, scene, layout) {
   }
   drawHead(pen, scene, layout);
   drawNotes(pen, notes, layout);
-  drawLabels(pen, scene, layout, shown);
+  if (scene.excerpt && focused(scene, 'message').length === 0)
+    drawKeyLabels(pen, scene, layout, [...tallyBoxes, ...notes.captions.map(({ box }) => box)]);
+  else drawLabels(pen, scene, layout, shown);
   drawSteps(pen, layout);
   if (!scene.isOnStage) drawFoot(pen, scene, layout, ids);
 }
@@ -94,6 +97,7 @@ function breadthOf({ isSideways, lanes, scale, size }) {
  */
 function drawBands(pen, scene, layout) {
   const bands = bandsOf(scene.run);
+  const named = scene.excerpt?.phases ?? bands;
   const last = lastDrawn(scene, layout);
   const isVisible = (/** @type {Phase} */ { from, until }) => until >= layout.from && from <= last;
   if (bands.filter(isVisible).length > BANDS_MAX) return;
@@ -110,7 +114,7 @@ function drawBands(pen, scene, layout) {
   }
   /** @type {Box[]} */
   const taken = [];
-  for (const band of bands.filter(isVisible)) {
+  for (const band of named.filter(isVisible)) {
     const box = placeLabel(nameBoxes(band, layout), taken);
     if (!box) continue;
     const size = layout.scale * NAME_SIZE;
@@ -152,7 +156,10 @@ function drawLifelines(pen, scene, layout) {
   const { n, ticks } = scene.trace.header;
   const { time, lane, steps } = layout;
   const half = Math.min(lane, layout.scale * LANE_MARK) / 2;
-  for (const node of new Set([...focused(scene, 'node'), scene.remarked ?? n])) {
+  for (const node of new Set([
+    ...focused(scene, 'node'),
+    scene.excerpt?.node ?? scene.remarked ?? n,
+  ])) {
     const across = { start: layout.across(node) - half, end: layout.across(node) + half };
     if (node < n) rect(pen, boxAt(layout, time, across)).paint('lane-near');
   }

@@ -5,6 +5,7 @@ import { glyph, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { ARROWS_MAX } from './arrows.js';
@@ -12,6 +13,7 @@ import { pointAt } from './layout.js';
 import { formatOf, lastDrawn } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
+/** @import { Excerpt } from './excerpt.js' */
 /** @import { SpacetimeLayout } from './layout.js' */
 /** @import { Note, SpacetimeScene } from './scene.js' */
 
@@ -94,7 +96,7 @@ export function drawSteps(pen, layout) {
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */
-export function placeNotes({ run, now }, layout) {
+export function placeNotes({ run, now, excerpt }, layout) {
   const { spacetime } = run.family;
   /** @type {PlacedTally[]} */
   const tallies = [];
@@ -106,7 +108,8 @@ export function placeNotes({ run, now }, layout) {
   const taken = [];
   for (let node = 0; node < run.trace.header.n; node++) {
     const notes = spacetime.notesOf(run, node, layout.from, Math.min(now, layout.until));
-    for (const { tick, tally, captions: lines } of notes.toReversed()) {
+    const shown = excerpt ? inExcerpt(run, excerpt, node, notes) : notes;
+    for (const { tick, tally, captions: lines } of shown.toReversed()) {
       const at = pointAt(layout, layout.along(tick), layout.across(node));
       const tallyBox = tally && tallyBoxAt(at, tally.text, layout);
       if (tallyBox && placeLabel([tallyBox], taken))
@@ -119,14 +122,40 @@ export function placeNotes({ run, now }, layout) {
 }
 
 /**
+ * An excerpt has only the last count of each tally of its node, with the tally's name. At its
+ * start, it repeats earlier decisions.
+ * @param {SpacetimeScene['run']} run
+ * @param {Excerpt} excerpt
+ * @param {number} node
+ * @param {Note[]} notes of this node
+ * @returns {Note[]}
+ */
+function inExcerpt({ trace, index }, excerpt, node, notes) {
+  const start = excerpt.phases[0].from;
+  const hasTallies = [null, node].includes(excerpt.node);
+  const shown = notes.map((note) => {
+    const { tally, tick } = note;
+    const isLast = note === notes.findLast((other) => other.tally?.name === tally?.name);
+    // A single vote on a lifeline would look like the node's own.
+    const isShown = hasTallies && isLast && tick > start && tally?.total !== 1;
+    if (!tally || !isShown) return { ...note, tally: null };
+    return { ...note, tally: { ...tally, text: `${tally.name}: ${tally.text}` } };
+  });
+  const value = valueName(trace.header, index.decision(start - 1, node));
+  if (value === null || index.faults.byzantine(start, node)) return shown;
+  const text = t('spacetime-decided', { value: valueStyle(value).letter });
+  return [{ tick: start, tally: null, captions: [{ text, value }] }, ...shown];
+}
+
+/**
  * A box around a point, moved sideways into the picture if that is necessary.
  * @param {Point} at
  * @param {number} width
  * @param {number} height
  * @param {SpacetimeLayout} layout
  */
-function boxInside({ x, y }, width, height, { size }) {
-  const inside = clamp(x, width / 2, size.width - width / 2 - 2);
+function boxInside({ x, y }, width, height, { size, time, isSideways }) {
+  const inside = clamp(x, (isSideways ? time.start : 0) + width / 2, size.width - width / 2 - 2);
   return boxAround({ x: inside, y }, width / 2, height / 2);
 }
 

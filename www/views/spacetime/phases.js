@@ -16,6 +16,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @property {string} name
  * @property {number} from a tick
  * @property {number} until a tick
+ * @property {number[]} [ids] its messages
  * @property {boolean} [isLow] only nodes in the second half of the lanes take part
  */
 
@@ -51,7 +52,7 @@ function phaseOf({ header, messages }, name, ids) {
   const isLow = nodes.every((node) => 2 * node >= header.n - 1);
   const median = (/** @type {ArrayLike<number>} */ ticks) =>
     ids.map((id) => ticks[id]).sort((a, b) => a - b)[(ids.length - 1) >> 1];
-  return { name, from: median(departed), until: median(arrived), isLow };
+  return { name, from: median(departed), until: median(arrived), ids, isLow };
 }
 
 /** The kind and the epoch of the messages with a kind, without requests and replies. Of those that a

@@ -15,13 +15,14 @@
  * @property {Target | null} hover
  * @property {number | null} [remarked] the node that the story is about now
  * @property {Set<number>} [told] the messages in the sentences of a counterexample
+ * @property {import('./excerpt.js').Excerpt} [excerpt] only this part is drawn
  * @property {boolean} [isOnStage] the stage draws only the past, and has its own legend
  */
 /**
  * What has changed in a node at one tick. A `value` gives the colour; `u` is none.
  * @typedef {object} Note
  * @property {number} tick
- * @property {{ text: string, value: string, isReached: boolean } | null} tally
+ * @property {{ name?: string, total?: number, text: string, value: string, isReached: boolean } | null} tally
  * @property {{ text: string, value: string }[]} captions
  */
 /**
@@ -30,6 +31,8 @@
  * @property {(trace: Trace, id: number) => { value: string | null, hue: string,
  *   epoch: number | null }} messageOf
  * @property {(run: Run, node: number, from: number, until: number) => Note[]} notesOf by time
+ * @property {(run: Run, id: number, tick: number) => string | null} keyLabel of a message that
+ *   carries a proof, or that has come too late
  * @property {(run: Run, tick: number, node: number) => boolean} isLeader
  * @property {(run: Run) => SpacetimeFormat} formatOf
  */

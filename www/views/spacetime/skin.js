@@ -11,6 +11,7 @@ import { entry } from '../stage/legend.js';
 import { straightRoute } from '../stage/route.js';
 import { failureOf, messagesIn } from './arrows.js';
 import { drawSpacetime, hitTest, nodePoint, nodeRadius, undrawnText } from './draw.js';
+import { excerptOf } from './excerpt.js';
 import { drawBar } from './history.js';
 import { layOutSpacetime, STEP } from './layout.js';
 import { drawTally } from './marks.js';
@@ -48,8 +49,13 @@ export const spacetime = {
   legend,
 };
 
-/** @param {SpacetimeFrame} frame */
-const onStage = (frame) => ({ ...frame, isOnStage: true });
+const onStage = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
+  const { run, now, subject, selection } = frame;
+  const node = selection?.kind === 'node' ? selection.id : (subject ?? null);
+  // The requests of clients belong to no phase.
+  const isExcerpt = subject !== undefined && run.trace.header.clients === 0;
+  return { ...frame, isOnStage: true, excerpt: isExcerpt ? excerptOf(run, now, node) : undefined };
+});
 
 /**
  * The steps of the scale "events" that the median message takes.
@@ -111,7 +117,15 @@ function layOutAt(run, size, zoom) {
 }
 
 /** @param {SpacetimeFrame} frame */
-function windowOf({ run, now, layout: { size, request, start } }) {
+function windowOf(frame) {
+  const { run, now, excerpt } = onStage(frame);
+  const { size, request, start } = frame.layout;
+  if (excerpt) {
+    const { span } = excerpt;
+    const step = (start.window - 2 * start.padding) / (span.end - span.start || 1);
+    const zoom = Math.log2(step / STEP.events(start.window));
+    return layOutSpacetime(run, size, { ...request, zoom, scrolled: span.start * step });
+  }
   const scrolled = start.along(now) - start.time.start - PLAYHEAD_AT * start.window;
   return layOutSpacetime(run, size, { ...request, scrolled });
 }

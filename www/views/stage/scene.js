@@ -2,7 +2,7 @@
 // shown. A skin, which the run's family chooses, decides where the nodes are, and what a node and a
 // message look like.
 
-import { followedNode, isFiltered, stepShows } from '../../store/lesson-state.js';
+import { followedNode, isFiltered, stepShows, subjectNode } from '../../store/lesson-state.js';
 import { namesIn } from '../../ui/names.js';
 import { shownEntry } from '../story/shown.js';
 
@@ -97,6 +97,8 @@ export function sceneOf(run, state) {
     remarked: entry?.node ?? null,
     /** The tick of that entry of the story. The picture must not be older. */
     remarkedAt: entry?.tick ?? 0,
+    /** In a lesson, the node whose arrows stand out in space-time. Outside, undefined. */
+    subject: state.lesson ? subjectNode(state) : undefined,
     hasIds: stepShows(state, 'ids'),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,

@@ -107,6 +107,7 @@ function announcement(state, sentence) {
 }
 
 export const mount = defineView(({ el, store }, /** @type {Services} */ { announce }) => {
+  let announced = '';
   /** @param {State} state */
   function wholeText(state) {
     const { text, wrong } = sentenceOf(state, store.run());
@@ -120,9 +121,12 @@ export const mount = defineView(({ el, store }, /** @type {Services} */ { announ
       return html`<p class="narration-text" ?data-whole=${state.phase !== 'ready'}
         >${sentenceSpans(text)} ${wrong && html`<b class="wrong">${sentenceSpans(wrong)}</b>`}</p>`;
     },
-    updated(state, previous) {
+    updated(state) {
       shorten(el);
-      if (state !== previous) announce(announcement(state, wholeText(state)));
+      // A new size or font must not replace what another view has announced since.
+      const text = announcement(state, wholeText(state));
+      if (text !== announced) announce(text);
+      announced = text;
     },
   };
 });

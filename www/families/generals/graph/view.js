@@ -124,6 +124,11 @@ export const mount = defineView((host) => {
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
         >${messageList(graphIn(store, room()))}</div>`,
     figure: () => picture(store, FIGURE_SIZE),
-    updated: () => paint(query('svg'), picture(store, room())),
+    updated({ lesson, now }, previous) {
+      paint(query('svg'), picture(store, room()));
+      // At the end of its run, a lesson is about the table, which may lie below a small stage.
+      const end = store.run()?.trace.header.ticks ?? Infinity;
+      if (lesson && now >= end && (previous?.now ?? 0) < end) el.scrollTop = el.scrollHeight;
+    },
   };
 });

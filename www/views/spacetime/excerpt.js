@@ -1,0 +1,66 @@
+// In a lesson, space-time shows an excerpt of the run: the last three phases that have begun. The
+// arrows and tallies of one node stand out.
+
+import { clamp } from '../../trace/clamp.js';
+import { timeScaleOf } from '../../trace/time-scale.js';
+import { isUnfinished } from './arrows.js';
+import { phasesOf } from './phases.js';
+
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Phase } from './phases.js' */
+
+/**
+ * @typedef {object} Excerpt
+ * @property {Phase[]} phases
+ * @property {number | null} node the one that stands out
+ * @property {import('./layout.js').Span} span in steps of the scale "events"
+ * @property {(id: number) => boolean} has whether a message is drawn
+ */
+
+const PHASES_MAX = 3;
+/** The picture moves on during this first share of a new phase. */
+const SLIDE_SHARE = 0.25;
+
+/**
+ * @param {Run} run
+ * @param {number} now
+ * @param {number | null} node
+ * @returns {Excerpt | undefined} none if the run has no phases
+ */
+export function excerptOf(run, now, node) {
+  const all = phasesOf(run).filter(({ ids }) => ids?.some((id) => !isUnfinished(run.trace, id)));
+  if (all.length === 0) return undefined;
+  // Phases that the end of the run has cut off get no room.
+  const latest = all.length < phasesOf(run).length ? Math.min(now, all[all.length - 1].until) : now;
+  const { height } = timeScaleOf(run, 'events');
+  /** @param {number} tick */
+  function phasesAt(tick) {
+    const begun = all.filter(({ from }) => from < tick).length;
+    return all.slice(0, Math.max(begun, PHASES_MAX)).slice(-PHASES_MAX);
+  }
+  /** @param {Phase[]} some */
+  const spanOf = (some) => ({
+    start: height(Math.min(now, some[0].from)),
+    end: height(Math.max(latest, ...some.map(({ until }) => until))),
+  });
+
+  const phases = phasesAt(now);
+  const newest = phases[phases.length - 1];
+  const before = spanOf(phasesAt(newest.from));
+  const after = spanOf(phases);
+  const moved = clamp(
+    (now - newest.from) / (SLIDE_SHARE * (newest.until - newest.from) || 1),
+    0,
+    1,
+  );
+  const span = {
+    start: before.start + moved * (after.start - before.start),
+    end: before.end + moved * (after.end - before.end),
+  };
+
+  // A phase lists one message for each arrow. Others that leave with it are drawn, too.
+  const { from, departed } = run.trace.messages;
+  const startOf = (/** @type {number} */ id) => `${from[id]} ${departed[id]}`;
+  const starts = new Set(phases.flatMap(({ ids = [] }) => ids.map(startOf)));
+  return { phases, node, span, has: (id) => starts.has(startOf(id)) };
+}
