@@ -239,7 +239,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
     Math.round(width / clientWidth);
   await expect.poll(() => run.locator('.stage-canvas').evaluate(pixels)).toBe(2);
   // A click in the frame does not take the keys from the slides.
-  await run.locator('.stage-canvas').click();
+  await page.locator('iframe').first().click();
   await next();
   await expect(title).toHaveText('A question for the audience');
   await expect(run.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');

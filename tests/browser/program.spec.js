@@ -194,5 +194,5 @@ test('the first run does not replace what was typed while it was computed', asyn
 test('if the editor cannot be loaded, the page says so', async ({ page }) => {
   await page.route('**/assets/editor-*.js', (route) => route.abort());
   await page.goto('./?view=code#v=2&alg=program&n=4');
-  await expect(page.locator('.program-editor')).toHaveText(t('panel-load-failed'));
+  await expect(page.getByText(t('markup-load-failed'))).toBeVisible();
 });

@@ -1,0 +1,34 @@
+// How long the page takes for a large run, and for the sweep of Many runs. Both include the start
+// of their workers.
+
+import { measurePage } from './support/sites.js';
+
+const ROUNDS = 5;
+const WORK = [
+  { what: 'Open 13 generals with OM(4)', address: '#v=2&alg=om&n=13&t=4', end: '[data-digest]' },
+  {
+    what: 'Open a lottery of 100 miners',
+    address: '#v=2&alg=lottery&n=100&blocks=100',
+    end: '[data-digest]',
+  },
+  {
+    what: 'Open Many runs of the generals',
+    address: '?view=many-runs#v=2&alg=om&n=4',
+    end: '[data-sweep=done]',
+  },
+];
+
+for (const { what, address, end } of WORK) {
+  await measurePage(
+    [{ what }],
+    async (page, url) => {
+      await page.goto(url + address);
+      const time = await page.waitForFunction(
+        (part) => document.querySelector(part) && performance.now(),
+        end,
+      );
+      return [Number(await time.jsonValue())];
+    },
+    ROUNDS,
+  );
+}
