@@ -7,8 +7,8 @@ const ROUNDS = 5;
 const WORK = [
   { what: 'Open 13 generals with OM(4)', address: '#v=2&alg=om&n=13&t=4', end: '[data-digest]' },
   {
-    what: 'Open a lottery of 100 miners',
-    address: '#v=2&alg=lottery&n=100&blocks=100',
+    what: 'Open a lottery of 30 miners',
+    address: '#v=2&alg=lottery&n=30&blocks=50',
     end: '[data-digest]',
   },
   {

@@ -86,7 +86,7 @@ test('a step that tells plays by itself, and its sentences come with their event
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('./#lesson=lottery');
-  await expect(page.locator('#narration')).toContainText('Miner 1 has found');
+  await expect(page.locator('#narration')).toContainText('Miner 1 has thrown a star');
 });
 
 test('with less motion, a step waits at its start, and does not tell its end', async ({ page }) => {

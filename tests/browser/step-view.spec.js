@@ -53,12 +53,18 @@ test('the inbox is that of the selected general, and closes with the lesson', as
 });
 
 test('the remark appears after the answer, and follows the playhead', async ({ page }) => {
+  await page.goto('./#lesson=ben-or.5');
+  await page.getByRole('button', { name: '5', exact: true }).click();
+  await expect(page.locator('#narration')).toContainText('the longest of the 500 runs');
+  await page.locator('#timeline [role=slider]').press('Home');
+  await expect(page.locator('#narration')).not.toContainText('the longest of the 500 runs');
+});
+
+test('the 100 runs say that the picture shows one of them', async ({ page }) => {
   await page.goto('./#lesson=ben-or.2');
   await page.getByRole('button', { name: 'In all' }).click();
   await expect(page.locator('.lesson-runs')).toContainText('100 of 100');
-  await expect(page.locator('#narration')).toContainText('one of the 100 runs');
-  await page.locator('#timeline [role=slider]').press('Home');
-  await expect(page.locator('#narration')).not.toContainText('one of the 100 runs');
+  await expect(page.locator('.run-set')).toContainText('one of these 100 runs');
 });
 
 test('a step shows its view in place of the animation, and hides the program', async ({ page }) => {

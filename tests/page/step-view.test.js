@@ -28,7 +28,7 @@ import { markupOf } from './support/template.js';
 const stepsOf = (name) => lessonOf(name).steps;
 
 const [, , RULES] = stepsOf('three-generals');
-const [, SEVEN, GROWING, FLAT, SIX, PAIRS] = stepsOf('oral-messages');
+const [, SEVEN, , FLAT, SIX, PAIRS] = stepsOf('oral-messages');
 const OM = 'v=2&alg=om&messengers=each';
 
 /** @param {string} choice */
@@ -39,7 +39,7 @@ const worldsWith = (choice) =>
  * @param {object} change
  * @returns {object} a state with a step that shows this
  */
-const showing = (change) => ({ lesson: { show: { ...SHOW_ALL, ...change } } });
+const showing = (change) => ({ lesson: changedLesson(null, { show: { ...SHOW_ALL, ...change } }) });
 
 test('each of the four rules for three generals fails in some world', () => {
   const broken = RULES.trial?.choices.map(({ value }) =>
@@ -63,14 +63,14 @@ test('two inboxes are the same only for a loyal general, and once they are compl
 });
 
 /**
- * The votes of General 1 about each other general, and its result.
+ * The votes of General 2 about each other general, and its result.
  * @param {string} scenario
  */
 function inboxOf(scenario, share = 1) {
   const run = load(withoutMoment(scenario).plain);
   const tick = Math.round(share * run.trace.header.ticks);
-  const { attack, retreat } = reportTree(tick, 1).levels[1];
-  return attack.map((count, i) => `${count} : ${retreat[i]}`) + wordsOf(resultLine(run, tick, 1));
+  const { attack, retreat } = reportTree(tick, 2).levels[1];
+  return attack.map((count, i) => `${count} : ${retreat[i]}`) + wordsOf(resultLine(run, tick, 2));
 }
 
 /** @param {unknown} template */
@@ -85,7 +85,7 @@ test('the inbox has the counts that the lessons name, and no result before it is
   assert.match(six, /1 × attack, 4 × retreat.*so it retreats/);
   assert.doesNotMatch(inboxOf(SIX.scenario, 0.5), /2 : 2|so it/);
   const seven = inboxOf(SEVEN.scenario);
-  assert.equal(seven.match(/3 : 2/g)?.length, 3);
+  assert.match(seven, /^0 : 5,5 : 0,5 : 0,5 : 0,3 : 2/);
   assert.match(seven, /4 × attack, 2 × retreat.*so it attacks/);
   assert.match(inboxOf(FLAT.scenario), /10 × attack, 16 × retreat/);
 });
@@ -125,7 +125,7 @@ test('the arrows follow the report of the general that a remark is about', () =>
       .map(({ route, values }) => `${route} ${values}`)
       .sort()
       .join(', '),
-    '2→1 a, 2→3 a, 2→4 a, 2→5 a, 3→1 a, 4→1 r, 5→1 r',
+    '1→2 a, 1→3 a, 1→4 a, 1→5 a, 3→2 a, 4→2 r, 5→2 r',
   );
 });
 
@@ -148,21 +148,19 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
   }
 });
 
-test('the tree grows by one branch with each remark', () => {
-  const run = load(withoutMoment(GROWING.scenario).plain);
-  const lesson = changedLesson(null, {
-    show: GROWING.show,
-    remarks: GROWING.remarks,
-    phase: 'done',
-  });
-  const reports = GROWING.remarks.map(({ from }) => {
-    const scene = sceneAt(run, { phase: 'ready', now: from || 32_000, ticks: Infinity, lesson });
-    const { pen, tree } = svgPen({ width: 400, height: 800 }, LIGHT);
-    treePicture(scene, reportTree(scene.now, 1), { width: 400, height: 800 }).draw(pen);
+test('the tree opens only the branch that a remark is about', () => {
+  const run = load(withoutMoment(SEVEN.scenario).plain);
+  const { ticks } = run.trace.header;
+  const size = { width: 400, height: 800 };
+  const reports = [SEVEN.remarks, []].map((remarks) => {
+    const lesson = changedLesson(null, { show: SEVEN.show, remarks, phase: 'done' });
+    const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
+    const { pen, tree } = svgPen(size, LIGHT);
+    treePicture(scene, reportTree(ticks, 2), size).draw(pen);
     return new Set(serialize(tree).match(/data-message="\d+"/g)).size;
   });
-  // The order, and five reports in each branch.
-  assert.deepEqual(reports, [11, 16, 21, 26, 26]);
+  // The order, and five reports in each open branch.
+  assert.deepEqual(reports, [1 + 5, 1 + 5 * 5]);
 });
 
 test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {

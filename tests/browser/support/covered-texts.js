@@ -32,8 +32,8 @@ export function troubles() {
     const isSeen =
       node.data.trim() &&
       !parent.closest('.unseen, canvas, option, script, noscript') &&
-      // These are opaque, and are meant to cover what lies below them.
-      !parent.closest('.cells tfoot, .loading') &&
+      // The notice is opaque, and is meant to cover the page.
+      !parent.closest('.loading') &&
       parent.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true });
     if (!isSeen) continue;
     const range = document.createRange();

@@ -136,7 +136,7 @@ function legend(run, model, { table }) {
   return html`<p class="small quiet">${
     model.stage === 'after' ? t('table-after') : t('table-legend.versions')
   }</p>
-    <p class="small legend">${keysOf(model).map(
+    <p class="small table-legend">${keysOf(model).map(
       ([style, letter, text]) => html`
       <span class="cell ${style}" aria-hidden="true">${letter}</span> ${text}`,
     )}</p>
