@@ -59,7 +59,7 @@ fn check(text: &str, runs: u32) -> CheckReport {
         assert!(!violates(&less), "{entry:?} is needless in {text}");
     }
     let report = checker.report(finding.run() + 1, Some(case)).unwrap();
-    assert!(report.story.len() < 15, "{text}");
+    assert!(report.story.len() < 15 + case.schedule.len(), "{text}");
     let of_link =
         Run::begin(&REGISTRY, report.scenario.as_ref().unwrap()).unwrap().finish().judgement();
     assert_eq!(report.violation.as_ref(), of_link.failure());
@@ -165,8 +165,8 @@ fn each_property_is_judged() {
         ("problem=agreement", "def end_round(me, r): me.decide('A')", "validity"),
         ("problem=agreement", "def end_round(me, r): me.all[2]; me.decide('a')", "error"),
         (
-            "problem=agreement",
-            "def end_round(me, r): me.log, me.committed = [0] * (2 - r), 1; me.decide('a')",
+            "problem=log",
+            "def end_round(me, r): me.log, me.committed = [None] * (2 - r), 1; me.decide('a')",
             "log_agreement",
         ),
         ("problem=log", "", "termination"),

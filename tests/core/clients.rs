@@ -356,7 +356,7 @@ fn three_solutions_of_the_replicated_store_get_full_marks() {
     let mut assignment = Assignment::read(&REGISTRY, "replicated-store").unwrap();
     assignment.cases.iter_mut().for_each(|case| case.runs = long::cases(case.runs));
     for suffix in ["", "-register", "-raft"] {
-        assert_eq!(results(&assignment, &solution(suffix)), [GradeResult::Passed; 5], "{suffix}");
+        assert_eq!(results(&assignment, &solution(suffix)), [GradeResult::Passed; 6], "{suffix}");
     }
 }
 

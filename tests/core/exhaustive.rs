@@ -258,9 +258,8 @@ fn a_search_that_cannot_apply_or_finish_says_why() {
         let program = format!("import random, time\ndef start(me):\n {line}");
         assert_eq!(reason(&program, model), Some(Reason::Uses { name }));
     }
-    let commits = "def start(me): me.log, me.committed = ['x'], 1";
-    let of_logs = reason(commits, &model.replace("custom", "consensus"));
-    assert_eq!(of_logs, Some(Reason::Uses { name: "me.committed" }));
+    let with_client = reason("pass", &format!("{model} requests=on"));
+    assert_eq!(with_client, Some(Reason::Uses { name: "requests=on" }));
     assert_eq!(reason(&library("paxos"), ""), Some(Reason::Uses { name: "faults=restart" }));
     assert_eq!(reason(&library("dolev-strong"), ""), Some(Reason::Uses { name: "signatures=on" }));
     assert_eq!(reason(PAXOS, "timing=sync"), Some(Reason::SyncTimers));

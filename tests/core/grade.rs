@@ -5,6 +5,7 @@ use bivouac::REGISTRY;
 use bivouac::assignment::Assignment;
 use serde_json::{Value, json};
 use std::fs;
+use std::process::{Command, Stdio};
 
 use crate::support::command::{Answer, call, reports};
 use crate::support::folder::Folder;
@@ -381,6 +382,7 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
         ("f=1", "f=1 trustd=0", "9: model: “trustd” is not allowed. Allowed: trusted"),
         ("f=1", "f=1 py=x", "9: model: “py=x” is not allowed"),
         ("f=1", "f=1 faulty=0", "9: faulty: “0” is not allowed"),
+        ("points = 3", "points = 3\nschedule = 'drop-0-to-1-msg-1'", "9: schedule: “drop-0"),
         ("runs = 20", "model = 'channels=bad'", "4: channels: “bad” is not allowed"),
         ("runs = 20", "properties = 'def invariants(n): pass'", "4: Properties, line 1"),
         (
@@ -518,4 +520,61 @@ fn passing_the_gaps_of_a_dictionary_takes_steps() {
         bivouac::Run::begin(&REGISTRY, &text).expect("a program").finish().report().error.is_none()
     };
     assert_eq!([passes("k - 1"), passes("k")], [true, false]);
+}
+
+#[test]
+fn rare_mistakes_fail_and_runs_that_are_not_judged_earn_nothing() {
+    for (name, cheat, case, result) in [
+        ("replicated-store", "split-brain", "5", "violated"),
+        ("replicated-store", "no-write-back", "6", "violated"),
+        ("replicated-store", "long-timer", "1", "unjudged"),
+        // Only the schedule of the case shows this one.
+        ("raft-election", "no-timer-after-leading", "4", "violated"),
+    ] {
+        let files = [format!("tests/data/assignments/cheats/{name}-{cheat}.py")];
+        let graded = lines(&grade(name, &files, &["--format=json", "--case", case]));
+        assert_eq!(cases(&graded[0])[0]["result"], result, "{cheat}");
+        assert_eq!(graded[0]["points"], 0, "{cheat}");
+    }
+}
+
+#[test]
+fn a_failed_grade_exits_with_1_also_if_nobody_reads_it() {
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    let mut command = Command::new(env!("CARGO_BIN_EXE_bivouac"));
+    command.args(["grade", "floodset", "tests/data/assignments/cheats/always-a.py", "--case=1"]);
+    assert_eq!(command.stdout(writer).stderr(Stdio::null()).status().unwrap().code(), Some(1));
+}
+
+#[test]
+#[cfg_attr(windows, ignore = "it needs a POSIX shell. Run it in WSL.")]
+fn a_shell_can_replay_a_lie_from_the_feedback_for_gradescope() {
+    let files = ["tests/data/assignments/cheats/double-spend-unsigned.py".to_owned()];
+    let out = grade("double-spend", &files, &["--format=gradescope", "--case=5"]).out;
+    let results: Value = serde_json::from_str(&out).expect("JSON");
+    let (_, quoted) = results["tests"][0]["output"].as_str().unwrap().split_once(".py ").unwrap();
+    let echoed = Command::new("sh").args(["-c", &format!("printf %s {quoted}")]).output().unwrap();
+    let scenario = String::from_utf8(echoed.stdout).unwrap();
+    assert!(scenario.contains('\''), "{scenario}");
+    assert!(call(&["run", &files[0], &scenario], "").out.contains("violated"), "{scenario}");
+}
+
+/// The command has no output before its end. So the test interrupts it later and later.
+#[test]
+#[cfg_attr(windows, ignore = "it needs signals. Run it in WSL.")]
+fn an_interrupted_grade_writes_its_finished_rows() {
+    let files = ["tests/data/assignments/solutions/floodset.py"; 2_000];
+    let interrupted = |milliseconds| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_bivouac"));
+        command.args(["grade", "floodset", "--case=2", "--format=csv", "--threads=1"]).args(files);
+        let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+        std::thread::sleep(std::time::Duration::from_millis(milliseconds));
+        Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status().unwrap();
+        child.wait_with_output().unwrap()
+    };
+    let mut outputs = (8..16).map(|exponent| interrupted(1 << exponent));
+    let output = outputs.find(|it| !it.stdout.is_empty()).expect("finished rows");
+    assert_eq!(output.status.code(), Some(130));
+    assert!(String::from_utf8(output.stdout).unwrap().contains("floodset.py,"));
 }

@@ -121,9 +121,9 @@ def wake(me, name): me.decide('a')";
 #[test]
 fn committed_entries_that_differ_violate_a_property_of_the_run() {
     let program = "def start(me): me.log, me.committed = [me.id], 1; me.decide('a')";
-    let report = report(program, "n=2&inputs=a,a");
+    let report = report(program, "n=2&problem=log&requests=off");
     assert_eq!(report.verdict["log_agreement"], Violated);
-    assert_eq!(report.violations[0].values, ["0", "1"]);
+    assert!(report.violations.iter().any(|it| it.values == ["0", "1"]));
 }
 
 #[test]

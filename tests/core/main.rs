@@ -12,6 +12,7 @@ mod docs;
 mod evaluation;
 mod exhaustive;
 mod failed_runs;
+mod fairness;
 mod families;
 mod faults;
 mod field;

@@ -272,7 +272,7 @@ fn a_committed_entry_must_stay_in_the_log_unless_the_node_crashes() {
             "def start(me):\n me.log, me.committed = [None], 1\n me.wake_in(10)\n\
             def recover(me): me.log, me.committed = [], 0\ndef wake(me, name): {later}"
         );
-        report(&text, &format!("n=2&problem=agreement{more}"))
+        report(&text, &format!("n=2&problem=log&requests=off{more}"))
     };
     for later in ["me.log, me.committed = [], 0", "me.log = None", "me.log.pop()"] {
         assert_eq!(run(later, "").violations[0].reason, ViolationReason::Removed, "{later}");

@@ -1,10 +1,12 @@
 //! Changes each key of the three algorithms, in each of their variants. Some run must change, or a
 //! notice must say that the key is unused, but not both.
 
-use bivouac::{REGISTRY, Run, Source, preview};
+use bivouac::{REGISTRY, Run, Scenario, Source, preview};
 use serde_json::{Value, json};
 
 use crate::support::command::call;
+use crate::support::long;
+use crate::support::scenarios::Pick;
 
 /// How many seeds are tried before a key counts as unused, and how many confirm a notice.
 const SEEDS_MAX: u32 = 60;
@@ -114,4 +116,28 @@ fn each_key_of_the_lottery_changes_a_run_or_has_a_notice() {
         "lottery",
         "n=6&t=2&client=honest&blocks=6&confirmations=2&block_time=300ms",
     );
+}
+
+/// Each key is valid by itself. Together they run or are refused, but never panic.
+#[test]
+fn random_combinations_of_keys_do_not_panic() {
+    const MORE_VALUES: &str = "f=0 f=2 clients=2 commands=1 deadline=50ms trusted=0 t_max=1";
+    let described: Value = serde_json::from_str(&call(&["describe"], "").out).expect("JSON");
+    let params = described["params"].as_array().expect("a list");
+    let choices = params.iter().filter(|param| param["kind"]["values"].is_array());
+    let choices: Vec<String> = choices.flat_map(settings_of).collect();
+    let others = OTHER_VALUES.split_whitespace().chain(MORE_VALUES.split_whitespace());
+    let all = choices.iter().map(String::as_str).chain(others);
+    let (algorithms, settings): (Vec<_>, Vec<_>) = all.partition(|it| key_of(it) == "alg");
+    for seed in 0..long::cases(3_000) {
+        let mut pick = Pick::new(seed.into());
+        let mut text = format!("{}&n=4&until=300ms", pick.one_of(&algorithms));
+        for _ in 0..20 {
+            let longer = with(&text, pick.one_of(&settings));
+            if Scenario::parse(&REGISTRY, &longer).is_ok() {
+                text = longer;
+            }
+        }
+        assert!(std::panic::catch_unwind(|| result(&text)).is_ok(), "{text}");
+    }
 }

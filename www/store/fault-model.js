@@ -97,14 +97,7 @@ export function checkText(state) {
   const given = paramsOf(baseScenario(state));
   const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};
   const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, ...program });
-  const {
-    inputs = '',
-    values = '',
-    power = '',
-    graph,
-    seed,
-    graph_seed = graph && seed,
-  } = paramsOf(base);
+  const { inputs = '', values = '', power = '' } = paramsOf(base);
   const { t, ...model } = modelOf(state);
   // Without a list of values, only the inputs say which numbers or texts the program works with.
   const hasList = !/^\d*$/.test(values);
@@ -126,7 +119,7 @@ export function checkText(state) {
     'shares',
     'messengers',
   ]);
-  return withParams(settings, { graph_seed, t_max: t, ...model });
+  return withParams(settings, { t_max: t, ...model });
 }
 
 /**

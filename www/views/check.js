@@ -5,6 +5,7 @@ import { exhaustiveTexts, fieldsOf, modelText, titleOfProperty } from '../i18n/c
 import { t } from '../i18n/index.js';
 import { isChecked, nextRun } from '../store/fault-model.js';
 import { usableSettings } from '../store/state.js';
+import { sentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
 
@@ -34,10 +35,12 @@ export const resultLine = (isGood, text) =>
   } ${text}</b>`;
 
 /** @param {CheckReport} report */
-function headline({ result, violation, runs, exhaustive }) {
+function headline({ result, violation, runs, unjudged, model, exhaustive }) {
   const property = violation && titleOfProperty(violation.property);
-  if (!exhaustive || result === 'not_found') return t(`core-check.${result}`, { property, runs });
-  return t(`core-exhaustive.${result}`, { ...fieldsOf(exhaustive), property });
+  const judged = runs - unjudged;
+  const system = t('core-check.system', { ...fieldsOf(model), n: model.n, t: model.t });
+  if (!exhaustive || result === 'not_found') return t(`core-check.${result}`, { property, runs, judged });
+  return t(`core-exhaustive.${result}`, { ...fieldsOf(exhaustive), property, system });
 }
 
 /**
@@ -46,10 +49,16 @@ function headline({ result, violation, runs, exhaustive }) {
  */
 export function result({ report, message }) {
   if (!report) return message;
-  const { violation, model, exhaustive, early_end } = report;
+  const { violation, model, exhaustive, early_end, unjudged } = report;
+  const warnings = [
+    report.result === 'not_found' && model.t === 0 && t('core-check.no_faulty'),
+    unjudged > 0 && t('core-check.unjudged', { unjudged }),
+  ];
+  const isGood = !violation && (report.result === 'holds' || unjudged < report.runs);
   const notes = [modelText(model), ...(exhaustive ? exhaustiveTexts(exhaustive) : [])];
   if (early_end) notes.unshift(t(`core-check.${early_end}`));
-  return html`<details><summary>${resultLine(!violation, headline(report))}
+  return html`<details><summary>${resultLine(isGood, headline(report))}
+    <span class="small">${sentences(...warnings)}</span>
     <span class="link small">${t('check-searched')}</span></summary>
     <p class="small">${notes.join(' ')}</p></details>`;
 }

@@ -37,7 +37,7 @@ const BUDGET: u32 = 100;
 const RUNS_IN_BUDGET: u32 = 20;
 
 const KEYS: &[&str] = &["title", "task", "start", "model", "properties", "runs", "budget", "case"];
-const CASE_KEYS: &[&str] = &["name", "points", "model", "properties", "runs", "budget"];
+const CASE_KEYS: &[&str] = &["name", "points", "model", "properties", "schedule", "runs", "budget"];
 
 /// An assignment that can be graded. Its texts are by language, such as `en`; a text that names no
 /// language is under `en`.
@@ -68,6 +68,8 @@ pub struct AssignmentCase {
     pub model: String,
     /// The functions in Python that must hold; perhaps none.
     pub properties: String,
+    /// The faults of its first runs, as the key `schedule` writes them; perhaps none.
+    pub schedule: String,
     /// How many runs must pass.
     pub runs: u32,
     /// How many million steps they may take together.
@@ -139,6 +141,7 @@ impl AssignmentCase {
             points: case.get("points").int(0, 1_000)?,
             model: words.join(" "),
             properties: properties.join(if properties[0].is_empty() { "" } else { "\n" }),
+            schedule: case.get("schedule").string_or_empty()?.lines().map(str::trim).collect(),
             runs: number("runs", 1, 1_000_000, RUNS)?,
             budget,
             scenario: String::new(),
@@ -151,6 +154,9 @@ impl AssignmentCase {
         read.scenario = scenario.map_err(|error| {
             if error.key == "properties" {
                 return locate_in_properties(file, case, &properties[0], error);
+            }
+            if error.key == "schedule" && !read.schedule.is_empty() {
+                return case.get("schedule").refuse(error);
             }
             let is_it = |word: &str| key(word) == error.key && !is_own(&error.key);
             let table = if common.split_whitespace().any(is_it) { file } else { case };
@@ -179,7 +185,8 @@ impl AssignmentCase {
             };
             return Err(InputError::value("model", &key, Allowed::OneOf { values }));
         }
-        let Err(mut errors) = Checker::new(registry, &idle) else { return Ok(text) };
+        let checker = Checker::new(registry, &idle).and_then(|it| it.with_schedule(&self.schedule));
+        let Err(mut errors) = checker else { return Ok(text) };
         let mut error = errors.swap_remove(0);
         if error.allowed == Allowed::Model {
             let mut params = reading.scenario.iter().flat_map(|it| it.settings.params());

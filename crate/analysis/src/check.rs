@@ -4,6 +4,7 @@
 //!
 //! A [`Job`] is a whole check. A [`Checker`] has what its parts share: the model, and a way to run a case.
 
+mod cuts;
 pub mod exhaustive;
 mod job;
 mod late;
@@ -17,6 +18,7 @@ mod setup;
 mod shrink;
 mod story;
 mod swarm;
+mod unjudged;
 mod vocabulary;
 
 pub use job::{CheckProgress, EXHAUSTIVE, Job, RUNS};
@@ -46,6 +48,9 @@ use swarm::Swarm;
 
 /// A message takes about as much time as so many steps of a program.
 const MESSAGE_STEPS: u64 = 20;
+
+/// So many runs have the schedule of an assignment's case, each with other inputs and another seed.
+const GIVEN_RUNS: u32 = 10;
 
 /// Where the random choices of a run come from: all that is needed to repeat it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,8 +112,20 @@ pub struct Checker {
     strategies: Vec<&'static str>,
     scale: setup::Scale,
     vocabulary: vocabulary::Vocabulary,
+    /// The strings that liars may put into messages.
+    words: Arc<[Data]>,
+    /// The schedule of an assignment's case, or none.
+    given: Vec<ScheduleEntry>,
     steps: Arc<AtomicU64>,
     property_steps: Arc<AtomicU64>,
+}
+
+/// A run that the checker has made.
+struct Outcome {
+    run: Box<dyn ProtocolRun>,
+    /// `None` if the run is not judged.
+    violation: Option<Violation>,
+    is_judged: bool,
 }
 
 impl Checker {
@@ -137,7 +154,10 @@ impl Checker {
         let (case, swarm) = Swarm::draw(self, origin);
         let (run, violation) = self.execute(&case, Some(swarm.into_factory()));
         let entries = run.engine().faults().outcomes().map(|(entry, _)| entry);
-        let schedule = entries.filter(|entry| !entry.is_request()).cloned().collect();
+        // The requests of the log's client follow from the seed.
+        let is_chosen =
+            |entry: &&ScheduleEntry| !entry.is_request() || case.schedule.contains(entry);
+        let schedule = entries.filter(is_chosen).cloned().collect();
         (Case { schedule, ..case }, violation)
     }
 
@@ -198,9 +218,24 @@ impl Checker {
     }
 
     /// Whether the run with the number `run` has no random faults. One run for each value has no faults
-    /// at all, and a few have [`late`] ones.
+    /// at all, and a few are [planned](Self::planned_case).
     fn is_fixed(&self, run: u32) -> bool {
-        run < self.base.values.into() || late::case(self, run).is_some()
+        run < self.base.values.into() || self.planned_case(run).is_some()
+    }
+
+    /// The run with this number, if its whole schedule is known before it begins.
+    fn planned_case(&self, run: u32) -> Option<Case> {
+        if run < GIVEN_RUNS && !self.given.is_empty() {
+            let byzantine = self.model.liars_of(&self.given);
+            let schedule = self.given.clone();
+            return Some(Case { byzantine, schedule, ..swarm::without_faults(self, run) });
+        }
+        late::case(self, run).or_else(|| cuts::case(self, run))
+    }
+
+    /// Whether each run has another random graph.
+    fn varies_graph(&self) -> bool {
+        self.base.graph.is_random() && !self.base.settings.has("graph_seed")
     }
 
     /// The settings of a case, without its schedule.
@@ -231,7 +266,8 @@ impl Checker {
         case: &Case,
         source: Option<SourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
-        self.observe(case, source, |_| true)
+        let Outcome { run, violation, .. } = self.observe(case, source, |_| true);
+        (run, violation)
     }
 
     /// Runs a case, and asks `goes_on` after each event of a program whether the run should go on.
@@ -240,18 +276,21 @@ impl Checker {
         case: &Case,
         source: Option<SourceFactory>,
         mut goes_on: impl FnMut(&dyn ProtocolRun) -> bool,
-    ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
+    ) -> Outcome {
         let is_random = source.is_some();
         let (mut run, scenario) = self.start(case, source);
         let events = if self.is_program() { 1 } else { u32::MAX };
-        while !run.has_failed() && !run.advance(events) && goes_on(&*run) {}
+        let has_ended = (0..unjudged::EVENTS_MAX)
+            .any(|_| run.has_failed() || run.advance(events) || !goes_on(&*run));
         let violation = run.judge(&scenario).failure().cloned();
+        let is_judged = has_ended && self.judges(&scenario, &*run, violation.as_ref());
+        let violation = violation.filter(|it| is_judged && !holds_up_client(it, case));
         let violation = violation.filter(|it| self.is_program() || had_time(it, run.engine()));
         let violation = violation.filter(|it| !(is_random && may_be_slow(it, run.engine())));
         let messages = u64::from(run.engine().trace().tally().sent);
         self.steps.fetch_add(run.steps() + MESSAGE_STEPS * messages, Relaxed);
         self.property_steps.fetch_add(run.property_steps(), Relaxed);
-        (run, violation)
+        Outcome { run, violation, is_judged }
     }
 
     fn start(
@@ -263,6 +302,9 @@ impl Checker {
         let mut scenario = if self.is_program() {
             let mut scenario = self.base.clone();
             scenario.seed = case.seed;
+            if self.varies_graph() {
+                scenario.graph_seed = case.seed;
+            }
             scenario.inputs.clone_from(&case.inputs);
             scenario.faulty.clone_from(&case.byzantine);
             scenario
@@ -273,6 +315,11 @@ impl Checker {
         scenario.fault_source = source;
         (scenario.protocol.start(&scenario, Record::SumsOnly), scenario)
     }
+}
+
+/// The client of a log waits for the requests of the schedule, so it may miss the deadline.
+fn holds_up_client(violation: &Violation, case: &Case) -> bool {
+    violation.is_liveness() && case.schedule.iter().any(ScheduleEntry::is_request)
 }
 
 /// Timers that fire early put clocks apart, and the deadline gives nodes no time to make up for that.

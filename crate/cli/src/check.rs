@@ -1,6 +1,7 @@
 //! `bivouac check`: searches for a run that violates a property, on all cores.
 
 use crate::input::{self, InputArguments};
+use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::output::{EXIT_INPUT, EXIT_VIOLATED};
 use crate::progress;
 use crate::sentences::{self, filled, visible};
@@ -15,12 +16,9 @@ use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde_json::{Value, json};
-use signal_hook::consts::SIGINT;
-use signal_hook::flag;
 use std::io::{self, ErrorKind, Write};
 use std::ops::Range;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
-use std::sync::{Arc, LazyLock};
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
@@ -31,11 +29,6 @@ Several programs can be checked at once. seed=N chooses other random runs.
 Exit codes: 0 no violation was found, 1 a property is violated or has an error,
 2 wrong input, or a file could not be read. With several files, the highest code
 counts. Ctrl+C prints the result so far, and the exit code is then 130.";
-
-const EXIT_INTERRUPTED: u8 = 130;
-
-/// Whether the user has pressed Ctrl+C.
-static INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
 /// The sentences about an exhaustive search that only `--verbose` prints.
 const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
@@ -83,9 +76,7 @@ enum CheckFormat {
 /// Checks each program, or the one scenario. Returns the highest exit code.
 pub(crate) fn check(arguments: &CheckArguments) -> io::Result<u8> {
     arguments.threads.start()?;
-    // A second Ctrl+C ends the process.
-    flag::register_conditional_default(SIGINT, INTERRUPTED.clone())?;
-    flag::register(SIGINT, INTERRUPTED.clone())?;
+    interrupt::catch()?;
     let mut out = anstream::stdout();
     let mut worst = 0;
     for (file, input) in arguments.input.each_program() {
@@ -117,7 +108,7 @@ pub(crate) fn check(arguments: &CheckArguments) -> io::Result<u8> {
         {
             return Err(error);
         }
-        if INTERRUPTED.load(Relaxed) {
+        if is_interrupted() {
             return Ok(EXIT_INTERRUPTED);
         }
     }
@@ -177,7 +168,7 @@ fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, V
     let mut job = Job::new(checker, series, options);
     let bar = ProgressBar::new_spinner();
     loop {
-        if INTERRUPTED.load(Relaxed) {
+        if is_interrupted() {
             job.stop();
         }
         if job.advance(1) {
@@ -201,7 +192,7 @@ fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
     // The bridge hands out the series in order.
     all.iter_mut().enumerate().par_bridge().for_each(|(index, series)| {
         let mut is_over = false;
-        while !is_over && index <= first.load(Relaxed) && !INTERRUPTED.load(Relaxed) {
+        while !is_over && index <= first.load(Relaxed) && !is_interrupted() {
             let before = (series.done * share) as u64;
             is_over = series.advance(checker, 1);
             bar.inc((series.done * share) as u64 - before);
@@ -219,12 +210,19 @@ fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
 pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     let mut given = report.exhaustive.as_ref().map_or_else(|| json!({}), parameters);
     given["runs"] = report.runs.into();
+    given["unjudged"] = report.unjudged.into();
+    given["judged"] = (report.runs - report.unjudged).into();
+    given["system"] = filled("check", "system", &json!(report.model)).into();
     given["property"] = report.property.as_deref().map(sentences::property).into();
     let is_exhaustive = report.exhaustive.is_some() && report.result != CheckResult::NotFound;
     let section = if is_exhaustive { "exhaustive" } else { "check" };
     let result = json!(report.result);
     let mut head = vec![filled(section, result.as_str().expect("a result is a word"), &given)];
     head.push(model(&report.model, verbose));
+    let warnings = [("no_faulty", report.model.t == 0), ("unjudged", report.unjudged > 0)];
+    let warnings =
+        warnings.into_iter().filter(|&(_, applies)| applies && report.violation.is_none());
+    head.extend(warnings.map(|(code, _)| filled("check", code, &given)));
     head.extend(report.early_end.map(|code| filled("check", code, &given)));
     if let Some(exhaustive) = &report.exhaustive {
         let reason = &given["reason"];

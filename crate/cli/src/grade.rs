@@ -2,7 +2,8 @@
 
 mod formats;
 
-use crate::input::read_text;
+use crate::input::{for_shell, read_text};
+use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::output::{EXIT_VIOLATED, Output, invalid_input};
 use crate::sentences::{self, filled, one_line, visible};
 use crate::threads::Threads;
@@ -21,7 +22,8 @@ pub(crate) const EXIT_CODES: &str = "\
 Exit codes: 0 all cases have passed, 1 a case has failed, or the output could not
 be written, 2 the assignment, one of its properties or an option is wrong.
 
-A case in which a property has an error is marked ERROR, and earns no points.";
+A case in which a property has an error is marked ERROR, and earns no points.
+Ctrl+C writes the submissions that are finished, and the exit code is then 130.";
 
 /// A larger file is not read.
 const FILE_MAX: u64 = 1 << 20;
@@ -95,20 +97,35 @@ pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
     }
     let mut out = Output::open(arguments.out.as_deref())?;
     arguments.threads.start()?;
+    interrupt::catch()?;
     let submissions = grade_all(&arguments.submissions, &cases);
+    let is_partial = submissions.len() < count;
+    if is_partial {
+        eprintln!("bivouac: interrupted. {} of {count} submissions are graded.", submissions.len());
+    }
+    if submissions.is_empty() {
+        return Ok(EXIT_INTERRUPTED);
+    }
     let write = match arguments.format {
         GradeFormat::Table => formats::table,
         GradeFormat::Csv => formats::csv,
         GradeFormat::Json => formats::json,
         GradeFormat::Gradescope => formats::gradescope,
     };
-    write(&submissions, &mut out)?;
-    out.finish()?;
+    // The exit code tells the result, also if the reader of the output has stopped.
+    if let Err(error) = write(&submissions, &mut out).and_then(|()| out.finish())
+        && error.kind() != io::ErrorKind::BrokenPipe
+    {
+        return Err(error);
+    }
     for submission in &submissions {
         for case in submission.failed().filter(|case| case.has_error()) {
             let head = case.feedback.lines().next().unwrap_or_default();
             eprintln!("bivouac: {}, case {}: {head}", submission.file, case.number);
         }
+    }
+    if is_partial {
+        return Ok(EXIT_INTERRUPTED);
     }
     Ok(if submissions.iter().any(|it| it.failed().next().is_some()) { EXIT_VIOLATED } else { 0 })
 }
@@ -137,39 +154,43 @@ fn read_submission(path: &Path) -> io::Result<String> {
     read_text(path)
 }
 
+/// After Ctrl+C, it returns the submissions that are finished.
 fn grade_all<'a>(paths: &[PathBuf], cases: &[NumberedCase<'a>]) -> Vec<Submission<'a>> {
     let count = (paths.len() * cases.len()) as u64;
     let bar = progress::bar(count, "{wide_bar} {pos} of {len} cases, {eta} left");
     let submission = |path: &PathBuf| {
         let graded = cases.par_iter().map(|&case| grade_one(path, case));
-        let cases = graded.inspect(|_| bar.inc(1)).collect();
-        Submission { file: one_line(&path.to_string_lossy()), cases }
+        let cases = graded.inspect(|_| bar.inc(1)).collect::<Option<_>>()?;
+        Some(Submission { file: one_line(&path.to_string_lossy()), cases })
     };
-    let submissions = paths.par_iter().map(submission).collect();
+    let submissions = paths.par_iter().filter_map(submission).collect();
     bar.finish_and_clear();
     submissions
 }
 
-/// Even a bug of Bivouac that a submission triggers costs only this case.
-fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> GradedCase<'a> {
+/// Even a bug of Bivouac that a submission triggers costs only this case. `None` after Ctrl+C.
+fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<GradedCase<'a>> {
+    if is_interrupted() {
+        return None;
+    }
     let program = read_submission(path).map_err(|error| format!("The file was not read: {error}."));
     let outcome = program.and_then(|program| {
         let attempt = panic::catch_unwind(|| {
             let mut grader = Grader::new(&REGISTRY, case, &program);
-            while !grader.advance(u32::MAX) {}
+            while !grader.advance(1) && !is_interrupted() {}
             let grade = grader.grade();
             (feedback(case, &grade), grade)
         });
         attempt.map_err(|_| "Bivouac failed on this program. Please report this.".to_owned())
     });
     let (feedback, grade) = outcome.unwrap_or_else(|reason| (reason, Grade::refused(Vec::new())));
-    GradedCase { number, case, grade, feedback }
+    (!is_interrupted()).then_some(GradedCase { number, case, grade, feedback })
 }
 
 fn feedback(case: &AssignmentCase, grade: &Grade) -> String {
     let report = grade.report.as_ref();
     let property = report.and_then(|it| it.property.as_deref()).map(sentences::property);
-    let given = json!({ "runs": grade.runs, "budget": case.budget, "property": property });
+    let given = json!({ "runs": grade.runs, "unjudged": grade.unjudged, "budget": case.budget, "property": property });
     let head = filled("grade", json!(grade.result).as_str().expect("a word"), &given);
     if let Some(text) = report.map(|report| visible(&check::text(report, false))) {
         let (_, counterexample) = text.split_once('\n').expect("a result, and then the model");
@@ -218,6 +239,10 @@ impl GradedCase<'_> {
         let scenario = self.grade.report.as_ref().and_then(|report| report.scenario.as_ref());
         let Some(scenario) = scenario else { return self.feedback.clone() };
         let pairs: Vec<_> = scenario.split('&').filter(|pair| !pair.starts_with("py=")).collect();
-        format!("{}\nTo replay it: bivouac run PROGRAM.py '{}'", self.feedback, pairs.join("&"))
+        format!(
+            "{}\nTo replay it: bivouac run PROGRAM.py {}",
+            self.feedback,
+            for_shell(&pairs.join("&"))
+        )
     }
 }

@@ -6,6 +6,7 @@ mod check;
 mod describe;
 mod grade;
 mod input;
+mod interrupt;
 mod list;
 mod open;
 mod output;

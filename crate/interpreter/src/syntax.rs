@@ -55,17 +55,42 @@ impl Program {
         self.function_names().filter(|&name| !self.used.iter().any(|used| **used == *name))
     }
 
+    fn visit_all(&self, action: &mut impl FnMut(&Expression)) {
+        let all = self.functions.iter().flat_map(statements);
+        for expression in all.flat_map(|statement| expressions(&statement.kind)) {
+            visit(expression, action);
+        }
+    }
+
+    /// Whether it calls a method of this name, whatever its owner is.
+    pub fn calls_method(&self, method: &str) -> bool {
+        let mut is_called = false;
+        self.visit_all(&mut |part| {
+            if let ExpressionKind::Call(call) = &part.kind
+                && let ExpressionKind::Attribute(_, name) = &call.function.kind
+            {
+                is_called |= **name == *method;
+            }
+        });
+        is_called
+    }
+
+    /// Its string literals.
+    pub fn strings(&self) -> BTreeSet<&str> {
+        let constants = self.constants.iter();
+        constants
+            .filter_map(|it| if let Constant::Str(text) = it { Some(&**text) } else { None })
+            .collect()
+    }
+
     /// The names of the attributes that it reads or assigns, whatever their owner is.
     pub fn attributes(&self) -> BTreeSet<String> {
         let mut names = BTreeSet::new();
-        let all = self.functions.iter().flat_map(statements);
-        for expression in all.flat_map(|statement| expressions(&statement.kind)) {
-            visit(expression, &mut |part| {
-                if let ExpressionKind::Attribute(_, name) = &part.kind {
-                    names.insert(name.to_string());
-                }
-            });
-        }
+        self.visit_all(&mut |part| {
+            if let ExpressionKind::Attribute(_, name) = &part.kind {
+                names.insert(name.to_string());
+            }
+        });
         names
     }
 

@@ -7,6 +7,9 @@ use crate::python::PythonProperties;
 use bivouac_interpreter::Data;
 use std::collections::BTreeMap;
 
+/// The limit on the texts of all states together. A state takes about ten times the memory of its text.
+const TEXT_BYTES_MAX: usize = 4 << 20;
+
 /// The states of the object that searches have reached, and the calls of `apply` so far.
 #[derive(Debug)]
 pub(crate) struct CustomObject {
@@ -14,6 +17,7 @@ pub(crate) struct CustomObject {
     states: Vec<Data>,
     /// The number of each state, by its text.
     numbers: BTreeMap<String, usize>,
+    text_bytes: usize,
     /// The next state and the result, by a state and the index of a command.
     transitions: BTreeMap<(usize, usize), (usize, Data)>,
 }
@@ -21,7 +25,7 @@ pub(crate) struct CustomObject {
 impl Default for CustomObject {
     fn default() -> Self {
         let numbers = BTreeMap::from([(Data::None.to_string(), 0)]);
-        Self { states: vec![Data::None], numbers, transitions: BTreeMap::new() }
+        Self { states: vec![Data::None], numbers, text_bytes: 0, transitions: BTreeMap::new() }
     }
 }
 
@@ -39,7 +43,8 @@ impl CustomObject {
     }
 
     fn number(&mut self, state: Data) -> usize {
-        *self.numbers.entry(state.to_string()).or_insert_with(|| {
+        *self.numbers.entry(state.to_string()).or_insert_with_key(|text| {
+            self.text_bytes += text.len();
             self.states.push(state);
             self.states.len() - 1
         })
@@ -60,13 +65,17 @@ impl Specification for Calls<'_> {
         0
     }
 
+    fn is_full(&self) -> bool {
+        self.object.text_bytes > TEXT_BYTES_MAX
+    }
+
     fn step(&mut self, state: usize, index: usize, is_open: bool) -> Option<usize> {
         let command = &self.history[index];
         if !self.object.transitions.contains_key(&(state, index)) {
             let (next, result) =
                 self.python.apply(&self.object.states[state], &command.operation)?;
             let next = self.object.number(next);
-            self.object.transitions.insert((state, index), (next, result.without_classes()));
+            self.object.transitions.insert((state, index), (next, result));
         }
         let (next, result) = &self.object.transitions[&(state, index)];
         (is_open || are_equal(result, &command.result)).then_some(*next)
@@ -86,6 +95,14 @@ fn are_equal(one: &Data, other: &Data) -> bool {
         (Data::Int(one), Data::Int(other)) => one == other,
         (Data::List(one), Data::List(other)) | (Data::Tuple(one), Data::Tuple(other)) => {
             one.len() == other.len() && one.iter().zip(other).all(|(a, b)| are_equal(a, b))
+        }
+        // `me.reply` sends a named tuple as a tuple.
+        (Data::Record(_, fields), Data::Tuple(items)) => {
+            fields.len() == items.len() && fields.iter().zip(items).all(|(a, b)| are_equal(&a.1, b))
+        }
+        (Data::Record(_, one), Data::Record(_, other)) => {
+            let mut pairs = one.iter().zip(other);
+            one.len() == other.len() && pairs.all(|(a, b)| a.0 == b.0 && are_equal(&a.1, &b.1))
         }
         (Data::Set(one), Data::Set(other)) => {
             one.len() == other.len() && one.iter().all(|a| other.iter().any(|b| are_equal(a, b)))

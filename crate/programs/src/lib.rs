@@ -48,6 +48,7 @@ mod watch;
 pub use clients::COMMAND_CLASS;
 pub use content::{MessageContent, write_fields};
 pub use history::Command;
+pub use log::LOG_COMMANDS;
 pub use output::{Output, Printed, ProgramPart};
 pub use params::{CONSTANTS_KEY, PROGRAM_MAX, ProgramConfig, Stop};
 pub use supervisor::{GRACE_ROUNDS, USUAL_DELAYS, grace};

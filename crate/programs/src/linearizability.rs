@@ -33,6 +33,11 @@ pub trait Specification {
     /// The state after the call at `index`; `None` if its result is impossible in `state`. The result
     /// of an open call is any. For that, `None` says that taking effect here explains nothing.
     fn step(&mut self, state: Self::State, index: usize, is_open: bool) -> Option<Self::State>;
+
+    /// Whether [`Self::step`] has no memory left for new states. The search then ends undecided.
+    fn is_full(&self) -> bool {
+        false
+    }
 }
 
 /// The result of a search.
@@ -42,7 +47,7 @@ pub enum Linearizability {
     Holds,
     /// No order explains the results of the calls at these indices, whatever the others have done.
     Violated(Vec<usize>),
-    /// The search has used up its steps.
+    /// The search has used up its steps or its memory.
     Unknown,
 }
 
@@ -55,7 +60,7 @@ struct Search<'a, S: Specification> {
 }
 
 impl<S: Specification> Search<'_, S> {
-    /// Whether the calls outside `done` have an order from `state` on; `None` at the limit of steps.
+    /// Whether the calls outside `done` have an order from `state` on; `None` at a limit.
     fn continues(&mut self, done: CallSet, state: S::State) -> Option<bool> {
         let calls = self.calls;
         let left = (0..calls.len()).filter(|index| done >> index & 1 == 0);
@@ -66,7 +71,8 @@ impl<S: Specification> Search<'_, S> {
             return Some(false);
         }
         for index in left.filter(|&index| calls[index].start <= first_end) {
-            self.steps_left = self.steps_left.checked_sub(1)?;
+            self.steps_left =
+                self.steps_left.checked_sub(1).filter(|_| !self.specification.is_full())?;
             let is_open = calls[index].end.is_none();
             let next = self.specification.step(state, index, is_open);
             // An open call that changes nothing may as well never happen.

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 const CLIENT_DRAWS: Purpose = Purpose(40);
 
 /// The commands of the client.
-const COMMANDS: [&str; 3] = ["x", "y", "z"];
+pub const LOG_COMMANDS: [&str; 3] = ["x", "y", "z"];
 /// One run in so many has one command less.
 const RUNS_PER_SHORT_RUN: u64 = 8;
 /// While a command is open, one request in so many begins the next command.
@@ -213,7 +213,7 @@ pub(crate) struct LogClient {
 /// its log beforehand.
 pub(crate) fn commands(scenario: &Scenario) -> Vec<&'static str> {
     let mut choice = Draws::new(scenario.seed, CLIENT_DRAWS, &[0]);
-    let mut commands = COMMANDS.to_vec();
+    let mut commands = LOG_COMMANDS.to_vec();
     commands.sort_by_cached_key(|_| choice.next_u64());
     if below(RUNS_PER_SHORT_RUN, choice.next_u64()) == 0 {
         commands.pop();

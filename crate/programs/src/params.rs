@@ -51,8 +51,6 @@ pub struct ProgramConfig {
     pub rounds: Round,
     /// What it must achieve.
     pub problem: ProblemKind,
-    /// Whether what its nodes commit is judged.
-    pub(crate) has_log: bool,
     /// Whether a client repeats its requests until they are committed.
     pub has_client: bool,
     /// What its clients do, if it has clients that are nodes of the engine.
@@ -120,6 +118,11 @@ impl ProgramConfig {
         self.properties.as_ref().is_some_and(|module| module.has_apply)
     }
 
+    /// Whether the logs of its nodes are read: to judge them, or for the client.
+    pub(crate) fn keeps_logs(&self) -> bool {
+        self.problem == ProblemKind::Log || self.has_client
+    }
+
     /// Whether its goal is to serve commands. Decisions then do not end its run.
     pub(crate) fn serves_commands(&self) -> bool {
         self.problem == ProblemKind::Log || self.workload.is_some()
@@ -132,7 +135,12 @@ impl ProgramConfig {
 
     /// Whether it may ask which nodes were silent in a round.
     pub fn detects_silence(&self) -> bool {
-        self.program.attributes().contains("silent")
+        self.program.calls_method("silent")
+    }
+
+    /// Its string literals.
+    pub fn strings(&self) -> impl Iterator<Item = &str> {
+        self.program.strings().into_iter()
     }
 
     /// Whether the program has an attribute with the name of a field that holds its input.
@@ -224,21 +232,12 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         return configure(reader, members, &text);
     }
     let is_fifo = is_fifo(reader, &text);
-    let commits = || {
-        let attributes = program.attributes();
-        attributes.contains("log") && attributes.contains("committed")
-    };
     let switch = |key| reader.settings.word(key).map(|word| word == "on");
     Config::new(ProgramConfig {
         problem,
         workload,
         is_fifo,
         constants: reader.settings.string(CONSTANTS_KEY),
-        has_log: match problem {
-            ProblemKind::Log => true,
-            ProblemKind::Store | ProblemKind::Custom => false,
-            _ => commits(),
-        },
         has_client: switch("requests").unwrap_or(problem == ProblemKind::Log),
         signatures: switch("signatures"),
         deadline: reader.settings.time("deadline"),

@@ -35,7 +35,7 @@ pub(crate) struct RunState {
     /// How many messages each node has sent to others.
     pub(crate) sent: Vec<u32>,
     /// The verdict on the answers of clients that [`Self::judge_answers`] has seen.
-    linearizability: Linearizability,
+    pub(crate) linearizability: Linearizability,
     custom_object: CustomObject,
     /// It has the logs, the properties in Python, and the table of values.
     pub(crate) shared: Rc<RefCell<Shared>>,
@@ -150,16 +150,11 @@ impl RunState {
 
 pub(crate) fn properties(scenario: &Scenario) -> Vec<Property<RunState>> {
     let config: &ProgramConfig = scenario.config();
-    let logs_agree = config.has_log.then(|| {
-        Property::always("log_agreement", "log-agreement", |state: &RunState, _| {
-            state.log.conflict.clone().map_or(Finding::Held, Finding::from)
-        })
-    });
     let mut all = match config.problem {
         ProblemKind::Custom => Vec::from_iter(config.has_apply().then(linearizability)),
         ProblemKind::Store => vec![linearizability(), all_answered(config)],
-        ProblemKind::Log => logs_agree.into_iter().chain(of_log(scenario)).collect(),
-        problem => of_decisions(problem, scenario.values).into_iter().chain(logs_agree).collect(),
+        ProblemKind::Log => of_log(scenario).collect(),
+        problem => of_decisions(problem, scenario.values).into(),
     };
     let names = config.properties.iter().flat_map(|module| &module.names);
     all.extend(names.enumerate().map(|(index, name)| in_python(index, name)));
@@ -241,7 +236,7 @@ fn against_leader(state: &RunState, node: NodeId, value: Value) -> Option<Violat
 
 /// If the sender is faulty, all correct nodes decide or none does (Bracha 1987).
 fn all_or_none(state: &RunState, is_over: bool) -> Finding {
-    if state.has_faulty_sender() && state.decisions.honest().all(|(_, value)| value.is_none()) {
+    if state.has_faulty_sender() && state.decisions.correct().all(|(_, value)| value.is_none()) {
         return if is_over { Finding::Vacuous } else { Finding::Open };
     }
     state.decisions.all_have_one(ViolationReason::Undecided)
@@ -249,6 +244,9 @@ fn all_or_none(state: &RunState, is_over: bool) -> Finding {
 
 /// Only the commands of the client must be committed. Nobody repeats the other requests.
 fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<RunState>> {
+    let agreement = Property::always("log_agreement", "log-agreement", |state: &RunState, _| {
+        state.log.conflict.clone().map_or(Finding::Held, Finding::from)
+    });
     let validity = Property::always("validity", "requested", |state: &RunState, _| {
         state.log.unrequested.clone().map_or(Finding::Held, Finding::from)
     });
@@ -262,7 +260,7 @@ fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<RunState>> {
     };
     let termination = Property::eventually("termination", "log-termination", all_commit);
     let has_client = scenario.config::<ProgramConfig>().has_client;
-    std::iter::once(validity).chain(has_client.then_some(termination))
+    [agreement, validity].into_iter().chain(has_client.then_some(termination))
 }
 
 fn linearizability() -> Property<RunState> {

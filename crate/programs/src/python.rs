@@ -495,12 +495,13 @@ impl PythonProperties {
         }
         let arguments = [state, operation].map(|it| Argument::Data(it.clone())).into();
         let result = try_out(&self.machine, APPLY, arguments, &mut ());
-        self.read_result(APPLY, result, |pair| match &pair {
+        let (state, result) = self.read_result(APPLY, result, |pair| match &pair {
             Data::Tuple(items) if let [state, result] = &items[..] => {
                 Ok((state.clone(), result.clone()))
             }
             other => Err(Problem::ApplyResult { found: short(other) }),
-        })
+        })?;
+        Some((state, self.machine.as_mut().ok()?.without_classes(&result)))
     }
 
     /// Passes the `result` of the function `name` to `read`. An error of either becomes that of the

@@ -48,7 +48,7 @@ pub(crate) struct Shared {
     pub(crate) recorder: Recorder,
     /// The node that has run the last handler, until a search has read it.
     pub(crate) last: Option<NodeId>,
-    /// The log of each node; empty if logs are not judged.
+    /// The log of each node; empty if logs are not kept.
     pub(crate) logs: Vec<NodeLog>,
     pub(crate) commands: Commands,
     pub(crate) history: History,
@@ -67,7 +67,7 @@ impl Shared {
         let budget = Budget::new(config.steps_max);
         let mut shared = Self::new(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget);
         shared.recorder.wants_lines = scenario.fault_source.is_some();
-        if config.has_log {
+        if config.keeps_logs() {
             shared.logs = vec![NodeLog::default(); scenario.n as usize];
         }
         // A low limit for the program must not make its properties fail.
@@ -203,6 +203,10 @@ impl ProtocolRun for ProgramRun {
 
     fn terminated(&self) -> Option<Tick> {
         self.judge.borrow().terminated
+    }
+
+    fn is_undecided(&self) -> bool {
+        self.judge.borrow().is_undecided()
     }
 
     fn uses_chance(&self) -> bool {

@@ -613,7 +613,7 @@ impl Steps {
                 break;
             }
             let is_seen = |act: &Act| matches!(act, Act::Send(..) | Act::Decide(_));
-            let old = std::mem::replace(&mut fields, self.published(id)?);
+            let old = std::mem::replace(&mut fields, self.published(id));
             if old != fields || acts[before..].iter().any(is_seen) {
                 acts.push(Act::Return(fields));
             }
@@ -775,24 +775,20 @@ impl Steps {
     }
 
     /// The number of what properties read of a node now.
-    fn published(&mut self, id: NodeId) -> Result<u32, Refusal> {
-        let Shared { logs, python, .. } = &mut *self.shared.borrow_mut();
-        if logs.iter().any(|log| !log.committed().is_empty()) {
-            return Err(Refusal::Uses("me.committed"));
-        }
-        let Some(python) = python else { return Ok(0) };
+    fn published(&mut self, id: NodeId) -> u32 {
+        let Some(python) = &mut self.shared.borrow_mut().python else { return 0 };
         // The copies may be those of another state, if the program has no handler for this step.
         if let Some(machine) = &self.nodes[id as usize].machine {
             python.update(id as usize, machine);
         }
-        let Some(fields) = python.copies.complete(id as usize) else { return Ok(0) };
+        let Some(fields) = python.copies.complete(id as usize) else { return 0 };
         self.key.clear();
         encode_copies(fields, &mut self.key);
         let (number, is_new) = self.field_keys.insert(&self.key);
         if is_new {
             self.fields.push(Some(fields.clone()));
         }
-        Ok(number)
+        number
     }
 
     /// Applies the properties of the run to nodes with these inputs and views. `is_disturbed` says

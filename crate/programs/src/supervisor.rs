@@ -3,6 +3,7 @@
 //!
 //! Only a setting ends a run, never a violation. Neither reads the fault model.
 
+use crate::linearizability::Linearizability;
 use crate::log::LogClient;
 use crate::params::{ProgramConfig, Stop};
 use crate::properties::{RunState, properties};
@@ -107,6 +108,11 @@ impl Judge {
             || self.monitor.verdicts(PropertyKind::Always).any(|it| it == Verdict::Violated)
     }
 
+    /// Whether the search for a linearization has run out of steps.
+    pub(crate) fn is_undecided(&self) -> bool {
+        self.state.linearizability == Linearizability::Unknown
+    }
+
     pub(crate) fn judgement(&self) -> Judgement {
         let mut judgement = self.monitor.judgement.clone();
         if let Some(error) = self.state.shared.borrow().error() {
@@ -132,7 +138,8 @@ impl Judge {
         }
         let RunState { log, shared, decisions, crashed, .. } = &mut self.state;
         // It is unknown whether a node committed before it crashed in this handler.
-        if let Some(id) = node.filter(|_| self.config.has_log).map(|node| node as usize)
+        if let Some(id) =
+            node.filter(|_| self.config.problem == ProblemKind::Log).map(|node| node as usize)
             && decisions.roles[id] != FaultStatus::Byzantine
             && !crashed[id]
         {
@@ -240,6 +247,10 @@ impl Judge {
     /// The limit of rounds or the default limit of time, if it has ended the run. [`Limit::of`] reports
     /// the other limits.
     pub(crate) fn limit(&self, engine: &Engine) -> Option<Limit> {
+        // After an error the engine counts on, but no node does anything.
+        if self.state.shared.borrow().has_failed() {
+            return None;
+        }
         let rounds = self.config.rounds;
         let ended = engine.observation().map_or(engine.rounds_ended(), |seen| seen.rounds);
         if ended >= rounds && !self.monitor.judgement.terminated {

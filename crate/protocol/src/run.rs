@@ -180,6 +180,11 @@ pub trait ProtocolRun: TracedRun {
     fn has_failed(&self) -> bool {
         false
     }
+    /// Whether a safety property has reached a limit of its own, so that its verdict stays open.
+    fn is_undecided(&self) -> bool {
+        false
+    }
+
     /// When the correct nodes of the finished run were done, if they were.
     fn terminated(&self) -> Option<Tick> {
         Some(self.engine().now())

@@ -176,6 +176,8 @@ pub enum Allowed {
     Synchronous,
     /// The scenario without a key that sets faults, because the checker chooses them.
     Unchosen,
+    /// A schedule with only such faults as the fault model allows.
+    WithinModel,
     /// The scenario without the key.
     Nothing,
     /// Functions that are properties, or that are called.

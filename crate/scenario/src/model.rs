@@ -112,17 +112,37 @@ impl Model {
         })
     }
 
+    /// The nodes that must be Byzantine for this schedule, ascending.
+    pub fn liars_of(&self, schedule: &[ScheduleEntry]) -> Vec<NodeId> {
+        let liar = |entry: &ScheduleEntry| match entry {
+            _ if self.allows(&[], std::slice::from_ref(entry)) => None,
+            ScheduleEntry::On(id, _) => Some(id.from),
+            ScheduleEntry::At(_, Action::Inject(key, ..)) => Some(key.sender()),
+            ScheduleEntry::At(..) => entry.makes_faulty(),
+        };
+        let liars: BTreeSet<NodeId> = schedule.iter().filter_map(liar).collect();
+        liars.into_iter().collect()
+    }
+
     /// Whether a checker may choose these Byzantine nodes and this schedule. A schedule is finite,
     /// so the network stabilises after it.
     pub fn allows(&self, byzantine: &[NodeId], schedule: &[ScheduleEntry]) -> bool {
         let lies = |node: NodeId| byzantine.contains(&node);
         let may_crash = |node| self.faults != FaultKind::Byzantine || lies(node);
+        let heals = |entry: &ScheduleEntry| match entry {
+            ScheduleEntry::At(_, Action::Heal) => Some(true),
+            ScheduleEntry::At(_, Action::Cut(..) | Action::Isolate(_)) => Some(false),
+            _ => None,
+        };
+        let is_healed = schedule.iter().rev().find_map(heals).unwrap_or(true);
         let is_allowed = |entry: &ScheduleEntry| match entry {
             ScheduleEntry::At(_, Action::Crash(node)) => may_crash(*node),
             ScheduleEntry::At(_, Action::Restart(_)) => self.faults == FaultKind::Restart,
             ScheduleEntry::At(_, Action::Inject(key, ..)) => lies(key.sender()),
             ScheduleEntry::At(_, Action::Timeout(..)) => self.asynchronous,
-            ScheduleEntry::At(..) => false,
+            ScheduleEntry::At(_, Action::Cut(..) | Action::Isolate(_)) => self.lossy && is_healed,
+            ScheduleEntry::At(_, Action::Heal | Action::Request(..)) => true,
+            ScheduleEntry::At(_, Action::Corrupt(_) | Action::Restore(_)) => false,
             ScheduleEntry::On(id, fault) => match fault {
                 MessageFault::Crash(_) => may_crash(id.from),
                 MessageFault::Alter(..) => lies(id.from),

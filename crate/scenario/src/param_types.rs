@@ -6,6 +6,7 @@ use crate::text::{escape, escape_item, escape_schedule, unescape, with_safe_end}
 use crate::units::{millionths, millionths_text, time, time_text};
 use crate::value_table::{SHUFFLED, parse_list};
 use crate::{Alphabet, labels};
+use bivouac_interpreter::{Location, Problem};
 use bivouac_sim::{MILLION, NodeId, Tick, VALUES_MAX, Value};
 use serde::Serialize;
 use std::ops::RangeInclusive;
@@ -173,6 +174,9 @@ impl ParamType {
             pieces.ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
         self.typed(&pieces).ok_or_else(|| {
             let got = pieces.join(",");
+            if let (Self::Program { .. }, Some(error)) = (self, control_character(&got)) {
+                return InputError::of_program(key, &got, error);
+            }
             InputError::value(key, &got, self.allowed(&got))
         })
     }
@@ -324,8 +328,19 @@ fn value(text: &str) -> Option<Value> {
 /// A program without a byte order mark, and with its line ends as Unix writes them.
 fn program(text: &str, max: usize) -> Option<ParamValue> {
     let text = bivouac_interpreter::source_text(text);
-    let hidden = text.chars().any(|c| c.is_control() && !['\n', '\t'].contains(&c));
-    (text.chars().count() <= max && !hidden).then_some(ParamValue::Text(text))
+    let is_valid = text.chars().count() <= max && control_character(&text).is_none();
+    is_valid.then_some(ParamValue::Text(text))
+}
+
+/// The error at the first control character of a program, such as a form feed.
+fn control_character(program: &str) -> Option<bivouac_interpreter::Error> {
+    let text = bivouac_interpreter::source_text(program);
+    (1..).zip(text.lines()).find_map(|(line, text)| {
+        let (column, found) =
+            (1..).zip(text.chars()).find(|&(_, c)| c.is_control() && c != '\t')?;
+        let problem = Problem::Unexpected { found: format!("U+{:04X}", u32::from(found)) };
+        Some(bivouac_interpreter::Error::new(Location { line, column }, problem))
+    })
 }
 
 /// Valid labels, without the empty ones at the end.

@@ -212,7 +212,7 @@ core-allowed =
     .empty = ValueError: „{ $function }“ hat nichts gefunden, was es zurückgeben könnte
     .too_large = Diese Zahl oder dieser Text ist zu groß
     .too_many_steps = Dieser Aufruf erreicht die Grenze von { $most } Schritten für einen Aufruf.
-        Vielleicht endet eine Schleife nie, oder der Aufruf tut zu viel auf einmal
+        Nimm weniger Knoten, oder lass den Aufruf weniger tun
     .too_much_memory = Dieser Knoten merkt sich mehr als { $megabytes } MB
     .too_many_attributes = Ein Objekt darf höchstens { $most } Attribute haben. Nimm ein Dictionary
     .identity = „is“ vergleicht keine Zahlen und Texte. Schreibe ==
@@ -280,6 +280,7 @@ core-allowed =
     .decided = Dieser Knoten hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
     .range = „{ $name }“ braucht eine Zahl von { $least } bis { $most }
+    .within_model = nur Fehler, die das Modell erlaubt. Ein Schnitt braucht channels=lossy und muss heilen
 
 core-traceback =
     .calls = Traceback (letzter Aufruf zuletzt): { $calls }.
@@ -547,7 +548,10 @@ core-sweep =
     .shard_of_cells = Ein Teil (--shard) hat eine Zeile für jeden Lauf. --each cell passt nicht dazu.
 
 core-check =
-    .not_found = Keine Verletzung gefunden. Läufe: { $runs }. Das ist kein Beweis.
+    .not_found = { $judged ->
+            [0] Kein Lauf wurde beurteilt.
+           *[other] Keine Verletzung gefunden. Läufe: { $runs }. Das ist kein Beweis.
+        }
     .violated = Verletzt: { $property }. Läufe: { $runs }.
     .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler. Läufe: { $runs }.
     .model = Modell: Bis zu { $t } von { $n } Knoten dürfen { $faults ->
@@ -574,19 +578,32 @@ core-check =
     .rounds = Ein Lauf hat höchstens { $rounds } Runden.
     .chance = Der Algorithmus nutzt Zufall. Die Frist ist daher nur eine Schranke: Er könnte später
         terminieren.
+    .system = { $n } { $n ->
+            [1] Knoten
+           *[other] Knoten
+        }, { $t ->
+            [0] keiner davon fehlerhaft
+           *[other] bis zu { $t } davon fehlerhaft
+        }, die Werte { $values } und { $graph ->
+            [complete] einen vollständigen Graphen
+           *[other] { $graph }
+        }
+    .no_faulty = In keinem Lauf war ein Knoten fehlerhaft. Setze f, um Fehler zu probieren.
+    .unjudged = Nicht beurteilte Läufe: { $unjudged }. Sie erreichten eine Grenze oder lagen
+        außerhalb des Modells.
 
 core-exhaustive =
     .holds = { $is_errors_only ->
-            [true] Kein Lauf { core-exhaustive.scope } hat einen Fehler. Sonst wurde nichts
+            [true] Kein Lauf hat einen Fehler { core-exhaustive.scope }. Sonst wurde nichts
                 geprüft, weil es keine Eigenschaft gibt.
            *[false] { $is_safety_only ->
                     [true] Die Sicherheit gilt
                    *[false] Gilt
-                } in jedem Lauf { core-exhaustive.scope }.
+                } { core-exhaustive.scope }.
         }
-    .scope = { $is_bounded ->
-            [true] innerhalb der Schranken der Suche
-           *[false] des Modells
+    .scope = für { $system }{ $is_bounded ->
+            [true] , innerhalb der Schranken der Suche
+           *[false] {""}
         }
     .violated = Verletzt: { $property }.
     .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler.
@@ -630,9 +647,13 @@ core-unfinished =
     .unconfirmed = Die vollständige Suche hat eine Reihenfolge von Ereignissen gefunden, die eine
         Eigenschaft verletzt, konnte sie aber in der Simulation nicht wiederholen. Die Laufzeiten der
         Nachrichten schließen sie vielleicht aus.
+    .random_graph = Die vollständige Suche braucht einen festen Graphen. Wähle ihn mit graph_seed.
 
 core-grade =
-    .passed = Bestanden. Läufe: { $runs }.
+    .passed = Bestanden. Läufe: { $runs }.{ $unjudged ->
+            [0] {""}
+           *[other] {" "}Nicht beurteilt: { $unjudged }.
+        }
     .violated = Verletzt: { $property }.
     .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler. Er kann an ihr oder am
         Programm liegen. Die Lehrperson sollte sich diesen Testfall ansehen.
@@ -642,6 +663,8 @@ core-grade =
         Läufe: { $runs }. Das kann an den Eigenschaften oder am Programm liegen, deshalb sollte die
         Lehrperson diesen Testfall ansehen.
     .refused = Das Programm konnte nicht geprüft werden.
+    .unjudged = Die meisten Läufe erreichten eine Grenze, bevor sie beurteilt werden konnten. Das
+        Programm braucht zu lange oder sendet zu viel.
 
 core-property =
     .agreement = Übereinstimmung
@@ -664,9 +687,10 @@ core-story =
     .byzantines = Die Knoten { $value } sind byzantinisch.
     .strategy = Die byzantinische Strategie ist { $value }.
     .crash = Knoten { $node } stürzt ab.
-    .crash_before = Knoten { $node } stürzt ab, kurz bevor er an { core-story.peer } sendet.
-    .crash_within = Knoten { $node } stürzt beim Senden ab. Seine übrigen Nachrichten gehen nur
-        an: { $value }.
+    .crash_before = Knoten { $node } stürzt ab, kurz bevor er an { core-story.peer }
+        sendet.{ core-story.crash_model }
+    .crash_within = Knoten { $node } stürzt beim Senden ab. Seine übrigen Nachrichten gehen nur an:
+        { $value }.{ core-story.crash_model }
     .inject = Knoten { $node } sendet zusätzlich { $message } an { core-story.peer }.
     .alter = Knoten { $node } belügt { core-story.peer }: Er sendet { $message }.
     .duplicate = Die Nachricht { $message } von { core-story.sender } an { core-story.peer }
@@ -707,6 +731,24 @@ core-story =
     .decide = Knoten { $node } entscheidet sich für { $value }.
     .waits = Knoten { $node } wartet. Zuletzt hat er { $message } von { core-story.peer } empfangen.
     .waits_unheard = Knoten { $node } wartet. Er hat von anderen Knoten nichts empfangen.
+    .crash_model = { $ending ->
+            [model] {" "}Ein Absturz wahrt im Handler keine Reihenfolge, und Eigenschaften sehen die
+                Variablen an dessen Ende. Was später kommen muss, gehört hinter einen Timer oder eine Antwort.
+           *[none] {""}
+        }
+    .early = Ein Timer von { core-story.sender } läuft zu früh ab.
+    .partition = Verbindungen von { core-story.sender } werden getrennt.
+    .heal = Alle Verbindungen funktionieren wieder.
+    .many = { $count } { $fault ->
+            [delay] Nachrichten werden verzögert
+            [duplicate] Nachrichten werden verdoppelt
+            [drop] Nachrichten gehen verloren
+            [withhold] Nachrichten werden zurückgehalten
+            [alter] Nachrichten sind Lügen
+            [inject] zusätzliche Nachrichten sind Lügen
+            [restart] Neustarts folgen, bei diesen Knoten
+           *[early] Timer laufen zu früh ab, bei diesen Knoten
+        }: { $value }.
 
 core-violation =
     .disagreement = Knoten { $first } hat sich für { $one } entschieden, Knoten { $last } für

@@ -195,8 +195,8 @@ core-allowed =
     .not_a_number = ValueError: “{ $text }” is not a number
     .empty = ValueError: “{ $function }” found nothing that it could return
     .too_large = this number or text is too large
-    .too_many_steps = this call reaches the limit of { $most } steps for one call. Perhaps a loop
-        never ends, or the call does too much at once
+    .too_many_steps = this call reaches the limit of { $most } steps for one call. Use fewer
+        nodes, or let the call do less
     .too_much_memory = this node keeps more than { $megabytes } MB
     .too_many_attributes = an object may have at most { $most } attributes. Use a dictionary
     .identity = “is” does not compare numbers and texts. Write ==
@@ -255,6 +255,7 @@ core-allowed =
         Keep other data in another variable than me.value
     .decided = this node has already decided “{ $before }” and cannot decide “{ $now }”
     .range = “{ $name }” needs a number from { $least } to { $most }
+    .within_model = only faults that the model allows. A cut needs channels=lossy, and must heal
 
 core-traceback =
     .calls = Traceback (most recent call last): { $calls }.
@@ -506,7 +507,10 @@ core-sweep =
 
 # The result of a check, and its fault model.
 core-check =
-    .not_found = No violation was found. Runs: { $runs }. That is no proof.
+    .not_found = { $judged ->
+            [0] No run was judged.
+           *[other] No violation was found. Runs: { $runs }. That is no proof.
+        }
     .violated = Violated: { $property }. Runs: { $runs }.
     .property_error = The property “{ $property }” has an error. Runs: { $runs }.
     .model = Model: up to { $t } of { $n } nodes may { $faults ->
@@ -532,20 +536,33 @@ core-check =
         { $grace } ms after termination.
     .rounds = A run has at most { $rounds } rounds.
     .chance = The algorithm uses chance, so the deadline is only a bound: it might terminate later.
+    .system = { $n } { $n ->
+            [1] node
+           *[other] nodes
+        }, { $t ->
+            [0] none of them faulty
+           *[other] up to { $t } of them faulty
+        }, the values { $values }, and { $graph ->
+            [complete] a complete graph
+           *[other] { $graph }
+        }
+    .no_faulty = No node was faulty in any run. To try faults, set f.
+    .unjudged = Runs that were not judged: { $unjudged }. They reached a limit, or were outside
+        the model.
 
 # The result of an exhaustive search.
 core-exhaustive =
     .holds = { $is_errors_only ->
-            [true] No run { core-exhaustive.scope } has an error. Nothing else was judged, because
+            [true] No run has an error { core-exhaustive.scope }. Nothing else was judged, because
                 there is no property.
            *[false] { $is_safety_only ->
                     [true] Safety holds
                    *[false] Holds
-                } in every run { core-exhaustive.scope }.
+                } { core-exhaustive.scope }.
         }
-    .scope = { $is_bounded ->
-            [true] within the bounds of the search
-           *[false] of the model
+    .scope = for { $system }{ $is_bounded ->
+            [true] , within the bounds of the search
+           *[false] {""}
         }
     .violated = Violated: { $property }.
     .property_error = The property “{ $property }” has an error.
@@ -583,10 +600,14 @@ core-unfinished =
     .memory = The exhaustive search has used up its { $megabytes } MB.
     .unconfirmed = The exhaustive search found an order of events that violates a property, but could
         not repeat it in the simulation. The delays of messages may rule it out.
+    .random_graph = The exhaustive search needs one graph. Give graph_seed to choose it.
 
 # The result of a case of an assignment.
 core-grade =
-    .passed = Passed. Runs: { $runs }.
+    .passed = Passed. Runs: { $runs }.{ $unjudged ->
+            [0] {""}
+           *[other] {" "}Not judged: { $unjudged }.
+        }
     .violated = Violated: { $property }.
     .property_error = The property “{ $property }” has an error. The property or the program may
         have caused it, so the lecturer should look at this case.
@@ -595,6 +616,8 @@ core-grade =
         { $runs }. The properties or the program may have caused it, so the lecturer should look at
         this case.
     .refused = The program could not be checked.
+    .unjudged = Most runs reached a limit before they could be judged. The program takes too
+        long, or sends too much.
 
 # The titles of the built-in properties. One in Python has the name of its function.
 core-property =
@@ -619,9 +642,10 @@ core-story =
     .byzantines = The nodes { $value } are Byzantine.
     .strategy = The Byzantine strategy is { $value }.
     .crash = Node { $node } crashes.
-    .crash_before = Node { $node } crashes just before it sends to { core-story.peer }.
+    .crash_before = Node { $node } crashes just before it sends to
+        { core-story.peer }.{ core-story.crash_model }
     .crash_within = Node { $node } crashes while it sends. Its remaining messages go only to:
-        { $value }.
+        { $value }.{ core-story.crash_model }
     .inject = Node { $node } sends an extra { $message } to { core-story.peer }.
     .alter = Node { $node } lies to { core-story.peer }: it sends { $message }.
     .duplicate = The message { $message } from { core-story.sender } to { core-story.peer }
@@ -662,6 +686,24 @@ core-story =
     .decide = Node { $node } decides { $value }.
     .waits = Node { $node } waits. It has last received { $message } from { core-story.peer }.
     .waits_unheard = Node { $node } waits. It has received nothing from other nodes.
+    .crash_model = { $ending ->
+            [model] {" "}A crash keeps no order within a handler, and properties see the variables at
+                its end. What must come later belongs after a timer or an answer.
+           *[none] {""}
+        }
+    .early = A timer of { core-story.sender } fires early.
+    .partition = Links of { core-story.sender } are cut.
+    .heal = All links work again.
+    .many = { $count } { $fault ->
+            [delay] messages are delayed
+            [duplicate] messages are duplicated
+            [drop] messages are lost
+            [withhold] messages are withheld
+            [alter] messages are lies
+            [inject] extra messages are lies
+            [restart] restarts follow, at these nodes
+           *[early] timers fire early, at these nodes
+        }: { $value }.
 
 # How a property is violated. For one that must hold eventually, one of core-end follows.
 core-violation =

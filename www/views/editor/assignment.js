@@ -76,9 +76,9 @@ export function assignmentTask(assignment, store, { restartAssignment }) {
  * @param {Grade} grade
  * @param {AssignmentCase} graded
  */
-function resultText({ result, runs, report, errors }, { budget }) {
+function resultText({ result, runs, unjudged, report, errors }, { budget }) {
   const property = report?.violation && titleOfProperty(report.violation.property);
-  const sentence = t(`core-grade.${result}`, { runs, budget, property });
+  const sentence = t(`core-grade.${result}`, { runs, unjudged, budget, property });
   return [sentence, ...errors.map(errorText)].join(' ');
 }
 

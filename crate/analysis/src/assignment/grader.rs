@@ -23,6 +23,8 @@ pub enum GradeResult {
     TooSlow,
     /// The properties have used up their own budget, which is as large. Either side may have caused it.
     PropertiesTooSlow,
+    /// More than half of the runs have reached a limit, and were not judged.
+    Unjudged,
     /// The program cannot be read, or uses what the model forbids.
     Refused,
 }
@@ -37,6 +39,8 @@ pub struct Grade {
     pub points: u32,
     /// How many runs were tried.
     pub runs: u32,
+    /// How many of them were not judged.
+    pub unjudged: u32,
     /// How many steps the program took in them.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub steps: u64,
@@ -57,10 +61,26 @@ pub struct Grader {
     property_steps: u64,
 }
 
+/// If a case begins with this many runs that are not judged, the others are not tried.
+const FIRST_UNJUDGED_MAX: u32 = 20;
+
+fn is_mostly_unjudged(job: &Job, case: &AssignmentCase) -> bool {
+    let judged_none = job.unjudged() == job.runs();
+    2 * job.unjudged() > case.runs || (judged_none && job.runs() >= FIRST_UNJUDGED_MAX)
+}
+
 impl Grade {
     /// No points, because of these errors.
     pub fn refused(errors: Vec<InputError>) -> Self {
-        Self { result: GradeResult::Refused, points: 0, runs: 0, steps: 0, report: None, errors }
+        Self {
+            result: GradeResult::Refused,
+            points: 0,
+            runs: 0,
+            unjudged: 0,
+            steps: 0,
+            report: None,
+            errors,
+        }
     }
 }
 
@@ -76,6 +96,7 @@ impl Grader {
             Err(vec![InputError::value("py", "", allowed)])
         } else {
             Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
+                .and_then(|checker| checker.with_schedule(&case.schedule))
         };
         let series = (0..case.runs).map(|run| Series::new(run..run + 1));
         let job = checker.map(|checker| Job::new(checker, series.collect(), None));
@@ -108,7 +129,7 @@ impl Grader {
         } else {
             self.steps = steps;
             self.property_steps = property_steps;
-            steps.max(property_steps) > budget
+            steps.max(property_steps) > budget || is_mostly_unjudged(job, &self.case)
         };
         if is_used_up {
             job.stop();
@@ -118,11 +139,16 @@ impl Grader {
 
     /// The grade, once [`Self::advance`] says that it is known.
     pub fn grade(&mut self) -> Grade {
-        let tried = Grade { runs: self.runs(), steps: self.steps, ..Grade::refused(Vec::new()) };
+        let unjudged = self.job.as_ref().map_or(0, Job::unjudged);
+        let tried =
+            Grade { runs: self.runs(), unjudged, steps: self.steps, ..Grade::refused(Vec::new()) };
         let budget = self.budget();
         let found = match &mut self.job {
             Err(errors) => Err(errors.clone()),
             Ok(job) if matches!(job.progress(), CheckProgress::Shrinking) => job.finish(),
+            Ok(job) if is_mostly_unjudged(job, &self.case) => {
+                return Grade { result: GradeResult::Unjudged, ..tried };
+            }
             Ok(_) if tried.runs == self.case.runs => {
                 return Grade { result: GradeResult::Passed, points: self.case.points, ..tried };
             }

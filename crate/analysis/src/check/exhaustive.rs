@@ -117,6 +117,8 @@ impl Options {
 pub enum Reason {
     /// The algorithm is no program.
     BuiltIn,
+    /// The graph is random, and has no `graph_seed`.
+    RandomGraph,
     /// The program or the scenario has something that the search does not model.
     Uses {
         /// As it is written there.
@@ -278,6 +280,7 @@ impl Exhaustive {
             (model.faults == FaultKind::Restart, "faults=restart"),
             (base.settings.word("signatures") == Some("on"), "signatures=on"),
             (self.checker.problem() == Some(ProblemKind::Log), "problem=log"),
+            (base.settings.word("requests") == Some("on"), "requests=on"),
             (base.clients() > 0, "clients"),
             (base.network.fifo, "channels=fifo"),
             (base.network.regions.is_some(), "regions"),
@@ -287,6 +290,8 @@ impl Exhaustive {
             return Err(Reason::BuiltIn);
         } else if let Some(&(_, name)) = refused.iter().find(|(applies, _)| *applies) {
             return Err(Reason::Uses { name });
+        } else if self.checker.varies_graph() {
+            return Err(Reason::RandomGraph);
         } else if base.n as usize > NODES_MAX {
             return Err(Reason::TooLarge);
         }

@@ -63,6 +63,7 @@ pub struct Job {
     stage: Stage,
     /// The runs of the series that are done, up to the finding.
     runs: u32,
+    unjudged: u32,
     is_stopped: bool,
 }
 
@@ -71,7 +72,16 @@ impl Job {
     /// exhaustive search.
     pub fn new(checker: Checker, series: Vec<Series>, options: Option<Options>) -> Self {
         let stage = Stage::Random(0);
-        Self { checker, series, options, exhaustive: None, stage, runs: 0, is_stopped: false }
+        Self {
+            checker,
+            series,
+            options,
+            exhaustive: None,
+            stage,
+            runs: 0,
+            unjudged: 0,
+            is_stopped: false,
+        }
     }
 
     /// The checker of its random runs.
@@ -82,6 +92,11 @@ impl Job {
     /// How many random runs the series had that are done, up to the one that fails.
     pub fn runs(&self) -> u32 {
         self.runs
+    }
+
+    /// How many of those were not judged, in the series without a finding.
+    pub fn unjudged(&self) -> u32 {
+        self.unjudged
     }
 
     /// What it is doing.
@@ -133,6 +148,7 @@ impl Job {
         }
         let Some(finding) = &series.finding else {
             self.runs += series.tried;
+            self.unjudged += series.unjudged;
             self.stage = Stage::Random(index + 1);
             return;
         };
@@ -167,7 +183,7 @@ impl Job {
             Stage::Shrinking { checker, shrinker, .. } => {
                 checker.report(self.runs, Some(shrinker.case()))?
             }
-            _ => self.checker.report(self.runs, None)?,
+            _ => CheckReport { unjudged: self.unjudged, ..self.checker.report(self.runs, None)? },
         };
         if let Some(search) = &self.exhaustive {
             search.complete(&mut report);

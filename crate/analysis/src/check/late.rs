@@ -8,16 +8,17 @@ use super::{Case, Checker, swarm};
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which};
 use bivouac_sim::{NodeId, Tick};
+use std::ops::Range;
 
 /// The number of the first of these runs. A simpler mistake is found before, with a shorter story.
-const FIRST_RUN: u32 = 40;
+pub(super) const FIRST_RUN: u32 = 40;
 /// When the network stabilises, in usual times of a run. That is the default deadline. Much later, a
 /// node that catches up would use up its steps.
 const STABILISATION: Tick = DEADLINE_USUAL;
 /// How long after that nodes crash, in usual times of a run. The others have settled by then.
 const SETTLING: Tick = 5;
 /// Larger systems have no such runs, which would need an entry for each link and a run for each node.
-const NODES_MAX: u32 = 10;
+pub(super) const NODES_MAX: u32 = 10;
 
 /// The run with this number, if it is one of them. Each begins with a blackout, and in each but the first
 /// another group of nodes then crashes. All have the same seed and inputs. So a node with a special role
@@ -48,19 +49,28 @@ pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
 
 /// No message between nodes arrives before the tick `stable`, if the model allows that.
 fn blackout(checker: &Checker, stable: Tick) -> Vec<ScheduleEntry> {
+    let n = checker.base.n;
+    let links = (0..n).flat_map(|from| (0..n).map(move |to| (from, to)));
+    outage(checker, links.filter(|(from, to)| from != to), 0..stable).unwrap_or_default()
+}
+
+/// No message that is sent on these links during `period` arrives before its end. Reliable channels
+/// only delay. `None` if the model allows neither losses nor delays.
+pub(super) fn outage(
+    checker: &Checker,
+    links: impl IntoIterator<Item = (NodeId, NodeId)>,
+    period: Range<Tick>,
+) -> Option<Vec<ScheduleEntry>> {
     let fault = if checker.model().lossy {
         MessageFault::Drop
     } else if checker.model().asynchronous {
-        MessageFault::Delay(stable)
+        MessageFault::Delay(period.end - period.start)
     } else {
-        return Vec::new();
+        return None;
     };
-    let n = checker.base.n;
-    let links = (0..n).flat_map(|from| (0..n).map(move |to| (from, to)));
-    let entry = |(from, to)| {
-        ScheduleEntry::On(Selector { from, to, which: Which::Period(0, stable) }, fault.clone())
-    };
-    links.filter(|(from, to)| from != to).map(entry).collect()
+    let which = Which::Period(period.start, period.end);
+    let entry = |(from, to)| ScheduleEntry::On(Selector { from, to, which }, fault.clone());
+    Some(links.into_iter().map(entry).collect())
 }
 
 /// The nodes that may crash late. The built-in problems are solved by then, so only a property of the

@@ -16,6 +16,7 @@ use bivouac_sim::engine::{Outgoing, Twin};
 use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Tick, Value};
+use std::sync::Arc;
 
 /// How many messages of a run are remembered.
 const SEEN_MAX: usize = 32;
@@ -56,6 +57,13 @@ const TWINS_PERCENT: u64 = 60;
 const VOCABULARY_PERCENT: u64 = 10;
 /// The strength `replay` of those liars. It is high, because the run soon replaces what they know.
 const VOCABULARY_REPLAY: u64 = 80;
+/// How often liars say other [words], and the probability that they then replace a word.
+const WORDS_PERCENT: u64 = 10;
+const WORD_PERCENT: u64 = 50;
+
+/// A longer string of a program is a docstring or a text for people.
+const WORD_BYTES_MAX: usize = 40;
+
 /// That a message is remembered while the memory is less than half full, and after that. So the memory
 /// spans several phases.
 const REMEMBER_EARLY_PERCENT: u64 = 70;
@@ -145,6 +153,8 @@ pub(super) struct Liars {
     echoes: bool,
     /// The values of the scenario.
     values: Vec<Data>,
+    /// The [words] that they may say; mostly none.
+    words: Arc<[Data]>,
     /// Whether a message may have none of them.
     proposals: bool,
     /// How late a message is at most.
@@ -167,8 +177,8 @@ impl Liars {
             Twin { node, role, input: Value(input as u8) }
         };
         let twins = case.byzantine.iter().filter(|_| has_twins).map(twin).collect();
-        let table = base.domain.as_deref().cloned();
-        let table = table.unwrap_or_else(|| ValueTable::letters(base.values));
+        let says_words =
+            !case.byzantine.is_empty() && Random::new(seed, &[2]).chance(WORDS_PERCENT);
         let mut strengths = Strengths::new(&mut random);
         // A strategy lies by itself, and so does a claim.
         if case.strategy != "honest" || is_coherent {
@@ -181,7 +191,7 @@ impl Liars {
             known.extend(checker.vocabulary.messages().into_iter().cycle().take(SEEN_MAX));
             strengths.replay = VOCABULARY_REPLAY;
         }
-        let values: Vec<Data> = (0..base.values).map(|index| table.data(Value(index))).collect();
+        let values = values(checker);
         let proof = coherence.one_of(&[Proof::Current, Proof::Stale, Proof::Own]);
         let splits = has_twins && random.coin();
         let split = if random.coin() { Split::Round } else { Split::Period };
@@ -196,6 +206,7 @@ impl Liars {
             proof: if is_coherent { proof } else { Proof::Current },
             echoes: is_coherent && coherence.chance(ECHO_PERCENT),
             values,
+            words: if says_words { checker.words.clone() } else { Arc::default() },
             proposals: base.protocol.algorithm().proposals,
             // By a round trip, or by a whole run.
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
@@ -214,6 +225,10 @@ impl Liars {
             let mentions = |value| self.seen.iter().filter(|seen| has_value(seen, value)).count();
             self.claimed = self.values.iter().min_by_key(|&value| mentions(value)).cloned();
         }
+    }
+
+    pub(super) fn changes_words(&self) -> bool {
+        !self.words.is_empty()
     }
 
     /// The lies in place of a message of any node.
@@ -235,7 +250,10 @@ impl Liars {
                 entries = self.inject(message, other, 0);
             }
             // A round would wait for a message that is only delayed.
-            if let delay @ 1.. = self.lateness() {
+            let delay = self.lateness();
+            // Only an injected message can have further signatures.
+            if delay > 0 || (!truth.signers.is_empty() && self.random.chance(self.strengths.repeat))
+            {
                 entries.extend(self.inject(message, truth, delay));
                 entries.push(on(MessageFault::Drop));
                 return entries;
@@ -305,7 +323,8 @@ impl Liars {
         let mut content = self.distort(content);
         // A liar can sign as often as it likes.
         if !content.signers.is_empty() && self.random.chance(self.strengths.repeat) {
-            content.signers.extend(vec![beside.id.from; 1 + self.random.index(self.nodes.len())]);
+            let most = if self.random.coin() { self.nodes.len() } else { 2 * self.n as usize };
+            content.signers.extend(vec![beside.id.from; 1 + self.random.index(most)]);
         }
         let mut key = beside.view.key;
         if let MessageKey::Step(step) = &mut key
@@ -430,6 +449,13 @@ impl Liars {
         }
         self.change_fields(&mut content);
         self.change_members(&mut content.fields);
+        if can_sign && self.changes_words() {
+            for word in words_in(&mut content, &self.values) {
+                if self.random.chance(WORD_PERCENT) {
+                    *word = self.random.one_of(&self.words);
+                }
+            }
+        }
         content
     }
 
@@ -594,6 +620,30 @@ impl Liars {
         let mut ids = fields.iter().filter(|(name, _)| name == "sender" || name == "signers");
         !ids.any(|(_, data)| data.any(&is_honest))
     }
+}
+
+/// The values of the scenario.
+fn values(checker: &Checker) -> Vec<Data> {
+    let base = &checker.base;
+    let table = base.domain.as_deref().cloned();
+    let table = table.unwrap_or_else(|| ValueTable::letters(base.values));
+    (0..base.values).map(|index| table.data(Value(index))).collect()
+}
+
+/// The strings that a program mentions, if its messages have a place for them.
+pub(super) fn words(checker: &Checker) -> Vec<Data> {
+    let values = values(checker);
+    let mut messages = checker.vocabulary.messages();
+    let has_place = messages.iter_mut().any(|content| !words_in(content, &values).is_empty());
+    let strings = checker.program().filter(|_| has_place).into_iter().flat_map(|it| it.strings());
+    strings.filter(|text| text.len() <= WORD_BYTES_MAX).map(Data::from).collect()
+}
+
+/// The value and the fields of a message that are strings, but neither a kind nor one of `values`.
+fn words_in<'a>(content: &'a mut MessageContent, values: &[Data]) -> Vec<&'a mut Data> {
+    let fields = content.fields.iter_mut().filter(|(name, _)| !names_kind(name));
+    let all = fields.map(|(_, data)| data).chain([&mut content.value]);
+    all.filter(|data| matches!(data, Data::Text(_)) && !values.contains(data)).collect()
 }
 
 /// Whether `value` is anywhere within `content`.

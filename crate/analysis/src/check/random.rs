@@ -13,6 +13,7 @@ pub(super) enum Stream {
     Parent,
     Fork,
     Length,
+    Cut,
 }
 
 /// A stream of choices. Probabilities are in per cent.

@@ -10,7 +10,9 @@ use bivouac_protocol::monitor::Name;
 use bivouac_protocol::report::as_optional_milliseconds;
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::{Violation, ViolationReason};
+use bivouac_scenario::params::Role;
 use bivouac_scenario::{Allowed, InputError, SHUFFLED};
+use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -45,6 +47,10 @@ pub struct ModelReport {
     pub trusted: Vec<NodeId>,
     /// The inputs of all runs, if the checker does not choose them.
     pub inputs: Option<String>,
+    /// The names of the values.
+    pub values: Vec<String>,
+    /// The settings of the graph, such as `graph=ring`; `complete` for the complete graph.
+    pub graph: String,
     pub faults: Option<&'static str>,
     pub timing: Option<&'static str>,
     pub channels: Option<&'static str>,
@@ -76,6 +82,8 @@ pub struct CheckReport {
     pub property: Option<String>,
     /// How many random runs were tried, up to the one that has failed.
     pub runs: u32,
+    /// How many of them were not judged, if none has failed.
+    pub unjudged: u32,
     /// Why the check has ended early: it was `stopped`, or has used up its `work`.
     pub early_end: Option<&'static str>,
     /// The number of the run with which the search can go on, if its result is `not_found`.
@@ -109,6 +117,7 @@ impl Checker {
             result: CheckResult::NotFound,
             property: None,
             runs,
+            unjudged: 0,
             early_end: None,
             next_run: None,
             model: self.model_report(self.uses_chance(runs, found)),
@@ -154,6 +163,18 @@ impl Checker {
         cases.any(|(case, source)| self.execute(&case, source).0.uses_chance())
     }
 
+    fn graph_text(&self) -> String {
+        if self.base.graph == Graph::Complete {
+            return "complete".into();
+        }
+        let settings = &self.base.settings;
+        let keys = settings.params().filter(|it| it.role == Role::Graph).map(|it| it.key);
+        let is_stated =
+            |key: &&str| settings.has(key) || (*key == "graph" && !settings.has("edges"));
+        let pair = |key| Some(format!("{key}={}", settings.get(key)?.plain()));
+        keys.filter(is_stated).filter_map(pair).collect::<Vec<_>>().join(" ")
+    }
+
     fn model_report(&self, uses_chance: bool) -> ModelReport {
         let (base, model, is_program) = (&self.base, self.model(), self.is_program());
         let deadline = self.program().and_then(|program| program.deadline);
@@ -164,6 +185,8 @@ impl Checker {
             t: model.t,
             trusted: model.trusted.clone(),
             inputs: inputs.filter(|text| text != SHUFFLED),
+            values: base.value_names().iter().map(ToString::to_string).collect(),
+            graph: self.graph_text(),
             faults: base.settings.word("faults"),
             timing: base.settings.word("timing"),
             channels: base.settings.word("channels"),

@@ -7,9 +7,9 @@ use super::novelty::{Archive, Sightings};
 use super::period::UNIT_MAX;
 use super::random::{Random, Stream};
 use super::swarm::Swarm;
-use super::{Checker, MESSAGE_STEPS, Origin};
+use super::{Checker, MESSAGE_STEPS, Origin, Outcome};
 use bivouac_protocol::ProtocolRun;
-use bivouac_protocol::violation::Violation;
+use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::Tick;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -48,6 +48,8 @@ pub struct Series {
     runs: Range<u32>,
     /// How many it has tried.
     pub tried: u32,
+    /// How many of those were not judged.
+    pub unjudged: u32,
     /// The work of those runs, in steps of a program. It is the same on every machine.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub work: u64,
@@ -80,6 +82,7 @@ impl Series {
         Self {
             runs,
             tried: 0,
+            unjudged: 0,
             work: 0,
             done: 0.0,
             archive: Archive::default(),
@@ -158,7 +161,13 @@ impl Series {
             let is_waiting = has_goal && run.terminated().is_none();
             is_waiting || tail.is_none_or(|tail| now <= last_fault + tail)
         };
-        let (run, violation) = checker.observe(&case, Some(swarm.into_factory()), goes_on);
+        let changes_words = swarm.changes_words();
+        let Outcome { run, mut violation, is_judged } =
+            checker.observe(&case, Some(swarm.into_factory()), goes_on);
+        // A changed word may have been the kind of its message, which then lacks the fields of its
+        // new kind. The model promises programs that this does not happen.
+        let excused = violation.take_if(|it| changes_words && it.reason == ViolationReason::Error);
+        self.unjudged += u32::from(!is_judged || excused.is_some());
         self.tried += 1;
         self.work += work(&*run);
         // The forks of a fixed run would have no faulty nodes to choose.

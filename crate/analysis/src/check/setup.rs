@@ -1,17 +1,16 @@
 //! Reads what is to be checked, and measures how long the algorithm takes.
 
+use super::unjudged::{EVENTS_MAX, is_out_of_budget};
 use super::vocabulary::Vocabulary;
-use super::{Case, Checker, swarm};
-use bivouac_interpreter::Problem;
+use super::{Case, Checker, lies, swarm};
 use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
 use bivouac_protocol::run::refusal;
-use bivouac_protocol::violation::Violation;
 use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, first_line, with_first_line};
 use bivouac_scenario::params::{Role, TICKS_MAX};
 use bivouac_scenario::{
-    Allowed, InputError, ParamType, ParamValue, SHUFFLED, Settings, Source, unescape,
+    Allowed, InputError, ParamType, ParamValue, SHUFFLED, Settings, Source, escape, unescape,
 };
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
@@ -100,8 +99,8 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
         return refuse(settings, "timing", Allowed::Synchronous);
     }
     settings.forget("until");
-    // The setting of a run says what its reader watches. That of a first line or of an assignment
-    // is part of the model.
+    // `requests=off` in a scenario only keeps the client out of the picture, so the checker drops it.
+    // In a first line or an assignment, it is part of the model.
     let is_stated = settings.has("properties")
         || first_line(&program.text).any(|word| word.starts_with("requests="));
     if !is_stated {
@@ -142,9 +141,7 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     });
     let defaults = usual.chain([("order", ParamValue::Word("random"))]);
     let inputs = is_election.then(|| ("inputs", ParamValue::Text(SHUFFLED.into())));
-    let is_random = given.graph.is_random();
-    let graph = is_random.then_some(ParamValue::Int(given.graph_seed));
-    for (key, value) in defaults.chain(inputs).chain(graph.map(|seed| ("graph_seed", seed))) {
+    for (key, value) in defaults.chain(inputs) {
         if settings.knows(key) && !settings.has(key) {
             settings.put(key, value);
         }
@@ -170,14 +167,6 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     Scenario::of(given.registry, settings)
 }
 
-/// Whether a run has used up its steps or its memory. Every program does that if it runs for long enough.
-fn is_out_of_budget(violation: &Violation) -> bool {
-    violation.error.as_ref().is_some_and(|error| {
-        let Allowed::ProgramError { problem, .. } = &error.allowed else { return false };
-        matches!(problem, Problem::RunSteps { .. } | Problem::RunMemory { .. })
-    })
-}
-
 impl Checker {
     /// The checker of a scenario's text. Its `seed` is that of the search.
     ///
@@ -199,6 +188,8 @@ impl Checker {
             strategies,
             scale: Scale::default(),
             vocabulary: Vocabulary::default(),
+            words: Arc::default(),
+            given: Vec::new(),
             steps: Arc::default(),
             property_steps: Arc::default(),
         };
@@ -213,12 +204,29 @@ impl Checker {
             checker.set_deadline(generous)?;
         }
         checker.scale = checker.measure(first.engine().announces_rounds());
+        checker.words = lies::words(&checker).into();
         if sets_deadline {
             let Scale { usual, slowest, .. } = checker.scale;
             let usual = usual.max(checker.time_without_deadline(generous)?);
             checker.set_deadline((DEADLINE_USUAL * usual).max(DEADLINE_SLOWEST * slowest))?;
         }
         Ok(checker)
+    }
+
+    /// Gives its first runs this schedule, in place of random faults. An empty one changes nothing.
+    ///
+    /// # Errors
+    /// The schedule cannot be read, or has a fault that the model does not allow.
+    pub(crate) fn with_schedule(mut self, schedule: &str) -> Result<Self, Errors> {
+        if schedule.is_empty() {
+            return Ok(self);
+        }
+        let text = format!("{}&schedule={}", self.base.text(), escape(schedule));
+        self.given = Scenario::parse(self.base.registry, &text)?.schedule;
+        if !self.model.allows(&self.model.liars_of(&self.given), &self.given) {
+            return Err(vec![InputError::value("schedule", schedule, Allowed::WithinModel)]);
+        }
+        Ok(self)
     }
 
     /// Rounds it up to a second.
@@ -238,7 +246,10 @@ impl Checker {
         settings.forget("deadline");
         let scenario = Scenario::of(self.base.registry, settings)?;
         let mut run = scenario.protocol.start(&scenario, Record::SumsOnly);
-        while run.engine().now() <= limit && !run.has_failed() && !run.advance(1) {}
+        let mut ends = |_| run.engine().now() > limit || run.has_failed() || run.advance(1);
+        if !(0..EVENTS_MAX).any(&mut ends) {
+            return Ok(0);
+        }
         let now = run.engine().now();
         let is_at_rest = now <= limit && run.engine().is_open();
         let waits_for_rest = scenario.config::<ProgramConfig>().stop == Stop::Quiet;
@@ -256,10 +267,15 @@ impl Checker {
             Vec::from_iter(crashed.map(|node| ScheduleEntry::At(0, Action::Crash(node))));
         let case = Case { schedule, ..swarm::without_faults(self, run) };
         let mut run = self.start(&case, self.is_program().then(|| self.vocabulary.listener())).0;
-        while !(run.advance(1)
-            || run.has_failed()
-            || (self.is_program() && run.terminated().is_some()))
-        {}
+        let events = if self.is_program() { EVENTS_MAX } else { u32::MAX };
+        for _ in 0..events {
+            if run.advance(1)
+                || run.has_failed()
+                || (self.is_program() && run.terminated().is_some())
+            {
+                break;
+            }
+        }
         run
     }
 

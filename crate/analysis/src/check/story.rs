@@ -1,7 +1,8 @@
 //! The story of a counterexample: the steps that are nearest to the violation in the chain of its
-//! [`causes`], and the faults that matter. Sentences are codes with parameters.
+//! [`causes`], and all its [`faults`]. Sentences are codes with parameters.
 
 mod causes;
+mod faults;
 mod text;
 
 use super::Case;
@@ -20,7 +21,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use text::{joined, message_in, name};
 
-/// The most steps of a story. The violation is one more.
+/// The most steps of a story, without the violation and the faults that these do not mention.
 const STEPS_MAX: usize = 14;
 /// The most steps that are folded.
 const FOLDED_MAX: usize = 100;
@@ -64,12 +65,14 @@ pub struct StoryStep {
     pub value: String,
     /// The code of the fault on the message that it receives, or empty.
     pub fault: &'static str,
+    /// How many faults it tells, if its code is `many`. Then `fault` is their code.
+    pub count: u32,
     /// What it changes, such as `term 3 → 4`.
     pub changes: Vec<String>,
     /// The lines of the program that make these changes.
     pub lines: Vec<u32>,
     /// How the sentence ends: with `changes`, with a `line` or `lines` after them, with the message
-    /// being `ignored`, or with none of these.
+    /// being `ignored`, with the `model` of crashes, or with none of these.
     pub ending: &'static str,
 }
 
@@ -96,7 +99,11 @@ pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<Story
     all.sort_by_key(|it| (it.distance, Reverse(it.place)));
     all.truncate(STEPS_MAX + FOLDED_MAX);
     let opening = opening(run, case);
-    let folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
+    let mut folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
+    let untold = faults::untold(run, &all.iter().map(|it| &it.step).collect::<Vec<_>>());
+    folded.retain(|it| untold.iter().all(|fault| fault.event != it.step.event));
+    all.extend(untold.into_iter().map(|step| Candidate::at_event(0, step)));
+    all.extend(folded.extract_if(.., |it| it.step.code.starts_with("crash")));
     let told = opening.into_iter().chain(by_time(all));
     let with_kinds = |step| with_kinds(run, step);
     [told.map(with_kinds).collect(), by_time(folded).map(with_kinds).collect()]
@@ -193,6 +200,8 @@ fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> 
         Some(StoryStep {
             peer: Some(id.to),
             value: joined(reached.iter()),
+            // A property in Python may count on the order of the lines of a handler.
+            ending: if is_in_python(&violation.property) { "model" } else { "" },
             ..of_event(run, code, event)
         })
     });
@@ -217,6 +226,10 @@ fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> 
     crashes.chain(decisions.take(2).map(decide)).chain(waiting)
 }
 
+fn is_in_python(property: &str) -> bool {
+    property.starts_with("invariant_") || property.starts_with("eventually_")
+}
+
 fn of_event(run: &Run, code: &'static str, event: usize) -> StoryStep {
     let events = run.trace().events();
     let (tick, node) = (events.time.at(event), events.node[event]);
@@ -225,16 +238,10 @@ fn of_event(run: &Run, code: &'static str, event: usize) -> StoryStep {
 
 /// A fault on a message that no step receives. In a program it matters only if that is missing.
 fn of_fault(run: &Run, code: &'static str, event: usize) -> Option<StoryStep> {
-    let (node, to, message) = message_in(run, event)?;
-    let outcome = run.trace().messages().outcome[run.trace().events().message[event] as usize];
+    let message = run.trace().events().message[event];
+    let outcome = *run.trace().messages().outcome.get(message as usize)?;
     let is_missing = outcome != Outcome::Delivered as u8 && matches!(code, "drop" | "delay");
-    let code = if code == "drop" && !run.scenario().is_honest(node) { "withhold" } else { code };
-    (is_missing || !run.scenario().has_program()).then(|| StoryStep {
-        node,
-        peer: Some(to),
-        message,
-        ..of_event(run, code, event)
-    })
+    (is_missing || !run.scenario().has_program()).then(|| faults::step_of(run, code, event))
 }
 
 fn of_handler(run: &Run, step: Step) -> StoryStep {

@@ -3,7 +3,7 @@
 
 use super::period::{Period, TimedCrash, is_unreliable};
 use super::random::{Random, Stream};
-use super::{Case, Checker, Origin, late};
+use super::{Case, Checker, Origin};
 use bivouac_protocol::Speed;
 use bivouac_protocol::scenario::SourceFactory;
 use bivouac_scenario::SHUFFLED;
@@ -106,8 +106,8 @@ impl Swarm {
     pub(super) fn draw(checker: &Checker, origin: &Origin) -> (Case, Self) {
         let base = &checker.base;
         let model = checker.model();
-        let late = late::case(checker, origin.first);
-        let mut case = late.unwrap_or_else(|| without_faults(checker, origin.first));
+        let planned = checker.planned_case(origin.first);
+        let mut case = planned.unwrap_or_else(|| without_faults(checker, origin.first));
         let mut random = Random::of_run(base.seed, origin.first, Stream::Faults);
         let mut faulty = random.shuffled(checker.untrusted());
         let most = model.t as usize;
@@ -116,7 +116,7 @@ impl Swarm {
         faulty.truncate(if is_fixed { 0 } else { count });
         faulty.sort_unstable();
         if model.faults == FaultKind::Byzantine {
-            case.byzantine.clone_from(&faulty);
+            case.byzantine.extend(&faulty);
             case.strategy = random.one_of(&checker.strategies);
         }
         let mut periods = vec![Period::new(checker, &case, 0, case.seed, random)];
@@ -133,6 +133,7 @@ impl Swarm {
             up_from: faulty.iter().map(|&node| (node, 0)).collect(),
             chain: Vec::new(),
             entries_left: match base.protocol.algorithm().speed {
+                _ if is_fixed => 0,
                 Speed::Slow => SLOW_ENTRIES_MAX,
                 _ => ENTRIES_MAX,
             },
@@ -184,6 +185,11 @@ impl Swarm {
     /// Whether a timer may fire early in any of its periods.
     pub(super) fn has_early_timers(&self) -> bool {
         self.period.has_early_timers() || self.later.iter().any(Period::has_early_timers)
+    }
+
+    /// Whether its liars may say other [words](Checker::words) in any of its periods.
+    pub(super) fn changes_words(&self) -> bool {
+        self.later.iter().chain([&self.period]).any(|period| period.liars.changes_words())
     }
 
     /// Begins the periods that are due at `now`. Then draws entries, unless there are too many.

@@ -66,6 +66,7 @@ pub(super) fn json(submissions: &[Submission], out: &mut dyn Write) -> Result<()
             "points": it.grade.points,
             "max_points": it.case.points,
             "runs": it.grade.runs,
+            "unjudged": it.grade.unjudged,
             "steps": it.grade.steps,
             "property": report.map(|report| &report.property),
             "scenario": report.map(|report| &report.scenario),

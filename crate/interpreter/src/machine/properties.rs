@@ -126,6 +126,11 @@ impl PropertyMachine {
         result
     }
 
+    /// See [`Machine::without_classes`].
+    pub fn without_classes(&mut self, data: &Data) -> Data {
+        self.machine.without_classes(data)
+    }
+
     /// A node that a property has stored for a later call must stay as it is now. So all its fields
     /// count as read.
     fn complete_stored_nodes(&mut self, host: &mut dyn Host) -> Result<()> {

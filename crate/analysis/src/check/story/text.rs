@@ -126,7 +126,7 @@ fn without(data: &Data, other: &Data) -> Data {
         (Data::Set(items), Data::Set(others)) => {
             Data::Set(own(items, &|index| others.contains(&items[index])))
         }
-        (Data::Dict(pairs), Data::Dict(others)) => {
+        (Data::Dict(pairs), Data::Dict(others)) if !pairs.is_empty() => {
             let entries: Vec<_> = pairs.iter().map(|pair| Data::Name(entry(pair, None))).collect();
             Data::Set(own(&entries, &|index| others.contains(&pairs[index])))
         }

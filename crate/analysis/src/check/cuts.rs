@@ -1,0 +1,108 @@
+//! A few runs in which one link or a group of nodes is cut off for long, while both sides get
+//! requests. They find programs that take silence for a crash or for agreement.
+
+use super::late::{self, NODES_MAX};
+use super::period::UNIT_MAX;
+use super::random::{Random, Stream};
+use super::setup::DEADLINE_SLOWEST;
+use super::{Case, Checker, swarm};
+use bivouac_programs::LOG_COMMANDS;
+use bivouac_scenario::model::FaultKind;
+use bivouac_sim::schedule::{Action, ScheduleEntry};
+use bivouac_sim::{NodeId, Tick};
+
+/// The number of the first of these runs. They follow the [`late`] ones.
+const FIRST_RUN: u32 = late::FIRST_RUN + NODES_MAX + 1;
+
+/// Each variant is tried with this many cuts. With three nodes, these are each node and each link.
+const CUTS: u32 = 6;
+
+/// If a program serves commands, a cut lasts for at least this many message delays: by default 30 s.
+/// Such a program can count the retries of clients, so its timers do not show its time-outs.
+const SERVING_DELAYS: Tick = 3_000;
+
+/// What happens beside the cut.
+#[derive(Clone, Copy)]
+struct Variant {
+    /// The cut begins while the nodes work, and not at the start.
+    is_later: bool,
+    /// Each side gets requests until the end. Otherwise clients go to whichever node answers.
+    loads_both_sides: bool,
+    /// A node that was cut off crashes just before the end, with all that only it knows.
+    crashes: bool,
+}
+
+/// A program that serves no commands gets only the first.
+const VARIANTS: [Variant; 4] = [
+    Variant { is_later: true, loads_both_sides: false, crashes: false },
+    Variant { is_later: false, loads_both_sides: true, crashes: false },
+    Variant { is_later: true, loads_both_sides: true, crashes: false },
+    Variant { is_later: true, loads_both_sides: true, crashes: true },
+];
+
+/// The run with this number, if it is one of them.
+pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
+    let index = run.checked_sub(FIRST_RUN)?;
+    let n = checker.base.n;
+    let has_log_client = checker.program()?.has_client;
+    let serves = has_log_client || checker.clients() > 0;
+    let variants = if serves { &VARIANTS[..] } else { &VARIANTS[..1] };
+    let variant = variants.get((index / CUTS) as usize).filter(|_| (2..=NODES_MAX).contains(&n))?;
+    let mut random = Random::of_run(checker.base.seed, run, Stream::Cut);
+    let [near, far] = sides(n, index, &mut random);
+    let victim = near[0];
+
+    let least = if serves { SERVING_DELAYS * checker.base.network.delay } else { 0 };
+    let length =
+        DEADLINE_SLOWEST * checker.scale.slowest.max(least / DEADLINE_SLOWEST).min(UNIT_MAX);
+    let start = if variant.is_later { random.below(checker.scale.usual.min(UNIT_MAX)) } else { 0 };
+    let end = start + length;
+    let mut links = links_between(&near, &far);
+    let mut schedule = Vec::new();
+    if variant.loads_both_sides {
+        if has_log_client {
+            schedule.extend(requests(n, [start, end - length / 4]));
+        }
+        // The first client reaches only the near side, and the others do not reach it.
+        let rest: Vec<NodeId> = (0..n).filter(|node| !near.contains(node)).collect();
+        let clients: Vec<NodeId> = (n..n + checker.clients()).collect();
+        if let [first, others @ ..] = &clients[..] {
+            links.extend(links_between(&[*first], &rest));
+            links.extend(links_between(others, &near));
+        }
+    }
+    schedule.extend(late::outage(checker, links, start..end)?);
+    let model = checker.model();
+    let may_crash = model.t > 0 && model.faults != FaultKind::Byzantine;
+    if variant.crashes && may_crash && !model.trusted.contains(&victim) {
+        schedule.push(ScheduleEntry::At(end - 1, Action::Crash(victim)));
+    }
+    schedule.sort_by_key(ScheduleEntry::order);
+    Some(Case { schedule, ..swarm::without_faults(checker, run) })
+}
+
+/// The two sides of the cut with this index: the ends of one link, or a minority and the rest.
+fn sides(n: u32, index: u32, random: &mut Random) -> [Vec<NodeId>; 2] {
+    let first = index / 2 % n;
+    let mut near: Vec<NodeId> = (first..n).chain(0..first).collect();
+    if index.is_multiple_of(2) {
+        return [vec![near[0]], vec![near[1]]];
+    }
+    let far = near.split_off(1 + random.index(n as usize / 2));
+    [near, far]
+}
+
+/// In both directions.
+fn links_between(some: &[NodeId], others: &[NodeId]) -> Vec<(NodeId, NodeId)> {
+    let both = |&one| others.iter().flat_map(move |&other| [(one, other), (other, one)]);
+    some.iter().flat_map(both).collect()
+}
+
+/// A request at each node at each of these ticks. Neighbouring nodes get different commands.
+fn requests(n: u32, ticks: [Tick; 2]) -> impl Iterator<Item = ScheduleEntry> {
+    ticks.into_iter().enumerate().flat_map(move |(shift, tick)| {
+        let commands = LOG_COMMANDS.iter().cycle().skip(shift);
+        let request = move |(node, command)| Action::Request(node, format!("'{command}'"));
+        (0..n).zip(commands).map(move |pair| ScheduleEntry::At(tick, request(pair)))
+    })
+}

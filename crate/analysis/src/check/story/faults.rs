@@ -1,0 +1,69 @@
+//! The faults of a counterexample that its nearest steps do not mention. Shrinking has left only faults
+//! that are needed, so the story tells them all.
+
+use super::text::{joined, message_in};
+use super::{FAULTS, StoryStep, of_event};
+use bivouac_protocol::run::Run;
+use bivouac_sim::trace::{EventKind, NONE};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// More faults of one kind are told in one step.
+const SINGLE_MAX: usize = 2;
+
+/// The faults that hit no single message, with their codes. The outline has the final crashes.
+const OTHER_FAULTS: [(EventKind, &str); 5] = [
+    (EventKind::RESTART, "restart"),
+    (EventKind::FIRE_EARLY, "early"),
+    (EventKind::CUT_LINK, "partition"),
+    (EventKind::PARTITION, "partition"),
+    (EventKind::HEAL, "heal"),
+];
+
+/// The steps for all faults of `run` that are not in `told`.
+pub(super) fn untold(run: &Run, told: &[&StoryStep]) -> Vec<StoryStep> {
+    let events = run.trace().events();
+    let mut by_code = BTreeMap::<_, Vec<StoryStep>>::new();
+    for (event, &kind) in events.kind.iter().enumerate() {
+        let mut kinds = FAULTS.iter().chain(&OTHER_FAULTS);
+        let Some(&(_, code)) = kinds.find(|(known, _)| known.0 == kind) else { continue };
+        let message = events.message[event];
+        let mentions = |step: &&StoryStep| {
+            let Some(own) = step.event.map(|own| own as usize) else { return false };
+            own == event
+                || (message != NONE && events.message[own] == message && step.fault == code)
+        };
+        if !told.iter().any(mentions) {
+            let step = step_of(run, code, event);
+            by_code.entry(step.code).or_default().push(step);
+        }
+    }
+    by_code.into_values().flat_map(grouped).collect()
+}
+
+/// The step that tells the fault at `event`.
+pub(super) fn step_of(run: &Run, code: &'static str, event: usize) -> StoryStep {
+    let step = of_event(run, code, event);
+    let Some((node, to, message)) = message_in(run, event) else { return step };
+    let code = if code == "drop" && !run.scenario().is_honest(node) { "withhold" } else { code };
+    StoryStep { code, node, peer: Some(to), message, ..step }
+}
+
+/// Many faults of one kind become one step, at the first of them. Changes of the network stay single.
+fn grouped(mut steps: Vec<StoryStep>) -> Vec<StoryStep> {
+    if matches!(steps[0].code, "partition" | "heal") {
+        steps.dedup_by_key(|step| step.tick);
+        return steps;
+    }
+    if steps.len() <= SINGLE_MAX {
+        return steps;
+    }
+    let places: BTreeSet<_> = steps.iter().map(|step| (step.node, step.peer)).collect();
+    let text = |(node, peer): (u32, Option<u32>)| match peer {
+        Some(peer) => format!("{node} → {peer}"),
+        None => node.to_string(),
+    };
+    let value = joined(places.into_iter().map(text));
+    let count = steps.len() as u32;
+    let first = steps.swap_remove(0);
+    vec![StoryStep { code: "many", fault: first.code, count, value, ..first }]
+}

@@ -1,0 +1,58 @@
+//! The runs that say nothing about a program, because of what the checker has chosen for them. They
+//! are counted, but are neither a counterexample nor evidence.
+
+use super::Checker;
+use bivouac_interpreter::Problem;
+use bivouac_protocol::violation::Violation;
+use bivouac_protocol::{ProtocolRun, Scenario};
+use bivouac_scenario::Allowed;
+use bivouac_sim::Tick;
+use bivouac_sim::engine::Faults;
+use bivouac_sim::network::topology;
+
+/// The checker ends a run of a program after this many events. Clients retry without taking steps,
+/// so the step budget alone does not bound a run. The story of a longer one would need too much memory.
+pub(super) const EVENTS_MAX: u32 = 150_000;
+
+/// A run that uses up its budget within this many usual run times has done so by itself, as in a
+/// storm of messages. Any program that never rests uses it up if the checker lets it run for longer.
+const OWN_LENGTH: Tick = 12;
+
+/// Whether a run has used up its steps or its memory.
+pub(super) fn is_out_of_budget(violation: &Violation) -> bool {
+    violation.error.as_ref().is_some_and(|error| {
+        let Allowed::ProgramError { problem, .. } = &error.allowed else { return false };
+        matches!(
+            problem,
+            Problem::RunSteps { .. } | Problem::RunMemory { .. } | Problem::TooMuchMemory { .. }
+        )
+    })
+}
+
+impl Checker {
+    /// Whether the result of `run` counts. `violation` is what its monitor has found.
+    pub(super) fn judges(
+        &self,
+        scenario: &Scenario,
+        run: &dyn ProtocolRun,
+        violation: Option<&Violation>,
+    ) -> bool {
+        if self.varies_graph() && !connects_correct_nodes(scenario, run.faults()) {
+            return false;
+        }
+        match violation {
+            Some(found) => !is_out_of_budget(found) || found.tick <= OWN_LENGTH * self.scale.usual,
+            None => !run.is_undecided() && run.engine().reached_message_limit().is_none(),
+        }
+    }
+}
+
+/// Whether the correct nodes reach each other without a faulty one.
+fn connects_correct_nodes(scenario: &Scenario, faults: &Faults) -> bool {
+    let mut neighbours = scenario.neighbours();
+    for (node, others) in (0..).zip(&mut neighbours) {
+        others.retain(|&other| faults.is_correct(node) && faults.is_correct(other));
+    }
+    let groups = topology::groups(&neighbours, scenario.n);
+    groups.iter().filter(|group| faults.is_correct(group[0])).count() <= 1
+}

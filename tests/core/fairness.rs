@@ -1,0 +1,176 @@
+//! The checker accuses nobody outside the stated model, and claims only what it has tried. A comment
+//! in each program of `tests/data/fairness` says why it is right or wrong.
+
+use bivouac::check::{CheckReport, Checker};
+use bivouac::scenario::escape;
+use bivouac::{REGISTRY, Run};
+use rayon::prelude::*;
+use std::fs;
+
+use crate::support::command::call;
+use crate::support::{long, search};
+
+const ASYNCHRONOUS: &str = "n=3&f=1&faults=crash&timing=async";
+
+/// The long cuts are among this many first runs.
+const RUNS_WITH_CUTS: u32 = 80;
+
+fn read(name: &str) -> String {
+    fs::read_to_string(format!("tests/data/{name}.py")).expect(name)
+}
+
+fn checker(program: &str, settings: &str) -> Checker {
+    Checker::new(&REGISTRY, &format!("alg=program&py={}&{settings}", escape(program))).unwrap()
+}
+
+fn check(name: &str, settings: &str, runs: u32) -> CheckReport {
+    search::random(&checker(&read(&format!("fairness/{name}")), settings), runs)
+}
+
+/// Asserts that the command's check of a program prints each of `parts`.
+fn assert_says(name: &str, arguments: &[&str], parts: &[&str]) {
+    let file = format!("tests/data/fairness/{name}.py");
+    let answer = call(&[&["check", &file], arguments].concat(), "");
+    for part in parts {
+        assert!(answer.out.contains(part), "{part}: {answer:#?}");
+    }
+}
+
+#[test]
+fn right_algorithms_from_textbooks_are_not_accused() {
+    let files: Vec<_> = fs::read_dir("tests/data/fairness/textbook").unwrap().flatten().collect();
+    assert_eq!(files.len(), 20);
+    let runs = if long::is_on() { 5_000 } else { RUNS_WITH_CUTS };
+    files.par_iter().for_each(|file| {
+        let report = search::random(&checker(&fs::read_to_string(file.path()).unwrap(), ""), runs);
+        assert_eq!((report.scenario, report.unjudged), (None, 0), "{file:?}");
+    });
+    for name in ["right-om", "right-lottery", "namedtuple-result"] {
+        assert_eq!(check(name, "", runs).scenario, None);
+    }
+}
+
+#[test]
+fn a_node_that_delivers_and_crashes_obliges_nobody() {
+    assert_says("eager-broadcast", &["--runs=2000", "--exhaustive"], &["Holds for 3 nodes"]);
+}
+
+#[test]
+fn a_result_of_the_specification_may_be_a_member_of_an_enumeration() {
+    let program = "from enum import IntEnum
+class Code(IntEnum):
+    OK = 1
+def request(me, command):
+    me.reply(command, Code.OK)
+def operation(client, number):
+    return 'ping'
+def apply(state, operation):
+    return state, Code.OK
+";
+    let settings = "n=1&f=0&faults=crash&timing=sync&problem=custom&clients=1";
+    assert_eq!(search::random(&checker(program, settings), 3).scenario, None);
+}
+
+#[test]
+fn a_run_that_the_checker_has_stretched_to_a_limit_is_not_judged() {
+    let report = check("growing-chain", "", RUNS_WITH_CUTS);
+    assert_eq!(report.scenario, None);
+    assert!(report.unjudged > 0);
+    assert_says("open-verdict", &["clients=8", "--runs=1"], &["No run was judged."]);
+}
+
+#[test]
+fn a_story_says_what_a_crash_within_a_handler_means() {
+    for name in ["ordered-sends", "flag-mid-handler"] {
+        assert_says(name, &[], &["A crash keeps no order within a handler"]);
+    }
+}
+
+#[test]
+fn the_name_of_a_variable_adds_no_property_and_no_refusal() {
+    let program = "def start(me):
+    me.log, me.committed, me.silent_nodes = [me.id], 1, Nodes().silent
+    me.decide(me.input)
+class Nodes:
+    silent = 0
+";
+    let settings = format!("{ASYNCHRONOUS}&problem=consensus&inputs=a,a,a");
+    assert_eq!(search::random(&checker(program, &settings), 10).scenario, None);
+    let report = Run::begin(&REGISTRY, "alg=floodset&n=4&requests=on").unwrap().finish().report();
+    assert_eq!(report.verdict.get("log_agreement"), None);
+}
+
+#[test]
+fn a_result_names_its_system() {
+    let arguments = ["--runs=10", "--exhaustive"];
+    assert_says("no-f", &arguments, &["4 nodes, none of them faulty", "No node was faulty"]);
+    assert_says("om1-third-value", &arguments, &["the values a, b, and a complete graph"]);
+    assert_says("om1-third-value", &["values=3"], &["Violated: agreement"]);
+}
+
+#[test]
+fn a_random_graph_varies_unless_its_seed_is_given() {
+    let graph = "graph=random&p=0.7";
+    assert_eq!(check("random-graph", graph, 1_000).property.as_deref(), Some("agreement"));
+    assert_eq!(check("random-graph", &format!("{graph}&graph_seed=1"), 1_000).scenario, None);
+    // Three connected nodes are at most two links apart.
+    let small = check("random-graph", &format!("{graph}&n=3"), 200);
+    assert_eq!(small.scenario, None);
+    assert!(small.unjudged > 0);
+}
+
+#[test]
+fn liars_say_the_words_of_the_program_and_repeat_their_signatures() {
+    assert_says("own-words", &[], &["receives the lie message('retreat')"]);
+    assert_says("wrong-lottery-slot-reused", &["--from=5000"], &["Violated: agreement"]);
+}
+
+#[test]
+fn a_story_tells_all_faults_and_an_empty_dictionary() {
+    assert_says("wrong-om-silence-not-counted", &[], &["messages are withheld", "the lie"]);
+    assert_says("wrong-polybyz-no-relay", &[], &["extra messages are lies"]);
+    assert_says("empty-dict", &[], &["→ {} (line 6)"]);
+}
+
+/// Whether a program violates safety in the first runs. The long tests try three seeds.
+fn assert_unsafe(program: &str, settings: &str, expected: bool) {
+    for seed in 1..=long::cases(3) {
+        let checker = checker(program, &format!("{ASYNCHRONOUS}&{settings}&seed={seed}"));
+        let found = search::best(&checker, RUNS_WITH_CUTS).and_then(|it| checker.case(&it).1);
+        let is_unsafe = found.is_some_and(|it| !it.is_liveness() && it.error.is_none());
+        assert_eq!(is_unsafe, expected, "{settings}&seed={seed}\n{program}");
+    }
+}
+
+#[test]
+fn seconds_of_silence_are_neither_a_crash_nor_agreement() {
+    const FOR_EVER: u32 = 1_000_000;
+    let raft = read("assignments/solutions/replicated-store-raft");
+    let mistake = read("fairness/impatient");
+    let backup = read("assignments/cheats/replicated-store-split-brain");
+    for &seconds in if long::is_on() { &[2, 7, 20, FOR_EVER][..] } else { &[20] } {
+        let silence = 1_000 * seconds;
+        let is_wrong = seconds != FOR_EVER;
+        for problem in ["store", "log"] {
+            for (meaning, channels) in [("crash", "lossy"), ("agreement", "reliable")] {
+                let names =
+                    format!("SILENCE, MEANING, PROBLEM = {silence}, '{meaning}', '{problem}'");
+                let settings = format!("problem={problem}&channels={channels}");
+                assert_unsafe(&format!("{raft}{names}\n{mistake}"), &settings, is_wrong);
+            }
+        }
+        // This program asks a third node, once in 800 ms. Only the cut of one link misleads it.
+        if is_wrong {
+            let program = backup.replace("TRIES = 8", &format!("TRIES = {}", silence / 800));
+            assert_unsafe(&program, "problem=store&clients=3&channels=lossy", true);
+        }
+    }
+}
+
+#[test]
+fn errors_name_the_line_of_a_form_feed_and_suspect_no_loop() {
+    let form_feed = call(&["run", "alg=program&py=x = 1%0A%0Cy = 2"], "").err;
+    assert!(form_feed.contains("line 2") && form_feed.contains("U+000C"), "{form_feed}");
+    let large = call(&["run", "eig", "n=10", "f=3"], "").err;
+    assert!(large.contains("Use fewer") && !large.contains("loop"), "{large}");
+}
