@@ -165,7 +165,7 @@ fn each_property_is_judged() {
         ("problem=agreement", "def end_round(me, r): me.decide('A')", "validity"),
         ("problem=agreement", "def end_round(me, r): me.all[2]; me.decide('a')", "error"),
         (
-            "problem=log",
+            "problem=log requests=off",
             "def end_round(me, r): me.log, me.committed = [None] * (2 - r), 1; me.decide('a')",
             "log_agreement",
         ),

@@ -258,7 +258,7 @@ fn a_search_that_cannot_apply_or_finish_says_why() {
         let program = format!("import random, time\ndef start(me):\n {line}");
         assert_eq!(reason(&program, model), Some(Reason::Uses { name }));
     }
-    let with_client = reason("pass", &format!("{model} requests=on"));
+    let with_client = reason("# bivouac: requests=on\npass", model);
     assert_eq!(with_client, Some(Reason::Uses { name: "requests=on" }));
     assert_eq!(reason(&library("paxos"), ""), Some(Reason::Uses { name: "faults=restart" }));
     assert_eq!(reason(&library("dolev-strong"), ""), Some(Reason::Uses { name: "signatures=on" }));

@@ -24,7 +24,7 @@ const MODEL: [&str; 5] = ["faults=", "timing=", "channels=", "trusted=", "t_max=
 const BUILT_IN: [&str; 6] = [
     "alg=om&n=4&t=2&m=1",
     "alg=majority&n=5&t=2&stop=decided&rounds=20",
-    "alg=neighbours&n=8&graph=random&t=2&rounds=20",
+    "alg=neighbours&n=8&graph=random&graph_seed=1&t=2&rounds=20",
     "alg=ben-or&n=5&f=1&rounds=10",
     "alg=gossip&n=5&t=1&client=conflicting&payments=2",
     "alg=lottery&n=4&t=1&client=honest&confirmations=2&payments=2&blocks=8",
