@@ -160,7 +160,7 @@ test('a question can be about each property of a program', () => {
 
 test('two logs that differ violate log agreement', () => {
   const py = `${DECIDES}    me.log = [me.id]\n    me.committed = 1\n`;
-  assert.equal(ask('log_agreement', withParams(MODEL, { py })).answer, 'violated');
+  assert.equal(ask('log_agreement', withParams(MODEL, { py, problem: 'log' })).answer, 'violated');
 });
 
 test('a question can be about the properties of a built-in algorithm', () => {

@@ -307,6 +307,7 @@ test('the command of an isolated leader is open until it is replaced', () => {
 
 test('the badge of a log notices a different committed entry', () => {
   const run = program(`
+# bivouac: problem=log
 def start(me):
     me.role, me.term, me.log, me.committed = 'follower', 1, [(1, me.id)], 0
     me.wake_in(10 * me.id + 1, 'lead')

@@ -77,7 +77,7 @@ test('counterexamples of different properties are told in sentences', async () =
     'always-a': /has decided a, but all honest nodes have started with b/,
     'order-in-a-field': /is Byzantine/,
     'student-endless-retry': /have not (decided|committed)/,
-    'student-logs-differ': /commits/,
+    'student-logs-differ': /“logs agree” does not hold/,
   };
   for (const [name, pattern] of Object.entries(expected)) {
     const { model, story, violation } = await reportOf(textOf(name, RUN), 200);
