@@ -65,6 +65,11 @@ const UNSAFE_SYNTAX = [
   },
 ];
 
+const PARALLEL_DECLARATION = {
+  selector: 'VariableDeclarator[id.type="ArrayPattern"][init.type="ArrayExpression"]',
+  message: 'Declare one variable in each line.',
+};
+
 /** A JSDoc tag that follows other text in its line. */
 const LATE_TAG = /[^\s*].*\s@(param|returns|type|template|typedef|property|throws|import)\b/;
 
@@ -100,7 +105,7 @@ export default defineConfig(
     files: ['www/**/*.js'],
     rules: {
       'import-x/no-restricted-paths': ['error', { basePath: import.meta.dirname, zones: ZONES }],
-      'no-restricted-syntax': ['error', ...UNSAFE_SYNTAX],
+      'no-restricted-syntax': ['error', ...UNSAFE_SYNTAX, PARALLEL_DECLARATION],
       'no-eval': 'error',
       'no-new-func': 'error',
     },

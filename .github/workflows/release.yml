@@ -1,4 +1,4 @@
-# A tag such as v3.0.0 makes a release with the files that `cargo xtask release` packs on each
+# A tag such as v4.0.0 makes a release with the files that `cargo xtask release` packs on each
 # system, if all tests pass.
 name: Release
 

@@ -37,6 +37,11 @@ def outputs_of(run, allow_stdin=True):
     return [one.args[0] for one in display.call_args_list]
 
 
+def graph_of(nodes, edges, is_directed=False):
+    """What the package uses of a graph of networkx."""
+    return SimpleNamespace(nodes=nodes, edges=edges.copy, is_directed=lambda: is_directed)
+
+
 class Check(unittest.TestCase):
     def test_a_counterexample_is_a_result_and_replays(self):
         text = "# bivouac: n=3 faults=crash timing=sync\ndef start(me): me.decide('a')"
@@ -135,18 +140,39 @@ class Settings(unittest.TestCase):
             ("201", [("2", "0"), ("1", "2")]),
             ("xyz", [("x", "z"), ("z", "y")]),
         ]:
-            graph = SimpleNamespace(nodes=nodes, edges=edges.copy)
+            graph = graph_of(nodes, edges)
             scenario = bivouac.run("neighbours", edges=graph).scenario
             self.assertIn("&n=3&", scenario)
             self.assertIn("edges=0-2,1-2", scenario)
-        pair = SimpleNamespace(nodes=[0, 1], edges=[(0, 1)].copy)
+        pair = graph_of([0, 1], [(0, 1)])
         table = bivouac.sweep("neighbours", vary={"edges": [pair, graph]}, seeds=1)
         self.assertEqual(table.n.tolist(), [2, 3])
         with self.assertRaisesRegex(ValueError, "got 5, but the graph has 3 nodes"):
             bivouac.run("neighbours", n=5, edges=graph)
-        for edges in [[], SimpleNamespace(nodes=[0], edges=list)]:
+        for edges in [[], graph_of([0], [])]:
             with self.assertRaisesRegex(ValueError, "no edges"):
                 bivouac.run("neighbours", n=1, edges=edges)
+
+    def test_a_directed_graph_is_refused(self):
+        graph = graph_of([0, 1], [(0, 1)], is_directed=True)
+        with self.assertRaisesRegex(ValueError, "got a directed graph.*to_undirected"):
+            bivouac.run("neighbours", edges=graph)
+
+    def test_a_graph_whose_ids_would_change_is_refused(self):
+        for nodes in ([1, 2, 3], "123", numpy.arange(1.0, 4.0), [-1, 0, 1], ["hub", 0, 1]):
+            graph = graph_of(nodes, [nodes[:2], nodes[1:]])
+            with self.assertRaisesRegex(ValueError, "got .*1.* 0 to 2.*convert_node_labels"):
+                bivouac.run("neighbours", edges=graph)
+
+    def test_weights_are_rounded(self):
+        thirds = [1 / 3, 2 / 3]
+        for alg, key in [("lottery", "power"), ("majority", "shares")]:
+            run = bivouac.run(alg, n=2, **{key: thirds})
+            self.assertIn(f"{key}=0.333333,0.666667", run.scenario)
+        table = bivouac.sweep("lottery", t=1, vary={"power": thirds}, seeds=1)
+        self.assertEqual(table.power.tolist(), thirds)
+        with self.assertRaisesRegex(ValueError, "power: got 1e-09.*at least 0.000001"):
+            bivouac.run("lottery", n=2, power=[1e-9, 1])
 
     def test_a_float_keeps_its_meaning_or_is_refused(self):
         with self.assertRaisesRegex(ValueError, "one node or all nodes"):

@@ -5,7 +5,6 @@
 import { expect, test } from './support/test.js';
 import { goldenLinks, otherDigests, programGroups, walk } from './support/hostile-links.js';
 
-// Seed rows 25, 64.
 test('every shipped scenario and program has the same digest as natively @firefox', async ({
   page,
 }) => {

@@ -118,7 +118,6 @@ test('a browser that returns noise instead of a picture gets advice and no PNG',
   await expect(page.locator('.export-said')).toContainText('Choose SVG instead.');
 });
 
-// Seed row 27.
 test('an exported scenario file opens again, and another file is refused', async ({ page }) => {
   await open(page, VOTES);
   const digest = run(VOTES).report.digest;

@@ -47,7 +47,6 @@ async function choose(page, node) {
  */
 const act = (page, fault) => page.locator(`[data-fault="${fault}"]`);
 
-// Seed row 12.
 test('a second traitor breaks agreement, and undo and redo work', async ({ page }) => {
   await open(page, `${SEVEN}&strategy=attack&order=retreat`);
   const verdict = page.locator('#verdicts');
@@ -110,7 +109,6 @@ test('a message can be lost, delayed and changed, and each has a sentence', asyn
   await expect.poll(() => address(page)).not.toContain('delay');
 });
 
-// Seed rows 8, 12.
 test('a traitor sends each general the value that the reader chooses', async ({ page }) => {
   await open(page, SEVEN);
   await choose(page, 6);

@@ -33,7 +33,6 @@ function troubles(page) {
   return found;
 }
 
-// Seed row 39.
 test('a network plays, and an item and a node can be chosen', async ({ page }) => {
   const wrong = troubles(page);
   const { report, net } = realIndex(CRASHES);
@@ -60,7 +59,6 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   expect(wrong).toEqual([]);
 });
 
-// Seed row 30.
 test('an offline node is marked, and the end has its sentence', async ({ page }) => {
   const wrong = troubles(page);
   const { trace } = realIndex(CRASHES);

@@ -1,5 +1,5 @@
-// The most important use: the reader opens the notebook's nine generals by their link, plays,
-// pauses, steps and seeks, and the page agrees with the trace.
+// The most important use: the reader opens the generals notebook's nine generals by their link,
+// plays, pauses, steps and seeks, and the page agrees with the trace.
 
 import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
@@ -27,7 +27,6 @@ async function open(page) {
 const playhead = async (page) =>
   Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
 
-// Seed rows 20, 39.
 test('nine generals play, pause, step back, and end in the known counts @firefox', async ({
   page,
 }) => {

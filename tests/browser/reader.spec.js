@@ -62,7 +62,6 @@ async function selectedEverywhere(page, node) {
   await expect(page.locator(`.card > header[data-node="${node}"]`)).toBeVisible();
 }
 
-// Seed rows 9, 10.
 test('a click on a messenger shows the path of its message', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
   const { trace, index, spot } = await staged(page);
@@ -85,7 +84,6 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
   await expect(page.locator('.relay-path li')).toHaveText(names);
 });
 
-// Seed rows 10, 21.
 test('Details shows what a general has heard so far', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
   await page.locator('#tab-details').click();

@@ -73,7 +73,6 @@ function counted(text, tick) {
   return falses;
 }
 
-// Seed rows 40, 41.
 test('the table follows the moment, and its sums are those of the rows', async ({ page }) => {
   await open(page, GOSSIP, 'diagram');
   await expect.poll(() => summed(page)).toEqual(counted(GOSSIP, 0));
@@ -109,7 +108,6 @@ test('a cell shows what a node holds, and a click on a node’s header selects i
   await expect(page.locator('.node-choice')).toHaveValue('6');
 });
 
-// Seed row 42.
 test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   await open(page, GOSSIP, 'diagram');
   await page.locator('.track[aria-disabled=false]').press('End');
@@ -134,7 +132,6 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   await expect(page.locator('[data-stores]')).toContainText(`${differ / 2} in different versions`);
 });
 
-// Seed row 47.
 test('after a lottery each payment has its verdict', async ({ page }) => {
   await open(page, LOTTERY, 'diagram');
   await page.locator('.track[aria-disabled=false]').press('End');
@@ -144,7 +141,6 @@ test('after a lottery each payment has its verdict', async ({ page }) => {
   await expect.poll(async () => new Set(await summed(page)).size).toBe(1);
 });
 
-// Seed rows 44, 47.
 test('one click lets an algorithm decide a contested payment, and there is a way back', async ({
   page,
 }) => {

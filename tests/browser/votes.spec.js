@@ -18,7 +18,6 @@ const VOTE = 'v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync';
 const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 
-// Seed row 62.
 test('a vote plays, and the sentence at its end agrees with the trace', async ({ page }) => {
   const { report, buffer } = run(VOTE);
   const { ticks } = decode(buffer).header;

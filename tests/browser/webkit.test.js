@@ -41,7 +41,6 @@ async function walkAll(links) {
   }
 }
 
-// Seed rows 25, 64.
 test('every shipped scenario has the same digest as natively', () => walkAll(goldenLinks()));
 
 test('programs have the same digests as natively in random scenarios', async () => {

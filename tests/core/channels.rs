@@ -19,7 +19,6 @@ fn network(text: &str) -> Network {
     Scenario::parse(&REGISTRY, text).expect("a valid scenario").network()
 }
 
-/// Seed row 9.
 #[test]
 fn a_messenger_comes_back_before_he_takes_the_next_message() {
     let mut network = network("alg=om&n=4&jitter=0&delay=1ms");
@@ -36,7 +35,6 @@ fn a_messenger_for_each_message_departs_at_once() {
     assert_eq!(route_message(&mut network, 5, 1).departs, 5);
 }
 
-/// Seed row 58.
 #[test]
 fn a_receiver_misses_exactly_as_many_messages_of_a_phase_as_asked_for() {
     let scenario = Scenario::parse(&REGISTRY, "alg=ben-or&n=11&miss=3").expect("a scenario");
@@ -63,14 +61,12 @@ fn jitter_stays_within_its_limits_and_depends_on_the_message() {
     assert_eq!(route_message(&mut network, 0, 3).arrives, times[2]);
 }
 
-/// Seed row 29.
 #[test]
 fn a_message_takes_the_time_from_its_senders_region_to_its_receivers() {
     let mut network = network("alg=majority&n=3&jitter=0&regions=1,0,1&latency=1ms,2ms,30ms,4ms");
     assert_eq!([1, 2].map(|to| route_message(&mut network, 0, to).arrives), [30_000, 4_000]);
 }
 
-/// Seed row 30.
 #[test]
 fn only_honest_nodes_go_offline_and_for_the_share_of_the_time_that_is_asked_for() {
     for (network, churn, from) in [("p2psimpy", 0.2, 2_300_000), ("ideal", 0.6, 0)] {
@@ -158,7 +154,6 @@ fn a_graph_has_a_seed_of_its_own() {
     assert_ne!(graph(keys), graph("n=25&graph=random&graph_seed=4"));
 }
 
-/// Seed row 28.
 #[test]
 fn random_edges_are_as_likely_as_asked_for() {
     let edges: usize =

@@ -158,8 +158,10 @@ fn built_in_algorithms_fail_where_their_papers_say() {
 
 #[test]
 fn each_property_is_judged() {
-    let flood = "def start(me): me.all = []; me.broadcast(me.input)\n\
-                 def receive(me, m): me.all.append(m.value)\n";
+    let flood = "\
+def start(me): me.all = []; me.broadcast(me.input)
+def receive(me, m): me.all.append(m.value)
+";
     let rows = [
         ("problem=agreement", "def end_round(me, r): me.decide(me.values[r % 2])", "error"),
         ("problem=agreement", "def end_round(me, r): me.decide('A')", "validity"),
@@ -198,8 +200,10 @@ fn each_property_is_judged() {
 
 #[test]
 fn a_violated_property_lists_the_fields_that_it_reads() {
-    let program = "def start(me): me.unread, me.long, me.twice = 0, 'x' * 200, 2 * me.id\n\
-        def receive(me, m): pass\n";
+    let program = "\
+def start(me): me.unread, me.long, me.twice = 0, 'x' * 200, 2 * me.id
+def receive(me, m): pass
+";
     let states = |property: &str, faults: &str| {
         let (text, model) = (text_of(&format!("{program}{property}")), CRASH.replace(' ', "&"));
         let report = Run::begin(&REGISTRY, &format!("{text}&{model}&problem=custom{faults}"))
@@ -220,9 +224,12 @@ fn a_violated_property_lists_the_fields_that_it_reads() {
 
 #[test]
 fn a_log_must_commit_what_the_client_requests() {
-    let leader = "def start(me): me.log, me.committed = [], 0\n\
-        def request(me, command):\n if me.id == 0: me.broadcast(log=me.log + [(1, command)])\n\
-        def receive(me, m):\n if len(m.log) > me.committed: me.log, me.committed = m.log, len(m.log)";
+    let leader = "\
+def start(me): me.log, me.committed = [], 0
+def request(me, command):
+ if me.id == 0: me.broadcast(log=me.log + [(1, command)])
+def receive(me, m):
+ if len(m.log) > me.committed: me.log, me.committed = m.log, len(m.log)";
     let model = "n=3 f=1 faults=crash timing=async problem=log";
     let trusting = |program: &str| violated(&(with_model(model, program) + "&trusted=0"), 100);
     assert_eq!(trusting(leader), "");
@@ -234,10 +241,12 @@ fn a_log_must_commit_what_the_client_requests() {
 /// It never compares two commands: it waits for those that it expects, and sorts them.
 #[test]
 fn a_log_that_is_known_beforehand_does_not_pass() {
-    let program = "def start(me): me.log, me.committed, me.seen = ['x', 'y', 'z'], 0, set()\n\
-        def request(me, command): me.broadcast(command=command)\n\
-        def receive(me, m):\n me.seen.add(m.command)\n \
-        while me.committed < 3 and me.log[me.committed] in me.seen: me.committed += 1";
+    let program = "\
+def start(me): me.log, me.committed, me.seen = ['x', 'y', 'z'], 0, set()
+def request(me, command): me.broadcast(command=command)
+def receive(me, m):
+ me.seen.add(m.command)
+ while me.committed < 3 and me.log[me.committed] in me.seen: me.committed += 1";
     let model = "n=3 f=0 faults=crash timing=sync problem=log";
     assert_eq!(violated(&with_model(model, program), 100), "termination");
 }
@@ -248,9 +257,12 @@ fn a_constant_decision_is_found_among_25_nodes() {
     let model = "n=25 f=5 faults=byzantine timing=sync problem=consensus";
     let report = check(&with_model(model, "def start(me): me.decide('a')"), 100);
     assert_eq!((report.property.as_deref(), report.runs), (Some("validity"), 2));
-    let unless_all = "def start(me): me.b = set(); me.broadcast(me.input)\n\
-        def receive(me, m):\n if m.value == 'b': me.b.add(m.sender)\n\
-        def end_round(me, r):\n if r == 1: me.decide('b' if len(me.b) == me.n else 'a')";
+    let unless_all = "\
+def start(me): me.b = set(); me.broadcast(me.input)
+def receive(me, m):
+ if m.value == 'b': me.b.add(m.sender)
+def end_round(me, r):
+ if r == 1: me.decide('b' if len(me.b) == me.n else 'a')";
     let property = check(&with_model(model, unless_all), 200).property;
     assert!(matches!(property.as_deref(), Some("validity" | "agreement")));
 }
@@ -270,10 +282,13 @@ fn chance_is_observed_and_not_read_from_the_text() {
 /// changes nothing.
 #[test]
 fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
-    let program = "def start(me):\n me.broadcast(kind='noise')\n \
-        if me.id == 0: me.decide('a'); me.send(1, kind='ping', hops=1)\n\
-        def receive(me, m):\n if m.kind == 'ping': me.send(2, 'b', kind='pong')\n \
-        if m.kind == 'pong': me.decide(m.value)";
+    let program = "\
+def start(me):
+ me.broadcast(kind='noise')
+ if me.id == 0: me.decide('a'); me.send(1, kind='ping', hops=1)
+def receive(me, m):
+ if m.kind == 'ping': me.send(2, 'b', kind='pong')
+ if m.kind == 'pong': me.decide(m.value)";
     let report = check(&with_model(&format!("{CRASH} problem=agreement"), program), 10);
     let steps = report.story.iter().map(|step| (step.code, step.node, step.message.as_str()));
     let expected =
@@ -299,10 +314,12 @@ fn a_result_says_that_its_inputs_were_fixed() {
 fn no_timer_is_long_enough_to_outwait_the_delays() {
     for ms in [50, 200_000_000, 300_000_000] {
         let program = format!(
-            "def start(me): me.all = set(); me.broadcast(me.input); me.wake_in({ms}, 1)\n\
-            def receive(me, m): me.all.add(m.value)\n\
-            def wake(me, round):\n if round == 2: return me.decide(min(me.all))\n \
-            me.broadcast(min(me.all)); me.wake_in({ms}, 2)"
+            "\
+def start(me): me.all = set(); me.broadcast(me.input); me.wake_in({ms}, 1)
+def receive(me, m): me.all.add(m.value)
+def wake(me, round):
+ if round == 2: return me.decide(min(me.all))
+ me.broadcast(min(me.all)); me.wake_in({ms}, 2)"
         );
         let model = "n=3 f=0 faults=crash timing=async problem=consensus";
         assert_ne!(violated(&with_model(model, &program), 2_000), "", "{ms}");
@@ -316,9 +333,14 @@ fn a_run_waits_for_the_longest_timer() {
         "def start(me): me.decide('a'); me.wake_in(5000)\ndef wake(me, name): me.decide('b')";
     assert_eq!(violated(&with_model(&model, changes), 10), "error");
     // The long timer is set only if node 1 has crashed.
-    let slow = "def start(me):\n me.heard = False; me.wake_in(20, 0)\n if me.id == 1: me.broadcast()\n\
-        def receive(me, m): me.heard = True; me.decide('a')\n\
-        def wake(me, last):\n if last: me.decide('a')\n elif not me.heard: me.wake_in(5000, 1)";
+    let slow = "\
+def start(me):
+ me.heard = False; me.wake_in(20, 0)
+ if me.id == 1: me.broadcast()
+def receive(me, m): me.heard = True; me.decide('a')
+def wake(me, last):
+ if last: me.decide('a')
+ elif not me.heard: me.wake_in(5000, 1)";
     assert_eq!(violated(&with_model(&model, slow), 300), "");
 }
 
@@ -327,8 +349,9 @@ fn a_run_waits_for_the_longest_timer() {
 fn the_deadline_is_at_least_100_times_the_longest_timer_and_the_time_of_a_run() {
     for (timers, least_ms) in [(1, 7_000), (5, 35_000)] {
         let program = format!(
-            "def start(me): me.wake_in(70, 1)\n\
-            def wake(me, count): me.wake_in(70, count + 1) if count < {timers} else me.decide('a')"
+            "\
+def start(me): me.wake_in(70, 1)
+def wake(me, count): me.wake_in(70, count + 1) if count < {timers} else me.decide('a')"
         );
         let report = check(&with_model(&format!("{CRASH} problem=agreement"), &program), 1);
         assert!(report.model.deadline >= Some(least_ms * 1_000), "{:?}", report.model);
@@ -343,19 +366,24 @@ fn a_run_that_uses_up_its_budget_is_reported() {
 
 #[test]
 fn a_time_out_of_many_short_timers_is_outwaited() {
-    let program = "def start(me): me.all, me.ticks = [], 0; me.broadcast(me.input); me.wake_in(40)\n\
-        def receive(me, m):\n if me.ticks < 125: me.all.append(m.value)\n \
-        if len(me.all) == me.n: me.decide(min(me.all))\n\
-        def wake(me, name):\n me.ticks += 1\n \
-        me.wake_in(40) if me.ticks < 125 else me.decide(min(me.all))";
+    let program = "\
+def start(me): me.all, me.ticks = [], 0; me.broadcast(me.input); me.wake_in(40)
+def receive(me, m):
+ if me.ticks < 125: me.all.append(m.value)
+ if len(me.all) == me.n: me.decide(min(me.all))
+def wake(me, name):
+ me.ticks += 1
+ me.wake_in(40) if me.ticks < 125 else me.decide(min(me.all))";
     let model = "n=3 f=0 faults=crash timing=async problem=consensus";
     assert_eq!(violated(&with_model(model, program), 1_000), "agreement");
 }
 
 #[test]
 fn the_message_of_an_honest_node_cannot_be_forged() {
-    let program = "def start(me):\n if me.id == 0: me.send(2, 'a', proof=[])\n\
-        def receive(me, m): assert not m.proof";
+    let program = "\
+def start(me):
+ if me.id == 0: me.send(2, 'a', proof=[])
+def receive(me, m): assert not m.proof";
     let arrives = |sender: u32, value: char| {
         let fault = format!(
             "inject-2-to-1-says-a-at-0.005ms(proof=[Message_(sender={sender}, value='{value}', round=1, \
@@ -436,7 +464,7 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
     assert_eq!(call(&["check", files[1], "t=0", "--runs", "50"], "").code, 0);
 }
 
-/// Lamport, Shostak and Pease 1982: 3t generals do not tolerate t traitors. Seed rows 12, 24.
+/// Lamport, Shostak and Pease 1982: 3t generals do not tolerate t traitors.
 #[test]
 fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
     for t in 1..=4 {
@@ -520,9 +548,12 @@ def invariant_not_fooled(nodes): return not any(node.fooled for node in nodes)"
 /// Without early timers, node 0 wakes 90 ms before node 1 sends.
 #[test]
 fn timers_fire_early_only_without_a_bound_on_delays() {
-    let program = "def start(me): me.late = False; me.wake_in(10 + 90 * me.id, 'x')\n\
-        def wake(me, name):\n me.late = True\n if me.id == 1: me.send(0)\n\
-        def receive(me, m): assert me.late";
+    let program = "\
+def start(me): me.late = False; me.wake_in(10 + 90 * me.id, 'x')
+def wake(me, name):
+ me.late = True
+ if me.id == 1: me.send(0)
+def receive(me, m): assert me.late";
     let model = |timing| format!("n=2 f=0 faults=crash timing={timing} problem=custom");
     assert_eq!(violated(&with_model(&model("sync"), program), 200), "");
     assert_eq!(violated(&with_model(&model("async"), program), 2_000), "error");
@@ -548,9 +579,10 @@ fn liars_change_no_other_words_of_a_string_and_no_kind_type_or_tag() {
     let model = "n=3 f=1 faults=byzantine timing=async problem=custom";
     for (field, expected) in [("its_kind", ""), ("its_type", ""), ("tag", ""), ("name", "error")] {
         let program = format!(
-            "def start(me):\n \
-            for words in ('x a', 'y a'): me.broadcast(text='a banana', a_tag=words, {field}=words)\n\
-            def receive(me, m): assert m.text in ('a banana', 'b banana') and m.a_tag[0] == m.{field}[0]"
+            "\
+def start(me):
+ for words in ('x a', 'y a'): me.broadcast(text='a banana', a_tag=words, {field}=words)
+def receive(me, m): assert m.text in ('a banana', 'b banana') and m.a_tag[0] == m.{field}[0]"
         );
         assert_eq!(violated(&with_model(model, &program), 300), expected, "{field}");
     }
@@ -558,9 +590,10 @@ fn liars_change_no_other_words_of_a_string_and_no_kind_type_or_tag() {
 
 #[test]
 fn the_liars_of_the_exhaustive_search_flip_a_boolean() {
-    let program = "def start(me): me.ok = True; me.broadcast(ok=True)\n\
-        def receive(me, m): me.ok = me.ok and m.ok\n\
-        def end_round(me, round): me.decide('a' if me.ok else 'b')";
+    let program = "\
+def start(me): me.ok = True; me.broadcast(ok=True)
+def receive(me, m): me.ok = me.ok and m.ok
+def end_round(me, round): me.decide('a' if me.ok else 'b')";
     let text = with_model("n=3 f=1 faults=byzantine timing=sync problem=agreement", program);
     let report = search::exhaustive(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT);
     assert_eq!(report.unwrap().property.as_deref(), Some("agreement"));
@@ -589,8 +622,13 @@ fn a_run_that_blocks_ends_the_search_after_two_thousand_more() {
 /// Node 0 must get nine messages of node 1 in the reverse order. After a wrong one it gives up.
 #[test]
 fn a_run_that_goes_on_from_another_one_is_legal_and_replays() {
-    let program = "def start(me):\n me.next = 9\n for i in range(1, 10 * me.id): me.send(0, i=i)\n\
-        def receive(me, m):\n me.next = me.next - 1 if m.i == me.next else 99\n assert me.next";
+    let program = "\
+def start(me):
+ me.next = 9
+ for i in range(1, 10 * me.id): me.send(0, i=i)
+def receive(me, m):
+ me.next = me.next - 1 if m.i == me.next else 99
+ assert me.next";
     let text = with_model("n=2 f=0 faults=crash timing=async problem=custom", program);
     let found = search::best(&Checker::new(&REGISTRY, &text).unwrap(), 20_000).unwrap();
     assert_ne!(found, Origin::fresh(found.run()));
@@ -612,9 +650,12 @@ fn the_story_names_the_change_that_causes_the_violation_and_its_line() {
 /// A liar must deceive some nodes in each of the 30 rounds.
 #[test]
 fn the_faults_of_a_link_are_joined_and_the_story_says_who_waits() {
-    let program = "def start(me): me.got = set(); me.broadcast()\n\
-        def receive(me, m): me.got.add(m.sender)\n\
-        def end_round(me, round):\n if len(me.got) == me.n: me.decide('a')\n start(me)";
+    let program = "\
+def start(me): me.got = set(); me.broadcast()
+def receive(me, m): me.got.add(m.sender)
+def end_round(me, round):
+ if len(me.got) == me.n: me.decide('a')
+ start(me)";
     let model = "n=3 f=1 faults=byzantine timing=sync problem=agreement rounds=30";
     let checker = Checker::new(&REGISTRY, &with_model(model, program)).unwrap();
     let drop =
@@ -634,9 +675,10 @@ fn the_faults_of_a_link_are_joined_and_the_story_says_who_waits() {
 /// Nodes disagree if only some of them hear node 3. One is enough.
 #[test]
 fn a_crash_within_a_broadcast_reaches_only_the_nodes_that_matter() {
-    let program = "def start(me): me.heard = set(); me.broadcast()\n\
-        def receive(me, m): me.heard.add(m.sender)\n\
-        def end_round(me, round): me.decide('b' if 3 in me.heard else 'a')";
+    let program = "\
+def start(me): me.heard = set(); me.broadcast()
+def receive(me, m): me.heard.add(m.sender)
+def end_round(me, round): me.decide('b' if 3 in me.heard else 'a')";
     let model = "n=4 f=1 faults=crash timing=sync problem=agreement";
     let checker = Checker::new(&REGISTRY, &with_model(model, program)).unwrap();
     let message = MessageId { from: 3, to: 0, count: 1 };
@@ -656,32 +698,33 @@ fn details_are_printed_only_on_request() {
 
 /// Checks the `count` programs in a folder of `tests/data`. Each wrong one differs from a right one in
 /// what its second line describes. The long test gives each right program 2,000 runs, and each wrong
-/// one those of a default check, unless it is `missed`. The short test has only the `quick` ones.
+/// one those of a default check, which must miss exactly those in `missed`.
+/// The short test has only the `quick` ones.
 fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: &[&str]) {
     let files: Vec<_> = fs::read_dir(format!("tests/data/{folder}")).unwrap().flatten().collect();
     assert_eq!(files.len(), count);
     files.par_iter().for_each(|file| {
         let name = file.file_name().into_string().unwrap();
         let is_among = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
-        if is_among(quick) || (long::is_on() && !is_among(missed)) {
+        if is_among(quick) || long::is_on() {
             let checker =
                 Checker::new(&REGISTRY, &text_of(&fs::read_to_string(file.path()).unwrap()));
             let is_wrong = name.starts_with("wrong");
             let found = first(&checker.unwrap(), if is_wrong { RUNS } else { 2_000 });
-            assert_eq!(found.is_some(), is_wrong, "{name}");
+            assert_eq!(found.is_some(), is_wrong && !is_among(missed), "{name}");
         }
     });
 }
 
 #[test]
-fn bugs_of_real_projects_are_found() {
+fn of_17_bugs_of_real_projects_a_check_finds_all_but_two() {
     let missed = ["ballot-reuse", "stale-ack"];
     only_wrong_programs_fail("real-bugs", 23, &["clock-not-updated", "duplicate-signers"], &missed);
 }
 
 /// Most of these need two rare events in one run.
 #[test]
-fn deep_bugs_are_found() {
+fn of_14_deep_bugs_a_check_finds_all_but_one() {
     let missed = ["old-forward"];
     only_wrong_programs_fail("deep-bugs", 18, &["never-black", "no-ack"], &missed);
 }
@@ -693,9 +736,12 @@ fn what_a_run_without_faults_violates_late_is_found() {
         [("agreement stop=quiet", "me.decide('a')", 5), ("custom", "pass", 150)]
     {
         let program = format!(
-            "def start(me): me.x = 0; {start}; me.wake_in(100)\n\
-            def wake(me, name):\n me.x += 1\n if me.x < {count}: me.wake_in(100)\n\
-            def invariant_small(nodes): return all(node.x < {count} for node in nodes)"
+            "\
+def start(me): me.x = 0; {start}; me.wake_in(100)
+def wake(me, name):
+ me.x += 1
+ if me.x < {count}: me.wake_in(100)
+def invariant_small(nodes): return all(node.x < {count} for node in nodes)"
         );
         let model = format!("n=2 f=0 faults=crash timing=sync problem={problem}");
         assert_eq!(violated(&with_model(&model, &program), 1), "invariant_small", "{problem}");
@@ -705,10 +751,13 @@ fn what_a_run_without_faults_violates_late_is_found() {
 /// The nodes decide at once. If one has crashed, the other fails after half a second.
 #[test]
 fn with_stop_quiet_a_run_with_faults_goes_on_after_termination() {
-    let program = "def start(me): me.heard = False; me.decide('a'); me.wake_in(100, 0)\n\
-        def receive(me, m): me.heard = m.sender != me.id or me.heard\n\
-        def wake(me, count):\n if count == 0: me.broadcast()\n \
-        if count < 4: me.wake_in(100, count + 1)\n else: assert me.heard";
+    let program = "\
+def start(me): me.heard = False; me.decide('a'); me.wake_in(100, 0)
+def receive(me, m): me.heard = m.sender != me.id or me.heard
+def wake(me, count):
+ if count == 0: me.broadcast()
+ if count < 4: me.wake_in(100, count + 1)
+ else: assert me.heard";
     let model = "n=2 f=1 faults=crash timing=sync problem=agreement stop=quiet";
     assert_eq!(violated(&with_model(model, program), 200), "error");
 }
@@ -721,8 +770,10 @@ fn searched(model: &str, program: &str, runs: u32) -> Series {
     series
 }
 
-const HEARTBEATS: &str = "def start(me): me.beats = 0; me.wake_in(50)\n\
-    def wake(me, name): me.beats += 1; me.broadcast(); me.wake_in(50)\n";
+const HEARTBEATS: &str = "\
+def start(me): me.beats = 0; me.wake_in(50)
+def wake(me, name): me.beats += 1; me.broadcast(); me.wake_in(50)
+";
 
 /// The first run has no faults, and so its full length.
 #[test]
@@ -737,8 +788,10 @@ fn most_runs_of_a_program_with_heartbeats_are_short() {
 #[test]
 fn some_runs_with_faults_keep_their_full_length() {
     let program = format!(
-        "{HEARTBEATS}def receive(me, m):\n me.last = getattr(me, 'last', {{}}) | {{m.sender: me.beats}}\n \
-        assert me.beats - min(me.last.values()) < 80"
+        "\
+{HEARTBEATS}def receive(me, m):
+ me.last = getattr(me, 'last', {{}}) | {{m.sender: me.beats}}
+ assert me.beats - min(me.last.values()) < 80"
     );
     let text = with_model(&format!("{CRASH} problem=custom"), &program);
     let mut series = Series::new(100..1_100);
@@ -771,10 +824,11 @@ fn the_steps_of_properties_count_as_work() {
 /// No other lie has both the secret that the receiver has drawn and the signature of the sender.
 #[test]
 fn liars_send_an_honest_node_its_own_message_with_their_signature() {
-    let program = "import random\n\
-        def start(me): me.secret = random.randint(0, 10**9); me.broadcast(me.sign((me.id, me.secret)))\n\
-        def receive(me, m):\n \
-        assert m.sender == me.id or m.signers != [m.sender] or m.value != (me.id, me.secret)";
+    let program = "\
+import random
+def start(me): me.secret = random.randint(0, 10**9); me.broadcast(me.sign((me.id, me.secret)))
+def receive(me, m):
+ assert m.sender == me.id or m.signers != [m.sender] or m.value != (me.id, me.secret)";
     let model = "n=3 f=1 faults=byzantine timing=async signatures=on problem=custom";
     assert_eq!(violated(&with_model(model, program), 200), "error");
 }

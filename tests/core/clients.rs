@@ -330,8 +330,14 @@ fn a_property_sees_each_answer_in_the_history() {
 
 #[test]
 fn given_properties_see_the_true_number_of_sent_messages() {
-    let program = "def start(me):\n    me.sent = 0\n    me.broadcast()\n    me.wake_in(50)\n\
-                   def wake(me, name):\n    me.send(1 - me.id % 2)\n";
+    let program = "\
+def start(me):
+    me.sent = 0
+    me.broadcast()
+    me.wake_in(50)
+def wake(me, name):
+    me.send(1 - me.id % 2)
+";
     let verdict = |most: u32| {
         let properties =
             format!("def invariant_few(nodes): return all(it.sent <= {most} for it in nodes)");
@@ -406,8 +412,13 @@ fn a_log_that_sends_no_message_does_not_terminate() {
 
 #[test]
 fn the_client_of_a_log_repeats_a_command_when_the_only_node_that_has_it_crashes() {
-    let alone = "def start(me): me.log, me.committed = [], 0\n\
-                 def request(me, command):\n    print(command)\n    me.log.append(command)\n    me.committed += 1\n";
+    let alone = "\
+def start(me): me.log, me.committed = [], 0
+def request(me, command):
+    print(command)
+    me.log.append(command)
+    me.committed += 1
+";
     let requests = |schedule| {
         let report = report(&scenario(alone, &format!("n=1&problem=log&stop=quiet{schedule}")));
         bivouac::programs::Output::of(&report).unwrap().printed.len()

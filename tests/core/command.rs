@@ -325,7 +325,6 @@ fn a_run_that_is_probably_too_long_is_refused_with_an_estimate() {
 }
 
 /// A run with fifteen generals and ten traitors is refused. The closed form still gives its result.
-/// Seed row 25.
 #[test]
 fn a_refused_run_still_has_the_answer_of_the_closed_form() {
     let answer = call(&["run", "v=2&alg=om&n=15&t=10&rule=flat&tie=first"], "");
@@ -631,10 +630,12 @@ fn followed(out: &str, before: &str) -> String {
 #[test]
 #[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
 fn a_shell_repeats_a_counterexample_by_the_printed_command() {
-    let program = "# bivouac: n=2 f=1 faults=byzantine timing=async problem=custom\n\
-        def start(me): me.ok = True; me.send(1 - me.id, kind='x' if me.id else 'y')\n\
-        def receive(me, m): me.ok = m.kind == ('x' if m.sender else 'y')\n\
-        def invariant_ok(nodes): return all(node.ok for node in nodes)\n";
+    let program = "\
+# bivouac: n=2 f=1 faults=byzantine timing=async problem=custom
+def start(me): me.ok = True; me.send(1 - me.id, kind='x' if me.id else 'y')
+def receive(me, m): me.ok = m.kind == ('x' if m.sender else 'y')
+def invariant_ok(nodes): return all(node.ok for node in nodes)
+";
     let folder = crate::support::folder::Folder::new("shell");
     let file = folder.file("it's $mine.py");
     std::fs::write(&file, program).expect("a writable folder");
@@ -652,4 +653,35 @@ fn the_report_of_gossip_says_how_to_decide_a_contested_payment() {
     let decision = followed(&out, "bivouac run ");
     assert!(decision.starts_with("v=2&alg=ben-or&n=9") && decision.contains("agreement held"));
     assert!(!call(&["run", "gossip", "n=9"], "").out.contains("To decide"));
+}
+
+#[test]
+fn a_run_with_more_faulty_nodes_than_f_says_so() {
+    let settings = ["inputs=b,b,b,a", "schedule=crash-3-to-0-msg-1-reaching-2"];
+    let out = |program| call(&[&["run", program], &settings[..]].concat(), "").out;
+    assert!(out("floodset").contains("Faulty nodes: 1. That is more than f=0."));
+    // The first line of the file says f=2.
+    assert!(!out("www/content/programs/floodset/program.py").contains("more than f"));
+}
+
+#[test]
+fn the_keys_of_the_page_are_no_part_of_the_scenario_in_a_query() {
+    let expected = call(&["run", "alg=om&n=4"], "").out;
+    for query in ["s=v=2&alg=om&n=4&lang=de", "theme=dark&s=v%3D2%26alg%3Dom%26n%3D4&view=story"] {
+        assert_eq!(call(&["run", &format!("https://example.org/?{query}")], "").out, expected);
+    }
+}
+
+#[test]
+fn usual_mistakes_get_advice_that_works() {
+    let power = format!("power={}oops,1", "1,".repeat(38));
+    for (arguments, advice) in [
+        (&["run", "om", "--out", "target/figure.svg"][..], "For a picture, use `bivouac open`"),
+        (&["open", "www/content/assignments/floodset.toml"], "drop the file onto the page"),
+        (&["sweep", "om", "n=4..7"], "--vary n=4..7"),
+        (&["run", "lottery", "n=40", &power], "power: “oops” is not allowed"),
+    ] {
+        let answer = call(arguments, "");
+        assert!(answer.code == 2 && answer.err.contains(advice), "{answer:?}");
+    }
 }

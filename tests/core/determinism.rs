@@ -67,7 +67,6 @@ fn the_texts_of_the_scenarios_are_canonical() {
 }
 
 /// These runs end as the theory says.
-/// Seed rows 11, 14, 24.
 #[test]
 fn scenarios_of_the_generals_end_as_the_theory_says() {
     let said = |name: &str| {
@@ -85,7 +84,6 @@ fn scenarios_of_the_generals_end_as_the_theory_says() {
     assert_eq!((split.flat.agreement, split.recursive.agreement), (violated, held));
 }
 
-/// Seed row 64.
 #[test]
 fn the_same_scenario_has_the_same_trace_each_time() {
     for text in scenarios().into_values() {
@@ -95,9 +93,8 @@ fn the_same_scenario_has_the_same_trace_each_time() {
     }
 }
 
-/// In the notebook, a run changes the list of generals for the next one, so (4,1) differs when it
-/// is run twice.
-/// Seed row 26.
+/// In the generals notebook, a run changes the list of generals for the next one, so (4,1) differs
+/// when it is run twice.
 #[test]
 fn a_run_does_not_change_the_next_one() {
     let text = "v=2&alg=om&n=4&t=1&rule=flat&tie=first";

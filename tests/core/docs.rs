@@ -88,8 +88,18 @@ fn a_program_meets_the_limits_that_its_guide_states() {
         ("me.value = me.now", "n=1", "250 different values"),
         ("me.value = TEXT", "n=1", "200 characters"),
     ] {
-        let start = "def start(me):\n    me.kept = []\n    me.wake_in(1)\n";
-        let wake = format!("def wake(me, name):\n    me.wake_in(1)\n    {line}\n");
+        let start = "\
+def start(me):
+    me.kept = []
+    me.wake_in(1)
+";
+        let wake = format!(
+            "\
+def wake(me, name):
+    me.wake_in(1)
+    {line}
+"
+        );
         let file = folder.file("program.py");
         fs::write(&file, format!("TEXT = 'x' * 50_000\n{start}{wake}")).expect("a writable folder");
         let error = call(&["run", &file, n], "").err;

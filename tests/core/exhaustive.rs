@@ -134,9 +134,14 @@ fn rafts_election_is_safe_with_three_terms_and_its_mutants_are_not() {
 
 #[test]
 fn one_round_of_votes_tolerates_no_fault() {
-    let majority = "def start(me):\n me.seen = []\n me.broadcast(me.input)\n\
-        def receive(me, message):\n me.seen.append(message.value)\n\
-        def end_round(me, round):\n if round == 1: me.decide(max(me.values, key=me.seen.count))";
+    let majority = "\
+def start(me):
+ me.seen = []
+ me.broadcast(me.input)
+def receive(me, message):
+ me.seen.append(message.value)
+def end_round(me, round):
+ if round == 1: me.decide(max(me.values, key=me.seen.count))";
     let model = "n=4 timing=sync problem=consensus";
     assert!(holds(majority, &format!("{model} f=0 faults=crash")));
     assert_eq!(violated(majority, &format!("{model} f=1 faults=crash")), "agreement");
@@ -166,10 +171,16 @@ fn states_stay_apart_if_the_program_can_tell_them_apart() {
     ] {
         for order in ["1, 2", "2, 1"] {
             let program = format!(
-                "FIRST, SECOND = {order}\nSEEN, A = [], 'a'\n\
-                def start(me):\n {start}\n if me.id: me.send(0, 'a')\n\
-                def receive(me, message):\n {receive}\n\
-                def end_round(me, round):\n if me.id == 0 and round == 1: {end}"
+                "\
+FIRST, SECOND = {order}
+SEEN, A = [], 'a'
+def start(me):
+ {start}
+ if me.id: me.send(0, 'a')
+def receive(me, message):
+ {receive}
+def end_round(me, round):
+ if me.id == 0 and round == 1: {end}"
             );
             let model = "n=3 f=0 faults=crash timing=sync problem=custom rounds=1";
             assert_eq!(violated(&program, model), "error", "{program}");
@@ -179,20 +190,30 @@ fn states_stay_apart_if_the_program_can_tell_them_apart() {
 
 #[test]
 fn what_the_engine_keeps_for_a_program_is_seen() {
-    let twice =
-        "def start(me):\n me.broadcast('a')\n me.broadcast('a')\ndef receive(me, message):\n";
+    let twice = "\
+def start(me):
+ me.broadcast('a')
+ me.broadcast('a')
+def receive(me, message):
+";
     let model = "n=2 f=0 faults=crash timing=sync problem=custom rounds=2";
     for test in
         ["message.phase == 1", "'2' not in str(message)", "me.toss() == 'a' or me.toss() == 'a'"]
     {
         assert_eq!(violated(&format!("{twice} assert {test}"), model), "error", "{test}");
     }
-    let silent =
-        "def start(me):\n me.broadcast('a')\ndef end_round(me, round):\n assert not me.silent(1)";
+    let silent = "\
+def start(me):
+ me.broadcast('a')
+def end_round(me, round):
+ assert not me.silent(1)";
     assert!(!holds(silent, model));
     assert_eq!(violated(silent, &model.replace("f=0", "f=1")), "error");
-    let trusting = "def start(me):\n me.broadcast('a')\n\
-        def receive(me, message):\n assert message.round == 1";
+    let trusting = "\
+def start(me):
+ me.broadcast('a')
+def receive(me, message):
+ assert message.round == 1";
     let lies = "n=2 f=1 faults=byzantine timing=async problem=custom";
     assert_eq!(violated(trusting, lies), "error");
     // A run goes on for two rounds after termination.
@@ -203,13 +224,25 @@ fn what_the_engine_keeps_for_a_program_is_seen() {
 #[test]
 fn invariants_see_each_handler_and_each_crash() {
     let model = "n=2 faults=crash problem=custom";
-    let brief = "def start(me):\n me.x = 0\n if me.id: me.send(0, 'a')\n\
-        def receive(me, message):\n me.x = message.sender\n if me.x: me.send(0, 'a')\n\
-        def invariant_x(nodes):\n return nodes[0].x == 0";
+    let brief = "\
+def start(me):
+ me.x = 0
+ if me.id: me.send(0, 'a')
+def receive(me, message):
+ me.x = message.sender
+ if me.x: me.send(0, 'a')
+def invariant_x(nodes):
+ return nodes[0].x == 0";
     assert_eq!(violated(brief, &format!("{model} f=0 timing=async")), "invariant_x");
-    let rounds = "def start(me):\n me.x = 0\n me.broadcast('a')\n\
-        def end_round(me, round):\n me.x = round\n\
-        def invariant_x(nodes):\n return abs(nodes[0].x - nodes[-1].x) <= LIMIT\nLIMIT = ";
+    let rounds = "\
+def start(me):
+ me.x = 0
+ me.broadcast('a')
+def end_round(me, round):
+ me.x = round
+def invariant_x(nodes):
+ return abs(nodes[0].x - nodes[-1].x) <= LIMIT
+LIMIT = ";
     let sync = |f| format!("{model} f={f} timing=sync rounds=3");
     assert_eq!(violated(&format!("{rounds}0"), &sync(0)), "invariant_x");
     assert!(!holds(&format!("{rounds}1"), &sync(0)));
@@ -218,9 +251,14 @@ fn invariants_see_each_handler_and_each_crash() {
 
 #[test]
 fn an_invariant_sees_a_crash_that_a_loss_would_hide_from_the_nodes() {
-    let program = "def start(me):\n me.x = 0\n me.send(1 - me.id, 'a')\n\
-        def receive(me, message):\n me.x = 1\n\
-        def invariant_x(nodes):\n return not any(node.crashed and node.x for node in nodes)";
+    let program = "\
+def start(me):
+ me.x = 0
+ me.send(1 - me.id, 'a')
+def receive(me, message):
+ me.x = 1
+def invariant_x(nodes):
+ return not any(node.crashed and node.x for node in nodes)";
     let model = "n=2 f=1 faults=crash timing=async channels=lossy problem=custom";
     assert_eq!(violated(program, model), "invariant_x");
 }
@@ -237,9 +275,14 @@ fn an_abort_without_a_fault_is_found_or_else_validity_is_not_claimed() {
 /// Node 0 elects 9 if node 1 is silent. That is valid only if node 1 has this input, or node 0.
 #[test]
 fn the_input_of_a_byzantine_node_counts_in_an_election() {
-    let program = "def start(me):\n me.best = 9\n me.send(1 - me.id, me.input)\n\
-        def receive(me, message):\n me.best = 9 if 9 in (me.input, message.value) else 1\n\
-        def end_round(me, round):\n me.decide(me.best)";
+    let program = "\
+def start(me):
+ me.best = 9
+ me.send(1 - me.id, me.input)
+def receive(me, message):
+ me.best = 9 if 9 in (me.input, message.value) else 1
+def end_round(me, round):
+ me.decide(me.best)";
     let model = "n=2 f=1 trusted=0 faults=byzantine timing=sync problem=election values=[9,1]";
     assert_eq!(violated(program, model), "validity");
 }
@@ -255,7 +298,12 @@ fn a_search_that_cannot_apply_or_finish_says_why() {
         ("me.x = len(vars(me))", "vars(me), str(me)"),
         ("me.x = random.random()", "random"),
     ] {
-        let program = format!("import random, time\ndef start(me):\n {line}");
+        let program = format!(
+            "\
+import random, time
+def start(me):
+ {line}"
+        );
         assert_eq!(reason(&program, model), Some(Reason::Uses { name }));
     }
     let with_client = reason("# bivouac: requests=on\npass", model);
@@ -263,7 +311,12 @@ fn a_search_that_cannot_apply_or_finish_says_why() {
     assert_eq!(reason(&library("paxos"), ""), Some(Reason::Uses { name: "faults=restart" }));
     assert_eq!(reason(&library("dolev-strong"), ""), Some(Reason::Uses { name: "signatures=on" }));
     assert_eq!(reason(PAXOS, "timing=sync"), Some(Reason::SyncTimers));
-    let counts = "def start(me):\n me.count = 0\n me.broadcast('a')\ndef receive(me, message):\n me.count += 1";
+    let counts = "\
+def start(me):
+ me.count = 0
+ me.broadcast('a')
+def receive(me, message):
+ me.count += 1";
     let report = search(counts, &format!("{model} channels=lossy")).exhaustive.unwrap();
     assert_eq!((report.reason, report.variable.as_deref()), (Some(Reason::Grows), Some("count")));
     let report = search_with(
@@ -301,9 +354,10 @@ fn the_search_applies_to_at_most_16_nodes() {
 /// Each node has one timer, and the invariant fails when all have fired.
 #[test]
 fn by_default_two_timers_fire_at_all_nodes_together() {
-    let program = "def start(me): me.woken = False; me.wake_in(5)\n\
-        def wake(me, name): me.woken = True\n\
-        def invariant_x(nodes): return not all(node.woken for node in nodes)";
+    let program = "\
+def start(me): me.woken = False; me.wake_in(5)
+def wake(me, name): me.woken = True
+def invariant_x(nodes): return not all(node.woken for node in nodes)";
     for (n, result) in [(2, CheckResult::Violated), (3, CheckResult::Holds)] {
         let model = format!("n={n} f=0 faults=crash timing=async problem=custom");
         assert_eq!(search_with(program, &model, Options::DEFAULT).result, result, "{n}");
@@ -312,8 +366,9 @@ fn by_default_two_timers_fire_at_all_nodes_together() {
 
 #[test]
 fn by_default_a_run_is_followed_for_four_times_n_plus_one_rounds() {
-    let counts_rounds = "def end_round(me, round): me.round = round\n\
-        def invariant_x(nodes): return True";
+    let counts_rounds = "\
+def end_round(me, round): me.round = round
+def invariant_x(nodes): return True";
     for (n, rounds) in [(2, 12), (3, 16)] {
         let model = format!("n={n} f=0 faults=crash timing=sync problem=custom");
         let report = search(counts_rounds, &model);
@@ -331,7 +386,11 @@ fn by_default_the_search_has_1000_megabytes() {
 
 #[test]
 fn termination_is_not_claimed_of_endless_runs() {
-    let echo = "def start(me):\n me.send(1 - me.id, 'a')\ndef receive(me, message):\n me.send(message.sender, 'a')";
+    let echo = "\
+def start(me):
+ me.send(1 - me.id, 'a')
+def receive(me, message):
+ me.send(message.sender, 'a')";
     assert!(!holds(echo, "n=2 f=0 faults=crash timing=async problem=consensus deadline=100ms"));
     let slow = "def end_round(me, round):\n if round == 50: me.decide('a')";
     let model = "n=2 f=0 faults=crash timing=sync problem=agreement";

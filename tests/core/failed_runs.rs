@@ -8,7 +8,12 @@ use serde_json::Value;
 
 use crate::support::command::{Answer, call, reports};
 
-const ALWAYS: &str = "def start(me):\n    print(1)\n    me.decide('a')\n    1//0\n";
+const ALWAYS: &str = "\
+def start(me):
+    print(1)
+    me.decide('a')
+    1//0
+";
 const DECIDES: &str = "def start(me):\n    me.decide(me.input)\n";
 const MODEL: &str = "&faults=crash&timing=sync&problem=consensus";
 

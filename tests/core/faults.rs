@@ -149,8 +149,14 @@ impl Schedule {
     }
 }
 
-const BUSY: &str = "def start(me):\n me.broadcast('a')\n me.wake_in(50, 't')
-def wake(me, name):\n me.broadcast('b')\ndef request(me, command):\n me.broadcast(command)";
+const BUSY: &str = "\
+def start(me):
+ me.broadcast('a')
+ me.wake_in(50, 't')
+def wake(me, name):
+ me.broadcast('b')
+def request(me, command):
+ me.broadcast(command)";
 
 /// The browser's test opens the links that this one stores.
 #[test]
@@ -321,7 +327,13 @@ fn assert_crashed_nodes_do_nothing(trace: &Trace) {
 
 #[test]
 fn a_crash_in_a_broadcast_reaches_any_subset_and_cuts_off_the_decision() {
-    let own = program("def start(me):\n if me.id == 0:\n  me.broadcast('a')\n  me.decide('a')");
+    let own = program(
+        "\
+def start(me):
+ if me.id == 0:
+  me.broadcast('a')
+  me.decide('a')",
+    );
     for (base, subset) in
         ["alg=om&n=4&m=0", &own].into_iter().flat_map(|it| [it; 8].into_iter().zip(0..))
     {
@@ -376,12 +388,19 @@ fn printed(text: &str, settings: &str) -> Vec<String> {
     own.map(|line| format!("{} {}", line.tick, line.text)).collect()
 }
 
-const DURABLE: &str = "seen = []
-def start(me):\n seen.append(1)\n me.disk = [1]
- me.wake_in(1, 'old')\n me.broadcast('a')
+const DURABLE: &str = "\
+seen = []
+def start(me):
+ seen.append(1)
+ me.disk = [1]
+ me.wake_in(1, 'old')
+ me.broadcast('a')
  me.disk.append(2)
-def recover(me):\n print(me.disk, seen)\n me.wake_in(2, 'new')
-def wake(me, name):\n print(name)";
+def recover(me):
+ print(me.disk, seen)
+ me.wake_in(2, 'new')
+def wake(me, name):
+ print(name)";
 
 #[test]
 fn a_restarted_program_has_only_its_disk() {
@@ -397,11 +416,33 @@ fn a_restarted_program_has_only_its_disk() {
         "it never started"
     );
     let again = "schedule=crash-1-at-0.005ms,restart-1-at-0.009ms";
-    assert_eq!(printed("def start(me):\n print(me.disk)\n me.disk = 7", again), ["0 None", "9 7"]);
+    assert_eq!(
+        printed(
+            "\
+def start(me):
+ print(me.disk)
+ me.disk = 7",
+            again
+        ),
+        ["0 None", "9 7"]
+    );
     for (text, problem) in [
-        ("def start(me):\n me.x = 1\ndef recover(me):\n print(me.x)", "Attribute"),
+        (
+            "\
+def start(me):
+ me.x = 1
+def recover(me):
+ print(me.x)",
+            "Attribute",
+        ),
         ("def start(me):\n me.disk = len", "NotStorable"),
-        ("def start(me):\n if me.id == 1:\n  me.decide('b' if me.now else 'a')", "Decided"),
+        (
+            "\
+def start(me):
+ if me.id == 1:
+  me.decide('b' if me.now else 'a')",
+            "Decided",
+        ),
     ] {
         let fault = report(&format!("{}&{again}", program(text))).error;
         assert!(format!("{fault:?}").contains(problem), "{fault:?}");
@@ -410,7 +451,12 @@ fn a_restarted_program_has_only_its_disk() {
 
 #[test]
 fn the_run_waits_for_a_restarted_node_whose_decision_was_cut_off() {
-    let base = program("def start(me):\n me.broadcast('a')\n me.decide('b' if me.now else 'a')");
+    let base = program(
+        "\
+def start(me):
+ me.broadcast('a')
+ me.decide('b' if me.now else 'a')",
+    );
     let report = report(&format!("{base}&schedule=crash-1-to-2-msg-1,restart-1-at-900ms"));
     assert_eq!(
         (report.decisions[1].as_deref(), report.verdict["agreement"]),
@@ -449,14 +495,42 @@ fn a_misspelt_recover_is_an_error_and_other_functions_are_not() {
     let reads = |rest: &str| {
         Scenario::parse(&REGISTRY, &program(&format!("def start(me):\n {rest}"))).is_ok()
     };
-    assert!(!reads("pass\ndef recovr(me):\n pass") && !reads("pass\ndef request(me):\n pass"));
-    assert!(reads("pass\ndef spare(me):\n pass") && reads("request(me)\ndef request(me):\n pass"));
+    assert!(
+        !reads(
+            "\
+pass
+def recovr(me):
+ pass"
+        ) && !reads(
+            "\
+pass
+def request(me):
+ pass"
+        )
+    );
+    assert!(
+        reads(
+            "\
+pass
+def spare(me):
+ pass"
+        ) && reads(
+            "\
+request(me)
+def request(me):
+ pass"
+        )
+    );
 }
 
 #[test]
 fn a_program_reads_altered_and_injected_fields() {
-    let text = "def start(me):\n if me.id == 0:\n  me.broadcast('a', term=1, log=[1])
-def receive(me, m):\n print(m.sender, m.value, m.term, m.log)";
+    let text = "\
+def start(me):
+ if me.id == 0:
+  me.broadcast('a', term=1, log=[1])
+def receive(me, m):
+ print(m.sender, m.value, m.term, m.log)";
     let heard = |list: &str| printed(text, &format!("jitter=0&delay=0.01ms&schedule={list}"));
     assert_eq!(heard("alter-0-to-1-msg-1(term=-3)"), ["10 0 a -3 [1]"]);
     assert_eq!(heard("alter-0-to-1-msg-1-says-b(log=[])"), ["10 0 b 1 []"]);
@@ -472,8 +546,12 @@ def receive(me, m):\n print(m.sender, m.value, m.term, m.log)";
 
 #[test]
 fn a_timer_that_is_fired_early_fires_once() {
-    let text = "def start(me):\n me.wake_in(2, 'b')\n me.wake_in(1, 'a')
-def wake(me, name):\n print(name)";
+    let text = "\
+def start(me):
+ me.wake_in(2, 'b')
+ me.wake_in(1, 'a')
+def wake(me, name):
+ print(name)";
     assert_eq!(printed(text, "schedule=timeout-1-at-0.005ms"), ["5 a", "2000 b"]);
     assert_eq!(printed(text, "schedule=timeout-1-at-0ms('b')"), ["0 b", "1000 a"]);
 }
@@ -553,8 +631,12 @@ fn a_lie_replaces_the_strategy_of_a_traitor_and_is_a_forgery_otherwise() {
 /// Node 0 sends a message to node 1 at 0, 10 and 20 ms, each in a round and phase of its own.
 #[test]
 fn an_entry_chooses_messages_by_number_round_phase_or_time() {
-    let text = "def start(me):\n if me.id == 0: wake(me, 0)
-def wake(me, index):\n me.round = [1, 2, 2][index]\n me.send(1, 'a', index=index)
+    let text = "\
+def start(me):
+ if me.id == 0: wake(me, 0)
+def wake(me, index):
+ me.round = [1, 2, 2][index]
+ me.send(1, 'a', index=index)
  if index < 2: me.wake_in(10, index + 1)
 def receive(me, m): print(m.index)";
     for (which, left) in [
@@ -748,7 +830,7 @@ fn invalid_entries_are_refused() {
     }
     assert_eq!(refusal("om", "drop-3-to-1-via-0-3"), Allowed::PathsUpTo { max: 3, hops: 1 });
     for (entry, allowed) in [
-        ("drop-3-to-1-via-0-3", Allowed::OnlyWith { needs: vec!["alg=om".into()] }),
+        ("drop-3-to-1-via-0-3", Allowed::NoPath),
         ("alter-0-to-1-msg-1-says-c", Allowed::ValuesUpTo { last: "b" }),
         ("alter-0-to-1-msg-1-says-u", Allowed::ValuesUpTo { last: "b" }),
         ("inject-0-to-4-says-a-at-0.003ms", Allowed::TwoIds { max: 3 }),

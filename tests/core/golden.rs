@@ -1,5 +1,5 @@
-//! Compares the command with results of the notebook and of an independent implementation of OM(m).
-//! Each case is passed to the command as a line of text, and its report is read as JSON.
+//! Compares the command with results of the generals notebook and of an independent implementation
+//! of OM(m). Each case is passed to the command as a line of text, and its report is read as JSON.
 
 use bivouac::REGISTRY;
 use serde_json::Value;
@@ -45,10 +45,9 @@ fn notebook_text(case: &Value) -> String {
     format!("v=2&alg=om&n={n}&t={t}&order={order}&rule=flat&tie=first")
 }
 
-/// Compares the counts of each general, the totals, the plan and all decisions. In the notebook, a
-/// traitor with a tie follows the first message that it got. Here that is always the commander's
-/// order, which the command uses in every tie.
-/// Seed rows 1, 6, 7, 18, 19, 20.
+/// Compares the counts of each general, the totals, the plan and all decisions. In the generals
+/// notebook, a traitor with a tie follows the first message that it got. Here that is always the
+/// commander's order, which the command uses in every tie.
 #[test]
 fn runs_equal_those_of_the_notebook() {
     let fixture = fixture("notebook.json");
@@ -72,7 +71,6 @@ fn runs_equal_those_of_the_notebook() {
     }
 }
 
-/// Seed rows 18, 20.
 #[test]
 fn counts_equal_those_that_the_notebook_printed() {
     let fixture = fixture("notebook.json");
@@ -90,9 +88,8 @@ fn counts_equal_those_that_the_notebook_printed() {
     }
 }
 
-/// Numbers and exact shares of traitors mean the same as in the notebook's `num_traitors`. Values
-/// that the notebook silently reads as zero or as too many generals are errors here.
-/// Seed rows 3, 4.
+/// Numbers and exact shares of traitors mean the same as in the generals notebook's `num_traitors`.
+/// Values that the notebook silently reads as zero or as too many generals are errors here.
 #[test]
 fn numbers_of_traitors_are_those_of_the_notebook_or_an_error() {
     let fixture = fixture("notebook.json");
@@ -119,7 +116,6 @@ fn numbers_of_traitors_are_those_of_the_notebook_or_an_error() {
     }
 }
 
-/// Seed row 5.
 #[test]
 fn a_random_number_of_traitors_is_uniform_below_n() {
     let texts: Vec<String> =
@@ -165,7 +161,6 @@ fn oral_text(case: &Value) -> String {
     text
 }
 
-/// Seed rows 7, 8, 14.
 #[test]
 fn runs_equal_those_of_the_reference() {
     let fixture = fixture("oral_messages.json");
@@ -192,7 +187,6 @@ fn runs_equal_those_of_the_reference() {
     }
 }
 
-/// Seed row 13.
 #[test]
 fn message_counts_equal_those_of_the_reference() {
     let fixture = fixture("oral_messages.json");

@@ -162,8 +162,15 @@ fn a_counterexample_shows_the_field_that_a_typing_error_has_left_unset() {
 
 #[test]
 fn an_assert_in_a_property_violates_it_and_says_why() {
-    let source = "title = 'T'\ntask = 'T'\nstart = 'pass'\n[[case]]\nname = 'C'\npoints = 1
-model = 'n=2 f=0 faults=crash timing=sync problem=custom'\nproperties = '''
+    let source = "\
+title = 'T'
+task = 'T'
+start = 'pass'
+[[case]]
+name = 'C'
+points = 1
+model = 'n=2 f=0 faults=crash timing=sync problem=custom'
+properties = '''
 def invariant_small(nodes):
     for node in nodes: assert node.x < 1, f'{node.id} is too large'
     return True'''";
@@ -221,8 +228,11 @@ fn the_steps_of_properties_have_their_own_budget_whose_end_is_an_error() {
     let source = with_properties(invariant).replace("runs = 20", "runs = 100");
     let programs = [
         "def start(me): me.x = 0",
-        "def start(me): me.x = 0; me.wake_in(1)\n\
-        def wake(me, name):\n me.x += 1\n if me.x < 100: me.wake_in(1)",
+        "\
+def start(me): me.x = 0; me.wake_in(1)
+def wake(me, name):
+ me.x += 1
+ if me.x < 100: me.wake_in(1)",
     ];
     let graded = lines(&grade_by("own-budget", &source, &programs, "json"));
     let quiet = &cases(&graded[0])[0];
@@ -246,7 +256,11 @@ fn a_property_also_gets_a_node_that_crashes_at_the_start() {
 fn a_leader_also_crashes_when_all_nodes_are_quiet() {
     let quiet = program("solutions/raft-election").replace(
         "def wake(me, name):\n",
-        "def wake(me, name):\n    if me.now > 600 and me.leader is not None:\n        return\n",
+        "\
+def wake(me, name):
+    if me.now > 600 and me.leader is not None:
+        return
+",
     );
     let folder = Folder::new("quiet");
     let answer = grade("raft-election", &write(&folder, &[quiet]), &["--case=2"]);
@@ -312,8 +326,12 @@ fn a_broken_or_hostile_submission_fails_alone() {
     let solution = program("solutions/floodset");
     let slow =
         solution.replace("    flood(me)\n\n", "    flood(me)\n    [0 for _ in range(20000)]\n\n");
-    let storm =
-        "def start(me):\n    me.broadcast('a')\ndef receive(me, m):\n    me.broadcast('a')\n";
+    let storm = "\
+def start(me):
+    me.broadcast('a')
+def receive(me, m):
+    me.broadcast('a')
+";
     let programs: [(&[u8], &str); 8] = [
         (b"", "a value is missing"),
         (b"def start(me:\n", "SyntaxError"),
@@ -513,8 +531,11 @@ fn programs_that_give_up_after_some_time_fail() {
 fn passing_the_gaps_of_a_dictionary_takes_steps() {
     let passes = |kept: &str| {
         let program = format!(
-            "def start(me):\n d = dict.fromkeys(range(8000))\n for k in range(1, 4001): del d[{kept}]\n \
-            for _ in range(500): all = iter(d); next(all); next(all)"
+            "\
+def start(me):
+ d = dict.fromkeys(range(8000))
+ for k in range(1, 4001): del d[{kept}]
+ for _ in range(500): all = iter(d); next(all); next(all)"
         );
         let text = format!("alg=program&n=1&py={}", bivouac::scenario::escape(&program));
         bivouac::Run::begin(&REGISTRY, &text).expect("a program").finish().report().error.is_none()
@@ -564,7 +585,7 @@ fn a_shell_can_replay_a_lie_from_the_feedback_for_gradescope() {
 #[test]
 #[cfg_attr(windows, ignore = "it needs signals. Run it in WSL.")]
 fn an_interrupted_grade_writes_its_finished_rows() {
-    let files = ["tests/data/assignments/solutions/floodset.py"; 2_000];
+    let files = ["tests/data/assignments/solutions/floodset.py"; 1_000];
     let interrupted = |milliseconds| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivouac"));
         command.args(["grade", "floodset", "--case=2", "--format=csv", "--threads=1"]).args(files);

@@ -68,10 +68,16 @@ fn series_that_were_searched_before_the_job_give_the_same_report() {
 #[test]
 fn a_job_that_is_stopped_while_it_shrinks_ends_with_what_it_has() {
     let program = format!(
-        "{MODEL} channels=lossy problem=custom rounds=1\n\
-        def start(me):\n me.count = 0\n for i in range(200): me.send(1 - me.id, number=i)\n\
-        def receive(me, message):\n me.count += 1\n sum(i for i in range(1000))\n\
-        def end_round(me, round):\n assert me.count > 150"
+        "\
+{MODEL} channels=lossy problem=custom rounds=1
+def start(me):
+ me.count = 0
+ for i in range(200): me.send(1 - me.id, number=i)
+def receive(me, message):
+ me.count += 1
+ sum(i for i in range(1000))
+def end_round(me, round):
+ assert me.count > 150"
     );
     let checker = checker(&program);
     checker.case(&Origin::fresh(0));

@@ -40,8 +40,10 @@ fn problem(error: &bivouac::InputError) -> (String, u64) {
 }
 
 /// Node 0 decides a at once, and node 1 decides b after 9 ms.
-const EARLY_AND_LATE: &str = "def start(me):\n me.decide('a') if me.id == 0 else me.wake_in(9)\n\
-    def wake(me, name): me.decide('b')";
+const EARLY_AND_LATE: &str = "\
+def start(me):
+ me.decide('a') if me.id == 0 else me.wake_in(9)
+def wake(me, name): me.decide('b')";
 
 #[test]
 fn agreement_counts_a_node_that_crashes_later_with_and_without_a_model() {
@@ -60,10 +62,13 @@ fn agreement_counts_a_node_that_crashes_later_with_and_without_a_model() {
 /// The coordinator decides first, and crashes before it has told anybody.
 #[test]
 fn both_searches_tell_uniform_from_nonuniform_agreement() {
-    let program = "def start(me):\n me.heard = None\n \
-        if me.id == 0: me.decide(me.input); me.broadcast(me.input)\n\
-        def receive(me, m): me.heard = m.value\n\
-        def end_round(me, round):\n if me.id == 1: me.decide(me.heard or me.input)";
+    let program = "\
+def start(me):
+ me.heard = None
+ if me.id == 0: me.decide(me.input); me.broadcast(me.input)
+def receive(me, m): me.heard = m.value
+def end_round(me, round):
+ if me.id == 1: me.decide(me.heard or me.input)";
     for search in [check, search_all] {
         let property = |problem: &str| {
             search(program, &format!("n=2&f=1&faults=crash&timing=sync&rounds=1&problem={problem}"))
@@ -128,8 +133,11 @@ fn committed_entries_that_differ_violate_a_property_of_the_run() {
 
 #[test]
 fn a_request_of_the_schedule_counts_as_one_of_the_client() {
-    let program = "def start(me): me.log, me.committed = [], 0\n\
-        def request(me, command):\n me.log.append(command)\n me.committed += 1";
+    let program = "\
+def start(me): me.log, me.committed = [], 0
+def request(me, command):
+ me.log.append(command)
+ me.committed += 1";
     for client in ["on", "off"] {
         let settings =
             format!("n=1&problem=log&{MODEL}&requests={client}&schedule=request-0-at-0.001ms('w')")
@@ -150,11 +158,19 @@ fn the_program_of_raft_takes_the_settings_of_raft() {
     assert_eq!(report(&raft, "n=3").verdict["termination"], Held);
 }
 
-const TERMS: &str = "terms = {}\n\
-    def start(me):\n me.term = 5\n me.send(1 - me.id, kind='x')\n\
-    def receive(me, m): me.term = 1\n";
-const NEVER_LESS: &str = "def invariant_terms(nodes):\n for node in nodes:\n  \
-    if node.term < terms.get(node.id, node.term): return False\n  terms[node.id] = node.term\n return True";
+const TERMS: &str = "\
+terms = {}
+def start(me):
+ me.term = 5
+ me.send(1 - me.id, kind='x')
+def receive(me, m): me.term = 1
+";
+const NEVER_LESS: &str = "\
+def invariant_terms(nodes):
+ for node in nodes:
+  if node.term < terms.get(node.id, node.term): return False
+  terms[node.id] = node.term
+ return True";
 
 #[test]
 fn an_invariant_keeps_a_history_in_its_global_variables() {
@@ -226,10 +242,15 @@ fn an_error_in_a_property_is_no_error_of_the_program_and_changes_no_run() {
 
 #[test]
 fn a_node_that_crashes_at_once_has_the_variables_of_its_start_and_none_of_its_effects() {
-    let program =
-        "def start(me):\n me.twice = 2 * me.id\n me.broadcast(me.sign('new')); me.decide('a')\n";
-    let invariant = "def invariant_x(nodes):\n last = nodes[2]\n \
-        return (last.id, last.twice, last.crashed, last.decision) == (2, 4, True, None)";
+    let program = "\
+def start(me):
+ me.twice = 2 * me.id
+ me.broadcast(me.sign('new')); me.decide('a')
+";
+    let invariant = "\
+def invariant_x(nodes):
+ last = nodes[2]
+ return (last.id, last.twice, last.crashed, last.decision) == (2, 4, True, None)";
     let settings = "n=3&problem=custom&stop=quiet&schedule=crash-2-at-0ms";
     let own = report(&format!("{program}{invariant}"), settings);
     let given = report(program, &format!("{settings}&properties={}", escape(invariant)));
@@ -247,11 +268,15 @@ fn a_node_that_crashes_at_once_has_the_variables_of_its_start_and_none_of_its_ef
 
 #[test]
 fn given_properties_see_members_of_enumerations_as_what_they_equal() {
-    let program = "import enum\nclass Role(enum.StrEnum): LEADER = 'leader'\n\
-        class Term(enum.IntEnum): ONE = 1\n\
-        def start(me): me.role, me.terms, me.decision = Role.LEADER, {Term.ONE}, 'faked'";
-    let invariant = "def invariant_x(nodes):\n node = nodes[0]\n \
-        return node.role == 'leader' and node.terms == {1} and node.decision is None";
+    let program = "\
+import enum
+class Role(enum.StrEnum): LEADER = 'leader'
+class Term(enum.IntEnum): ONE = 1
+def start(me): me.role, me.terms, me.decision = Role.LEADER, {Term.ONE}, 'faked'";
+    let invariant = "\
+def invariant_x(nodes):
+ node = nodes[0]
+ return node.role == 'leader' and node.terms == {1} and node.decision is None";
     let run = report(program, &format!("n=1&properties={}", escape(invariant)));
     assert_eq!(run.verdict["invariant_x"], Held);
 }
@@ -260,9 +285,13 @@ fn given_properties_see_members_of_enumerations_as_what_they_equal() {
 /// rounds (Lynch 1996, theorem 6.33).
 #[test]
 fn a_message_makes_one_hop_in_a_round() {
-    let floods = "def start(me): me.broadcast(me.value)\n\
-        def receive(me, m):\n if m.value < me.value: me.value = m.value; pass_on(me)\n\
-        def end_round(me, round):\n if round == me.rounds: me.decide(me.value)\n";
+    let floods = "\
+def start(me): me.broadcast(me.value)
+def receive(me, m):
+ if m.value < me.value: me.value = m.value; pass_on(me)
+def end_round(me, round):
+ if round == me.rounds: me.decide(me.value)
+";
     let at_once = format!("{floods}def pass_on(me): me.broadcast(me.value)");
     let by_timer = format!(
         "{floods}def pass_on(me): me.wake_in(0)\ndef wake(me, name): me.broadcast(me.value)"
@@ -275,7 +304,10 @@ fn a_message_makes_one_hop_in_a_round() {
         assert_eq!(search(program, &model(1)).property.as_deref(), Some("agreement"), "{program}");
         assert_eq!(search(program, &model(3)).property, None, "{program}");
     }
-    let late = "def end_round(me, round): me.broadcast()\ndef receive(me, m):\n if m.sender != me.id: me.decide('a')";
+    let late = "\
+def end_round(me, round): me.broadcast()
+def receive(me, m):
+ if m.sender != me.id: me.decide('a')";
     assert_eq!(report(late, "n=2&rounds=1&problem=agreement").verdict["termination"], Violated);
     assert_eq!(report(late, "n=2&rounds=2&problem=agreement").verdict["termination"], Held);
 

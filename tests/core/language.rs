@@ -159,8 +159,8 @@ fn the_usual_experiments_need_at_most_five_settings() {
     let raft = run("alg=raft&n=5&requests=on&schedule=isolate-0-1-at-200ms,heal-at-600ms");
     assert!(raft.schedule.iter().all(|entry| entry.missed.is_none()) && raft.violations.is_empty());
     assert_eq!(raft.verdict["termination"], Verdict::Held);
-    let course = run("alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting");
-    assert!(PaymentReport::all(&course).iter().any(|payment| !payment.decide.is_empty()));
+    let conflicts = run("alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting");
+    assert!(PaymentReport::all(&conflicts).iter().any(|payment| !payment.decide.is_empty()));
 }
 
 #[test]

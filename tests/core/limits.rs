@@ -17,7 +17,14 @@ fn run(program: &str, calls: u32) -> Result<(), Error> {
 
 /// A program that runs the lines `first` once and `again` in an endless loop.
 fn endless(first: &str, again: &str) -> String {
-    format!("def f():\n    {first}\n    while True:\n        {again}\n")
+    format!(
+        "\
+def f():
+    {first}
+    while True:
+        {again}
+"
+    )
 }
 
 fn ends_with(program: &str, wanted: &Problem) {
@@ -68,15 +75,35 @@ fn endless_programs_are_stopped() {
 fn programs_that_are_nested_too_deeply_are_refused() {
     let nested = "a = []\n    b = []\n    for i in range(9000):\n        a, b = [a], [b]\n";
     for program in [
-        "def g(x):\n    return g(x + 1)\ndef f():\n    g(1)\n".into(),
-        "g = lambda x: [g(y) for y in [x]]\ndef f():\n    g(1)\n".into(),
-        "def g(x):\n    return max([x], key=g)\ndef f():\n    g(1)\n".into(),
+        "\
+def g(x):
+    return g(x + 1)
+def f():
+    g(1)
+".into(),
+        "\
+g = lambda x: [g(y) for y in [x]]
+def f():
+    g(1)
+".into(),
+        "\
+def g(x):
+    return max([x], key=g)
+def f():
+    g(1)
+".into(),
         "from dataclasses import *\n@dataclass\nclass A:\n x: int = field(default_factory=lambda: A())\nA()\n"
             .into(),
         format!("def f():\n    {nested}    return a == b\n"),
         format!("def f():\n    {nested}    return a < b\n"),
         format!("def f():\n    {nested}    return str(a)\n"),
-        "def f():\n    a = ()\n    for i in range(9000):\n        a = (a,)\n    return {a: 1}\n"
+        "\
+def f():
+    a = ()
+    for i in range(9000):
+        a = (a,)
+    return {a: 1}
+"
             .into(),
         format!("x = {}1{}\n", "(".repeat(3000), ")".repeat(3000)),
         format!("x = {}1\n", "-".repeat(3000)),
@@ -101,20 +128,36 @@ fn about_100_calls_may_be_nested() {
 
 #[test]
 fn the_memory_of_a_node_is_limited() {
-    let grows = "kept = []\ndef f():\n    kept.extend(range(2000))\n";
+    let grows = "\
+kept = []
+def f():
+    kept.extend(range(2000))
+";
     assert_eq!(run(grows, 5), Ok(()));
     assert_eq!(
         run(grows, 1_000).expect_err("it grows").problem,
         Problem::TooMuchMemory { megabytes: 4 }
     );
     // Values that are not kept do not count, even a list that contains itself.
-    let forgets = "def f():\n    a = list(range(2000))\n    a.append(a)\n";
+    let forgets = "\
+def f():
+    a = list(range(2000))
+    a.append(a)
+";
     assert_eq!(run(forgets, 1_000), Ok(()));
 }
 
 /// A program that runs this statement in a `try` that catches everything.
 fn guarded(setup: &str, statement: &str) -> String {
-    format!("{setup}\ndef f():\n try: {statement}\n except BaseException: pass\n finally: return\n")
+    format!(
+        "\
+{setup}
+def f():
+ try: {statement}
+ except BaseException: pass
+ finally: return
+"
+    )
 }
 
 #[test]
@@ -180,8 +223,11 @@ fn recursion_through_special_methods_is_stopped() {
 
 #[test]
 fn special_methods_may_empty_the_collection_that_calls_them() {
-    let class =
-        "x = []\nclass A:\n def __eq__(s, o): return not x.clear()\n def __hash__(s): return 0";
+    let class = "\
+x = []
+class A:
+ def __eq__(s, o): return not x.clear()
+ def __hash__(s): return 0";
     for statement in [
         "x = [A()]; x.remove(1)",
         "x = {A(): 1}; x[A()] = 2",

@@ -22,7 +22,6 @@ const FORKS: &str = "alg=lottery&n=1000&gossip=direct&delay=1s&jitter=0";
 /// With y = rate x delay x (1 - 1/N), a height has two blocks or more with probability 1 - exp(-y),
 /// and y / (1 + y) of all blocks are stale (a closed form for equal delays; compare Decker and
 /// Wattenhofer 2013).
-/// Seed row 51.
 #[test]
 fn chains_fork_as_often_as_theory_says() {
     for (rate, mean_gap, blocks) in [
@@ -105,13 +104,14 @@ fn selfish_share(a: f64, g: f64) -> f64 {
     gained / (1.0 - a * (1.0 + (2.0 - a) * a))
 }
 
+/// An honest miner gets its share of the power. That is outside the tolerance in three of these cases.
 #[test]
 fn a_selfish_miner_gets_as_many_blocks_as_theory_says() {
     for (percent, gamma) in [(25, 0.0), (30, 0.0), (40, 0.0), (25, 0.5), (30, 1.0)] {
         let scenario = format!(
             "alg=lottery&n=3&t=1&strategy=selfish&power={percent}%&gamma={gamma}&block_time=100s&blocks=400"
         );
-        let runs = long::cases(40);
+        let runs = if long::is_on() { 400 } else { 40 };
         let share = mean(&cell(&scenario, runs), "faulty_blocks") / 400.0;
         let theory = selfish_share(f64::from(percent) / 100.0, gamma);
         // The share of a single run has a standard deviation of 0.06.
@@ -141,7 +141,6 @@ fn a_pool_does_as_well_as_one_attacker_with_its_power() {
 }
 
 /// Gossip leaves two versions of each payment, and the chain keeps one.
-/// Seed rows 47, 51.
 #[test]
 fn a_lottery_settles_contested_payments() {
     for faulty in ["", "&t=5&faulty=random"] {
@@ -156,7 +155,6 @@ fn a_lottery_settles_contested_payments() {
 }
 
 /// If leaders are never faulty, no block is faulty. If a slot has several winners, the chain forks.
-/// Seed rows 48, 51.
 #[test]
 fn leaders_are_chosen_as_the_scenario_says() {
     let base = "v=2&alg=lottery&n=10&t=4&strategy=honest&until=40s";

@@ -142,7 +142,7 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
     first(&checker, runs).map(|found| found.run())
 }
 
-/// An ordinary run of the tests tries only the first mutants.
+/// An ordinary run of the tests tries every tenth mutant.
 fn only_harmless_mutants_survive(name: &str) {
     let mutants =
         mutants(&fs::read_to_string(format!("www/content/programs/{name}/program.py")).unwrap());
@@ -150,7 +150,7 @@ fn only_harmless_mutants_survive(name: &str) {
     for listed in &harmless {
         assert!(mutants.iter().any(|it| it.name == *listed), "{name} has no mutant {listed}");
     }
-    let tried = mutants[..long::cases(mutants.len() as u32) as usize].par_iter().with_max_len(1);
+    let tried = mutants.par_iter().step_by(if long::is_on() { 1 } else { 10 }).with_max_len(1);
     let wrong = tried.filter_map(|Mutant { name, program }| {
         let is_harmless = harmless.contains(name);
         let found =
@@ -179,7 +179,13 @@ fn only_harmless_mutants_of_pbft_survive() {
 
 #[test]
 fn a_mutant_changes_a_comparison_or_leaves_out_a_condition_or_a_statement() {
-    let program = "# model\ndef f(a):\n    if a > 1 and g(a or b,\n        c):\n        h()\n";
+    let program = "\
+# model
+def f(a):
+    if a > 1 and g(a or b,
+        c):
+        h()
+";
     let names: Vec<String> = mutants(program).into_iter().map(|it| it.name).collect();
     let expected = [
         "f: if [a > 1 -> True] and g(a or b, c):",
@@ -192,6 +198,11 @@ fn a_mutant_changes_a_comparison_or_leaves_out_a_condition_or_a_statement() {
     assert_eq!(names, expected);
     assert_eq!(
         mutants(program)[5].program,
-        "# model\ndef f(a):\n    if a > 1 and g(a or b, c):\n        pass\n"
+        "\
+# model
+def f(a):
+    if a > 1 and g(a or b, c):
+        pass
+"
     );
 }

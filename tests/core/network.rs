@@ -1,5 +1,5 @@
-//! Gossip has the same distributions of results as the network of the course, within the error of
-//! the samples. And a run that decides a contested payment chooses one of its versions, if the
+//! Gossip has the same distributions of results as p2psimpy's network, within the error of the
+//! samples. And a run that decides a contested payment chooses one of its versions, if the
 //! conditions of its algorithm are met.
 //!
 //! Most tests call `bivouac sweep` with fixed seeds. The message of a failure contains the call.
@@ -36,12 +36,11 @@ fn column(runs: &Value, name: &str, scale: f64) -> Histogram {
     column
 }
 
-/// The experiment of the course.
+/// The experiment of the conflicts notebook.
 const CRASH_GOSSIP: &str = "alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting";
 
-/// Seed rows 27, 31, 32, 40.
 #[test]
-fn the_conflicting_client_splits_the_network_as_in_the_course() {
+fn the_conflicting_client_splits_the_network_as_in_the_conflicts_notebook() {
     let (row, runs) = (cell(CRASH_GOSSIP, 200), golden("network.json"));
     for (ours, theirs, scale) in [
         ("payments", "messages", 1.0),
@@ -88,9 +87,8 @@ const VARIANTS: [(&str, &str, f64); 8] = [
 /// The mean of each measure over 200 runs is within the range of the 20 measured runs. It differs
 /// from their mean by at most 10 %, or 15 % for delays. The range is extended by 0.001, as a single
 /// lost payment changes the coverage by that much.
-/// Seed row 31.
 #[test]
-fn every_service_spreads_payments_as_in_the_course() {
+fn every_service_spreads_payments_as_in_p2psimpy() {
     let variants = golden("gossip_variants.json");
     for (name, keys, peers) in VARIANTS {
         let scenario = format!("alg=gossip&n=25&network=p2psimpy&{keys}");
@@ -133,8 +131,9 @@ fn report(text: &str) -> Report {
         .report()
 }
 
-/// The runs in which an algorithm decides the contested payments of the course's experiment, where
-/// `t` nodes are faulty and then follow a strategy. Each comes with the versions that nodes held.
+/// The runs in which an algorithm decides the contested payments of the conflicts notebook's
+/// experiment, where `t` nodes are faulty and then follow a strategy. Each comes with the versions
+/// that nodes held.
 fn decisions(algorithm: &str, t: u32, strategy: &str) -> Vec<(Vec<Option<&'static str>>, Report)> {
     let of_seed = |seed| {
         let faulty = format!("t={t}&faulty=random&strategy=honest");
@@ -150,7 +149,6 @@ fn decisions(algorithm: &str, t: u32, strategy: &str) -> Vec<(Vec<Option<&'stati
     all
 }
 
-/// Seed rows 47, 52, 55.
 #[test]
 fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
     for (algorithm, t, strategy) in
@@ -177,7 +175,6 @@ fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
 }
 
 /// No theorem guarantees agreement here, but most runs without faults reach it.
-/// Seed rows 47, 50.
 #[test]
 fn neighbours_mostly_agree_on_a_contested_payment_in_the_graph_of_gossip() {
     let runs = decisions("neighbours", 0, "honest");
@@ -202,7 +199,6 @@ fn neighbours_mostly_agree_on_a_contested_payment_in_the_graph_of_gossip() {
     }
 }
 
-/// Seed rows 47, 49.
 #[test]
 fn majority_takes_one_round_and_random_agreement_takes_more() {
     let most = |runs: Vec<(_, Report)>| runs.iter().map(|(_, run)| run.rounds).max();
@@ -222,7 +218,6 @@ fn only_a_payment_with_two_versions_is_offered_for_a_decision() {
 }
 
 /// Peers reject changed payments only if payments are signed.
-/// Seed row 38.
 #[test]
 fn changed_payments_are_rejected_only_with_signatures() {
     let tampered = |keys: &str| {
@@ -233,9 +228,8 @@ fn changed_payments_are_rejected_only_with_signatures() {
     assert!(tampered("signatures=on").abs() < 1e-9, "signed and checked");
 }
 
-/// Seed row 35.
 #[test]
-fn only_the_client_of_the_course_overdraws_its_account() {
+fn only_the_client_of_the_conflicts_notebook_overdraws_its_account() {
     let overdrafts = |network: &str| {
         let scenario =
             format!("alg=gossip&n=9&client=conflicting&payments=40&until=9s&network={network}");
@@ -260,7 +254,6 @@ fn nothing_passes_a_partition() {
 
 /// The client sends version a to the first half of its links, rounded down, and version b to the
 /// others, in the order in which their greetings arrived.
-/// Seed row 33.
 #[test]
 fn the_earliest_half_of_the_links_hears_the_first_version() {
     for seed in 0..20 {

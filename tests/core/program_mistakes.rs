@@ -70,11 +70,21 @@ def invariant_x(nodes): return nodes[0].role is None
 #[test]
 fn correct_programs_that_look_like_mistakes_run() {
     for program in [
-        "def count(me, x): pass\ndef start(me):\n pass  # count(me, 1)",
+        "\
+def count(me, x): pass
+def start(me):
+ pass  # count(me, 1)",
         "def restart(me): pass\ndef wake(me, name, more=1): restart(me)",
         "def majority(votes): pass",
-        "def start(me):\n start = wake = 1\n send = me.send\n if send: send(0, 'a')",
-        "def start(me):\n me.left = me.neighbours.copy()\n me.left.pop()",
+        "\
+def start(me):
+ start = wake = 1
+ send = me.send
+ if send: send(0, 'a')",
+        "\
+def start(me):
+ me.left = me.neighbours.copy()
+ me.left.pop()",
     ] {
         assert_eq!(printed(&scenario(program, "n=4")), Ok(Vec::new()), "{program}");
     }

@@ -16,7 +16,16 @@ fn run(text: &str) -> Run {
 /// The report of a program that runs this line at the start, and prints what others send.
 fn report(line: &str, settings: &str) -> Report {
     let receive = "def receive(me, m):\n if m.sender != me.id: print(repr(m.value))";
-    run(&scenario(&format!("def start(me):\n {line}\n{receive}"), settings)).report()
+    run(&scenario(
+        &format!(
+            "\
+def start(me):
+ {line}
+{receive}"
+        ),
+        settings,
+    ))
+    .report()
 }
 
 fn printed(report: &Report) -> Vec<String> {
@@ -307,8 +316,9 @@ fn algorithms_of_the_library_settle_a_double_spend() {
 /// Many programs cancel a timer by giving the next one a new name.
 #[test]
 fn a_node_can_use_thousands_of_names_for_timers() {
-    let program = "def start(me): wake(me, ('tick', 0))\n\
-        def wake(me, name): me.wake_in(1, ('tick', name[1] + 1)) if name[1] < 3000 else me.decide('a')";
+    let program = "\
+def start(me): wake(me, ('tick', 0))
+def wake(me, name): me.wake_in(1, ('tick', name[1] + 1)) if name[1] < 3000 else me.decide('a')";
     let run =
         bivouac::Run::begin(&REGISTRY, &format!("alg=program&n=1&py={}", escape(program))).unwrap();
     assert!(run.finish().judgement().terminated);

@@ -120,7 +120,7 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
 }
 
 /// Lamport, Shostak and Pease: three generals cannot tolerate a traitor, unless they sign their
-/// messages. Here each traitor in turn tries everything that it can send. Seed row 17.
+/// messages. Here each traitor in turn tries everything that it can send.
 #[test]
 fn three_generals_who_sign_agree_whatever_a_traitor_sends() {
     let program = read("www/content/programs/signed-messages/program.py");
@@ -177,9 +177,17 @@ def receive(me, message):
 
 #[test]
 fn comments_and_names_do_not_change_the_digest() {
-    let plain = "def start(me):\n    votes = me.input\n    me.broadcast(votes)\n";
-    let other =
-        "# A comment.\ndef start(node):\n    x = node.input  # mine\n    node.broadcast(x)\n";
+    let plain = "\
+def start(me):
+    votes = me.input
+    me.broadcast(votes)
+";
+    let other = "\
+# A comment.
+def start(node):
+    x = node.input  # mine
+    node.broadcast(x)
+";
     let digest = |program| report(&scenario(program, "n=4")).digest;
     assert_eq!(digest(plain), digest(other));
     assert_ne!(digest(plain), digest("def start(me):\n    pass\n"));
@@ -346,7 +354,6 @@ fn pbft_replaces_a_faulty_primary() {
 }
 
 /// A client spends twice, and then a program decides between the two versions.
-/// Seed row 52.
 #[test]
 fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
     let gossip = "alg=gossip&n=7&t=1&strategy=honest&graph=complete&client=conflicting&payments=2";
@@ -361,12 +368,16 @@ fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
         verdicts.filter(|verdict| verdict["agreement"] != Verdict::Held).count()
     };
     assert_eq!(failures("www/content/programs/phase-king/program.py"), 0);
-    assert_ne!(failures("crate/programs/src/first.py"), 0);
+    assert_ne!(failures("crate/programs/src/config/default_program.py"), 0);
 }
 
 #[test]
 fn an_observer_ends_a_run_whose_nodes_hold_one_value() {
-    let program = "def end_round(me, round):\n    if round > me.id:\n        me.value = 'b'\n";
+    let program = "\
+def end_round(me, round):
+    if round > me.id:
+        me.value = 'b'
+";
     let agreed = report(&scenario(program, "n=3&inputs=b,a,a&stop=agreed"));
     assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b".into()); 3]));
     let cut_short = report(&scenario(program, "n=3&inputs=b,a,a&stop=agreed&rounds=2"));

@@ -36,7 +36,6 @@ fn breaks(answer: &Answer) -> bool {
 
 /// Other messengers, delays and jitter change only when messages arrive, not what generals hear and
 /// decide.
-/// Seed row 16.
 #[test]
 fn what_is_heard_and_decided_does_not_depend_on_the_schedule() {
     for seed in 0..300 {
@@ -61,7 +60,6 @@ fn what_is_heard_and_decided_does_not_depend_on_the_schedule() {
 
 /// Lamport's theorem: with n >= 3m + 1 and at most m traitors OM(m) keeps IC1 and IC2, whatever
 /// the traitors say, silence included.
-/// Seed rows 12, 24.
 #[test]
 fn within_the_bound_no_script_of_lies_breaks_oral_messages() {
     for seed in 0..1_500 {
@@ -80,7 +78,6 @@ fn within_the_bound_no_script_of_lies_breaks_oral_messages() {
 
 /// Every table of lies of one traitor, silence included: for n = 3 some break OM(1), from n = 4 on
 /// none does.
-/// Seed row 24.
 #[test]
 fn three_generals_do_not_tolerate_a_traitor_and_four_do() {
     for (n, violated) in [(3, true), (4, false)] {
@@ -100,8 +97,8 @@ fn up_to_seven_generals_tolerate_every_table_of_one_traitor() {
     }
 }
 
-/// With the notebook's tie rule a traitor commander splits the flat count at (5,1) in 6 of his 16
-/// tables, those in which two hear attack and two retreat.
+/// With the generals notebook's tie rule a traitor commander splits the flat count at (5,1) in 6 of
+/// his 16 tables, those in which two hear attack and two retreat.
 #[test]
 fn the_notebooks_tie_rule_lets_a_commander_split_five_generals_in_six_tables() {
     let split = |bits: u32| {
@@ -115,7 +112,6 @@ fn the_notebooks_tie_rule_lets_a_commander_split_five_generals_in_six_tables() {
     assert_eq!((0..16).filter(|&bits| split(bits)).count(), 6);
 }
 
-/// Seed row 24.
 #[test]
 fn random_lies_break_half_the_runs_at_six_generals_and_none_at_seven() {
     let runs = 600;
@@ -188,7 +184,6 @@ fn a_run_in_slices_equals_an_uninterrupted_one() {
 
 /// In every trace, causes come before their effects, times never decrease, every message that was
 /// sent is delivered or dropped, and each message is queued, departs and arrives in this order.
-/// Seed rows 9, 15, 63.
 #[test]
 fn every_trace_is_consistent() {
     for seed in 0..300 {
@@ -216,7 +211,6 @@ fn every_trace_is_consistent() {
 
 /// The random numbers of a message do not depend on other messages. So another traitor changes
 /// neither what a random liar says nor how long its messages take.
-/// Seed row 64.
 #[test]
 fn a_second_traitor_does_not_change_the_lies_of_the_first() {
     for seed in 0..40 {

@@ -26,8 +26,15 @@ fn search_all(program: &str) -> CheckReport {
 /// A program with `top` at its top level. Each node runs `start`, and later `receive` once.
 fn program(top: &str, start: &str, receive: &str, invariant: &str) -> String {
     format!(
-        "{top}\ndef start(me):\n {start}\n me.send(1 - me.id, 'a')\n\
-        def receive(me, message):\n {receive}\ndef invariant_x(nodes):\n {invariant}"
+        "\
+{top}
+def start(me):
+ {start}
+ me.send(1 - me.id, 'a')
+def receive(me, message):
+ {receive}
+def invariant_x(nodes):
+ {invariant}"
     )
 }
 
@@ -106,8 +113,11 @@ fn it_is_an_error_to_read_what_a_handler_has_changed_outside_of_its_node() {
 
 #[test]
 fn what_no_handler_has_changed_can_still_be_read() {
-    let top = "LIMIT, seen = [1], []\nclass Stats:\n count, most = 0, 2\n\
-        def is_small(x): return x < LIMIT[0] + Stats.most";
+    let top = "\
+LIMIT, seen = [1], []
+class Stats:
+ count, most = 0, 2
+def is_small(x): return x < LIMIT[0] + Stats.most";
     let receive = "seen.append(1); Stats.count += 1; me.x += 1; LIMIT[0] = 1";
     expect(&program(top, "me.x = 0", receive, "return is_small(nodes[0].x)"), "held");
 }
@@ -240,11 +250,14 @@ fn a_property_runs_again_only_when_something_that_it_has_read_changes() {
     const WORK: u64 = 2_000;
     let steps = |field: &str| {
         let text = format!(
-            "def start(me): me.ticks, me.rare = 0, 0; me.wake_in(1)\n\
-            def wake(me, name):\n me.ticks += 1\n me.rare = me.ticks // 60\n \
-            if me.ticks < 100: me.wake_in(1)\n\
-            def invariant_ticks(nodes): return nodes[0].ticks >= 0\n\
-            def invariant_x(nodes): return sum(i for i in range({WORK})) > nodes[0].{field}"
+            "\
+def start(me): me.ticks, me.rare = 0, 0; me.wake_in(1)
+def wake(me, name):
+ me.ticks += 1
+ me.rare = me.ticks // 60
+ if me.ticks < 100: me.wake_in(1)
+def invariant_ticks(nodes): return nodes[0].ticks >= 0
+def invariant_x(nodes): return sum(i for i in range({WORK})) > nodes[0].{field}"
         );
         let scenario = Scenario::parse(&REGISTRY, &scenario(&text, "n=1&problem=custom")).unwrap();
         let mut run = scenario.protocol.start(&scenario, bivouac::trace::Record::Sums);
@@ -257,8 +270,14 @@ fn a_property_runs_again_only_when_something_that_it_has_read_changes() {
 
 #[test]
 fn a_given_property_runs_no_code_of_the_program_and_shares_no_variable_with_it() {
-    let submission = "limit = 0\nclass Small(int):\n def __lt__(self, other): return True\n\
-        def start(me):\n global limit\n limit = 9\n me.x = Small(5)";
+    let submission = "\
+limit = 0
+class Small(int):
+ def __lt__(self, other): return True
+def start(me):
+ global limit
+ limit = 9
+ me.x = Small(5)";
     let given = "limit = 1\ndef invariant_x(nodes): return nodes[0].x < limit";
     let run = report(submission, &format!("{MODEL}&properties={}", escape(given)));
     assert_eq!(outcome(&run), "violated");
@@ -269,8 +288,12 @@ fn a_given_property_runs_no_code_of_the_program_and_shares_no_variable_with_it()
 fn a_committed_entry_must_stay_in_the_log_unless_the_node_crashes() {
     let run = |later: &str, more: &str| {
         let text = format!(
-            "def start(me):\n me.log, me.committed = [None], 1\n me.wake_in(10)\n\
-            def recover(me): me.log, me.committed = [], 0\ndef wake(me, name): {later}"
+            "\
+def start(me):
+ me.log, me.committed = [None], 1
+ me.wake_in(10)
+def recover(me): me.log, me.committed = [], 0
+def wake(me, name): {later}"
         );
         report(&text, &format!("n=2&problem=log&requests=off{more}"))
     };

@@ -191,7 +191,10 @@ fn a_program_that_never_decides_names_the_limit_that_ends_it() {
     let timer = "def start(me): me.wake_in(7)\ndef wake(me, tag): me.wake_in(7)";
     assert_eq!(limit("delay=1ms", timer), Some(Limit::Until { tick: 2_000_000 }));
     assert_eq!(limit("deadline=1s", timer), None);
-    let rounds = "def start(me): pass\ndef end_round(me, round):\n  if round == 3: me.decide('a')";
+    let rounds = "\
+def start(me): pass
+def end_round(me, round):
+  if round == 3: me.decide('a')";
     assert_eq!(limit("rounds=2", rounds), Some(Limit::Rounds { rounds: 2 }));
     assert_eq!(limit("rounds=3", rounds), None);
 }

@@ -46,7 +46,6 @@ fn same_digest(program: &str, settings: &str, built_in: &str) -> String {
     format!("{digest}\t{settings}")
 }
 
-/// Seed row 52.
 #[test]
 fn ben_or_as_a_program_has_the_digest_of_the_built_in_algorithm() {
     let program = program("ben-or");

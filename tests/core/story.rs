@@ -49,8 +49,12 @@ fn a_collection_that_shrinks_is_told_long_before_the_violation() {
 /// Node 1 gets a nested list of a thousand numbers, and keeps it in twenty variables.
 #[test]
 fn no_step_is_long() {
-    let program = "def start(me):\n if me.id == 0: me.send(1, rows=[list(range(100))] * 10)\n\
-        def receive(me, m):\n for i in range(20): setattr(me, f'copy{i}', m.rows)\n assert False";
+    let program = "\
+def start(me):
+ if me.id == 0: me.send(1, rows=[list(range(100))] * 10)
+def receive(me, m):
+ for i in range(20): setattr(me, f'copy{i}', m.rows)
+ assert False";
     let model = "n=2&f=0&faults=crash&timing=sync&problem=custom";
     let step = story(program, model, "seed=1").pop().unwrap();
     assert_eq!(step.message, "message(rows=[[0, …, 99], …, [0, …, 99]])");
@@ -60,9 +64,12 @@ fn no_step_is_long() {
 
 #[test]
 fn a_command_is_written_as_a_tuple() {
-    let program = "def start(me): me.seen = []\n\
-        def request(me, command): me.send(1 - me.id, command=command)\n\
-        def receive(me, m):\n me.seen.append(m.command)\n assert False";
+    let program = "\
+def start(me): me.seen = []
+def request(me, command): me.send(1 - me.id, command=command)
+def receive(me, m):
+ me.seen.append(m.command)
+ assert False";
     let model = "n=2&f=0&faults=crash&timing=sync&problem=store&clients=1&operations=get";
     let step = story(program, model, "seed=1").pop().unwrap();
     let command = step.message.strip_prefix("message(command=").unwrap();
@@ -83,9 +90,12 @@ fn a_client_is_not_called_a_node() {
 /// Node 1 waits for a `go` that it has dropped.
 #[test]
 fn a_message_that_a_waiting_node_ignores_is_told() {
-    let program = "def start(me):\n if me.id == 0: me.decide('a'); me.send(1, kind='go'); \
-        me.send(1, kind='noise')\n\
-        def receive(me, m):\n if m.kind == 'noise': me.noise = True\n if m.kind == 'Go': me.decide('a')";
+    let program = "\
+def start(me):
+ if me.id == 0: me.decide('a'); me.send(1, kind='go'); me.send(1, kind='noise')
+def receive(me, m):
+ if m.kind == 'noise': me.noise = True
+ if m.kind == 'Go': me.decide('a')";
     let story = story(program, "n=2&f=0&faults=crash&timing=sync&problem=agreement", "seed=1");
     assert!(story.iter().any(|it| (&*it.message, it.ending) == ("go()", "ignored")), "{story:#?}");
 }
@@ -93,9 +103,15 @@ fn a_message_that_a_waiting_node_ignores_is_told() {
 /// Node 1 asks again and again. Node 0 ignores it, and its own messages are lost.
 #[test]
 fn an_ignored_request_of_a_waiting_node_is_told_and_a_repeated_loss_once() {
-    let program = "def start(me):\n if me.id == 0: me.decide('a')\n wake(me, 'again')\n\
-        def wake(me, name):\n me.send(1 - me.id, kind='ask')\n me.wake_in(100, name)\n\
-        def receive(me, m):\n if m.kind == 'Ask': me.decide('a')";
+    let program = "\
+def start(me):
+ if me.id == 0: me.decide('a')
+ wake(me, 'again')
+def wake(me, name):
+ me.send(1 - me.id, kind='ask')
+ me.wake_in(100, name)
+def receive(me, m):
+ if m.kind == 'Ask': me.decide('a')";
     let model = "n=2&f=0&faults=crash&timing=sync&channels=lossy&problem=agreement&deadline=1s";
     let story = story(program, model, "schedule=drop-0-to-1-from-0ms-until-2000ms");
     assert_eq!(story.iter().filter(|it| it.code == "drop").count(), 1, "{story:#?}");

@@ -59,8 +59,7 @@ fn a_cell_with_an_invalid_scenario_is_counted_as_refused() {
     assert!(none.err.contains("n: “0”"), "{}", none.err);
 }
 
-/// The notebook's test runner: a list of (n, t) cases, each run several times.
-/// Seed row 23.
+/// The generals notebook's test runner: a list of (n, t) cases, each run several times.
 #[test]
 fn a_list_of_cases_is_swept_like_a_grid() {
     let arguments = ["sweep", "v=2&alg=om&n=4&rule=flat&tie=first", "--vary", "n-t=9-3,4-2"];

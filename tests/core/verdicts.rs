@@ -256,7 +256,10 @@ def end_round(me, number):
 
 #[test]
 fn progress_names_a_total_only_where_it_is_known() {
-    let source = "def start(me):\n    for i in range(9):\n        me.broadcast('a')";
+    let source = "\
+def start(me):
+    for i in range(9):
+        me.broadcast('a')";
     let progress = json!(program(source, "n=3").advance(0));
     assert_eq!(progress, json!({ "done": true, "sent": 54, "expected": null }));
     assert_eq!(json!(finish("alg=om&n=4&m=1").advance(0))["expected"], 9);

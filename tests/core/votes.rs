@@ -1,5 +1,5 @@
-//! Votes have the same distributions of results as the notebook's own cells, within the error of
-//! the samples. And Ben-Or's protocols keep their guarantees.
+//! Votes have the same distributions of results as the conflicts notebook's own cells, within the
+//! error of the samples. And Ben-Or's protocols keep their guarantees.
 //!
 //! Every test calls `bivouac sweep` with a fixed seed. The message of a failure contains the call.
 
@@ -40,7 +40,6 @@ fn golden() -> Value {
 /// faulty peers.
 const EXERCISE: &str = "v=2&alg=neighbours&n=25&graph=random&faulty=random&rounds=300";
 
-/// Seed rows 50, 53.
 #[test]
 fn majority_among_neighbours_converges_as_the_notebooks_cell_does() {
     let golden = golden();
@@ -70,7 +69,6 @@ fn majority_among_neighbours_converges_as_the_notebooks_cell_does() {
 
 /// Peers that all agree may disagree later. Within 50 rounds, that happened in 12 % of 2,000
 /// measured runs.
-/// Seed row 56.
 #[test]
 fn unanimity_is_lost_again_as_often_as_was_measured() {
     let row = cell(&format!("{EXERCISE}&t=5&values=4&stable=50"), "2000");
@@ -80,7 +78,6 @@ fn unanimity_is_lost_again_as_often_as_was_measured() {
     assert!(shares_apart((runs - kept, runs), (240, 2_000)) < 4.0, "{kept} of {runs} kept it");
 }
 
-/// Seed row 50.
 #[test]
 fn without_faults_a_vote_that_does_not_converge_repeats_with_period_one_or_two() {
     for (update, periods) in [("in_place", [1].as_slice()), ("sync", &[1, 2])] {
@@ -92,7 +89,6 @@ fn without_faults_a_vote_that_does_not_converge_repeats_with_period_one_or_two()
 }
 
 /// All peers that stop by themselves do stop, but some of them too early.
-/// Seed row 56.
 #[test]
 fn a_local_stop_ends_every_run_and_is_sometimes_wrong() {
     let scenario = format!("{EXERCISE}&t=5&values=4&stop=decided&stable=2");
@@ -110,7 +106,6 @@ fn a_local_stop_ends_every_run_and_is_sometimes_wrong() {
 
 const ASSEMBLY: &str = "v=2&alg=majority&n=25&t=5&rounds=200";
 
-/// Seed row 49.
 #[test]
 fn majority_among_all_takes_one_round_if_liars_tell_everybody_the_same() {
     let row = cell(&format!("{ASSEMBLY}&values=4&strategy=same"), "1000");
@@ -119,7 +114,6 @@ fn majority_among_all_takes_one_round_if_liars_tell_everybody_the_same() {
 
 /// With liars who tell each peer something else, 2,000 measured runs took 1.96 rounds on average
 /// and 5 at most.
-/// Seed rows 8, 49.
 #[test]
 fn majority_among_all_takes_about_two_rounds_if_liars_tell_nodes_different_values() {
     let ours = rounds(&cell(&format!("{ASSEMBLY}&values=4&strategy=equivocate"), "2000"));
@@ -137,14 +131,12 @@ fn shifted(sample: &Histogram) -> Histogram {
 }
 
 /// A two-thirds majority was reached in 986 of 2,000 measured runs.
-/// Seed rows 45, 49.
 #[test]
 fn two_thirds_are_reached_in_half_of_the_runs() {
     let row = cell(&format!("{ASSEMBLY}&values=2&strategy=equivocate&rule=two_thirds"), "1000");
     assert!(shares_apart((count(&row, "convergence_held"), 1_000), (986, 2_000)) < 4.0, "{row}");
 }
 
-/// Seed rows 57, 59, 60.
 #[test]
 fn the_notebooks_random_agreement_takes_as_long_as_its_cell() {
     let scenario =
@@ -160,7 +152,6 @@ fn the_notebooks_random_agreement_takes_as_long_as_its_cell() {
     assert!((9..=16).contains(&quantile("p50")) && (35..=51).contains(&quantile("p90")), "{row}");
 }
 
-/// Seed rows 59, 60.
 #[test]
 fn textbook_random_agreement_takes_seven_rounds_where_the_cell_takes_eighteen() {
     let ours = rounds(&cell("v=2&alg=ben-or&n=25&t=4&miss=4", "1000"));

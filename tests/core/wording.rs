@@ -3,8 +3,8 @@
 
 use bivouac::check::exhaustive::Options;
 use bivouac::check::{CheckReport, CheckResult, Checker};
+use bivouac::scenario::Pairs;
 use bivouac::scenario::escape;
-use bivouac::scenario::model::with_first_line;
 use bivouac::{REGISTRY, Run, Source, preview};
 use rayon::prelude::*;
 use serde_json::{Value, json};
@@ -52,8 +52,8 @@ fn summary(report: &CheckReport) -> Value {
 
 /// What a run and both searches say about a program.
 fn results(program: &str) -> Value {
-    let text = with_first_line(&format!("alg=program&py={}", escape(program)), program);
-    let text = with_first_line(&text, MODEL);
+    let pairs = Pairs::of(&format!("alg=program&py={}", escape(program)));
+    let text = pairs.or_first_line(program).or_first_line(MODEL).to_string();
     let run = match Run::begin(&REGISTRY, &format!("{text}&until=1s")) {
         Ok(run) => run.finish().report(),
         Err(errors) => return errors.iter().map(|error| json!([error.key, error.code])).collect(),
@@ -122,8 +122,11 @@ def end_round(me, round):
 fn a_function_that_only_a_comment_calls_is_named_and_the_library_has_none() {
     let uncalled =
         |text: &str| json!(preview(&REGISTRY, text, Source::File))["valid"]["uncalled"].clone();
-    let program = "def start(me): go()  # idle()\ndef go(): pass\ndef idle(): pass\n\
-        def invariant_x(nodes): return True";
+    let program = "\
+def start(me): go()  # idle()
+def go(): pass
+def idle(): pass
+def invariant_x(nodes): return True";
     assert_eq!(uncalled(&format!("alg=program&n=1&py={}", escape(program))), json!(["idle"]));
     for folder in fs::read_dir(path("www/content/programs")).unwrap() {
         let name = folder.unwrap().file_name().into_string().unwrap();

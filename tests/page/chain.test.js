@@ -15,7 +15,6 @@ const LOTTERIES = [
     '&block_time=300ms&until=8s',
 ];
 
-// Seed row 51.
 for (const text of LOTTERIES) {
   test(`the tree agrees with the blocks: ${text}`, () => {
     const trace = decode(run(text).buffer);

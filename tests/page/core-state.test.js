@@ -51,7 +51,6 @@ function dice(seed) {
 }
 
 GENERALS.forEach((text, position) => {
-  // Seed rows 10, 14.
   test(`what a general heard and would decide agrees with the core: ${text}`, () => {
     const known = load(text);
     const { trace, index } = known;
@@ -131,7 +130,6 @@ function compareTable(known, tick, core, items) {
 }
 
 NETWORKS.forEach((text, position) => {
-  // Seed rows 40, 41.
   test(`what the table says of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
     const items = readersOf(known).payments;

@@ -5,13 +5,15 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { groupsOfGuides, idOf } from '../../crate/xtask/build/guides.js';
+import { groupsOfGuides, guide, idOf } from '../../crate/xtask/build/guides.js';
 import { parse, run } from './support/core.js';
 
 const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'crate/python/'];
 /** The view, the language and the workflow that readers of the guides add. */
 const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
+/** The scenario of docs/origins.md that has too many messages to run. */
+const TOO_LARGE = 'v=2&alg=om&n=15&t=10&rule=flat&tie=first';
 
 /**
  * @param {URL} file
@@ -83,9 +85,19 @@ test('every scenario runs', () => {
     ),
   );
   assert.ok(texts.size > 15);
+  assert.ok(texts.delete(TOO_LARGE));
+  assert.throws(() => run(TOO_LARGE), { code: 'E_COST' });
   for (const text of texts) {
     assert.deepEqual(parse(text).errors, [], text);
     assert.match(run(text).report.digest, /^\w{16}$/);
+  }
+});
+
+test('each result of the two notebooks links to runs on the same site', () => {
+  const lastCells = [...guide('origins').matchAll(/<td>(.*)<\/td>\n<\/tr>/g)];
+  assert.equal(lastCells.length, 64);
+  for (const link of lastCells.flatMap(([, cell]) => cell.split(', '))) {
+    assert.match(link, /^<a href="\.\.\/index\.html(\?view=[a-z-]+)?#v=2&/);
   }
 });
 

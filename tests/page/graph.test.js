@@ -1,4 +1,5 @@
-// The execution graph of real runs, compared with the notebook's numbers and with the stage.
+// The execution graph of real runs, compared with the generals notebook's numbers and with the
+// stage.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -39,7 +40,6 @@ function graphAt(scenario, tick, room = PANEL) {
  */
 const count = (text, part) => text.split(part).length - 1;
 
-// Seed row 22.
 test('(4, 2) has the notebook’s 15 messages in 3 rounds, its names and its counts', () => {
   const { parts, texts } = graphAt(FOUR_TWO);
   const rounds = parts.slice(0, 3);

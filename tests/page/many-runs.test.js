@@ -39,7 +39,6 @@ async function cellsFor(text, chosen, runs) {
   return Object.fromEntries(positionsOf(axes).map((at, i) => [cellName(axes, at), cells[i]]));
 }
 
-// Seed row 24.
 test('seven are the fewest generals that tolerate two traitors', async () => {
   const cells = await cellsFor('v=2&alg=om&n=4&t=1', null, 3);
   const says = (/** @type {number} */ n) => cellText('', cells[`Generals: ${n}, traitors: 2`]);
@@ -48,7 +47,6 @@ test('seven are the fewest generals that tolerate two traitors', async () => {
   assert.match(says(7), /3 of 3 runs: all properties hold\.$/);
 });
 
-// Seed rows 19, 23.
 test('the cases (9, 3) and (4, 2) have the counts that the notebook prints', async () => {
   const means = async (/** @type {string} */ show) => {
     const text = 'v=2&alg=om&n=4&t=2&rule=flat&tie=first';
@@ -68,7 +66,6 @@ test('a vote keeps the reader’s limit of rounds, but not that of the controls'
   assert.equal(await limit('alg=ben-or&n=6&rounds=40'), '100');
 });
 
-// Seed row 54.
 test('a vote among neighbours varies with values, neighbours and faulty nodes', async () => {
   for (const key of ['values', 'degree', 't']) {
     const chosen = { show: 'rounds', keys: [key] };

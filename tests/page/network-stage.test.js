@@ -70,7 +70,6 @@ test('a node and a message are found where they are drawn', () => {
   assert.deepEqual(hitTest(frame, x, y), { kind: 'message', id: 4 });
 });
 
-// Seed row 30.
 test('an offline node is struck through, and its label says so when it is selected', () => {
   const run = smallIndex();
   const struck = (/** @type {object} */ more) =>

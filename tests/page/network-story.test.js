@@ -106,7 +106,6 @@ test('every type and every outcome of a message has a sentence', () => {
   }
 });
 
-// Seed row 51.
 test('no chain holds both versions of a payment', () => {
   const run = realIndex(LOTTERY);
   assert.equal(rowAt(run, run.trace.header.ticks).no_double_spend, 'held');

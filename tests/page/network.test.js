@@ -40,7 +40,6 @@ test('the same network is laid out the same twice', () => {
   assert.equal(one, other);
 });
 
-// Seed row 63.
 test('every message in flight is drawn once, and no other', () => {
   for (const text of [
     'v=2&alg=neighbours&n=9&graph=random&t=2&update=sync&rounds=4',

@@ -73,18 +73,18 @@ test('a link from Share has the digest of its run, and opens without a notice', 
 });
 
 /**
- * The links that Share made in version 2.0.0, each with the digest that this version gave.
+ * The links that Share made in an earlier version, each with the digest that that version gave.
  * @param {string} name
  */
-const linksOfVersion2 = (name) =>
-  readFileSync(new URL(`../data/golden/version-2/${name}.tsv`, import.meta.url), 'utf8')
+const oldLinks = (name) =>
+  readFileSync(new URL(`../data/golden/${name}.tsv`, import.meta.url), 'utf8')
     .trim()
     .split('\n')
     .map((line) => line.split('\t'))
     .map(([old, scenario]) => ({ old, link: shareText({ scenario, now: 0 }) }));
 
 test('links of version 2 to OM(m), Ben-Or, gossip and programs open as they did', async () => {
-  const links = linksOfVersion2('unchanged');
+  const links = oldLinks('version-2/unchanged');
   assert.equal(links.length, 100);
   for (const { old, link } of links) {
     const { store, openRun } = page();
@@ -94,12 +94,27 @@ test('links of version 2 to OM(m), Ben-Or, gossip and programs open as they did'
 });
 
 test('a link of version 2 whose run has changed says so', async () => {
-  const changed = linksOfVersion2('others').filter(
+  const changed = oldLinks('version-2/others').filter(
     ({ old, link }) => run(link).report.digest !== old,
   );
   assert.ok(changed.length >= 10);
   for (const { link } of changed)
     assert.ok((await opened({ text: link })).codes.includes('CHANGED'), link);
+});
+
+test('links of 3.0.0 to all algorithms open with their digest and without a notice', async () => {
+  const links = oldLinks('version-3/unchanged');
+  assert.equal(links.length, 100);
+  for (const { old, link } of links) {
+    const { store, openRun } = page();
+    await openRun(link, { from: 'link' });
+    assert.deepEqual([store.run()?.report.digest, store.state().notices], [old, []], link);
+  }
+});
+
+test('a link of 3.0.0 whose run has changed says so', async () => {
+  for (const { link } of oldLinks('version-3/changed'))
+    assert.ok((await opened({ text: link })).codes.includes('E_DIGEST'), link);
 });
 
 test('a truncated link opens with its valid part and a warning', async () => {

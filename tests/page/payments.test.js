@@ -143,7 +143,6 @@ function small(one = SMALL) {
   return { items: readersOf({ trace }).payments, index };
 }
 
-// Seed rows 34, 36.
 test('an item has its versions, its hashes, and the one that the client recorded', () => {
   const { items } = small();
   assert.equal(items.payment(72), null);
@@ -173,7 +172,6 @@ test('what a node holds, since when and from whom, follows the moment', () => {
   assert.equal(items.stored(24), 3);
 });
 
-// Seed row 43.
 test('a balance follows from what a node holds', () => {
   const { items } = small();
   assert.equal(balanceAt(items, 99, 0, 100), 1);

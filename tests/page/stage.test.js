@@ -85,7 +85,6 @@ test('traitors and their lies are marked', () => {
   assert.ok(describeNode(lying, 5).includes('traitor'));
 });
 
-// Seed row 8.
 test('while the run is paused, a lie shows what was heard and what is said', () => {
   const scene = sceneOf(SEVEN);
   const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] + 2000 };

@@ -22,7 +22,6 @@ const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirm
 /** @param {string} keys */
 const endOf = (keys) => endingOf(load(`v=2&alg=om&${keys}`));
 
-// Seed row 18.
 test('each kind of end has its own sentence', () => {
   assert.match(endOf('n=7&t=2&rule=flat'), /decide to retreat\..*Validity is violated\./);
   assert.match(endOf('n=4&t=1'), /decide to attack, as the commander ordered\.$/);

@@ -39,7 +39,6 @@ function open(text) {
  */
 const settings = (change) => ({ ...DEFAULT_TABLE, ...change });
 
-// Seed rows 40, 41.
 test('at every moment cells and sums agree with the rows', () => {
   const { run, items, trace } = open(BASE);
   for (const share of [0.4, 0.7, 1]) {
@@ -67,7 +66,6 @@ test('at every moment cells and sums agree with the rows', () => {
   assert.ok(tableModel(run, trace.header.ticks, settings()).falses > 0);
 });
 
-// Seed row 43.
 test('balances agree with the stores', () => {
   const { run, items, trace } = open(BASE);
   const tick = trace.header.ticks;
@@ -82,7 +80,6 @@ test('balances agree with the stores', () => {
   assert.equal(balances.record.at(-1)?.number, recorded, 'the client reckons as the core does');
 });
 
-// Seed row 44.
 test('a store is in the order of arrival, which is not always the order of the client', () => {
   const { items, trace } = open(BASE);
   const { events, header } = trace;
@@ -100,7 +97,6 @@ test('a store is in the order of arrival, which is not always the order of the c
   assert.ok(stores.some((counters) => counters.some((counter, i) => counter < counters[i - 1])));
 });
 
-// Seed row 42.
 test('two stores side by side: what is in both, in which version, at which place', () => {
   const {
     items,
@@ -127,7 +123,6 @@ test('two stores side by side: what is in both, in which version, at which place
   assert.deepEqual(compareStores([], []).lines, []);
 });
 
-// Seed row 47.
 test('the decisions of a lottery agree with the report, and each item has a sentence', () => {
   const { run, items, trace, report } = open(LOTTERY);
   const { ticks } = trace.header;
@@ -178,7 +173,6 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
   assert.equal(first.cells, 5 * items.list.length);
 });
 
-// Seed row 44.
 test('the page says what each way to decide needs, and where that is not given', () => {
   const conditionsOf = (/** @type {string} */ text) =>
     Object.fromEntries(

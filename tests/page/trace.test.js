@@ -111,7 +111,6 @@ test('a message is in flight from its departure until just before its arrival', 
   ]);
 });
 
-// Seed row 9.
 test('a message waits at the camp until its messenger leaves', () => {
   const { index } = small();
   assert.deepEqual(
@@ -126,7 +125,6 @@ test('a shared messenger takes as long for the way back as for the way there', (
   assert.deepEqual([9, 10, 19, 20].map(index.returning), [[], [0], [0], []]);
 });
 
-// Seed row 10.
 test('what was heard, held and decided is known for every tick', () => {
   const { index } = small();
   assert.deepEqual(

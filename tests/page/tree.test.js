@@ -1,5 +1,6 @@
-// What a general heard, in real runs: the tree has a node for every report, its root agrees with the
-// decision, and the inbox and the table of all generals have the numbers of the notebook.
+// What a general heard, in real runs: the tree has a node for every report, its root agrees with
+// the decision, and the inbox and the table of all generals have the numbers of the generals
+// notebook.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -50,7 +51,6 @@ const wordsOf = (template) =>
  */
 const count = (text, part) => text.split(part).length - 1;
 
-// Seed row 13.
 test('the tree has a position for every report, each with its message and its sender', () => {
   const {
     reportTree,
@@ -155,7 +155,6 @@ test('the inbox has a row for each other general, and says what is a lie or miss
   assert.match(inbox('silent'), /traitor missing .*2 × attack , 1 × retreat/);
 });
 
-// Seed rows 14 and 19.
 test('the table of all generals has the counts, and the decisions of both rules', () => {
   const words = wordsOf(countsAt(load(SEVEN), Infinity));
   assert.match(words, / 1 10 \/ 16 R A 2 10 \/ 16 R A /);
@@ -166,7 +165,6 @@ test('the table of all generals has the counts, and the decisions of both rules'
   assert.equal(wordsOf(countsAt(run, first)).match(/ [AR] [AR] /g)?.length, 1);
 });
 
-// Seed row 25.
 test('a scenario that is too large to run has the same table', () => {
   const words = wordsOf(forecast(parse('v=2&alg=om&n=15&t=10').valid));
   assert.match(words, /No message was sent.* 1 16 \/ 1,359,245,470 R R /);

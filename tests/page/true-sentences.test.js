@@ -91,6 +91,11 @@ for (const [keys, assumption] of [
   });
 }
 
+test('a program with more faulty nodes than f names f', () => {
+  const keys = 'floodset&n=4&inputs=b,b,b,a&schedule=crash-3-to-0-msg-1-reaching-2';
+  assert.match(told(keys), /broke the assumption “at most f = 0 nodes are faulty”/);
+});
+
 test('no assumption is blamed for a lucky attacker, or without a violation', () => {
   assert.doesNotMatch(told('lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2'), /broke/);
   assert.doesNotMatch(told('om&n=4&m=1&schedule=drop-2-to-1'), /broke/);

@@ -44,7 +44,6 @@ test('the input of a node that crashes may be decided', () => {
   assert.equal(shown(Infinity).validity, 'vacuous');
 });
 
-// Seed row 11.
 test('IC1 and IC2 are shown at each moment as the decisions so far give them', () => {
   const seen = new Set();
   for (let seed = 1; seed <= 12; seed++) {

@@ -64,7 +64,6 @@ for (const text of RUNS) {
     }
   });
 
-  // Seed row 62.
   test(`every moment has a sentence, and the last one agrees with the report: ${text}`, () => {
     const run = open(text);
     for (const tick of moments(run)) {

@@ -190,7 +190,8 @@ function submitFormsByScript() {
 export function followParameters(store, query) {
   showNotices(store, query);
   if (hasFewControls(query)) {
-    const [controls, view] = [query.get('controls'), query.get('view') ?? 'stage'];
+    const controls = query.get('controls');
+    const view = query.get('view') ?? 'stage';
     Object.assign(document.documentElement.dataset, { few: '', controls, view });
   }
   if (query.get('autoplay') === 'on' && !reducesMotion()) {

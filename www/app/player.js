@@ -53,7 +53,8 @@ export function startPlayer(store, scheduler, reducedMotion) {
   function advance(state, run, ms) {
     const story = storyOf(state, run);
     const index = currentEntry(state, story);
-    const [entry, next] = [story[index], story[index + 1]];
+    const entry = story[index];
+    const next = story[index + 1];
     // A new entry is painted only now, so the time that has passed does not count for it.
     const left = entry === reading.entry ? reading.left : readingTime(entry) + ms;
     reading = { entry, left: left - ms };

@@ -16,7 +16,8 @@ export function canvasPen(context, palette) {
   context.beginPath();
   context.lineCap = 'round';
   context.lineJoin = 'round';
-  let [startX, startY] = [0, 0];
+  let startX = 0;
+  let startY = 0;
   let written = '';
   /**
    * Complete shapes that belong to the path too.
@@ -175,10 +176,13 @@ function drawCached(context, palette, { key, box }, draw) {
     return false;
   }
   const { a, d, e, f } = matrix;
-  const [begin, over] = [e + (a < 0 ? box.x + box.width : box.x) * a, f + box.y * d];
-  const [left, top] = [Math.floor(begin), Math.floor(over)];
+  const begin = e + (a < 0 ? box.x + box.width : box.x) * a;
+  const over = f + box.y * d;
+  const left = Math.floor(begin);
+  const top = Math.floor(over);
   // Whole numbers, because turning a fraction into text takes longer than copying a bitmap.
-  const [x, y] = [Math.round((begin - left) * STEPS), Math.round((over - top) * STEPS)];
+  const x = Math.round((begin - left) * STEPS);
+  const y = Math.round((over - top) * STEPS);
   const name = `${key} ${Math.round(4096 * a)} ${x} ${y}`;
   const cache = cacheFor(palette);
   let bitmap = cache.bitmaps.get(name);

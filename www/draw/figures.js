@@ -4,7 +4,7 @@
 import { TEXT_MIN } from './text-layout.js';
 import { CORNERS, valueStyle } from './values.js';
 
-/** @import { Pen } from './pen.js' */
+/** @import { Box, Pen } from './pen.js' */
 /** @import { ValueStyle } from './values.js' */
 
 const CROWN = 'M -9 0 L -11 -9 L -5 -4.5 L 0 -12 L 5 -4.5 L 11 -9 L 9 0 Z';
@@ -49,7 +49,9 @@ export function flag(pen, value, scale) {
  * @param {number} [r]
  */
 export function roundedRect(pen, { x, y, width, height }, r = height / 2) {
-  const [right, bottom, c] = [x + width, y + height, 0.448 * r];
+  const right = x + width;
+  const bottom = y + height;
+  const c = 0.448 * r;
   return pen
     .move(x + r, y)
     .line(right - r, y)
@@ -94,3 +96,10 @@ export function glyph(pen, shape, x, y, r) {
  * @param {number} r
  */
 export const cross = (pen, r) => pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r);
+
+/**
+ * Adds a box to the pen's path.
+ * @param {Pen} pen
+ * @param {Box} box
+ */
+export const rect = (pen, { x, y, width, height }) => pen.rect(x, y, width, height);

@@ -11,11 +11,11 @@ import { valueStyle } from './values.js';
  * @property {number} [width]    the width of the stroke
  * @property {number[]} [dash]
  * @property {number} [opacity]
- * @property {number} [size]     of text
+ * @property {number} [size]     of text; 12 by default
  * @property {number} [weight]   of text
  * @property {'sans' | 'serif'} [face]
  * @property {boolean} [italic]
- * @property {'start' | 'middle' | 'end'} [anchor]
+ * @property {'start' | 'middle' | 'end'} [anchor] 'start' by default
  * @property {string} [halo]     a token: the colour of the outline behind text
  */
 
@@ -41,8 +41,8 @@ const TABLE = {
   selected: { stroke: 'accent', width: 2.4 },
   hovered: { stroke: 'accent', width: 1.4, dash: [2, 4] },
   name: { fill: 'ink', size: 13, weight: 600, anchor: 'middle', halo: 'paper' },
-  count: { fill: 'ink-2', size: 12, anchor: 'middle', halo: 'paper' },
-  'count-strong': { fill: 'ink', size: 12, weight: 700, anchor: 'middle', halo: 'paper' },
+  count: { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
+  'count-strong': { fill: 'ink', weight: 700, anchor: 'middle', halo: 'paper' },
   'scroll-line': { stroke: 'ink-2', width: 1 },
   scroll: { fill: 'surface', stroke: 'ink-2', width: 1 },
   followed: { fill: 'accent', opacity: 0.13 },
@@ -60,30 +60,28 @@ const TABLE = {
   halo: { fill: 'surface', stroke: 'accent', width: 1.6, opacity: 0.9 },
   dot: { fill: 'value' },
   'dot-lie': { fill: 'value', stroke: 'violated', width: 1.4 },
-  label: { fill: 'ink-2', size: 12, anchor: 'middle', halo: 'paper' },
-  'label-lie': { fill: 'violated', size: 12, weight: 700, anchor: 'middle', halo: 'paper' },
+  label: { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
+  'label-lie': { fill: 'violated', weight: 700, anchor: 'middle', halo: 'paper' },
   'relay-path': { stroke: 'accent', width: 6, opacity: 0.32 },
   // legend and captions
-  legend: { fill: 'ink-2', size: 12, anchor: 'start', halo: 'paper' },
-  'legend-lie': { fill: 'violated', size: 12, anchor: 'start', halo: 'paper' },
-  caption: { fill: 'ink-2', size: 12, face: 'serif', italic: true, anchor: 'start', halo: 'paper' },
+  legend: { fill: 'ink-2', halo: 'paper' },
+  'legend-lie': { fill: 'violated', halo: 'paper' },
+  caption: { fill: 'ink-2', face: 'serif', italic: true, halo: 'paper' },
   cell: { fill: 'value' },
   // networks
   'link-dark': { stroke: 'ink-2', width: 1.2, opacity: 0.8 },
   'link-related': { stroke: 'accent', width: 1.5, opacity: 0.75 },
   disc: { fill: 'surface', stroke: 'value', width: 2.2 },
-  'disc-letter': { fill: 'surface', size: 12, weight: 700, anchor: 'middle' },
+  'disc-letter': { fill: 'surface', weight: 700, anchor: 'middle' },
   'disc-faulty': { fill: 'sunken', stroke: 'ink', width: 1.3 },
   signature: {
     fill: 'ink',
-    size: 12,
     weight: 600,
     face: 'serif',
     italic: true,
-    anchor: 'start',
     halo: 'paper',
   },
-  'disc-name': { fill: 'ink-2', size: 12, anchor: 'middle', halo: 'paper' },
+  'disc-name': { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
   badge: { fill: 'ink', stroke: 'paper', width: 1.6 },
   'badge-tick': { stroke: 'paper', width: 1.8 },
   'lie-faint': { stroke: 'violated', width: 1, dash: [4, 5], opacity: 0.55 },
@@ -96,7 +94,7 @@ const TABLE = {
   message: { fill: 'surface', stroke: 'value', width: 1.3 },
   tint: { fill: 'value', opacity: 0.2 },
   'group-mark': { fill: 'value', stroke: 'paper', width: 1.5 },
-  'group-number': { fill: 'surface', size: 12, weight: 700, face: 'serif', anchor: 'middle' },
+  'group-number': { fill: 'surface', weight: 700, face: 'serif', anchor: 'middle' },
   // links
   link: { stroke: 'ink-2', width: 1, opacity: 0.3 },
   'link-closed': { stroke: 'line-2', width: 1, dash: [1, 5] },
@@ -113,20 +111,20 @@ const TABLE = {
   'tally-none': { fill: 'sunken', stroke: 'line-2', width: 1 },
   'tally-text': { fill: 'ink-2', size: 13, weight: 600, anchor: 'middle' },
   // tables
-  'axis-text': { fill: 'ink-2', size: 12, anchor: 'middle' },
+  'axis-text': { fill: 'ink-2', anchor: 'middle' },
   playhead: { stroke: 'accent', width: 2 },
-  'cell-text': { fill: 'surface', size: 12, weight: 700, anchor: 'middle' },
+  'cell-text': { fill: 'surface', weight: 700, anchor: 'middle' },
   coin: { fill: 'surface', stroke: 'value', width: 1.6 },
   decision: { stroke: 'ink', width: 2.4 },
   'row-chosen': { stroke: 'accent', width: 2 },
-  heading: { fill: 'ink', size: 13, weight: 650, anchor: 'start' },
-  note: { fill: 'ink-2', size: 12, anchor: 'start' },
+  heading: { fill: 'ink', size: 13, weight: 650 },
+  note: { fill: 'ink-2' },
   // remarks
   'title-honest': { fill: 'ink', size: 14, weight: 700, anchor: 'middle' },
-  remark: { fill: 'ink-2', size: 13, anchor: 'start', halo: 'paper' },
-  'remark-honest': { fill: 'ink', size: 14, weight: 650, anchor: 'start', halo: 'paper' },
-  'remark-attacker': { fill: 'violated', size: 14, weight: 650, anchor: 'start', halo: 'paper' },
-  'remark-merchant': { fill: 'held', size: 14, weight: 650, anchor: 'start', halo: 'paper' },
+  remark: { fill: 'ink-2', size: 13, halo: 'paper' },
+  'remark-honest': { fill: 'ink', size: 14, weight: 650, halo: 'paper' },
+  'remark-attacker': { fill: 'violated', size: 14, weight: 650, halo: 'paper' },
+  'remark-merchant': { fill: 'held', size: 14, weight: 650, halo: 'paper' },
   // bubbles
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
   // space-time
@@ -141,7 +139,7 @@ const TABLE = {
   'tally-count': { fill: 'value', weight: 700, anchor: 'middle' },
   change: { fill: 'value', weight: 600, anchor: 'middle', halo: 'paper' },
   decided: { fill: 'value', stroke: 'surface', width: 1.6 },
-  'now-text': { fill: 'accent', size: 12, weight: 700, anchor: 'end', halo: 'surface' },
+  'now-text': { fill: 'accent', weight: 700, anchor: 'end', halo: 'surface' },
   'label-plate': { fill: 'surface', stroke: 'line-2', width: 1 },
   step: { fill: 'surface', stroke: 'ink', width: 1.4 },
   'step-now': { fill: 'surface', stroke: 'accent', width: 3 },
@@ -149,11 +147,11 @@ const TABLE = {
   'command-open': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
   'command-violated': { fill: 'surface', stroke: 'violated', width: 2.6 },
   'command-text-violated': { fill: 'violated', weight: 700, anchor: 'middle' },
-  'label-strong': { fill: 'ink', size: 12, weight: 600, anchor: 'middle' },
+  'label-strong': { fill: 'ink', weight: 600, anchor: 'middle' },
   // nodes of diagrams
   node: { fill: 'surface', stroke: 'ink', width: 1.6 },
   'node-held': { fill: 'surface', stroke: 'value', width: 3 },
-  'graph-caption': { fill: 'ink-2', size: 12, face: 'serif', italic: true, anchor: 'middle' },
+  'graph-caption': { fill: 'ink-2', face: 'serif', italic: true, anchor: 'middle' },
   'node-text': { fill: 'ink', size: 14, weight: 700, anchor: 'middle' },
 };
 
@@ -181,7 +179,7 @@ export function styleOf(name) {
   const style = TABLE[base];
   if (!style) throw new Error(`no style is called "${base}"`);
   const token = value === undefined ? 'ink-2' : valueStyle(value).token;
-  const swap = (/** @type {string | undefined} */ tick) => (tick === 'value' ? token : tick);
+  const swap = (/** @type {string | undefined} */ colour) => (colour === 'value' ? token : colour);
   const colours = { fill: swap(style.fill), stroke: swap(style.stroke), halo: swap(style.halo) };
   const made = { ...style, ...colours };
   resolved.set(name, made);

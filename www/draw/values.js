@@ -154,7 +154,8 @@ export const KIND_MAX = 24;
  *   either, its fields.
  */
 export function messageLabel(trace, id, value = trace.messages.value[id]) {
-  const [kind, data] = [programKindOf(trace, id), valueFieldOf(trace, id)];
+  const kind = programKindOf(trace, id);
+  const data = valueFieldOf(trace, id);
   const isData = data && value === trace.messages.value[id];
   const name = isData ? `u:${data}` : (valueName(trace.header, value) ?? 'u');
   const fields = !kind && name === 'u' && trace.header.program && fieldsText(fieldsOf(trace, id));

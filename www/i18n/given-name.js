@@ -4,7 +4,8 @@
 /** Letters of right-to-left scripts, such as Hebrew and Arabic. */
 const FROM_THE_RIGHT =
   /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
-const [ISOLATE, END] = ['\u2068', '\u2069'];
+const ISOLATE = '\u2068';
+const END = '\u2069';
 /** An invisible character. After a brace it prevents that the brace begins markup. */
 const JOINER = '\u2060';
 

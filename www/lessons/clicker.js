@@ -23,14 +23,15 @@ const isTyping = ({ target, ctrlKey, metaKey, altKey }) =>
  * @returns {boolean} false at either end of the lesson
  */
 function advance(store, { lesson, answer, showSolution, go }, by) {
-  const { lesson: now, ticks } = store.state();
+  const { lesson: lessonState, ticks } = store.state();
   const steps = lesson()?.steps ?? [];
-  if (!now || !steps[now.step]) return false;
-  const next = now.step + by;
-  if (by === 1 && now.phase === 'checking') return true;
-  if (by === 1 && now.phase === 'asking' && steps[now.step].question) answer(null);
-  else if (by === 1 && now.phase === 'playing') store.dispatch({ type: 'seek', now: ticks });
-  else if (by === 1 && now.phase !== 'done') showSolution();
+  if (!lessonState || !steps[lessonState.step]) return false;
+  const next = lessonState.step + by;
+  if (by === 1 && lessonState.phase === 'checking') return true;
+  if (by === 1 && lessonState.phase === 'asking' && steps[lessonState.step].question) answer(null);
+  else if (by === 1 && lessonState.phase === 'playing')
+    store.dispatch({ type: 'seek', now: ticks });
+  else if (by === 1 && lessonState.phase !== 'done') showSolution();
   else if (!steps[next]) return false;
   else go(next);
   return true;

@@ -292,7 +292,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const scenario = withoutMoment(step().scenario).plain;
     if (!question || state().phase !== 'asking') return;
     update({ guess, phase: 'playing', problem: '' });
-    const [asked, { now }] = [state(), store.state()];
+    const asked = state();
+    const { now } = store.state();
     const found = await answerTo(question, scenario, { ask }).catch(reasonOf);
     if (hasMovedOn(asked)) return;
     if (typeof found === 'string') return update({ phase: 'asking', problem: found });
@@ -355,10 +356,11 @@ export function createControl(store, { commands, progress, opener, names, firstR
     return finishStep(store, opener, progress);
   }
 
-  store.subscribe((now, before) => {
-    if (before.lesson && !now.lesson) progress.leave();
-    const hasActed = now.lesson && now.opened?.from === 'faults' && now.preview !== before.preview;
-    if (hasActed) judgeActions(now.scenario);
+  store.subscribe((after, before) => {
+    if (before.lesson && !after.lesson) progress.leave();
+    const hasActed =
+      after.lesson && after.opened?.from === 'faults' && after.preview !== before.preview;
+    if (hasActed) judgeActions(after.scenario);
     if (isShown(store.state())) finishStep(store, opener, progress);
   });
 

@@ -27,10 +27,10 @@ export function createLies(store, control) {
    * The buttons stay while the next run is computed.
    * @type {Run | null}
    */
-  let run = null;
+  let lastRun = null;
 
   /**
-   * @param {Run} now
+   * @param {Run} run
    * @param {string[]} lies
    * @param {PendingMessage} message
    */
@@ -42,34 +42,34 @@ export function createLies(store, control) {
   }
 
   /**
-   * @param {Run} now
+   * @param {Run} run
    * @param {string[]} lies
    * @param {MessageGroup} group
    */
-  function messages(now, lies, group) {
+  function messages(run, lies, group) {
     const name = (/** @type {number} */ node) => fullName(store.state(), node);
-    const { header } = now.trace;
+    const { header } = run.trace;
     const buttons = group.lines.map((line) => {
       const label = html`<span>${name(line.to)}</span> ${valueLabel(header, header.values.indexOf(line.says))}`;
       return answerButton(label, { value: line.target, isChosen: line.isChosen }, () =>
-        flip(now, lies, line),
+        flip(run, lies, line),
       );
     });
     return html`<fieldset class="lie-form">
-      <legend>${name(group.path[group.path.length - 1])} · ${subjectOf(now, group)}</legend>
+      <legend>${name(group.path[group.path.length - 1])} · ${subjectOf(run, group)}</legend>
       <ul class="answers">${buttons}</ul></fieldset>`;
   }
 
   return (state, { until = Infinity }) => {
-    run = (state.phase === 'ready' ? store.run() : null) ?? run;
-    if (!run || !state.lesson) return nothing;
-    const now = run;
+    lastRun = (state.phase === 'ready' ? store.run() : null) ?? lastRun;
+    if (!lastRun || !state.lesson) return nothing;
+    const run = lastRun;
     const { settings } = state.lesson;
     const lies = listOf(settings.schedule);
-    const groups = now.trace.header.faulty
-      .flatMap((node) => pendingMessages(now, node, 0))
+    const groups = run.trace.header.faulty
+      .flatMap((node) => pendingMessages(run, node, 0))
       .filter(({ tick }) => tick <= until);
-    return html`<div class="lies">${groups.map((group) => messages(now, lies, group))}</div>
+    return html`<div class="lies">${groups.map((group) => messages(run, lies, group))}</div>
       <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}</p>`;
   };
 }

@@ -1,6 +1,7 @@
 // The open lesson beside the run: one step at a time, with its program, its question or its goal.
 
 import { html, nothing } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { until } from 'lit/directives/until.js';
 import { formatNumber, t } from '../i18n/index.js';
@@ -76,13 +77,14 @@ function programPart({ scenario, goal }, lesson, control) {
  */
 function head({ step }, title, steps, control) {
   const position = t('lesson-step', { step: step + 1, steps });
+  const marks = Array.from(
+    { length: steps },
+    (_, index) =>
+      html`<span class="lesson-mark ${classMap({ 'lesson-mark-on': index <= step })}"></span>`,
+  );
   return html`<header class="lesson-head">
     <p class="kicker">${title}</p>
-    <p class="lesson-position" role="img" aria-label=${position}>${Array.from(
-      { length: steps },
-      (_, index) =>
-        html`<span class=${index <= step ? 'lesson-mark lesson-mark-on' : 'lesson-mark'}></span>`,
-    )}</p>
+    <p class="lesson-position" role="img" aria-label=${position}>${marks}</p>
     <button class="plain icon-only" aria-label=${t('lesson-close')} title=${t('lesson-close')}
       data-action="close-lesson" @click=${control.close}>${icons.close}</button></header>`;
 }
@@ -209,15 +211,15 @@ function questionPart(question, lesson, control, store) {
 
 /**
  * @param {Setting} setting
- * @param {string} now
+ * @param {string} current
  * @param {LessonControl} control
  */
-function stepper({ key, range, label }, now, control) {
+function stepper({ key, range, label }, current, control) {
   const steps = range ?? [];
-  const amount = amountOf(now);
+  const amount = amountOf(current);
   const less = steps.findLast((step) => amountOf(step) < amount);
   const more = steps.find((step) => !(amountOf(step) <= amount));
-  const value = steps.find((step) => amountOf(step) === amount) ?? now;
+  const value = steps.find((step) => amountOf(step) === amount) ?? current;
   const set = (/** @type {string | undefined} */ step) => () =>
     step && control.change({ [key]: step });
   return html`<div class="stepper" role="group" aria-labelledby="setting-${key}">
@@ -231,14 +233,14 @@ function stepper({ key, range, label }, now, control) {
 
 /**
  * @param {Setting} setting
- * @param {string} now
+ * @param {string} current
  * @param {LessonControl} control
  */
-const choices = ({ key, choices: all }, now, control) =>
+const choices = ({ key, choices: all }, current, control) =>
   html`<ul class="answers">${all.map(({ value, label }) =>
     answerButton(
       html`<span>${drawText(label)}</span>`,
-      { value: `${key}=${value}`, isChosen: value === now },
+      { value: `${key}=${value}`, isChosen: value === current },
       () => control.change({ [key]: value }),
     ),
   )}</ul>`;
@@ -271,13 +273,13 @@ function goalPart(goal, store, lesson, control, tools) {
   // While its run plays, the reader may still act at the nodes.
   const hasActed = opened?.from === 'faults' && hasEnded(store.state());
   const tried = Object.keys(lesson.settings).length > 0 || hasActed;
-  const now = (/** @type {string} */ key) =>
+  const valueOf = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.valid?.values[key] ?? '');
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
     ${tools}
     ${goal.settings
       .filter(({ range, choices: all }) => range || all.length > 0)
-      .map((one) => (one.range ? stepper : choices)(one, now(one.key), control))}
+      .map((one) => (one.range ? stepper : choices)(one, valueOf(one.key), control))}
     ${lesson.phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${isWaiting(store.state()) ? waiting() : goalStatus(goal, lesson, tried)}</div>`;
 }
@@ -303,7 +305,8 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
         ? html`<td><b class="trial-fails">${t('lesson-trial.fails')}</b></td>`
         : html`<td>${icons.verdict.held}<span class="unseen">${t('lesson-trial.works')}</span></td>`;
     });
-    return html`<tr><th scope="row"><button class="answer ${value === guess ? 'answer-chosen' : ''}"
+    const classes = classMap({ 'answer-chosen': value === guess });
+    return html`<tr><th scope="row"><button class="answer ${classes}"
       data-answer=${value} aria-pressed=${value === guess}
       @click=${() => control.attempt(choice)}>${drawText(label)}</button></th>${results}</tr>`;
   };

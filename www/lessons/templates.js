@@ -1,6 +1,7 @@
 // The templates that the tasks of lessons share.
 
 import { html } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import * as icons from '../ui/icons.js';
 
 /**
@@ -11,7 +12,7 @@ import * as icons from '../ui/icons.js';
  * @param {() => void} choose
  */
 export const answerButton = (label, { value, isChosen, isRight, disabled = false }, choose) =>
-  html`<li><button class="answer ${isChosen ? 'answer-chosen' : ''}" data-answer=${value}
+  html`<li><button class="answer ${classMap({ 'answer-chosen': isChosen })}" data-answer=${value}
     ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
     @click=${choose}>${label}</button></li>`;
 
@@ -22,6 +23,6 @@ export const answerButton = (label, { value, isChosen, isRight, disabled = false
  * @param {unknown} body
  */
 export const outcome = (isRight, heading, body) =>
-  html`<div class="outcome ${isRight ? 'outcome-right' : 'outcome-wrong'}">
+  html`<div class="outcome ${classMap({ 'outcome-wrong': !isRight })}">
     <p class="outcome-head">${icons.verdict[isRight ? 'held' : 'violated']}${heading}</p>
     ${body}</div>`;

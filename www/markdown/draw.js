@@ -38,7 +38,8 @@ function drawTable({ align, children: [head, ...body] }) {
   /** @param {TableRow} row */
   const cells = (row) =>
     row.children.slice(0, head.children.length).map(({ children }, column) => {
-      const [side, content] = [align?.[column] ?? nothing, drawText(children)];
+      const side = align?.[column] ?? nothing;
+      const content = drawText(children);
       return row === head
         ? html`<th scope="col" data-align=${side}>${content}</th>`
         : html`<td data-align=${side}>${content}</td>`;

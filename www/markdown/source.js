@@ -125,7 +125,8 @@ function problemsOfNesting(lines) {
  *   what stands in their place
  */
 export function readSource(text) {
-  const [scenarios, pictures] = [new Map(), new Map()];
+  const scenarios = new Map();
+  const pictures = new Map();
   /** @type {(all: string, before: string, type: string, data: string) => string} */
   const shorten = (_, before, type, data) => {
     const short = `${type}…${pictures.size}`;

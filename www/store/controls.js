@@ -136,3 +136,14 @@ export const delayControl = ({ values }) => ({
  * @returns {Changes}
  */
 export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
+
+/**
+ * The loss of messages as an axis of Many runs.
+ * @returns {import('./family.js').Axis}
+ */
+export const lossAxis = () => ({
+  key: 'loss',
+  label: t('runs-setting-loss'),
+  values: [0, 0.1, 0.2, 0.3, 0.4],
+  unit: 'share',
+});

@@ -318,7 +318,9 @@ export function pendingMessages({ trace, index, report }, node, tick) {
   for (let id = 0; id < messages.length; id++) {
     if (messages.from[id] !== node || (tick > 0 && messages.queued[id] <= tick)) continue;
     const path = index.path(id);
-    const [round, phase, to] = [messages.round[id], messages.phase[id], messages.to[id]];
+    const round = messages.round[id];
+    const phase = messages.phase[id];
+    const to = messages.to[id];
     const key = (hops.length > 0 ? path : [round, phase, node]).join('-');
     const isSilent = header.outcomes[messages.outcome[id]] === 'withheld';
     const says = isSilent ? 'x' : (valueName(header, messages.value[id]) ?? 'x');

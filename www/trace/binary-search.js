@@ -14,7 +14,8 @@
  * @returns {number}
  */
 export function upperBoundBy(items, key, limit, from, to) {
-  let [low, high] = [from ?? 0, to ?? items.length];
+  let low = from ?? 0;
+  let high = to ?? items.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (key[items[middle]] <= limit) low = middle + 1;
@@ -32,7 +33,8 @@ export function upperBoundBy(items, key, limit, from, to) {
  * @returns {number}
  */
 export function upperBound(sorted, limit, from, to) {
-  let [low, high] = [from ?? 0, to ?? sorted.length];
+  let low = from ?? 0;
+  let high = to ?? sorted.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (sorted[middle] <= limit) low = middle + 1;

@@ -33,7 +33,8 @@ export function indexMessages(trace, kinds) {
   const sent = kinds.messages('send');
   // Without messengers a message departs when it is sent, so there is no second event.
   const departures = kinds.messages('depart').length > 0 ? kinds.messages('depart') : sent;
-  const [delivered, silences] = [kinds.messages('arrive'), kinds.messages('withhold')];
+  const delivered = kinds.messages('arrive');
+  const silences = kinds.messages('withhold');
   const inFlightDuring = intervals(departures, departed, arrived);
   return {
     inFlight: (tick) => inFlightDuring(tick),

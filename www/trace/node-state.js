@@ -78,7 +78,8 @@ export function stateAt(trace, tick, node) {
  * @returns {NodeState}
  */
 function stateAfter(trace, past) {
-  const [{ names, values }, { header, changes }] = [indexOf(trace), trace];
+  const { names, values } = indexOf(trace);
+  const { header, changes } = trace;
   /** @type {Map<string, string>} */
   const fields = new Map();
   /**
@@ -87,10 +88,13 @@ function stateAfter(trace, past) {
    */
   const timers = new Map();
   for (const at of past) {
-    const [kind, name, value] = [header.change_kinds[changes.kind[at]], names[at], values[at]];
+    const kind = header.change_kinds[changes.kind[at]];
+    const name = names[at];
+    const value = values[at];
     if (kind === 'field') fields.set(name, value);
     else if (kind === 'timer_set') {
-      const [set, due] = [timers.get(name) ?? [], Number(value)];
+      const set = timers.get(name) ?? [];
+      const due = Number(value);
       set.splice(set.findLastIndex((one) => one.due <= due) + 1, 0, {
         name,
         since: changes.time[at],

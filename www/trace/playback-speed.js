@@ -27,8 +27,10 @@ const PRELUDE_MS = 4000;
 /** The length of the first round of a run without messages. */
 const FIRST_ROUND_MS = 1500;
 const SAMPLE = 2000;
-/** The longest wait for the next event: if no message is on its way, and if only late ones are. */
-const [IDLE_MS, WAITING_MS] = [700, 2500];
+/** The longest wait for the next event if no message is on its way. */
+const IDLE_MS = 700;
+/** The longest wait if only late messages are on their way. */
+const WAITING_MS = 2500;
 /** Messages that change no state, such as heartbeats, play `speed` times as fast. That begins and
  * ends so many usual delays after and before a change. */
 const ROUTINE = { speed: 3, after: 5, before: 3 };
@@ -57,7 +59,8 @@ function transitTicks({ messages }, from) {
  * @returns {PlaybackSection}
  */
 function section(trace, from, to) {
-  const [transit, span] = [transitTicks(trace, from), Math.max(1, to - from)];
+  const transit = transitTicks(trace, from);
+  const span = Math.max(1, to - from);
   const usual = Math.max(transit / TRANSIT_MS, span / WHOLE_MS);
   return { from, to, pace: Math.min(usual, Math.max(span / LEAST_MS, transit / LONG_TRANSIT_MS)) };
 }
@@ -144,7 +147,8 @@ const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { t
  * @param {number} tick
  */
 function isRoutine(run, tick) {
-  const [ticks, delay] = [changeTicks(run), delayOf(run.trace)];
+  const ticks = changeTicks(run);
+  const delay = delayOf(run.trace);
   const next = ticks[upperBound(ticks, tick - ROUTINE.after * delay)] ?? Infinity;
   return hasStates(run.trace, tick) && next > tick + ROUTINE.before * delay;
 }
@@ -163,7 +167,8 @@ export function playedFor(run, tick, real) {
   const ms = program?.wake && isRoutine(run, tick) ? ROUTINE.speed * real : real;
   const usual = tick + ms * playbackSpeedAt(trace, tick);
   const now = Math.floor(tick);
-  const [from, to] = [index.previousTick(now + 1) ?? 0, index.nextTick(now) ?? ticks];
+  const from = index.previousTick(now + 1) ?? 0;
+  const to = index.nextTick(now) ?? ticks;
   const waiting = program?.wake ? WAITING_MS : Infinity;
   const longest = index.inFlight(now).length === 0 ? IDLE_MS : waiting;
   return Math.max(usual, Math.min(to, tick + (ms * (to - from)) / longest));

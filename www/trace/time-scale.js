@@ -55,7 +55,8 @@ function make(trace, index, by) {
  * @param {number} ticks
  */
 function byRounds(bands, ticks) {
-  const [times, heights] = [[0], [0]];
+  const times = [0];
+  const heights = [0];
   const add = (/** @type {number} */ tick, /** @type {number} */ step) => {
     if (tick <= times[times.length - 1]) return;
     times.push(tick);

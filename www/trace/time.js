@@ -28,3 +28,10 @@ export function parseTime(text = '') {
  */
 export const writeTime = (ticks) =>
   ticks >= SECOND && ticks % MS === 0 ? `${ticks / SECOND}s` : `${ticks / MS}ms`;
+
+/**
+ * A comparator for `sort`.
+ * @param {{ tick: number }} a
+ * @param {{ tick: number }} b
+ */
+export const earlierFirst = (a, b) => a.tick - b.tick;

@@ -18,7 +18,6 @@ import { clamp } from './clamp.js';
  * @property {(tick: number) => number} roundAt    the number of rounds that are over at the tick
  * @property {(tick: number, node: number) => number | null} held  the value of a node
  * @property {(round: number, node: number) => number | null} heldAfter  round 0: at the start
- * @property {number} lastChange     the last tick at which an honest node took a value
  * @property {(round: number, node: number) => number | null} proposal  what the node proposed in
  *   phase 2
  * @property {(round: number, node: number) => number | null} toss      the result of its coin toss
@@ -111,7 +110,6 @@ export function voteHistory(trace, kinds) {
   const phases = !header.program && trace.messages.phase.includes(2) ? 2 : 1;
   return {
     correct,
-    lastChange: events.time[holds.findLast((event) => !faulty.has(events.node[event])) ?? -1] ?? 0,
     phases,
     hasRounds,
     rounds: ends.length - 1,

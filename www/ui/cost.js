@@ -40,9 +40,10 @@ const countArgs = (count) => ({ count: formatCount(count), single: count === '1'
 export function condition({ name, left, right, holds }) {
   const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / MS));
   const args = { left, right, leftMs, rightMs, below: right - 1 };
-  return html`<li class="condition ${holds ? 'condition-holds' : 'condition-broken'}"
+  const status = holds ? 'holds' : 'broken';
+  return html`<li class="condition condition-${status}"
     data-condition=${name}>${holds ? icons.verdict.held : icons.verdict.violated}
-    <span>${t(`condition-${CONDITIONS[name]}.${holds ? 'holds' : 'broken'}`, args)}</span></li>`;
+    <span>${t(`condition-${CONDITIONS[name]}.${status}`, args)}</span></li>`;
 }
 
 /**

@@ -2,6 +2,7 @@
 // message of events.ftl, and its circumstances choose a variant of that message.
 
 import { html } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import { errorText } from '../i18n/core.js';
 import { capitalize, has, idFor, t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
@@ -172,10 +173,8 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
   /** @type {Map<number, Printed[]>} */
   const byEvent = new Map();
   for (const line of report.output?.printed ?? []) {
-    const [first, end] = [
-      upperBound(events.time, tickOf(line) - 1),
-      upperBound(events.time, tickOf(line)),
-    ];
+    const first = upperBound(events.time, tickOf(line) - 1);
+    const end = upperBound(events.time, tickOf(line));
     const own = events.node.subarray(first, end).indexOf(line.node);
     const event = own < 0 ? Math.max(end - 1, 0) : first + own;
     byEvent.set(event, [...(byEvent.get(event) ?? []), line]);
@@ -218,12 +217,12 @@ function eventSentence(run, event) {
  * @param {Run} run
  * @param {number} event
  */
-export function eventButton(store, run, event, { classes = '', isCurrent = false } = {}) {
+export function eventButton(store, run, event, { classes = {}, isCurrent = false } = {}) {
   const { message, lie, tick } = eventOf(run, event);
   const hover = (/** @type {number | null} */ id) =>
     store.dispatch({ type: 'hover', target: id === null ? null : { kind: 'message', id } });
-  return html`<button class="event ${lie ? 'event-lie' : ''} ${classes}" data-row=${event}
-    aria-current=${isCurrent}
+  return html`<button class="event ${classMap({ ...classes, 'event-lie': lie })}"
+    data-row=${event} aria-current=${isCurrent}
     @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
     @click=${() => store.dispatch({ type: 'seek', now: tick })}>
     ${eventSentence(run, event)}

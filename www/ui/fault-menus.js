@@ -2,6 +2,7 @@
 // the run's faults. They stand in Details. The main actions are in views/stage/actions.js.
 
 import { html, nothing } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { missedText } from '../i18n/core.js';
@@ -170,7 +171,8 @@ function lieSelect(menu, node, id, lines) {
     isAll || chosen
       ? t('fault-automatic')
       : t('fault-automatic-value', { value: choiceText(menu.run, says) });
-  return html`<li class="lie-line ${isAll ? 'lie-all' : ''}" data-line=${isAll ? nothing : id}>
+  return html`<li class="lie-line ${classMap({ 'lie-all': isAll })}"
+    data-line=${isAll ? nothing : id}>
     <label for="lie-${id}">${isAll ? t('fault-to-all') : capitalize(menu.name(to))}</label>
     <select id="lie-${id}" class="field" @change=${choose}>
       ${isMixed ? html`<option disabled selected>${t('fault-choose')}</option>` : nothing}
@@ -185,7 +187,8 @@ function lieSelect(menu, node, id, lines) {
  */
 function lieForms(menu, node) {
   const forms = [];
-  let [total, omitted] = [0, 0];
+  let total = 0;
+  let omitted = 0;
   for (const group of pendingMessages(menu.run, node, menu.now)) {
     const { key, lines } = group;
     total += lines.length;

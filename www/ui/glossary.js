@@ -1,6 +1,7 @@
 // The glossary, and the buttons that open it from the [terms] in a sentence.
 
 import { html } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import { suffixesOf, t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -33,11 +34,12 @@ export function withGlossaryLinks(sentence, store) {
  */
 export function glossary(store) {
   const asked = store.state().dialog;
+  const entries = suffixesOf('term-').map((key) => {
+    const id = `term-${key}`;
+    return html`<div id=${id} class="term-entry ${classMap({ 'term-asked': id === asked })}"
+      tabindex=${id === asked ? 0 : -1}><dt>${t(id)}</dt>
+      <dd>${t(`term-${key}.text`)}</dd></div>`;
+  });
   return html`<p class="dialog-intro">${t('glossary-intro')}</p>
-    <dl class="terms">${suffixesOf('term-').map(
-      (key) => html`<div
-      id="term-${key}" class="term-entry ${`term-${key}` === asked ? 'term-asked' : ''}"
-      tabindex=${`term-${key}` === asked ? 0 : -1}><dt>${t(`term-${key}`)}</dt>
-      <dd>${t(`term-${key}.text`)}</dd></div>`,
-    )}</dl>`;
+    <dl class="terms">${entries}</dl>`;
 }

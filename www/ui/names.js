@@ -24,7 +24,8 @@ export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }
 export const nodeNamesOf = (header) => ({
   /** @param {number} node */
   name(node) {
-    const [given, id] = [namesIn(header)[node], idFor(header, 'node-name')];
+    const given = namesIn(header)[node];
+    const id = idFor(header, 'node-name');
     if (node === 0 && !given && has(`${id}.first`)) return t(`${id}.first`);
     return t(isClient(header, node) ? 'node-client' : id, {
       name: given || String(node),

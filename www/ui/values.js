@@ -39,10 +39,9 @@ export const wordOf = ({ family }, letter) =>
 /**
  * A value in a vote.
  * @param {string | null} letter
- * @param {string} [otherwise]
  */
-export function letterLabel(letter, otherwise = '—') {
-  if (letter === null) return html`<span class="quiet">${otherwise}</span>`;
+export function letterLabel(letter) {
+  if (letter === null) return html`<span class="quiet">—</span>`;
   const literal = literalOf(letter);
   if (literal) {
     return html`<b class="value value-${letter[0]} literal" title=${literal}
@@ -75,12 +74,11 @@ export const valueText = (header, value) => markedValue(header, valueName(header
  * A value of a run.
  * @param {Header} header
  * @param {number | null} value
- * @param {string} [otherwise]
  */
-export function valueLabel(header, value, otherwise) {
+export function valueLabel(header, value) {
   const letter = valueName(header, value);
   const word = letter && wordOf(header, letter);
-  if (!word) return letterLabel(letter, otherwise);
+  if (!word) return letterLabel(letter);
   return html`<b class="value value-${letter}">${shape(letter)} ${capitalize(word)}</b>`;
 }
 

@@ -30,7 +30,8 @@ import { defineView, inputValue } from '../ui/view.js';
  * @type {Form}
  */
 function stepper({ name, label, value, positions }, move) {
-  const [least, most] = [Number(positions[0]), Number(positions.at(-1))];
+  const least = Number(positions[0]);
+  const most = Number(positions.at(-1));
   const within = (/** @type {number} */ number) => String(clamp(number, least, most));
   const less = positions.findLast((position) => +position < +value);
   const more = positions.find((position) => +position > +value);

@@ -60,7 +60,8 @@ export function findEvent(run, query, { from, step, limit = SEARCHED_MAX }) {
  * @param {number | null} match
  */
 function currentEvent(store, match = null) {
-  const [times, now] = [store.run()?.trace.events.time ?? [], store.state().now];
+  const times = store.run()?.trace.events.time ?? [];
+  const { now } = store.state();
   return match !== null && times[match] === now ? match : upperBound(times, now) - 1;
 }
 
@@ -115,12 +116,12 @@ function searchBar(store, search, onChange) {
  */
 function eventRow(store, run, event, match) {
   const current = currentEvent(store);
-  const classes = [
-    event === current && 'event-now',
-    event > current && 'event-later',
-    event === match && 'event-found',
-  ];
-  const options = { classes: classes.filter(Boolean).join(' '), isCurrent: event === current };
+  const classes = {
+    'event-now': event === current,
+    'event-later': event > current,
+    'event-found': event === match,
+  };
+  const options = { classes, isCurrent: event === current };
   return html`<li aria-setsize=${run.trace.events.length} aria-posinset=${event + 1}>
     ${eventButton(store, run, event, options)}
   </li>`;

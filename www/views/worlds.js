@@ -120,7 +120,8 @@ export const mount = defineView(({ el, update, signal }) => {
   return {
     responsive: true,
     render(state) {
-      const [worlds, show] = [worldsOf(state), state.lesson?.show];
+      const worlds = worldsOf(state);
+      const show = state.lesson?.show;
       if (!show) return nothing;
       return html`<div class="worlds" data-count=${worlds.length}>
         <ol>${worlds.map(card)}</ol>

@@ -10,7 +10,7 @@ use crate::check::Checker;
 use bivouac_interpreter::Program;
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
-use bivouac_scenario::model::with_first_line;
+use bivouac_scenario::Pairs;
 use bivouac_scenario::params::Role;
 use bivouac_scenario::{Allowed, InputError, Notice, ParamType, Source, escape};
 use serde::Serialize;
@@ -129,26 +129,25 @@ impl AssignmentCase {
             let given = [case.get(key), file.get(key)].into_iter().find(Entry::is_given);
             given.map_or(Ok(default), |entry| entry.int(min, max))
         };
-        let [common, own] = both("model")?;
+        let [common, own] = both("model")?.map(|model| Pairs::of_model(&model));
         let properties = both("properties")?;
-        let key = |word: &str| word.split('=').next().unwrap_or_default().to_owned();
-        let is_own = |wanted: &str| own.split_whitespace().any(|word| key(word) == wanted);
-        let inherited = common.split_whitespace().filter(|word| !is_own(&key(word)));
-        let words: Vec<&str> = own.split_whitespace().chain(inherited).collect();
+        let model = own.clone().or(common.clone());
         let budget = number("budget", RUNS_IN_BUDGET, 1_000, BUDGET)?;
         let mut read = Self {
             name: case.get("name").translated(Entry::label)?,
             points: case.get("points").int(0, 1_000)?,
-            model: words.join(" "),
+            model: model.to_string().replace('&', " "),
             properties: properties.join(if properties[0].is_empty() { "" } else { "\n" }),
             schedule: case.get("schedule").string_or_empty()?.lines().map(str::trim).collect(),
             runs: number("runs", 1, 1_000_000, RUNS)?,
             budget,
             scenario: String::new(),
         };
-        let reserved = words.iter().find(|word| is_reserved(registry, &key(word)));
+        let reserved = model.iter().find(|(key, _)| is_reserved(registry, key));
         let scenario = match reserved {
-            Some(word) => Err(InputError::value("model", word, Allowed::Nothing)),
+            Some((key, value)) => {
+                Err(InputError::value("model", &format!("{key}={value}"), Allowed::Nothing))
+            }
             None => read.checked_scenario(registry),
         };
         read.scenario = scenario.map_err(|error| {
@@ -158,8 +157,7 @@ impl AssignmentCase {
             if error.key == "schedule" && !read.schedule.is_empty() {
                 return case.get("schedule").refuse(error);
             }
-            let is_it = |word: &str| key(word) == error.key && !is_own(&error.key);
-            let table = if common.split_whitespace().any(is_it) { file } else { case };
+            let table = if common.has(&error.key) && !own.has(&error.key) { file } else { case };
             table.get("model").refuse(error)
         })?;
         Ok(read)
@@ -170,11 +168,11 @@ impl AssignmentCase {
         &self,
         registry: &'static Registry,
     ) -> std::result::Result<String, InputError> {
-        let model = with_first_line("v=2&alg=program", &format!("# bivouac: {}", self.model));
-        let limit = format!("# bivouac: steps_max={}", self.budget / RUNS_IN_BUDGET);
+        let limit = Pairs::from_iter([("steps_max", self.budget / RUNS_IN_BUDGET)]);
+        let pairs = Pairs::of("v=2&alg=program").or(Pairs::of_model(&self.model)).or(limit);
         // Even without a function, this key shuts out the program's properties and its first line.
         let properties = if self.properties.is_empty() { "pass" } else { &self.properties };
-        let text = format!("{}&properties={}", with_first_line(&model, &limit), escape(properties));
+        let text = format!("{pairs}&properties={}", escape(properties));
         let idle = format!("{text}&py=pass");
         let reading = Scenario::read(registry, &idle, Source::File);
         for notice in reading.notices {

@@ -25,37 +25,33 @@ use bivouac_interpreter::is_constant_name;
 use bivouac_programs::CONSTANTS_KEY;
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
-use bivouac_scenario::unescape;
+use bivouac_scenario::{Pairs, escape, unescape};
 
 /// A text in which settings can be replaced: of this version, not packed, and without a checksum.
 /// One that has errors stays as it is.
 pub fn plain_text(registry: &'static Registry, text: &str) -> String {
-    let is_sealed = |pair: &str| pair == "v=1" || pair.starts_with("c=") || pair.starts_with("z=");
-    let read =
-        text.split('&').any(is_sealed).then(|| Scenario::parse(registry, text).ok()).flatten();
+    let pairs = Pairs::of(text);
+    let is_sealed = pairs.get("v") == Some("1") || pairs.has("c") || pairs.has("z");
+    let read = is_sealed.then(|| Scenario::parse(registry, text).ok()).flatten();
     read.map_or_else(|| text.into(), |scenario| scenario.text())
 }
 
 /// Moves pairs such as `TIMEOUT=200` into the key `constants`, where they replace entries of the
 /// same name. A `text` whose algorithm runs no program stays as it is.
 pub fn with_constants(registry: &'static Registry, text: String) -> String {
-    let key = |pair: &str| pair.split('=').next().unwrap_or_default().to_owned();
-    let (set, mut others): (Vec<&str>, Vec<&str>) = text
-        .split('&')
-        .partition(|pair| pair.split_once('=').is_some_and(|it| is_constant_name(it.0)));
-    let algorithm = others.iter().find_map(|pair| pair.strip_prefix("alg=")).unwrap_or_default();
-    if set.is_empty() || registry.params.find(CONSTANTS_KEY, algorithm).is_none() {
+    let pairs = Pairs::of(&text);
+    let set: Pairs = pairs.iter().filter(|(key, _)| is_constant_name(key)).collect();
+    let algorithm = pairs.get("alg").unwrap_or_default();
+    if set == Pairs::default() || registry.params.find(CONSTANTS_KEY, algorithm).is_none() {
         return text;
     }
-    let given = others.extract_if(.., |pair| key(pair) == CONSTANTS_KEY).last();
-    let given = given.and_then(|pair| unescape(pair.split_once('=')?.1)).unwrap_or_default();
-    let stays = |entry: &&str| {
-        !entry.is_empty() && set.iter().all(|pair| entry.split(':').next() != Some(&key(pair)))
-    };
-    let kept = given.split(',').filter(stays).map(bivouac_scenario::escape);
-    let entries: Vec<String> =
-        kept.chain(set.iter().map(|pair| pair.replacen('=', ":", 1))).collect();
-    format!("{}&{CONSTANTS_KEY}={}", others.join("&"), entries.join(","))
+    let given = pairs.get(CONSTANTS_KEY).and_then(unescape).unwrap_or_default();
+    let is_replaced = |entry: &str| entry.split_once(':').is_some_and(|(name, _)| set.has(name));
+    let kept = given.split(',').filter(|entry| !entry.is_empty() && !is_replaced(entry));
+    let added = set.iter().map(|(name, value)| format!("{name}:{value}"));
+    let entries: Vec<String> = kept.map(escape).chain(added).collect();
+    let constants = Pairs::from_iter([(CONSTANTS_KEY, entries.join(","))]);
+    pairs.without(|key, _| set.has(key)).with(constants).to_string()
 }
 
 #[cfg(test)]

@@ -33,6 +33,7 @@ use crate::sweep::{ERROR, RunSet};
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::run::Run;
+use bivouac_scenario::Pairs;
 use bivouac_scenario::params::Role;
 use bivouac_scenario::{Allowed, InputError, ParamType};
 use bivouac_sim::NodeId;
@@ -271,30 +272,22 @@ fn changed(registry: &'static Registry, scenario: &str, changes: &str) -> String
     if changes.is_empty() {
         return scenario.into();
     }
-    let scenario = plain_text(registry, scenario);
-    let is_replaced = |pair: &str| {
-        let replaces = |change| {
-            key(change) == key(pair)
-                || (sets_faulty(registry, change) && sets_faulty(registry, pair))
-        };
-        changes.split('&').any(replaces)
-    };
-    let stored = scenario.split('&').filter(|pair| !is_replaced(pair));
-    let given = changes.split('&').filter(|pair| !pair.ends_with('='));
-    stored.chain(given).collect::<Vec<_>>().join("&")
-}
-
-fn key(pair: &str) -> &str {
-    pair.split_once('=').map_or(pair, |(key, _)| key)
+    let changes = Pairs::of(changes);
+    let replaces_faulty = changes.iter().any(|(key, value)| sets_faulty(registry, key, value));
+    Pairs::of(&plain_text(registry, scenario))
+        .without(|key, value| replaces_faulty && sets_faulty(registry, key, value))
+        .with(changes.clone())
+        .without(|key, _| changes.get(key) == Some(""))
+        .to_string()
 }
 
 /// Whether a pair gives the number of the faulty nodes, or their ids. One replaces the other.
-fn sets_faulty(registry: &'static Registry, pair: &str) -> bool {
+fn sets_faulty(registry: &'static Registry, key: &str, value: &str) -> bool {
     let mut params =
-        registry.params.all().iter().filter(|it| it.role == Role::Faulty && it.key == key(pair));
+        registry.params.all().iter().filter(|it| it.role == Role::Faulty && it.key == key);
     params.any(|param| match param.kind {
         ParamType::Count { .. } => true,
-        ParamType::IdsOrRandom => !pair.ends_with("=random"),
+        ParamType::IdsOrRandom => value != "random",
         _ => false,
     })
 }

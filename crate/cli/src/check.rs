@@ -1,8 +1,8 @@
 //! `bivouac check`: searches for a run that violates a property, on all cores.
 
+use crate::error::{EXIT_INPUT, EXIT_VIOLATED, Result, is_closed_pipe};
 use crate::input::{self, InputArguments};
 use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
-use crate::output::{EXIT_INPUT, EXIT_VIOLATED};
 use crate::progress;
 use crate::sentences::{self, filled, visible};
 use crate::style::{BAD, BOLD, paint};
@@ -16,7 +16,7 @@ use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde_json::{Value, json};
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, Write};
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
@@ -74,7 +74,7 @@ enum CheckFormat {
 }
 
 /// Checks each program, or the one scenario. Returns the highest exit code.
-pub(crate) fn check(arguments: &CheckArguments) -> io::Result<u8> {
+pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
     arguments.threads.start()?;
     interrupt::catch()?;
     let mut out = anstream::stdout();
@@ -104,9 +104,9 @@ pub(crate) fn check(arguments: &CheckArguments) -> io::Result<u8> {
         };
         // The exit code counts all files, also if the reader of the output has stopped.
         if let Err(error) = written
-            && error.kind() != ErrorKind::BrokenPipe
+            && !is_closed_pipe(&error)
         {
-            return Err(error);
+            return Err(error.into());
         }
         if is_interrupted() {
             return Ok(EXIT_INTERRUPTED);

@@ -2,14 +2,16 @@
 
 mod formats;
 
+use crate::error::{EXIT_VIOLATED, Error, Result, is_closed_pipe};
 use crate::input::{for_shell, read_text};
 use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
-use crate::output::{EXIT_VIOLATED, Output, invalid_input};
+use crate::output::Output;
 use crate::sentences::{self, filled, one_line, visible};
 use crate::threads::Threads;
 use crate::{check, progress};
 use bivouac::REGISTRY;
 use bivouac::assignment::{Assignment, AssignmentCase, Grade, GradeResult, Grader, SHIPPED};
+use bivouac::scenario::Pairs;
 use clap::ValueEnum;
 use rayon::prelude::*;
 use serde_json::json;
@@ -79,7 +81,7 @@ struct GradedCase<'a> {
 }
 
 /// Grades all submissions. Returns the exit code.
-pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
+pub(crate) fn grade(arguments: &GradeArguments) -> Result<u8> {
     let assignment = read_assignment(&arguments.assignment)?;
     let all = (1..).zip(&assignment.cases);
     let cases: Vec<NumberedCase> =
@@ -88,12 +90,12 @@ pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
         && cases.is_empty()
     {
         let count = assignment.cases.len();
-        return Err(invalid_input(format!("--case {number}: the cases are 1 to {count}.")));
+        return Err(Error::Usage(format!("--case {number}: the cases are 1 to {count}.")));
     }
     let count = arguments.submissions.len();
     if arguments.format == GradeFormat::Gradescope && count > 1 {
         let error = format!("--format gradescope takes one submission, not {count}.");
-        return Err(invalid_input(error));
+        return Err(Error::Usage(error));
     }
     let mut out = Output::open(arguments.out.as_deref())?;
     arguments.threads.start()?;
@@ -114,9 +116,9 @@ pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
     };
     // The exit code tells the result, also if the reader of the output has stopped.
     if let Err(error) = write(&submissions, &mut out).and_then(|()| out.finish())
-        && error.kind() != io::ErrorKind::BrokenPipe
+        && !is_closed_pipe(&error)
     {
-        return Err(error);
+        return Err(error.into());
     }
     for submission in &submissions {
         for case in submission.failed().filter(|case| case.has_error()) {
@@ -130,15 +132,15 @@ pub(crate) fn grade(arguments: &GradeArguments) -> io::Result<u8> {
     Ok(if submissions.iter().any(|it| it.failed().next().is_some()) { EXIT_VIOLATED } else { 0 })
 }
 
-fn read_assignment(name: &str) -> io::Result<Assignment> {
+fn read_assignment(name: &str) -> Result<Assignment> {
     let names = SHIPPED.map(|(name, _)| name);
     let source = if names.contains(&name) { Ok(name.into()) } else { read_text(Path::new(name)) };
     let source = source.map_err(|error| {
-        invalid_input(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
+        Error::Usage(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
     })?;
     Assignment::read(&REGISTRY, &source).map_err(|wrong| {
         let sentence = visible(&sentences::error(&wrong.error));
-        invalid_input(format!("{name}:{}: {sentence}", wrong.line))
+        Error::Usage(format!("{name}:{}: {sentence}", wrong.line))
     })
 }
 
@@ -238,11 +240,11 @@ impl GradedCase<'_> {
     fn with_replay(&self) -> String {
         let scenario = self.grade.report.as_ref().and_then(|report| report.scenario.as_ref());
         let Some(scenario) = scenario else { return self.feedback.clone() };
-        let pairs: Vec<_> = scenario.split('&').filter(|pair| !pair.starts_with("py=")).collect();
+        let pairs = Pairs::of(scenario).without(|key, _| key == "py");
         format!(
             "{}\nTo replay it: bivouac run PROGRAM.py {}",
             self.feedback,
-            for_shell(&pairs.join("&"))
+            for_shell(&pairs.to_string())
         )
     }
 }

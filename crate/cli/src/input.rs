@@ -1,12 +1,12 @@
 //! Scenarios from arguments, share links and standard input. All subcommands read and check them
 //! in the same way.
 
-use crate::output::{file_error, invalid_input};
+use crate::error::{Error, Result};
+use crate::output::file_error;
 use crate::{list, sentences};
 use bivouac::check::complete;
-use bivouac::scenario::model::with_first_line;
 use bivouac::scenario::params::{Param, Role};
-use bivouac::scenario::{Allowed, ParamType, Reason, SCENARIO, escape};
+use bivouac::scenario::{Allowed, Pairs, ParamType, Reason, SCENARIO, escape, unescape};
 use bivouac::{
     InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text, with_constants,
 };
@@ -40,7 +40,7 @@ impl InputArguments {
     ///
     /// # Errors
     /// The program cannot be read, or another file is named.
-    pub(crate) fn text(&self) -> io::Result<String> {
+    pub(crate) fn text(&self) -> Result<String> {
         text_of(self.words.iter().map(String::as_str))
     }
 
@@ -60,35 +60,28 @@ impl InputArguments {
             return for_shell(scenario);
         }
         // A scenario omits defaults. One that was given must still win over the first line.
-        let omitted = |word: &&String| {
-            let is_setting = !is_program(word) && !word.contains('&') && key(word) != "t";
-            is_setting && !has(scenario, key(word))
-        };
-        self.words
-            .iter()
-            .filter(omitted)
-            .fold(self.display(scenario), |all, word| all + " " + &for_shell(word))
+        let settings = self.words.iter().filter(|word| !is_program(word) && !word.contains('&'));
+        let given = settings.fold(Pairs::default(), |all, word| all.with(Pairs::of(word)));
+        self.display(&Pairs::of(scenario).or(given.without(|key, _| key == "t")).to_string())
     }
 
     /// The scenario of `line` of a list, with the settings of the command line.
-    pub(crate) fn text_of_line(&self, line: &str) -> io::Result<String> {
+    pub(crate) fn text_of_line(&self, line: &str) -> Result<String> {
         combined(line, self.words[1..].iter().map(String::as_str))
     }
 
     /// A scenario for people, without the text of its program. If that is in a file, these are the
     /// arguments that repeat the run.
     pub(crate) fn display(&self, scenario: &str) -> String {
-        let pairs = scenario.split('&');
+        let pairs = Pairs::of(scenario);
+        let has_role = |key: &str, role| REGISTRY.params.role(key) == Some(role);
         let Some(file) = self.words.iter().find(|word| is_program(word)) else {
-            let short = |pair: &str| match REGISTRY.params.role(key(pair)) {
-                Some(Role::Code) => format!("{}=…", key(pair)),
-                _ => pair.into(),
-            };
-            return pairs.map(short).collect::<Vec<_>>().join("&");
+            let short = |(key, value)| (key, if has_role(key, Role::Code) { "…" } else { value });
+            return pairs.iter().map(short).collect::<Pairs>().to_string();
         };
-        let is_shown = |key| key != "py" && REGISTRY.params.role(key) != Some(Role::Text);
-        let words = [file.as_str()].into_iter().chain(pairs.filter(|pair| is_shown(key(pair))));
-        words.map(for_shell).collect::<Vec<_>>().join(" ")
+        let shown = pairs.without(|key, _| key == "py" || has_role(key, Role::Text));
+        let words = shown.iter().map(|(key, value)| for_shell(&format!("{key}={value}")));
+        [for_shell(file)].into_iter().chain(words).collect::<Vec<_>>().join(" ")
     }
 }
 
@@ -103,13 +96,18 @@ pub(crate) fn for_shell(word: &str) -> String {
     }
 }
 
-fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
+fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> Result<String> {
     let (programs, others): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
     if let Some(file) = others.iter().find(|word| !word.contains('=') && Path::new(word).is_file())
     {
-        let advice =
-            format!("{file} is a file. To run the scenario in it, write \"$(cat {file})\"");
-        return Err(invalid_input(advice));
+        let advice = match Path::new(file).extension().and_then(|it| it.to_str()) {
+            Some("toml" | "md") => format!(
+                "{file} is no scenario. For an assignment or a lesson, run `bivouac open`, and \
+                 drop the file onto the page."
+            ),
+            _ => format!("{file} is a file. To run the scenario in it, write \"$(cat {file})\""),
+        };
+        return Err(Error::Usage(advice));
     }
     let mut others = others.into_iter().peekable();
     let is_scenario = |word: &&str| word.contains(['&', '#', '?']) || is_name(word);
@@ -125,9 +123,8 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
     }
     let text = combined(&format!("alg={scenario}"), others.chain(programs))?;
     // A program of the library has a number of nodes in its first line.
-    let completed = complete(&REGISTRY, &text);
-    let n = completed.split('&').find(|pair| key(pair) == "n").unwrap_or(DEFAULT_N);
-    Ok(if has(&text, "n") { text } else { format!("{text}&{n}") })
+    let size = Pairs::of(&complete(&REGISTRY, &text)).without(|key, _| key != "n");
+    Ok(Pairs::of(&text).or(size).or(Pairs::of(DEFAULT_N)).to_string())
 }
 
 /// Whether a word can be the name of an algorithm or a scenario.
@@ -137,7 +134,7 @@ fn is_name(word: &str) -> bool {
 }
 
 /// A scenario or a link with further settings, and with a program if one of the words is its file.
-fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> io::Result<String> {
+fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> Result<String> {
     let (programs, settings): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
     let text = with_settings(&scenario_in_link(scenario), &settings.join("&"));
     let text = match programs[..] {
@@ -145,7 +142,7 @@ fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> io::Res
         [file] => with_program(&text, file)?,
         _ => {
             let error = format!("{}: only one program is allowed", programs.join(", "));
-            return Err(invalid_input(error));
+            return Err(Error::Usage(error));
         }
     };
     Ok(with_constants(&REGISTRY, text))
@@ -167,14 +164,9 @@ pub(crate) fn read_text(path: &Path) -> io::Result<String> {
 fn with_program(text: &str, file: &str) -> io::Result<String> {
     let named = |error| file_error(Path::new(file), &error);
     let program = read_text(Path::new(file)).map_err(named)?;
-    let mut text =
-        with_first_line(&with_settings(text, &format!("py={}", escape(&program))), &program);
-    for default in ["alg=program", DEFAULT_N] {
-        if !has(&text, key(default)) {
-            text = format!("{text}&{default}");
-        }
-    }
-    Ok(text)
+    let pairs = Pairs::of(&with_settings(text, &format!("py={}", escape(&program))));
+    let defaults = Pairs::of("alg=program").or(Pairs::of(DEFAULT_N));
+    Ok(pairs.or_first_line(&program).or(defaults).to_string())
 }
 
 /// The scenario with other settings, without the digest and the checksum of the old text. If that
@@ -189,26 +181,14 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
         notices.for_each(|notice| eprintln!("bivouac: {}", sentences::notice(&notice)));
     }
     let is_hash = |param: &Param| matches!(param.kind, ParamType::Checksum | ParamType::Digest);
-    let is_stale = |key| {
-        has(settings, key) || REGISTRY.params.all().iter().any(|it| it.key == key && is_hash(it))
-    };
-    let unchanged = plain.split('&').filter(|pair| !pair.is_empty() && !is_stale(key(pair)));
-    unchanged.chain([settings]).collect::<Vec<_>>().join("&")
+    let is_stale = |key: &str| REGISTRY.params.all().iter().any(|it| it.key == key && is_hash(it));
+    Pairs::of(&plain).without(|key, _| is_stale(key)).with(Pairs::of(settings)).to_string()
 }
 
 /// The notices about a text that its plain text does not have.
 pub(crate) fn lost_notices(text: &str) -> impl Iterator<Item = Notice> {
     let notices = Scenario::read(&REGISTRY, text, Source::File).notices.into_iter();
     notices.filter(|notice| matches!(notice, Notice::Cut | Notice::Converted { .. }))
-}
-
-/// The key that a pair sets.
-fn key(pair: &str) -> &str {
-    pair.split_once('=').map_or(pair, |(key, _)| key)
-}
-
-fn has(text: &str, wanted: &str) -> bool {
-    text.split('&').any(|pair| key(pair) == wanted)
 }
 
 /// Whether a word names a program's file. `title=a.py` is a setting.
@@ -253,19 +233,19 @@ fn without_faulty(preview: &Preview) -> Option<Notice> {
 /// the whole run, so it leaves the name out.
 fn scenario_in_link(text: &str) -> Cow<'_, str> {
     let text = in_address(text);
-    if !text.split('&').any(names_moment) {
+    let pairs = Pairs::of(&text);
+    if !pairs.get("at").is_some_and(names_moment) {
         return text;
     }
     // The checksum included the name of the moment, so it would not match any more.
-    let pairs = text.split('&').filter(|pair| !names_moment(pair) && !pair.starts_with("c="));
-    pairs.collect::<Vec<_>>().join("&").into()
+    pairs.without(|key, _| key == "at" || key == "c").to_string().into()
 }
 
-/// Whether a pair names a moment in words with hyphens between them.
-fn names_moment(pair: &str) -> bool {
+/// Whether a value of `at` is words with hyphens between them.
+fn names_moment(name: &str) -> bool {
     let is_word =
         |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
-    pair.strip_prefix("at=").is_some_and(|name| name.contains('-') && name.split('-').all(is_word))
+    name.contains('-') && name.split('-').all(is_word)
 }
 
 fn in_address(text: &str) -> Cow<'_, str> {
@@ -277,23 +257,17 @@ fn in_address(text: &str) -> Cow<'_, str> {
     query.and_then(|(_, query)| of_query(query)).unwrap_or(text.into())
 }
 
+/// The keys of a query that set up the page, as `PAGE_KEYS` in `www/store/link.js`.
+const PAGE_KEYS: [&str; 5] = ["theme", "lang", "view", "layout", "follow"];
+
 /// The value of `s`. It may be escaped as a whole; if not, the pairs after it belong to the
 /// scenario.
 fn of_query(query: &str) -> Option<Cow<'_, str>> {
     let start = query.strip_prefix("s=").or_else(|| Some(query.split_once("&s=")?.1))?;
-    let (value, others) = start.split_once('&').unwrap_or((start, ""));
-    let escaped = value.to_ascii_lowercase().contains("%26") || others.is_empty();
-    Some(if escaped { unescaped(value).map_or(value.into(), Cow::from) } else { start.into() })
-}
-
-fn unescaped(value: &str) -> Option<String> {
-    let mut pieces = value.split('%');
-    let mut bytes = pieces.next()?.as_bytes().to_vec();
-    for piece in pieces {
-        bytes.push(u8::from_str_radix(piece.get(..2)?, 16).ok()?);
-        bytes.extend_from_slice(&piece.as_bytes()[2..]);
-    }
-    String::from_utf8(bytes).ok()
+    let value = start.split_once('&').map_or(start, |(value, _)| value);
+    let text = Pairs::of(start).without(|key, _| PAGE_KEYS.contains(&key)).to_string();
+    let is_escaped = value.contains("%26") || text == value;
+    Some(if is_escaped { unescape(value).map_or(value.into(), Cow::from) } else { text.into() })
 }
 
 /// How long the address of the page before the scenario may be.

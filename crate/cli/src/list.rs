@@ -1,6 +1,6 @@
 //! `bivouac list`: the algorithms and the examples, or the keys or the program of one algorithm.
 
-use crate::output::invalid_input;
+use crate::error::{Error, Result};
 use crate::sentences;
 use crate::style::{self, BOLD, paint};
 use bivouac::REGISTRY;
@@ -41,37 +41,34 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
 }
 
 /// The error for a `name` that is none of `names`. `what` says what it is not.
-pub(crate) fn unknown(
-    name: &str,
-    what: &str,
-    names: impl Iterator<Item = &'static str>,
-) -> io::Error {
+pub(crate) fn unknown(name: &str, what: &str, names: impl Iterator<Item = &'static str>) -> Error {
     let synonym = SYNONYMS.iter().find(|(other, _)| name.eq_ignore_ascii_case(other));
     let similar = synonym.map(|&(_, ours)| ours).or_else(|| nearest(name, names));
     let advice = similar.map(|name| format!("; the most similar is {name}")).unwrap_or_default();
-    invalid_input(format!("“{name}” is {what}{advice}. `bivouac list` has all names."))
+    Error::Usage(format!("“{name}” is {what}{advice}. `bivouac list` has all names."))
 }
 
 /// Prints what the arguments ask for.
-pub(crate) fn list(arguments: &ListArguments) -> io::Result<u8> {
-    let Some(name) = arguments.algorithm.as_deref() else { return print_names() };
+pub(crate) fn list(arguments: &ListArguments) -> Result<u8> {
+    let Some(name) = arguments.algorithm.as_deref() else { return Ok(print_names()?) };
     let names = || algorithms().into_iter().map(|(name, _)| name);
     if names().all(|known| known != name) {
         return Err(unknown(name, "no algorithm", names()));
     }
-    if arguments.program { print_program(name) } else { print_keys(name) }
+    if arguments.program { print_program(name) } else { Ok(print_keys(name)?) }
 }
 
-fn print_program(name: &str) -> io::Result<u8> {
+fn print_program(name: &str) -> Result<u8> {
     let program =
         LIBRARY.iter().find(|program| program.algorithm.name == name).ok_or_else(|| {
             let names: Vec<_> = LIBRARY.iter().map(|program| program.algorithm.name).collect();
-            invalid_input(format!(
+            Error::Usage(format!(
                 "{name} is no program of the library. Allowed: {}.",
                 names.join(", ")
             ))
         })?;
-    write!(io::stdout(), "{}", program.text).map(|()| 0)
+    write!(io::stdout(), "{}", program.text)?;
+    Ok(0)
 }
 
 fn print_keys(name: &str) -> io::Result<u8> {

@@ -4,6 +4,7 @@
 mod cells;
 mod check;
 mod describe;
+mod error;
 mod grade;
 mod input;
 mod interrupt;
@@ -20,12 +21,13 @@ mod sweep;
 mod table;
 mod threads;
 
+use crate::error::{Error, Result, is_closed_pipe};
 use clap::builder::PossibleValuesParser;
 use clap::error::ContextKind;
 use clap::{CommandFactory, Parser, Subcommand, ValueHint};
 use clap_complete::Shell;
 use std::ffi::OsString;
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, Write};
 use std::process::ExitCode;
 use std::sync::atomic::Ordering::Relaxed;
 
@@ -89,7 +91,7 @@ fn words() -> io::Result<Vec<OsString>> {
 ///
 /// # Errors
 /// A key of a scenario is written as an option, such as `--n 7`.
-fn parse(words: Vec<OsString>) -> io::Result<Command> {
+fn parse(words: Vec<OsString>) -> Result<Command> {
     let error = match CommandLine::try_parse_from(words) {
         Ok(line) => return Ok(line.command),
         Err(error) => error,
@@ -101,7 +103,7 @@ fn parse(words: Vec<OsString>) -> io::Result<Command> {
     {
         error.exit();
     }
-    Err(output::invalid_input(format!("{option} is no option. Write the setting as {key}=VALUE.")))
+    Err(Error::Usage(format!("{option} is no option. Write the setting as {key}=VALUE.")))
 }
 
 /// Bash offers files if no name fits. The other shells would not, so there only files are offered.
@@ -127,22 +129,22 @@ fn main() -> ExitCode {
 }
 
 fn execute() -> ExitCode {
-    let result = words().and_then(|words| match parse(words)? {
+    let result = words().map_err(Error::from).and_then(|words| match parse(words)? {
         Command::Open(arguments) => open::open(&arguments),
         Command::List(arguments) => list::list(&arguments),
         Command::Run(arguments) => run::run(&arguments),
         Command::Check(arguments) => check::check(&arguments),
         Command::Grade(arguments) => grade::grade(&arguments),
         Command::Sweep(arguments) => sweep::sweep(&arguments),
-        Command::Describe => describe::describe(),
-        Command::Completions { shell } => completions(shell),
+        Command::Describe => Ok(describe::describe()?),
+        Command::Completions { shell } => Ok(completions(shell)?),
     });
-    ExitCode::from(result.unwrap_or_else(|error| {
-        // The reader of the output may stop early.
-        if error.kind() == ErrorKind::BrokenPipe {
-            return 0;
+    ExitCode::from(match result {
+        Ok(code) => code,
+        Err(Error::System(error)) if is_closed_pipe(&error) => 0,
+        Err(error) => {
+            eprintln!("bivouac: {error}");
+            error.exit_code()
         }
-        eprintln!("bivouac: {error}");
-        if error.kind() == ErrorKind::InvalidInput { output::EXIT_INPUT } else { 1 }
-    }))
+    })
 }

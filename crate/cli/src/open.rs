@@ -2,8 +2,8 @@
 //!
 //! The server has only the files of the page. A scenario is in the fragment of the address.
 
+use crate::error::{EXIT_INPUT, Result};
 use crate::input::{self, InputArguments};
-use crate::output::EXIT_INPUT;
 use crate::sentences;
 use bivouac::{REGISTRY, Source, preview};
 use std::borrow::Cow;
@@ -46,10 +46,12 @@ pub(crate) struct OpenArguments {
 }
 
 /// Serves the page until the command is stopped.
-pub(crate) fn open(arguments: &OpenArguments) -> io::Result<u8> {
+pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
     let Some(scenario) = scenario(&arguments.input.text()?) else { return Ok(EXIT_INPUT) };
     if SITE.read("index.html").is_none() {
-        return Err(io::Error::other("the page is not built. To build it: cargo xtask build"));
+        return Err(
+            io::Error::other("the page is not built. To build it: cargo xtask build").into()
+        );
     }
     let listener = listen(arguments.port)?;
     let path = match scenario.len() {

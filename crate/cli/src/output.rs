@@ -1,5 +1,4 @@
 //! The output of a subcommand: standard output, or a file that gets its name when it is complete.
-//! Also its errors and exit codes.
 
 use anstream::{AutoStream, ColorChoice, StripStream};
 use std::ffi::OsString;
@@ -7,20 +6,6 @@ use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::process;
-
-/// The exit code if the program of a run has an error, or a property in Python.
-pub(crate) const EXIT_PROGRAM: u8 = 1;
-/// The exit code if a check finds a violation.
-pub(crate) const EXIT_VIOLATED: u8 = 1;
-/// The exit code if a scenario is not valid.
-pub(crate) const EXIT_INPUT: u8 = 2;
-/// The exit code if a run would have too many messages.
-pub(crate) const EXIT_COST: u8 = 3;
-
-/// An error that ends the command with [`EXIT_INPUT`].
-pub(crate) fn invalid_input(message: impl Into<String>) -> io::Error {
-    io::Error::new(ErrorKind::InvalidInput, message.into())
-}
 
 /// The error with the name of its file.
 pub(crate) fn file_error(path: &Path, error: &io::Error) -> io::Error {

@@ -49,6 +49,13 @@ pub(crate) fn text(
         let head = format!("Violated: {}.", sentences::property(&violation.property));
         writeln!(out, "{} {}", paint(BAD, head), sentences::violation(violation))?;
     }
+    let scenario = run.scenario().with_faulty(&run.faults().made_faulty());
+    let conditions = scenario.protocol.conditions(&scenario);
+    if let Some(broken) = conditions.iter().find(|it| it.name == "f>=faulty" && !it.holds) {
+        let sentence =
+            format!("Faulty nodes: {}. That is more than f={}.", broken.right, broken.left);
+        writeln!(out, "{}", paint(OPEN, sentence))?;
+    }
     if let Some(limit) = report.limit {
         writeln!(out, "{}", paint(OPEN, sentences::limit(limit)))?;
     }
@@ -68,7 +75,7 @@ fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         .measures
         .iter()
         .filter_map(|it| Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it)]));
-    let own = run.scenario().protocol.own_measures(run.scenario()).into_iter();
+    let own = run.scenario().own_measures.clone().into_iter();
     let own = own
         .filter_map(|name| Some(vec![name.to_string(), report.measures.get(&name)?.to_string()]));
     style::table(&["measure", "value"], &declared.chain(own).collect::<Vec<_>>(), out)

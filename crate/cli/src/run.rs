@@ -1,7 +1,8 @@
 //! `bivouac run`: runs scenarios and prints their results.
 
+use crate::error::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Error, Result};
 use crate::input::{self, InputArguments};
-use crate::output::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Output};
+use crate::output::Output;
 use crate::{report, sentences};
 use bivouac::{InputError, REGISTRY, Report, Run, Source, preview};
 use clap::ValueEnum;
@@ -32,10 +33,24 @@ enum RunFormat {
     Json,
     Csv,
     States,
+    // The bytes that the page gets. Tests compare them with those of WebAssembly.
+    #[value(hide = true)]
+    Trace,
 }
 
+/// The command draws no pictures.
+const PICTURE_ENDINGS: [&str; 6] = ["svg", "png", "jpg", "jpeg", "gif", "pdf"];
+
 /// Runs all scenarios that the arguments name. Returns the highest exit code.
-pub(crate) fn run(arguments: &RunArguments) -> io::Result<u8> {
+pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
+    if let Some(ending) = arguments.out.as_ref().and_then(|path| path.extension()?.to_str())
+        && PICTURE_ENDINGS.contains(&&*ending.to_lowercase())
+    {
+        return Err(Error::Usage(format!(
+            "--out: got .{ending}; allowed are text, json and csv. For a picture, use \
+             `bivouac open`, and then Share."
+        )));
+    }
     let mut out = Output::open(arguments.out.as_deref())?;
     let mut worst = 0;
     if arguments.input.is_list() {
@@ -164,6 +179,11 @@ fn write_run(
             writeln!(out)
         }
         RunFormat::States => report::changes_csv(run.trace().changes(), out),
+        RunFormat::Trace => {
+            let mut bytes = Vec::new();
+            bivouac::trace::encode::encode(run, &mut bytes);
+            out.write_all(&bytes)
+        }
         RunFormat::Csv => report::events_csv(run, out),
     }
 }

@@ -1,8 +1,8 @@
 //! `bivouac sweep`: runs a grid of scenarios on all cores, and writes a table of its cells or of
 //! its runs. A shard is a part of a table of runs: the shards in their order are the whole table.
 
+use crate::error::{EXIT_INPUT, Error, Result};
 use crate::input::{self, InputArguments};
-use crate::output::{EXIT_INPUT, invalid_input};
 use crate::table::{Destination, Each, TableWriter};
 use crate::threads::Threads;
 use crate::{progress, sentences};
@@ -79,17 +79,16 @@ impl Shard {
 }
 
 /// Runs the sweep. Returns the exit code.
-pub(crate) fn sweep(arguments: &SweepArguments) -> io::Result<u8> {
+pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
     let text = arguments.input.text()?;
     let is_duration = |name: &String| name == DURATION.name;
     if arguments.each == Each::Run && !arguments.measures.iter().all(is_duration) {
-        return Err(invalid_input(sentences::text("sweep", "measures_of_runs")));
+        return Err(Error::Usage(sentences::text("sweep", "measures_of_runs").into()));
     }
     if arguments.each == Each::Cell && arguments.shard.is_some() {
-        return Err(invalid_input(sentences::text("sweep", "shard_of_cells")));
+        return Err(Error::Usage(sentences::text("sweep", "shard_of_cells").into()));
     }
-    let mut grid = Grid::new(&REGISTRY, &text, &arguments.vary, arguments.seeds)
-        .map_err(|error| invalid_input(sentences::error(&error)))?;
+    let mut grid = Grid::new(&REGISTRY, &text, &arguments.vary, arguments.seeds)?;
     grid.needs_duration = arguments.measures.iter().any(is_duration);
     if !check(&text, &grid) {
         return Ok(EXIT_INPUT);
@@ -97,7 +96,7 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> io::Result<u8> {
     if let Some(unknown) = arguments.measures.iter().find(|name| !Columns::has(&grid, name)) {
         let shares: Vec<_> = grid.properties().flat_map(Share::names).collect();
         let given = json!({ "got": unknown, "shares": shares });
-        return Err(invalid_input(sentences::filled("sweep", "unknown_measure", &given)));
+        return Err(Error::Usage(sentences::filled("sweep", "unknown_measure", &given)));
     }
     let shard = arguments.shard.unwrap_or(Shard::WHOLE);
     let mut table =
@@ -108,11 +107,14 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> io::Result<u8> {
     if !(table.has_runs() || (shard.of > 1 && grid.cells().iter().any(is_valid))) {
         for error in &preview(&REGISTRY, grid.cells()[0].text(), Source::File).errors {
             eprintln!("bivouac: {}", sentences::error(error));
+            if error.code == "E_VALUE" && (error.got.contains("..") || error.got.contains(',')) {
+                eprintln!("bivouac: for several values, write --vary {}={}", error.key, error.got);
+            }
         }
-        return Err(invalid_input("no cell of the sweep is a scenario that runs"));
+        return Err(Error::Usage("no cell of the sweep is a scenario that runs".into()));
     }
     table.write_cells(&arguments.measures)?;
-    table.finish()
+    Ok(table.finish()?)
 }
 
 /// Computes the blocks with these numbers on all threads, and adds them to the table in order.

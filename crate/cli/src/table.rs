@@ -1,7 +1,8 @@
 //! The table of a sweep, with a row for each cell or for each run. It is filled block by block.
 
 use crate::cells;
-use crate::output::{EXIT_PROGRAM, Output, invalid_input};
+use crate::error::{EXIT_PROGRAM, Error, Result};
+use crate::output::Output;
 use crate::runs::Schema;
 use crate::sentences::{self, text};
 use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, csv, rows};
@@ -62,14 +63,14 @@ impl<'a> TableWriter<'a> {
         each: Each,
         to: &Destination,
         has_header: bool,
-    ) -> io::Result<Self> {
+    ) -> Result<Self> {
         let for_people = each == Each::Cell && to.out.is_none() && io::stdout().is_terminal();
         let ending = to.out.as_ref().and_then(|path| path.extension()?.to_str());
         let format = match (to.format, ending) {
             (Some(format), _) => format,
             (None, Some("json" | "jsonl")) => TableFormat::Json,
             (None, Some(ending @ ("parquet" | "arrow" | "feather" | "xlsx"))) => {
-                return Err(invalid_input(format!(
+                return Err(Error::Usage(format!(
                     "--out: got .{ending}; allowed are csv and json"
                 )));
             }
@@ -79,7 +80,7 @@ impl<'a> TableWriter<'a> {
         let mut out = Output::open(to.out.as_deref())?;
         match (each, format) {
             (Each::Run, TableFormat::Table) => {
-                return Err(invalid_input(text("sweep", "table_of_runs")));
+                return Err(Error::Usage(text("sweep", "table_of_runs").into()));
             }
             (Each::Run, TableFormat::Csv) if has_header => {
                 writeln!(out, "{}", Schema::of(grid).names.join(","))?;

@@ -4,6 +4,21 @@
 //! messages, lies, crashes and networks work as in the other algorithms. The reader chooses the
 //! problem that the program must solve, such as consensus (Fischer, Lynch, Paterson 1985).
 //!
+//! Each module uses only those above it in this table. `tests/core/families.rs` tests that.
+//!
+//! | module | what it holds |
+//! |---|---|
+//! | `messages` | the messages of programs, and signatures |
+//! | `commands` | the history of commands, linearizability, and logs |
+//! | `optional_state` | the state that the exhaustive search leaves out until a program reads it |
+//! | `python_properties` | invariants, measures and specifications that are written in Python |
+//! | `config` | the parameters |
+//! | `node` | the node that runs the program, and the functions of `me` |
+//! | `clients` | the senders of commands |
+//! | `properties` | the properties of each problem, and the judge of a run |
+//! | `steps` | single steps of nodes, for the exhaustive search |
+//! | `run` | all of these in one engine |
+//!
 //! Each of two nodes prints its id, and decides its input:
 //!
 //! ```
@@ -22,51 +37,45 @@
 //! ```
 
 mod clients;
-mod content;
-mod copies;
-mod custom;
-mod details;
-mod history;
-mod host;
-pub mod linearizability;
-mod log;
-mod member;
+mod commands;
+mod config;
+mod messages;
 mod node;
-mod output;
-mod params;
+mod optional_state;
 mod properties;
-mod python;
+mod python_properties;
 mod run;
-mod show;
-mod signatures;
 pub mod steps;
-pub mod store;
-mod supervisor;
-mod table;
-mod watch;
 
-pub use clients::COMMAND_CLASS;
-pub use content::{MessageContent, write_fields};
-pub use history::Command;
-pub use log::LOG_COMMANDS;
-pub use output::{Output, Printed, ProgramPart};
-pub use params::{CONSTANTS_KEY, PROGRAM_MAX, ProgramConfig, Stop};
-pub use supervisor::{GRACE_ROUNDS, USUAL_DELAYS, grace};
-pub use table::InternTable;
-pub use watch::{CallHistory, HandlerCall, ProgramCall, Variable, history, last_call};
+pub use clients::log_client::LOG_COMMANDS;
+pub use commands::encoding::COMMAND_CLASS;
+pub use commands::history::Command;
+pub use commands::{linearizability, store};
+pub use config::params::{CONSTANTS_KEY, PROGRAM_MAX};
+pub use config::{ProgramConfig, Stop};
+pub use messages::fault_text::write_fields;
+pub use messages::message::MessageContent;
+pub use node::output::{Output, Printed, ProgramPart};
+pub use node::recorder::{HandlerCall, ProgramCall, Variable};
+pub use properties::judge::{GRACE_ROUNDS, USUAL_DELAYS, grace};
+pub use run::handler_calls::{CallHistory, history, last_call};
+pub use steps::intern_table::InternTable;
 
+use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
-use bivouac_protocol::monitor::{Name, PropertyInfo, listed};
+use bivouac_protocol::monitor::{PropertyInfo, listed};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, Family, Members, OF_A_MESSAGE, Part, Protocol, ProtocolRun,
-    STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Clients, Config, Family, Members, OF_A_MESSAGE, Part, Protocol,
+    ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
 use bivouac_scenario::{Alphabet, ParamReader, escape};
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
-use bivouac_sim::{NodeId, Value};
+use config::params;
+use properties::problems::properties_of;
+use python_properties::module::PROGRAM_KEY;
 use serde::Serialize;
 
 /// An algorithm in Python.
@@ -81,7 +90,7 @@ pub struct InPython {
 
 /// The algorithm that a reader writes.
 pub static OWN_PROGRAM: InPython =
-    InPython { algorithm: &ALGORITHM, defaults: &[], text: params::FIRST };
+    InPython { algorithm: &ALGORITHM, defaults: &[], text: params::DEFAULT_PROGRAM };
 
 /// One algorithm for each folder of `www/content/programs`. `build.rs` writes the list.
 #[allow(clippy::unreadable_literal, reason = "the list is generated")]
@@ -143,18 +152,13 @@ pub struct ProgramPreview {
     pub uncalled: Vec<String>,
 }
 
-/// The node whose value the others must decide in a broadcast.
-const SENDER: NodeId = 0;
-/// The value that a single node can forbid in an atomic commit.
-const COMMIT: Value = Value(0);
-
 impl Protocol for InPython {
     fn algorithm(&self) -> &'static Algorithm {
         self.algorithm
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
-        listed(properties::properties(scenario))
+        listed(properties_of(scenario))
     }
 
     fn params(&self) -> Vec<Param> {
@@ -170,8 +174,8 @@ impl Protocol for InPython {
 
     /// With another program, an algorithm of the library becomes the reader's own.
     fn normalize(&self, reader: &mut ParamReader) {
-        match self.algorithm.title.and_then(|_| reader.settings.string(params::KEY)) {
-            Some(text) if text == self.text => reader.settings.forget(params::KEY),
+        match self.algorithm.title.and_then(|_| reader.settings.string(PROGRAM_KEY)) {
+            Some(text) if text == self.text => reader.settings.forget(PROGRAM_KEY),
             Some(_) => {
                 // A deadline takes the place of a default time limit.
                 let has_deadline = reader.settings.has("deadline") && !reader.settings.has("until");
@@ -188,17 +192,15 @@ impl Protocol for InPython {
         params::configure(reader, members, self.text)
     }
 
-    fn clients(&self, config: &Config) -> u32 {
+    fn clients(&self, config: &Config) -> Clients {
         let workload = config.get::<ProgramConfig>().and_then(|it| it.workload.as_ref());
-        workload.map_or(0, |workload| workload.clients)
-    }
-
-    fn own_measures(&self, scenario: &Scenario) -> Vec<Name> {
-        let module = scenario.config::<ProgramConfig>().properties.iter();
-        module.flat_map(|it| &it.measures).map(|name| name.clone().into()).collect()
+        Clients { count: workload.map_or(0, |workload| workload.clients), links: 0 }
     }
 
     fn adjust(&self, scenario: &mut Scenario) {
+        let module = scenario.config::<ProgramConfig>().properties.iter();
+        let measures = module.flat_map(|it| &it.measures);
+        scenario.own_measures = measures.map(|name| name.clone().into()).collect();
         scenario.network.fifo = scenario.config::<ProgramConfig>().is_fifo;
     }
 
@@ -237,6 +239,19 @@ impl Protocol for InPython {
         vec![Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
     }
 
+    /// Only one assumption of a program is known, and only if the program reads `me.f`.
+    fn broken_assumptions(
+        &self,
+        scenario: &Scenario,
+        _: &Trace,
+        faults: &FaultsBefore,
+    ) -> Vec<Assumption> {
+        let config: &ProgramConfig = scenario.config();
+        let is_broken =
+            faults.count() > config.f as usize && config.program.attributes().contains("f");
+        Vec::from_iter(is_broken.then_some(Assumption::FewFaulty))
+    }
+
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
         let config: &ProgramConfig = scenario.config();
         match key {
@@ -252,7 +267,7 @@ impl Protocol for InPython {
                     kinds.map(|&it| store::OperationKind::NAMES[it as usize]).collect();
                 Some(names.join(","))
             }
-            params::KEY => Some(escape(&config.text)),
+            PROGRAM_KEY => Some(escape(&config.text)),
             _ => None,
         }
     }

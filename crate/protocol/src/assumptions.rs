@@ -16,6 +16,8 @@ pub enum Assumption {
     RecursiveRule,
     /// There are at most m traitors among more than 3m generals. A crashed general counts as one.
     FewTraitors,
+    /// At most f nodes are Byzantine or crashed.
+    FewFaulty,
     /// The honest miners have more power than the attacker.
     HonestMajority,
     /// A block usually reaches all miners before the next one is mined.
@@ -85,6 +87,12 @@ impl FaultsBefore {
         if !self.network.contains(&broken) {
             self.network.push(broken);
         }
+    }
+
+    /// How many nodes are Byzantine or crashed.
+    pub fn count(&self) -> usize {
+        let nodes = self.byzantine.iter().zip(&self.crashed);
+        nodes.filter(|&(&is_byzantine, &is_crashed)| is_byzantine || is_crashed).count()
     }
 
     /// The broken assumptions. `own` has those of the algorithm, each with whether it holds.

@@ -55,8 +55,8 @@ pub use scenario::Scenario;
 
 use crate::assumptions::{Assumption, FaultsBefore};
 use crate::conditions::Condition;
-use crate::cost::{Cost, MESSAGES_MAX};
-use crate::monitor::{Name, PropertyInfo};
+use crate::cost::Cost;
+use crate::monitor::PropertyInfo;
 use crate::run_result::RunResult;
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, ParamReader};
@@ -72,6 +72,15 @@ pub const MAJOR_VERSION: u32 = match u32::from_str_radix(env!("CARGO_PKG_VERSION
     Ok(version) => version,
     Err(_) => panic!("Cargo's versions are numbers"),
 };
+
+/// The clients of a run. Their ids follow those of the nodes.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Clients {
+    /// How many there are.
+    pub count: u32,
+    /// To how many nodes each is linked at most; 0 if clients are no part of the graph.
+    pub links: u32,
+}
 
 /// A protocol. Its methods are called only with scenarios that name this protocol.
 pub trait Protocol: Sync {
@@ -101,29 +110,14 @@ pub trait Protocol: Sync {
     /// another algorithm.
     fn normalize(&self, _reader: &mut ParamReader) {}
 
-    /// To how many nodes its client is linked at most; 0 if no client is part of the graph.
-    fn client_links(&self, _config: &Config) -> u32 {
-        0
-    }
-
-    /// How many clients it has. Their ids follow those of the nodes.
-    fn clients(&self, config: &Config) -> u32 {
-        u32::from(self.client_links(config) > 0)
-    }
-
-    /// The names of the measures that a scenario defines, beside those of the algorithm.
-    fn own_measures(&self, _scenario: &Scenario) -> Vec<Name> {
-        Vec::new()
+    /// The clients of a run; by default none.
+    fn clients(&self, _config: &Config) -> Clients {
+        Clients::default()
     }
 
     /// Sets what its parameters imply for the rest of a scenario that has just been read, such as a
     /// default time limit. That must not depend on the seed.
     fn adjust(&self, _scenario: &mut Scenario) {}
-
-    /// The most messages that a run sends. After that no node sends any more.
-    fn message_limit(&self) -> u128 {
-        MESSAGES_MAX
-    }
 
     /// The conditions under which a theorem guarantees its properties.
     fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
@@ -143,8 +137,7 @@ pub trait Protocol: Sync {
     /// Checks a message that the schedule names, by its `key` and its receiver. Returns what is
     /// allowed if the protocol has no such message, and else `None`.
     fn message_error(&self, key: &MessageKey, _to: NodeId, _n: u32, _: &Config) -> Option<Allowed> {
-        matches!(key, MessageKey::Path(_))
-            .then(|| Allowed::OnlyWith { needs: vec!["alg=om".into()] })
+        matches!(key, MessageKey::Path(_)).then_some(Allowed::NoPath)
     }
 
     /// The period of each round of a recorded run.

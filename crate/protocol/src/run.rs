@@ -129,7 +129,7 @@ impl Run {
 pub fn refusal(scenario: &Scenario, record: Record) -> Option<InputError> {
     let cost = Cost::of(scenario);
     let no_trace = record != Record::Everything
-        && cost.messages.is_some_and(|all| all <= scenario.protocol.message_limit());
+        && cost.messages.is_some_and(|all| all <= scenario.message_limit);
     if cost.band() != Band::Refuse || no_trace {
         return None;
     }

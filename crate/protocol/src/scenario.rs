@@ -4,6 +4,8 @@
 //! was read without an error is valid.
 
 use crate::cost::Cost;
+use crate::cost::MESSAGES_MAX;
+use crate::monitor::Name;
 use crate::monitor::PropertyInfo;
 use crate::{Algorithm, Config, Family, Members, Protocol, Registry};
 use bivouac_interpreter::Problem;
@@ -54,6 +56,10 @@ pub struct Scenario {
     pub graph: Graph,
     /// To how many nodes the client is linked at most; 0 if no client is part of the graph.
     pub client_links: u32,
+    /// The most messages that a run sends. After that no node sends any more.
+    pub message_limit: u128,
+    /// The names of the measures that the scenario defines, beside those of the algorithm.
+    pub own_measures: Vec<Name>,
     /// The seed of a random graph.
     pub graph_seed: u64,
     /// The seed of all other randomness.
@@ -284,7 +290,7 @@ impl Scenario {
 
     /// How many clients there are. Their ids begin at `n`.
     pub fn clients(&self) -> u32 {
-        self.protocol.clients(&self.config)
+        self.protocol.clients(&self.config).count
     }
 
     /// How many nodes there are, with clients.
@@ -378,10 +384,10 @@ pub fn scenario(
     let letters = reader.settings.int("values").unwrap_or(2) as u8;
     let values = domain.as_ref().map_or(letters, ValueTable::count);
     let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
-    let client_links = protocol.client_links(&config);
-    let nodes = n + protocol.clients(&config);
+    let clients = protocol.clients(&config);
+    let nodes = n + clients.count;
     // A client outside the graph reaches every node, and never fails.
-    let fallible = if client_links > 0 { nodes } else { n };
+    let fallible = if clients.links > 0 { nodes } else { n };
     let network = reader.network(n, nodes - n, seed);
     let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
     let schedule =
@@ -403,7 +409,9 @@ pub fn scenario(
         inputs,
         network,
         until,
-        client_links,
+        client_links: clients.links,
+        message_limit: MESSAGES_MAX,
+        own_measures: Vec::new(),
         graph,
         graph_seed: settings.int("graph_seed").unwrap_or(seed),
         seed,
@@ -455,7 +463,7 @@ impl Scenario {
             faults: Faults::new(self.schedule.clone(), self.faulty.clone(), omissions),
             adversary: self.adversary(),
             seed: self.seed,
-            limit: self.protocol.message_limit() as u32,
+            limit: self.message_limit as u32,
             until: self.until,
             rounds: 0,
             observer: None,

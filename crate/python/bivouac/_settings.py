@@ -2,6 +2,7 @@
 
 import os
 import re
+import reprlib
 from collections.abc import Iterable, Mapping
 from datetime import timedelta
 from functools import cache
@@ -13,7 +14,7 @@ import numpy
 
 from ._command import describe
 
-# The digits of a share in a scenario.
+# The decimal places of a share or a weight in a scenario.
 SHARE_DIGITS = 6
 
 
@@ -46,10 +47,12 @@ def _types(key):
 
 
 def _float(key, value):
-    """A float without an exponent. A share is rounded, unless that would make it 0."""
+    """A float without an exponent. Shares and weights are rounded, but never to 0."""
     if "count" in _types(key) and value == 1:
         raise ValueError(f"{key}: 1.0 may mean one node or all nodes; write 1 or '100%'")
-    if _types(key) & {"count", "share"}:
+    if "weights" in _types(key) and value and not round(value, SHARE_DIGITS):
+        raise ValueError(f"{key}: got {value}, which rounds to 0; write 0, or at least 0.000001")
+    if _types(key) & {"count", "share", "weights"}:
         value = round(value, SHARE_DIGITS) or value
     return numpy.format_float_positional(value, precision=15, trim="-")
 
@@ -76,12 +79,27 @@ def is_graph(key, value):
     return "edges" in _types(key) and hasattr(value, "edges")
 
 
+def _is_number(node):
+    return isinstance(node, Real) or str(node).isdecimal()
+
+
 def _edges(graph):
     """The edges of a graph of networkx. Nodes 0 to n - 1 keep their ids, also if they are texts.
-    Any others count in their order."""
+    Names and coordinates are numbered in their order."""
+    if graph.is_directed():
+        raise ValueError(
+            "edges: got a directed graph; allowed is an undirected one. "
+            "Convert it with graph.to_undirected()"
+        )
     ids = {node: id for id, node in enumerate(graph.nodes)}
     if set(map(str, ids)) == set(map(str, ids.values())):
         ids = {node: int(str(node)) for node in ids}
+    elif any(_is_number(node) and node != id for node, id in ids.items()):
+        raise ValueError(
+            f"edges: got a graph with the nodes {reprlib.repr(_plain(list(ids)))}; "
+            f"allowed are the ids 0 to {len(ids) - 1}, or names. "
+            "Convert it with networkx.convert_node_labels_to_integers(graph)"
+        )
     return sorted({tuple(sorted((ids[one], ids[other]))) for one, other in graph.edges()})
 
 

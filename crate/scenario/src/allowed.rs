@@ -178,6 +178,8 @@ pub enum Allowed {
     Unchosen,
     /// A schedule with only such faults as the fault model allows.
     WithinModel,
+    /// A message without a path, because those of this algorithm have none.
+    NoPath,
     /// The scenario without the key.
     Nothing,
     /// Functions that are properties, or that are called.

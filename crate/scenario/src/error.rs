@@ -5,8 +5,9 @@ use crate::allowed::Allowed;
 use crate::{labels, unescape};
 use serde::Serialize;
 
-/// One thing that is wrong with a scenario.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+/// One thing that is wrong with a scenario. Its `Display` is for developers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
+#[error("{code}: {key} is {got:?}, allowed is {allowed:?}")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct InputError {
     /// Why it is refused.
@@ -67,7 +68,7 @@ impl Reason {
 pub const SCENARIO: &str = "scenario";
 
 /// The longest piece of somebody's input that an error repeats, in characters.
-const GOT_MAX: usize = 60;
+pub(crate) const GOT_MAX: usize = 60;
 
 impl InputError {
     /// An error about a key; `got` is cut to a length that can be shown.

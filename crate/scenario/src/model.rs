@@ -4,7 +4,7 @@
 
 use crate::params::Fallback::{Derived, Nothing, Value};
 use crate::params::{DURATION, NODES_OR_NONE, Needs, Param, Role, SWITCH, choice, param};
-use crate::{Allowed, ParamReader, ParamType, Settings, escape};
+use crate::{Allowed, ParamReader, ParamType, Settings};
 use bivouac_interpreter::MILLION_STEPS;
 use bivouac_sim::NodeId;
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
@@ -171,26 +171,4 @@ impl ParamReader<'_> {
             self.refuse("trusted", Allowed::IdsUpTo { max: n - 1 });
         }
     }
-}
-
-/// The words of a program's first line, such as `# bivouac: n=3 f=1`.
-pub fn first_line(program: &str) -> impl Iterator<Item = &str> {
-    let line = program.trim_start_matches('\u{feff}').trim_start().lines().next();
-    let line = line.and_then(|line| line.strip_prefix('#')?.trim_start().strip_prefix("bivouac:"));
-    line.unwrap_or_default().split_whitespace()
-}
-
-/// A scenario's text with the settings of a program's first line, such as `# bivouac: n=3 f=1`.
-/// Those of the text win. In that line `t` is the most faulty nodes. A text with `properties` takes
-/// nothing from the line, because somebody else has stated what the program must do.
-pub fn with_first_line(text: &str, program: &str) -> String {
-    let has = |key: &str| text.split('&').any(|pair| pair.split('=').next() == Some(key));
-    let pair = |word: &str| {
-        let Some((key, value)) = word.split_once('=') else { return Some(escape(word)) };
-        let key = if key == "t" { "t_max" } else { key };
-        let value = if value.starts_with(['[', '{']) { escape(value) } else { value.into() };
-        (!has(key)).then(|| format!("{key}={value}"))
-    };
-    let pairs = first_line(program).filter(|_| !has("properties")).filter_map(pair);
-    pairs.fold(text.to_owned(), |text, pair| format!("{text}&{pair}"))
 }

@@ -8,7 +8,7 @@ use bivouac_sim::network::{Churn, Latency, Messengers, NetworkConfig, Normal, Re
 use bivouac_sim::rng::{Purpose, below, draw};
 use bivouac_sim::{MILLION, Tick};
 
-/// The value of `network` that stands for the network of the course, which p2psimpy simulated.
+/// The value of `network` that stands for the conflicts notebook's network (docs/origins.md).
 pub const P2PSIMPY: &str = "p2psimpy";
 
 /// How many neighbours a node of a regular graph has by default, if there are enough nodes.
@@ -17,11 +17,11 @@ const USUAL_DEGREE: u32 = 4;
 /// The most regions.
 const REGIONS_MAX: usize = 16;
 
-/// The three regions of the course's network.
-const COURSE_REGIONS: [&str; 3] = ["Ohio", "Ireland", "Tokyo"];
+/// The three regions of p2psimpy's network.
+const P2PSIMPY_REGIONS: [&str; 3] = ["Ohio", "Ireland", "Tokyo"];
 
 /// The round trips between them that were measured in 2020, row by row.
-const COURSE_LATENCIES: [Latency; 9] = {
+const P2PSIMPY_LATENCIES: [Latency; 9] = {
     let ohio = Latency::InverseGamma { shape: 5.5409, least: 0.333_305, scale: 0.987_249 };
     let ireland = Latency::InverseGamma { shape: 6.436_046, least: 0.831_275, scale: 1.086_192 };
     let tokyo = Latency::InverseGamma { shape: 11.104_508, least: 0.337_194, scale: 2.0259 };
@@ -41,9 +41,9 @@ const COURSE_LATENCIES: [Latency; 9] = {
     ]
 };
 
-/// In the course's network a node is online and offline once a second, after this time.
-const COURSE_WARM_UP: Normal = Normal { mean: 1_500_000, sd: 200_000 };
-const COURSE_CYCLE: Tick = 1_000_000;
+/// In p2psimpy's network a node is online and offline once a second, after this time.
+const P2PSIMPY_WARM_UP: Normal = Normal { mean: 1_500_000, sd: 200_000 };
+const P2PSIMPY_CYCLE: Tick = 1_000_000;
 /// In other networks that takes so many delays.
 const CYCLE_DELAYS: Tick = 10;
 
@@ -71,8 +71,8 @@ impl ParamReader<'_> {
         let slowest = regions.iter().flat_map(|it| &it.table).map(|it| it.longest()).max();
         let delay = slowest.or(self.settings.time("delay")).unwrap_or_default();
         let share = |key| self.settings.share(key).unwrap_or(0);
-        let is_course = self.word("network") == P2PSIMPY;
-        let cycle = if is_course { COURSE_CYCLE } else { CYCLE_DELAYS * delay };
+        let is_p2psimpy = self.word("network") == P2PSIMPY;
+        let cycle = if is_p2psimpy { P2PSIMPY_CYCLE } else { CYCLE_DELAYS * delay };
         let down = cycle * share("churn") / MILLION;
         NetworkConfig {
             delay,
@@ -87,7 +87,7 @@ impl ParamReader<'_> {
             },
             regions,
             churn: (share("churn") > 0).then(|| Churn {
-                warm_up: is_course.then_some(COURSE_WARM_UP),
+                warm_up: is_p2psimpy.then_some(P2PSIMPY_WARM_UP),
                 up: Normal { mean: cycle - down, sd: (cycle - down) / 4 },
                 down: Normal { mean: down, sd: down / 2 },
             }),
@@ -95,12 +95,13 @@ impl ParamReader<'_> {
         }
     }
 
-    /// The regions of `latency`, or else of the course's network. If those of the nodes are listed,
-    /// a client is in that of node 0.
+    /// The regions of `latency`, or else of p2psimpy's network. If those of the nodes are listed, a
+    /// client is in that of node 0.
     fn regions(&mut self, n: u32, clients: u32, seed: u64) -> Option<Regions> {
-        let course = || (COURSE_REGIONS.map(String::from).to_vec(), COURSE_LATENCIES.to_vec());
+        let p2psimpy =
+            || (P2PSIMPY_REGIONS.map(String::from).to_vec(), P2PSIMPY_LATENCIES.to_vec());
         let Some((names, table)) =
-            self.latencies().or_else(|| (self.word("network") == P2PSIMPY).then(course))
+            self.latencies().or_else(|| (self.word("network") == P2PSIMPY).then(p2psimpy))
         else {
             if self.errors.iter().any(|error| error.key == "latency") {
                 self.settings.forget("regions");

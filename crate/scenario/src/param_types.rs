@@ -1,6 +1,7 @@
 //! The types of parameters: how their values are read and written.
 
 use crate::allowed::Allowed;
+use crate::error::GOT_MAX;
 use crate::error::{InputError, Reason};
 use crate::text::{escape, escape_item, escape_schedule, unescape, with_safe_end};
 use crate::units::{millionths, millionths_text, time, time_text};
@@ -177,8 +178,28 @@ impl ParamType {
             if let (Self::Program { .. }, Some(error)) = (self, control_character(&got)) {
                 return InputError::of_program(key, &got, error);
             }
-            InputError::value(key, &got, self.allowed(&got))
+            InputError::value(key, self.wrong_entry(&got).unwrap_or(&got), self.allowed(&got))
         })
+    }
+
+    /// The first wrong entry of a list that is too long to be quoted in an error.
+    fn wrong_entry<'a>(&self, list: &'a str) -> Option<&'a str> {
+        let has_entries = match self {
+            Self::Ids
+            | Self::IdsOrRandom
+            | Self::Edges
+            | Self::Times
+            | Self::Weights
+            | Self::Values
+            | Self::Numbers { .. }
+            | Self::Labels { .. } => true,
+            Self::Literals => !list.starts_with('['),
+            _ => false,
+        };
+        if !has_entries || list.len() <= GOT_MAX {
+            return None;
+        }
+        list.split(',').find(|&entry| self.typed(&[entry.into()]).is_none())
     }
 
     fn typed(&self, pieces: &[String]) -> Option<ParamValue> {

@@ -3,6 +3,7 @@
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, SCENARIO};
+use crate::pairs::{key_and_value, pieces};
 use std::fmt::Write;
 
 /// Where a text comes from.
@@ -31,10 +32,10 @@ pub(crate) fn split<'a>(text: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair
         return Vec::new();
     }
     let mut pairs: Vec<Pair> = Vec::new();
-    for (index, piece) in text.split('&').filter(|piece| !piece.is_empty()).enumerate() {
-        let (key, value) = piece.split_once('=').unwrap_or((piece, ""));
+    for (index, piece) in pieces(text).enumerate() {
+        let (key, value) = key_and_value(piece);
         if index == PAIRS_MAX {
-            let count = text.split('&').count().to_string();
+            let count = pieces(text).count().to_string();
             errors.push(InputError::value(SCENARIO, &count, Allowed::Entries { max: PAIRS_MAX }));
             break;
         }

@@ -3,11 +3,12 @@
 //! Version 1 had dots in lists, times in ticks, and shares per mille. What cannot be converted
 //! stays as it is, and so gets the error of version 2.
 
+use crate::pairs::first_line;
 use crate::param_reader::chosen_ids;
 use crate::schedule::entries;
 use crate::text::{Pair, escape, unescape};
 use crate::units::{millionths_text, time_text};
-use crate::{Allowed, Notice, P2PSIMPY, ParamType, model};
+use crate::{Allowed, Notice, P2PSIMPY, ParamType};
 use bivouac_sim::NodeId;
 use bivouac_sim::network::topology::client_draws;
 
@@ -123,7 +124,8 @@ fn time(ticks: &str) -> String {
 
 /// A program with the settings of its first line converted.
 fn program(text: &str) -> String {
-    let old = model::first_line(text).filter_map(|word| Some((word, word.split_once('=')?)));
+    let old =
+        first_line(text).split_whitespace().filter_map(|word| Some((word, word.split_once('=')?)));
     old.fold(text.into(), |text, (word, (key, raw))| text.replacen(word, &pair(key, raw), 1))
 }
 

@@ -27,7 +27,7 @@ pub enum Behaviour {
     Equivocate,
     /// One random value for each sender, for the whole run.
     Same,
-    /// As in the exercise of the course (2020): `Same` in phase 1, and `Random` in later phases.
+    /// As in the conflicts notebook: `Same` in phase 1, and `Random` in later phases.
     Course,
     /// The truth, until the node crashes while it sends.
     Crash,

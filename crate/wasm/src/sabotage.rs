@@ -8,7 +8,7 @@ const PIECE: usize = 16 << 20;
 
 /// Fails as the scenario asks, if it does.
 pub(crate) fn fail_as_asked(text: &str) {
-    match text.split('&').find_map(|pair| pair.strip_prefix("x_sabotage=")) {
+    match bivouac::scenario::Pairs::of(text).get("x_sabotage") {
         Some("panic") => panic!("sabotaged"),
         Some("overflow") => drop(black_box(overflow_stack(black_box(1)))),
         Some("memory") => fill_memory(),

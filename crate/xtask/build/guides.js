@@ -7,6 +7,8 @@ import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 
 const ROOT = new URL('../../../', import.meta.url);
+/** The address in Markdown links to runs. On the site, these links open the site's own page. */
+const LOCAL_PAGE = 'http://127.0.0.1:5173/';
 /** What the guides link to or show. */
 const FILES = ['notebooks/agreement.ipynb', 'slides.html', 'speed.svg'];
 /** What the example deck needs of reveal.js. */
@@ -58,9 +60,10 @@ export const groupsOfGuides = () =>
  * @param {string} name
  * @returns {string} as HTML
  */
-const guide = (name) =>
+export const guide = (name) =>
   toHtml(read(`docs/${name}.md`))
     .replace(/(href="\w+)\.md(?=["#])/g, '$1.html')
+    .replaceAll(`href="${LOCAL_PAGE}`, 'href="../index.html')
     .replace(/<table>[^]*?<\/table>/g, '<div class="table">$&</div>')
     .replace(/<(h[123])>(.*?)<\/\1>/g, (_, tag, title) => {
       const id = idOf(title.replace(/<[^>]*>|&\w+;/g, ''));

@@ -54,11 +54,16 @@ pub(crate) fn all() -> [Small; 3] {
 fn crashes() -> Small {
     Small {
         name: "crashes",
-        program: "def tell(me):\n for node in me.neighbours: me.send(node, me.value)\n\
-            def start(me):\n tell(me)\n\
-            def receive(me, message):\n if me.round == 1: me.value = min(me.value, message.value)\n \
-            elif message.sender < me.id: me.value = message.value\n\
-            def end_round(me, round):\n tell(me) if round == 1 else me.decide(me.value)",
+        program: "\
+def tell(me):
+ for node in me.neighbours: me.send(node, me.value)
+def start(me):
+ tell(me)
+def receive(me, message):
+ if me.round == 1: me.value = min(me.value, message.value)
+ elif message.sender < me.id: me.value = message.value
+def end_round(me, round):
+ tell(me) if round == 1 else me.decide(me.value)",
         settings: "f=2 faults=crash timing=sync problem=custom rounds=2 values=3 inputs=c,b,a",
         fault: Fault::Crash,
         rounds: 2,
@@ -80,12 +85,17 @@ fn crashes() -> Small {
 fn lies() -> Small {
     Small {
         name: "lies",
-        program: "def start(me):\n me.heard = {}\n if me.id == 0: tell(me, me.input)\n\
-            def tell(me, value):\n for node in me.neighbours: me.send(node, value)\n\
-            def receive(me, message):\n if message.value and message.sender not in me.heard:\n  \
-            me.heard[message.sender] = message.value\n  \
-            if message.sender == 0: tell(me, message.value)\n  \
-            if len(me.heard) == 2: me.decide(max(me.heard.values()))",
+        program: "\
+def start(me):
+ me.heard = {}
+ if me.id == 0: tell(me, me.input)
+def tell(me, value):
+ for node in me.neighbours: me.send(node, value)
+def receive(me, message):
+ if message.value and message.sender not in me.heard:
+  me.heard[message.sender] = message.value
+  if message.sender == 0: tell(me, message.value)
+  if len(me.heard) == 2: me.decide(max(me.heard.values()))",
         settings: "f=1 faults=byzantine timing=async problem=custom values=3 inputs=b,a,a",
         fault: Fault::Lie,
         rounds: 0,
@@ -107,11 +117,18 @@ fn lies() -> Small {
 fn losses() -> Small {
     Small {
         name: "losses",
-        program: "def start(me):\n me.count = 0\n tell(me)\n\
-            def tell(me):\n for node in me.neighbours: me.send(node, me.value)\n\
-            def receive(me, message):\n me.count = min(me.count + 1, 4)\n \
-            if me.count == 1:\n  me.value = min(me.value, message.value)\n  tell(me)\n \
-            if me.count == 3: me.decide(min(me.value, message.value))",
+        program: "\
+def start(me):
+ me.count = 0
+ tell(me)
+def tell(me):
+ for node in me.neighbours: me.send(node, me.value)
+def receive(me, message):
+ me.count = min(me.count + 1, 4)
+ if me.count == 1:
+  me.value = min(me.value, message.value)
+  tell(me)
+ if me.count == 3: me.decide(min(me.value, message.value))",
         settings: "f=0 faults=crash timing=async channels=lossy problem=custom values=3 inputs=c,b,a",
         fault: Fault::Loss,
         rounds: 0,

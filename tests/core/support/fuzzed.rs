@@ -114,7 +114,11 @@ pub(crate) fn python(bytes: &[u8]) {
 pub(crate) fn statements(bytes: &[u8]) {
     let lines = written::lines(bytes, 4);
     let functions = "def receive(me, x):\n    y, z = x.x, me.seen\n";
-    let start = "def start(me):\n    x, y, z = 1, [2, 0, 1], {'a': 3}\n    me.seen = []\n";
+    let start = "\
+def start(me):
+    x, y, z = 1, [2, 0, 1], {'a': 3}
+    me.seen = []
+";
     python(
         format!("{start}{lines}\n    me.broadcast(me.input, x=x)\n{functions}{lines}").as_bytes(),
     );

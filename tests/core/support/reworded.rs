@@ -131,9 +131,15 @@ pub(crate) fn reworded(program: &str) -> String {
 
 #[test]
 fn parameters_and_locals_get_other_names_and_nothing_else_does() {
-    let program = "LIMIT = 1\ndef receive(me, message):\n for x in me.x: y = f'x{x!r}'\n \
-        me.send(0, term=message.y + LIMIT) # y";
-    let expected = "LIMIT = 1\ndef receive(time, me):\n for now in time.x: disk = f'x{now!r}'\n \
-        time.send(0, term=me.y + LIMIT) # y";
+    let program = "\
+LIMIT = 1
+def receive(me, message):
+ for x in me.x: y = f'x{x!r}'
+ me.send(0, term=message.y + LIMIT) # y";
+    let expected = "\
+LIMIT = 1
+def receive(time, me):
+ for now in time.x: disk = f'x{now!r}'
+ time.send(0, term=me.y + LIMIT) # y";
     assert_eq!(renamed(program), expected);
 }

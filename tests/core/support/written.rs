@@ -165,23 +165,61 @@ const STATEMENTS: &[&str] = &[
     "while E:\n S",
     "while E:\n S\n break",
     "for y in E:\n if E:\n  continue\n S",
-    "def f(x, z=E):\n S\n return E",
-    "def f(x, y=1, z=2):\n global y\n S",
+    "\
+def f(x, z=E):
+ S
+ return E",
+    "\
+def f(x, y=1, z=2):
+ global y
+ S",
     "assert E",
     "x, *y = E",
     "del y[E:E:E]",
     "try:\n S\nexcept:\n S",
     "try:\n S\nexcept:\n pass\nelse:\n S\nfinally:\n S",
     "match E:\n case [x, *y] | {'a': x, **y}:\n  S\n case int(z) if E:\n  S",
-    "class A:\n def f(self, y):\n  return E\nz = A().f(E)",
+    "\
+class A:
+ def f(self, y):
+  return E
+z = A().f(E)",
     "from collections import Counter\nx = Counter(E)",
     "from copy import deepcopy\nx = deepcopy(E)",
-    "def f(x=1, z=E):\n S\n y = yield E\n S\n yield from E\n return E\nz = list(f(E))",
-    "def f(x=2, z=2):\n for y in E:\n  if E:\n   z = yield y\n  S\n else:\n  yield z\nx = list(f())",
-    "def f(x=3, z=2):\n while x:\n  x = yield E\n  S\ng = f()\nprint(next(g), g.send(E))",
+    "\
+def f(x=1, z=E):
+ S
+ y = yield E
+ S
+ yield from E
+ return E
+z = list(f(E))",
+    "\
+def f(x=2, z=2):
+ for y in E:
+  if E:
+   z = yield y
+  S
+ else:
+  yield z
+x = list(f())",
+    "\
+def f(x=3, z=2):
+ while x:
+  x = yield E
+  S
+g = f()
+print(next(g), g.send(E))",
     "class L:\n __enter__ = __exit__ = lambda *all: KeyError in all\nwith L():\n S",
     "try:\n raise KeyError(E)\nexcept LookupError as e:\n y = e.args",
-    "class A(dict):\n x = E\nclass B(A):\n @property\n def y(self):\n  return E\nz = B(E).y",
+    "\
+class A(dict):
+ x = E
+class B(A):
+ @property
+ def y(self):
+  return E
+z = B(E).y",
     "import dataclasses as d\n@d.dataclass(order=True)\nclass A:\n x: int\nz = A(E) < d.replace(A(E))",
     "import enum\nA = enum.Enum('A', {'a': E, 'b': E})\nx = list(A), A(E)",
     "from collections import namedtuple\nx = namedtuple('A', 'a b')(E, b=E)",

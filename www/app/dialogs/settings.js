@@ -132,7 +132,8 @@ const objections = ({ errors, notices }) => [
  */
 export function settingsDialog(store, { commands }, redraw) {
   /** The draft, and the text that it began with. It outlives the dialog until that one changes. */
-  let [text, original] = ['', ''];
+  let text = '';
+  let original = '';
   /**
    * The core's reading of the draft, which may be a moment late.
    * @type {Preview | null}

@@ -15,7 +15,8 @@ import { COMMANDER } from './orders.js';
 /** @import { Changes } from '../../trace/scenario.js' */
 
 /** OM(4) among 13 generals has 108,384 messages. A larger run would not be there at once. */
-const [GENERALS_MAX, DEPTH_MAX] = [13, 4];
+const GENERALS_MAX = 13;
+const DEPTH_MAX = 4;
 /** So many generals stay loyal, or there would be nobody to agree with. */
 const LOYAL_MIN = 2;
 const STRATEGIES = ['retreat', 'attack', 'flip', 'split', 'equivocate', 'silent'];

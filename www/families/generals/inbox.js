@@ -2,6 +2,7 @@
 // reports; tree.js draws more.
 
 import { html, nothing } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../draw/values.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
@@ -56,7 +57,7 @@ export function inboxTable(run, tick, node) {
     const isMissing = vote?.isMissing ?? (isFlat(run) && run.index.decision(tick, node) !== null);
     const how = { isWord: true, isLie: id >= 0 && run.index.isLie(id) };
     return html`<tr data-message=${id < 0 ? nothing : id}>
-      <th scope="row" class=${isTraitor ? 'inbox-traitor' : ''}
+      <th scope="row" class=${classMap({ 'inbox-traitor': isTraitor })}
         >${capitalize(nodeNamesOf(header).name(from))}${isTraitor ? traitor : nothing}</th>
       <td>${isMissing ? t('stage-missing.short') : valueChip(header.values[vote?.value ?? -1], how)}</td></tr>`;
   }

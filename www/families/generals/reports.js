@@ -67,7 +67,8 @@ export const mount = defineView((host, { commands }) => {
       drawn = null;
       // The inbox of the run before stays until the new one is there, so the stage keeps its size.
       if (!run) return state.phase === 'refused' ? forecast(state.preview?.valid) : noChange;
-      const [scene, node] = [sceneOf(run, state), shownNode(state, run)];
+      const scene = sceneOf(run, state);
+      const node = shownNode(state, run);
       if (!isOral(run) || node === COMMANDER) return nothing;
       const isDeep = Number(run.trace.header.settings.m) > 1;
       const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;

@@ -4,13 +4,14 @@
 
 import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeLast } from '../../trace/memoize.js';
+import { earlierFirst } from '../../trace/time.js';
 import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
 /** The position of the genesis block, which is also its id in the tables. */
 export const GENESIS = -1;
-export const GENESIS_ID = 2 ** 32 - 2;
+const GENESIS_ID = 2 ** 32 - 2;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 /** Why the chain of a miner has changed, by the core's number. */
 const CAUSES = /** @type {const} */ (['unchanged', 'extended', 'longer', 'tie', 'published']);
@@ -109,7 +110,7 @@ export function chainOf(trace) {
         left: tips.replaced[row],
         cause: CAUSES[tips.cause[row]],
       }),
-    ).sort((a, b) => a.tick - b.tick),
+    ).sort(earlierFirst),
   };
 }
 

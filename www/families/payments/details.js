@@ -26,7 +26,8 @@ function contentFact({ run }, id) {
   const { trace } = run;
   if (kindOf(trace, id).startsWith('block'))
     return fact(t('details-content'), blockText(run, present(trace.messages.about, id)));
-  const [versions, ids] = [carriedBy(trace, id), paymentsIn(trace, id)];
+  const versions = carriedBy(trace, id);
+  const ids = paymentsIn(trace, id);
   if (ids.length === 0) return null;
   const names = ids.slice(0, PAYMENTS_MAX).map((one, i) => {
     const payment = readersOf(run).payments.payment(one);

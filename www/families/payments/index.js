@@ -38,7 +38,8 @@ export default {
   controls,
   skin: (scene) => (readersOf(scene).chain ? lottery : network),
   describe(scene, node) {
-    const [{ payments, chain, ledger }, { value }] = [readersOf(scene), contentOf(scene, node)];
+    const { payments, chain, ledger } = readersOf(scene);
+    const { value } = contentOf(scene, node);
     return [
       ledger?.shop === node && t('stage-merchant'),
       value

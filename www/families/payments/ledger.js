@@ -27,7 +27,7 @@ import { tablesOf } from './tables.js';
 /**
  * @typedef {Object} Ledger
  * @property {number} shop  the merchant
- * @property {number} ship  the number of confirmations before it ships
+ * @property {number} confirmations  how many the merchant waits for before shipping
  * @property {Sale[]} sales  by time
  * @property {(tick: number) => Entry[]} entries  every payment made up to the tick
  */
@@ -41,7 +41,7 @@ import { tablesOf } from './tables.js';
 export function ledgerOf(trace, payments, chain) {
   const { header } = trace;
   if (header.payments?.merchant == null || !chain || !payments.list.length) return null;
-  const { merchant: shop, confirmations: ship } = header.payments;
+  const { merchant: shop, confirmations } = header.payments;
   const table = tablesOf(trace).sales;
   const sales = Array.from(table.tick, (tick, row) => ({
     tick,
@@ -71,7 +71,7 @@ export function ledgerOf(trace, payments, chain) {
     payments.list.slice(0, payments.madeBy(tick)).map((payment) => entry(tick, payment));
   return {
     shop,
-    ship,
+    confirmations,
     sales,
     entries,
   };

@@ -2,6 +2,7 @@
 // computing power get it?
 
 import { t } from '../../i18n/index.js';
+import { lossAxis } from '../../store/controls.js';
 import { attackerPower } from './controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
@@ -20,7 +21,7 @@ const gossip = () => ({
   axes: [
     { key: 'n', label: t('runs-setting-n'), values: [8, 16, 32, 64, 128] },
     { key: 't', label: t('runs-setting-t'), values: [0, 1, 2, 3, 4, 5] },
-    { key: 'loss', label: t('runs-setting-loss'), values: [0, 0.1, 0.2, 0.3, 0.4], unit: 'share' },
+    lossAxis(),
   ],
   runs: 20,
 });
@@ -31,25 +32,28 @@ const gossip = () => ({
  */
 function lottery(valid) {
   const { n, faulty, values } = valid;
-  /** @type {Axis[]} */
-  const [delay, power, confirmations] = [
-    {
-      key: 'delay',
-      label: t('runs-setting-delay'),
-      values: [10, 50, 100, 200, 500, 1000],
-      unit: 'ms',
-      needs: { network: null, latency: null, regions: null },
-    },
-    {
-      key: 'power',
-      label: t('runs-setting-power'),
-      values: [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45],
-      current: Number(Number(attackerPower(valid)).toFixed(SHARE_DIGITS)),
-      unit: 'share',
-      needs: values.draw === 'normal' ? { draw: null } : {},
-    },
-    { key: 'confirmations', label: t('runs-setting-confirmations'), values: [1, 2, 3, 4, 5, 6] },
-  ];
+  /** @type {Axis} */
+  const delay = {
+    key: 'delay',
+    label: t('runs-setting-delay'),
+    values: [10, 50, 100, 200, 500, 1000],
+    unit: 'ms',
+    needs: { network: null, latency: null, regions: null },
+  };
+  /** @type {Axis} */
+  const power = {
+    key: 'power',
+    label: t('runs-setting-power'),
+    values: [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45],
+    current: Number(Number(attackerPower(valid)).toFixed(SHARE_DIGITS)),
+    unit: 'share',
+    needs: values.draw === 'normal' ? { draw: null } : {},
+  };
+  const confirmations = {
+    key: 'confirmations',
+    label: t('runs-setting-confirmations'),
+    values: [1, 2, 3, 4, 5, 6],
+  };
   const measures = [...(valid.clients > 0 ? ['settled_blocks'] : []), 'stale', 'forks', 'messages'];
   const runs = n <= 12 ? 100 : 20;
   if (faulty.length === 0 && values.client === 'conflicting') {

@@ -228,7 +228,8 @@ function waveOf({ header, events }, payment, stores, nodeCount) {
   /** @type {Receipt[]} */
   const order = [];
   for (const event of stores) {
-    const [node, peer] = [events.node[event], events.peer[event]];
+    const node = events.node[event];
+    const peer = events.peer[event];
     if (node !== payment.client && by[node] !== null) continue;
     const from = peer < header.n && peer !== node ? peer : null;
     const hop = from === null ? 0 : (by[from]?.hop ?? 0) + 1;

@@ -74,7 +74,8 @@ function switchText({ trace: { header } }, chain, tick, node) {
  * @param {number} node
  */
 function chainReason(run, chain, tick, node) {
-  const [head, best] = [chain.head(tick, node), chain.best(tick)];
+  const head = chain.head(tick, node);
+  const best = chain.best(tick);
   const last = chain.blocks[head];
   const [height, other] = [head, best].map(chain.heightOf);
   const miner = last && nodeNamesOf(run.trace.header).name(last.miner);
@@ -109,7 +110,8 @@ function paymentText(run, chain, tick, node, followed) {
     ? t('reason-payment', { version: versionText(payment, found.value), depth: found.depth })
     : t('reason-payment.missing', { payment: paymentName(payment) });
   if (node !== ledger.shop) return placement;
-  if (!shipped) return sentences(placement, t('reason-merchant.waits', { count: ledger.ship }));
+  if (!shipped)
+    return sentences(placement, t('reason-merchant.waits', { count: ledger.confirmations }));
   const version = versionText(payment, shipped.value);
   return sentences(
     placement,

@@ -12,7 +12,8 @@ import {
 /** @import { Valid } from '../../pkg/types.js' */
 
 /** With more, a program whose messages grow exponentially runs out of steps. */
-const [NODES_MAX, FAULTY_MAX] = [7, 3];
+const NODES_MAX = 7;
+const FAULTY_MAX = 3;
 const CLIENTS_MAX = 8;
 
 /** @param {Valid} valid */

@@ -2,6 +2,7 @@
 // ones?
 
 import { t } from '../../i18n/index.js';
+import { lossAxis } from '../../store/controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { ManyRuns } from '../../store/family.js' */
@@ -31,12 +32,7 @@ export function manyRuns({ properties, values, given }) {
         values: [0, 1, 2],
         needs: { faulty: 'random', strategy },
       },
-      {
-        key: 'loss',
-        label: t('runs-setting-loss'),
-        values: [0, 0.1, 0.2, 0.3, 0.4],
-        unit: 'share',
-      },
+      lossAxis(),
       { key: 'delay', label: t('runs-setting-delay'), values: [1, 10, 50, 100, 200], unit: 'ms' },
     ],
     // A log without requests stays empty, and without a deadline it is never too late.

@@ -7,6 +7,7 @@ import { historyOf, withoutClients } from '../../trace/clients.js';
 import { clipped, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, stateAt } from '../../trace/node-state.js';
+import { earlierFirst } from '../../trace/time.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
@@ -179,7 +180,7 @@ function commandEntries(run) {
   const history = historyOf(run);
   const named = history.filter(({ violated }) => violated < Infinity).slice(-COMMANDS_MAX);
   if (named.length > 0) return [...named.map(entryAt('requested')), ...answers(named)];
-  const all = answers(history).sort((a, b) => a.tick - b.tick);
+  const all = answers(history).sort(earlierFirst);
   return firstAfterEachFault(run, all, CHANGES_MAX, (entry) => entry);
 }
 

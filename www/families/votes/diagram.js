@@ -17,7 +17,9 @@ import { FIGURE_SIZE } from '../../ui/picture.js';
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Table } from './table.js' */
 
-const [ROWS_MAX, ROW_HEIGHT, TOP] = [20, 24, 34];
+const ROWS_MAX = 20;
+const ROW_HEIGHT = 24;
+const TOP = 34;
 /** So many rows fill a sheet of A4. */
 const FIGURE_ROWS_MAX = 42;
 /** If columns would be narrower than this many px, some nodes are left out. */
@@ -29,7 +31,8 @@ const COLUMN_MIN = 4;
  * @returns {Table}
  */
 export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
-  const [{ n }, { rounds }] = [run.trace.header, run.index.votes];
+  const { n } = run.trace.header;
+  const { rounds } = run.index.votes;
   const left = labelWidth(rounds);
   const free = Math.max(60, width - left - (isField(run) ? 14 : COUNTS + 6));
   const stride = Math.ceil((n * COLUMN_MIN) / free);

@@ -1,6 +1,7 @@
 // What Many runs offers for votes. It begins with: how many rounds do the nodes need?
 
 import { t } from '../../i18n/index.js';
+import { lossAxis } from '../../store/controls.js';
 import { LETTERS } from '../../trace/votes.js';
 import { ROUNDS_MAX } from './controls.js';
 
@@ -51,7 +52,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
       values: [2, 4, 6, 8, 10],
       needs: { graph: 'regular', p: null, edges: null },
     },
-    { key: 'loss', label: t('runs-setting-loss'), values: [0, 0.1, 0.2, 0.3, 0.4], unit: 'share' },
+    lossAxis(),
   ];
   return {
     question: t('runs-question-votes'),

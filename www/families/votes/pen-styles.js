@@ -4,12 +4,12 @@ import { addStyles } from '../../draw/styles.js';
 
 addStyles({
   // the votes over time
-  'axis-end': { fill: 'ink-2', size: 12, anchor: 'end' },
-  'axis-end-strong': { fill: 'ink', size: 12, weight: 700, anchor: 'end' },
-  'cell-text-faulty': { fill: 'ink-2', size: 12, anchor: 'middle' },
-  'cell-turn': { fill: 'surface', size: 12 },
+  'axis-end': { fill: 'ink-2', anchor: 'end' },
+  'axis-end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
+  'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
+  'cell-turn': { fill: 'surface' },
   'cell-faulty': { stroke: 'ink-2', width: 1 },
-  'share-text': { fill: 'value', size: 12, weight: 700, anchor: 'start' },
+  'share-text': { fill: 'value', weight: 700 },
   // what a node hears from its neighbours
   veil: { fill: 'paper', opacity: 0.6 },
   // the field

@@ -128,7 +128,8 @@ function majorityReason(run, tick, node) {
  */
 function proposalsBefore(run, event) {
   const { header, events, messages } = run.trace;
-  const [node, round] = [events.node[event], events.round[event]];
+  const node = events.node[event];
+  const round = events.round[event];
   const before = run.index.arrivals(events.time[event], node).filter((one) => one < event);
   const all = Array.from(before, (one) => events.message[one]).filter(
     (id) => messages.round[id] === round && messages.phase[id] === 2,

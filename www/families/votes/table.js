@@ -2,11 +2,12 @@
 // It names how the run ends: in agreement, in a fixed point, or in a cycle. The stage has the
 // latest rounds, and the diagram has more.
 
-import { roundedRect } from '../../draw/figures.js';
+import { rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
+import { clamp } from '../../trace/clamp.js';
 import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
@@ -41,6 +42,16 @@ export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
 /** From this width on, a cell has room for the turn of its node. */
 const TURNS_FROM = 36;
 const LATER_OPACITY = 0.25;
+/** A lower stage has no room for the table below the network. */
+const TABLE_BELOW_FROM = 330;
+/** A narrower stage has no room for the table beside the network. */
+const TABLE_BESIDE_FROM = 420;
+/** A lower stage has no room for rows of the full height. */
+const HIGH_ROWS_FROM = 480;
+/** Cells up to this width have no room for the full gap. */
+const NARROW_CELL_MAX = 14;
+/** A narrower cell has no room for its letter. */
+const LETTER_FROM = 10;
 
 /**
  * Such a run has decisions, and no ending to name.
@@ -55,21 +66,23 @@ const hasCoins = ({ trace }) => trace.header.algorithm === 'ben-or';
  * @returns {Table & { rest: Size }}
  */
 export function layOutTable(scene, { width, height }) {
-  const [{ n }, { rounds }] = [scene.trace.header, scene.index.votes];
+  const { n } = scene.trace.header;
+  const { rounds } = scene.index.votes;
   const label = labelWidth(rounds);
   // The room of the table does not depend on the number of rounds, which a fault can change.
   const margins = labelWidth(0) + 20;
-  const isBeside = height < 330 && width >= 420 && margins + 12 * n <= 0.56 * width;
+  const isBeside =
+    height < TABLE_BELOW_FROM && width >= TABLE_BESIDE_FROM && margins + 12 * n <= 0.56 * width;
   const whole = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
   const least = scene.trace.header.settings.update === 'in_place' && n < 10 ? TURNS_FROM : 20;
   const wanted = hasCoins(scene) ? 'counts' : 'note';
   const aside = hasCoins(scene) ? COUNTS : NOTE.width;
   const beside = whole - labelWidth(0) - aside >= least * n ? wanted : null;
   const free = Math.max(2 * n, whole - label - (beside ? aside : 14));
-  const cell = { width: free / n, height: height >= 480 ? 22 : 18 };
+  const cell = { width: free / n, height: height >= HIGH_ROWS_FROM ? 22 : 18 };
   const note = beside === 'note' ? 8 : NOTE.height + 4;
   const most = Math.floor(((isBeside ? height - 36 : 0.3 * height) - note) / cell.height) - 1;
-  const rows = Math.max(3, Math.min(7, most));
+  const rows = clamp(most, 3, 7);
   const high = (rows + 1) * cell.height + note;
   const left = width - whole + label + (free - cell.width * n) / 2;
   const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;
@@ -134,7 +147,7 @@ export const roundInTable = (scene, table, y) =>
 export function drawTable(pen, scene, table, marked) {
   const { nodes, cell, left, top } = table;
   const { current, rounds } = roundsIn(scene, table);
-  const gap = cell.width > 14 ? 1.5 : 0.5;
+  const gap = cell.width > NARROW_CELL_MAX ? 1.5 : 0.5;
   const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
   const cells = rounds.flatMap((round, row) =>
     nodes.map((node, column) => {
@@ -181,23 +194,22 @@ function stateAfter(scene, node, round) {
  * @param {Cell[]} cells
  */
 function drawCells(pen, scene, cells) {
-  const [{ toss, endOf }, { faults }] = [scene.index.votes, scene.index];
+  const { toss, endOf } = scene.index.votes;
+  const { faults } = scene.index;
   for (const { node, round, box } of cells) {
     const { value, hasDecided } = stateAfter(scene, node, round);
     const name = valueName(scene.trace.header, value) ?? 'u';
     const tick = Math.min(scene.now, endOf(round));
     const isFaulty = faults.faulty(tick, node) || faults.crashed(tick, node);
-    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-    if (isFaulty || hasDecided || toss(round, node) === null)
-      pen.rect(box.x, box.y, box.width, box.height);
+    const x = box.x + box.width / 2;
+    const y = box.y + box.height / 2;
+    if (isFaulty || hasDecided || toss(round, node) === null) rect(pen, box);
     else pen.ellipse(x, y, Math.min(box.width, box.height) / 2);
     pen.paint(isFaulty ? 'cell-faulty' : `cell.${name}`);
     if (!isFaulty && hasDecided)
-      pen
-        .rect(box.x, box.y, box.width, box.height)
-        .paint('decision', { width: Math.min(2.4, box.width / 6) });
+      rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     const { letter } = valueStyle(name);
-    if (box.width >= 10 && value !== null)
+    if (box.width >= LETTER_FROM && value !== null)
       pen.text(letter, x, y + 4, isFaulty ? 'cell-text-faulty' : 'cell-text');
   }
 }
@@ -301,7 +313,8 @@ function drawEnding(pen, scene, { nodes, cell, left, top, beside, width }, round
   const { id, since } = ending;
   const x = left + cell.width * nodes.length + 4;
   const row = Math.min(rounds.length - 1, Math.max(0, since - rounds[0]));
-  const [from, to] = [top + cell.height * row, top + cell.height * rounds.length];
+  const from = top + cell.height * row;
+  const to = top + cell.height * rounds.length;
   pen
     .move(x, from + 2)
     .line(x + 6, from + 2)

@@ -85,7 +85,8 @@ core-allowed =
     .times = Zeiten von 1us bis 1000s mit Kommas dazwischen, etwa 2ms,90ms,90ms,2ms
     .square = eine Zeit von jeder Region zu jeder, Zeile für Zeile: 1, 4, 9 oder mehr Zeiten,
         für höchstens { $max } Regionen
-    .weights = Zahlen von 0 bis 1000000 mit Kommas dazwischen, etwa 35,35,30 oder 0.7,0.3
+    .weights = Zahlen von 0 bis 1000000 mit bis zu sechs Nachkommastellen
+        mit Kommas dazwischen, etwa 35,35,30 oder 0.7,0.3
     .values = Werte von a bis h mit Kommas dazwischen, etwa a,b,a
     .literals = Buchstaben wie a,b,a, ganze Zahlen wie 3,7,5, eine Liste in Python mit Zahlen,
         Texten und Tupeln wie [(1, 'x'), (2, 'y')], oder shuffled; höchstens 250 verschiedene Werte
@@ -280,6 +281,7 @@ core-allowed =
     .decided = Dieser Knoten hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
     .range = „{ $name }“ braucht eine Zahl von { $least } bis { $most }
+    .no_path = eine Nachricht ohne „via“. Die Nachrichten dieses Algorithmus haben keinen Pfad
     .within_model = nur Fehler, die das Modell erlaubt. Ein Schnitt braucht channels=lossy und muss heilen
 
 core-traceback =

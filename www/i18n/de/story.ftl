@@ -45,6 +45,7 @@ story-assumption =
             [true] {" "}(auch wer ausfällt oder überläuft, zählt)
            *[false] {""}
         }
+    .few_faulty = höchstens f = { $f } Knoten sind fehlerhaft
     .honest_majority = der Angreifer hat weniger als die Hälfte der Rechenleistung
     .rare_forks = ein Block erreicht meist alle, bevor der nächste entsteht
     .no_liars = es gibt keinen Lügner

@@ -79,7 +79,8 @@ core-allowed =
     .times = times from 1us to 1000s separated by commas, such as 2ms,90ms,90ms,2ms
     .square = one time from each region to each, row by row: 1, 4, 9 or more times, for at most
         { $max } regions
-    .weights = numbers from 0 to 1000000 separated by commas, such as 35,35,30 or 0.7,0.3
+    .weights = numbers from 0 to 1000000 with up to six decimals,
+        separated by commas, such as 35,35,30 or 0.7,0.3
     .values = values from a to h separated by commas, such as a,b,a
     .literals = letters such as a,b,a, integers such as 3,7,5, a list of Python with numbers,
         strings and tuples such as [(1, 'x'), (2, 'y')], or shuffled; at most 250 different values
@@ -255,6 +256,7 @@ core-allowed =
         Keep other data in another variable than me.value
     .decided = this node has already decided “{ $before }” and cannot decide “{ $now }”
     .range = “{ $name }” needs a number from { $least } to { $most }
+    .no_path = a message without “via”. The messages of this algorithm have no path
     .within_model = only faults that the model allows. A cut needs channels=lossy, and must heal
 
 core-traceback =

@@ -52,6 +52,7 @@ story-assumption =
             [true] {" "}(a crash or a change of sides counts, too)
            *[false] {""}
         }
+    .few_faulty = at most f = { $f } nodes are faulty
     .honest_majority = the attacker has less than half of the power
     .rare_forks = a block usually reaches all before the next is mined
     .no_liars = there is no liar

@@ -59,7 +59,8 @@ async function search({ pool, signal, update }, text, series, from) {
  */
 async function grade({ pool, signal, update }, assignment, program) {
   const { source, cases } = assignment.content;
-  const [runs, tried] = [sum(cases.map((one) => one.runs)), cases.map(() => 0)];
+  const runs = sum(cases.map((one) => one.runs));
+  const tried = cases.map(() => 0);
   /** @type {(Grade | null)[]} */
   let grades = cases.map(() => null);
 
@@ -128,7 +129,8 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
     set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
     // An edited program runs first, so that the stage is about the program that is checked.
     if (programOf(state()) && programOf(state()) !== state().program.text) await runProgram();
-    const [text, assignment] = [checkText(state()), assignmentOf(state())];
+    const text = checkText(state());
+    const assignment = assignmentOf(state());
     set({ text });
     const work = { pool, signal, update: set };
     const result = assignment
@@ -139,8 +141,8 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
     if (isChecked(state())) await showCounterexample();
   });
 
-  subscribe((now, before) => {
-    if (now.preview !== before.preview && now.check.text && !isChecked(now)) check.abort();
+  subscribe((after, before) => {
+    if (after.preview !== before.preview && after.check.text && !isChecked(after)) check.abort();
   });
   return { check, stopCheck: check.abort, showCounterexample };
 }

@@ -57,10 +57,10 @@ function resizedLists(valid, n) {
  * @returns {Notice | null} names the lists that are gone, and counts the faults that are
  */
 function removalNotice(before, after) {
-  const [old, now] = [before, after].map(paramsOf);
+  const [old, changed] = [before, after].map(paramsOf);
   // A single number is the attacker's power, which has its own control.
-  const gone = LISTS.filter((key) => old[key] && isNaN(+old[key]) && !now[key]);
-  const count = listOf(old.schedule).length - listOf(now.schedule).length;
+  const gone = LISTS.filter((key) => old[key] && isNaN(+old[key]) && !changed[key]);
+  const count = listOf(old.schedule).length - listOf(changed.schedule).length;
   if (count > 0) gone.push('schedule');
   if (gone.length === 0) return null;
   const what = gone.map((key) => t(`control-removed.${key}`, { count })).join(', ');

@@ -68,12 +68,12 @@ export function scenarioToShare(state, digest) {
  * @param {string} text of the program
  */
 function withSizeOf(scenario, text) {
-  const [now, before] = [text, programIn(scenario)].map((one) => firstLineOf(one) ?? {});
-  const resizes = now.n && now.n !== before.n && now.n !== paramsOf(scenario).n;
+  const [after, before] = [text, programIn(scenario)].map((one) => firstLineOf(one) ?? {});
+  const resizes = after.n && after.n !== before.n && after.n !== paramsOf(scenario).n;
   const sized = resizes
-    ? withParams(withoutSize(scenario), { n: now.n, schedule: null })
+    ? withParams(withoutSize(scenario), { n: after.n, schedule: null })
     : scenario;
-  return now.f && (resizes || now.f !== before.f) ? withParams(sized, { f: now.f }) : sized;
+  return after.f && (resizes || after.f !== before.f) ? withParams(sized, { f: after.f }) : sized;
 }
 
 /**
@@ -83,7 +83,8 @@ function withSizeOf(scenario, text) {
  */
 function followRuns(store, drafts, openRun) {
   /** The last run with a program. */
-  let [scenario, program] = ['', ''];
+  let scenario = '';
+  let program = '';
   /** @type {Opened | null} */
   let openedByEditor = null;
 
@@ -210,7 +211,8 @@ export function createEditProgram(store, client, openRun, drafts) {
     },
     /** Opens the program that a lesson shows, else the reader's draft, else the exercise. */
     async openProgram() {
-      const [state, draft] = [store.state(), drafts.findOwn()];
+      const state = store.state();
+      const draft = drafts.findOwn();
       if (state.lesson && programOf(state) && stepShows(state, 'program')) {
         store.dispatch({ type: 'lesson', change: null });
       } else await (draft ? openProgramDraft(draft) : openRun(EXERCISE));
@@ -240,7 +242,8 @@ export function createEditProgram(store, client, openRun, drafts) {
     },
     /** Runs the text of the editor. It keeps the size of the run if its own does not fit. */
     async runProgram({ play = false } = {}) {
-      const [base, { text }] = [baseScenario(store.state()), store.state().program];
+      const base = baseScenario(store.state());
+      const { text } = store.state().program;
       const sized = withProgramText(withSizeOf(base, text), text);
       const fits = (await client.parse(sized, true).catch(() => null))?.ok;
       const withProgram = fits ? sized : withProgramText(base, text);

@@ -27,7 +27,8 @@ export function createQueries(store, client, sleep) {
     /** @type {{ run: unknown, key: string, answer: any }} */
     let known = { run: null, key: '', answer: null };
     return (request) => {
-      const [run, key] = [store.run(), JSON.stringify(request)];
+      const run = store.run();
+      const key = JSON.stringify(request);
       if (known.run !== run) known = { run, key: '', answer: null };
       const asked = known;
       if (run && asked.key !== key) {

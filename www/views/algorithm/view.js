@@ -2,6 +2,7 @@
 // sources. It highlights the step that the run is at.
 
 import { html, nothing } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import { suffixesOf, t } from '../../i18n/index.js';
 import { EXAMPLES } from '../../store/examples.js';
 import { conditionList } from '../../ui/cost.js';
@@ -32,17 +33,20 @@ const bulletList = (prefix, store) =>
 
 /**
  * @param {string} algorithm
- * @param {string | null} now
+ * @param {string | null} current
  * @param {Store} store
  */
-const steps = (algorithm, now, store) => html`<h3>${t('algorithm-page.steps')}</h3>
-  <ol class="steps">${sentencesOf(`about-${builtInName(algorithm)}.step-`).map(
-    ([step, text]) =>
-      html`<li class="step ${step === now ? 'step-now' : ''}" data-step=${step}
-      aria-current=${step === now ? 'step' : nothing}>${withGlossaryLinks(text, store)}${
-        step === now ? html`<span class="unseen">${t('algorithm-page.now')}</span>` : nothing
-      }</li>`,
-  )}</ol>`;
+function steps(algorithm, current, store) {
+  const mark = html`<span class="unseen">${t('algorithm-page.now')}</span>`;
+  const items = sentencesOf(`about-${builtInName(algorithm)}.step-`).map(([step, text]) => {
+    const isCurrent = step === current;
+    return html`<li class="step ${classMap({ 'step-now': isCurrent })}" data-step=${step}
+      aria-current=${isCurrent ? 'step' : nothing}
+      >${withGlossaryLinks(text, store)}${isCurrent ? mark : nothing}</li>`;
+  });
+  return html`<h3>${t('algorithm-page.steps')}</h3>
+    <ol class="steps">${items}</ol>`;
+}
 
 /**
  * @param {State} state
@@ -67,7 +71,8 @@ const questions = ({ family }, algorithm, { commands }) =>
  * @param {ViewServices} services
  */
 export function algorithmPage(state, store, services) {
-  const [valid, run] = [state.preview?.valid, state.phase === 'ready' && store.run()];
+  const valid = state.preview?.valid;
+  const run = state.phase === 'ready' && store.run();
   if (!valid) return nothing;
   const { algorithm } = valid;
   const step = run ? algorithmStepAt(run, state.now, state.description?.algorithms ?? []) : null;

@@ -37,7 +37,8 @@ import { NAME_MAX } from './reason.js';
 /** @import { Context } from './parts.js' */
 
 /** The most entries of each list. */
-const [NEIGHBOURS_MAX, TIMERS_MAX] = [40, 8];
+const NEIGHBOURS_MAX = 40;
+const TIMERS_MAX = 8;
 /** The most characters of a field's value. */
 const VALUE_MAX = 1000;
 

@@ -37,20 +37,20 @@ export function modelRow(state, change) {
   const faulty = model.t ?? model.f;
   /**
    * @param {string} key
-   * @param {string} now the pairs of the model
+   * @param {string} current the pairs of the model
    * @param {Choice[]} choices
    */
-  const menu = (key, now, choices) => html`<select class="field" name="check-${key}" required
+  const menu = (key, current, choices) => html`<select class="field" name="check-${key}" required
     aria-label=${t(`check-model-${key}`)}
     @change=${(/** @type {Event} */ event) => change(paramsOf(inputValue(event)))}>
     ${
-      choices.some(([pairs]) => pairs === now)
+      choices.some(([pairs]) => pairs === current)
         ? nothing
         : html`<option value="" selected>${t(`check-model-${key}`)}?</option>`
     }
     ${choices.map(
       ([pairs, label]) =>
-        html`<option value=${pairs} .selected=${live(pairs === now)}>${label}</option>`,
+        html`<option value=${pairs} .selected=${live(pairs === current)}>${label}</option>`,
     )}</select>`;
   /** @param {string} key */
   const list = (key) =>

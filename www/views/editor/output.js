@@ -1,6 +1,7 @@
 // What a program did: its error, what it printed, and the variables of a node.
 
 import { html, nothing } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -92,7 +93,7 @@ export function variables({ node, variables: all }, run) {
     .sort((one, other) => Number(isBuiltIn(one)) - Number(isBuiltIn(other)));
   return html`<h3>${t('editor-variables', { who: nodeNamesOf(run.trace.header).name(node) })}</h3>
     <dl class="program-variables">${sorted.map(
-      ({ name, value, changed }) => html`<div class=${changed ? 'changed' : ''}><dt>me.${name}</dt>
+      ({ name, value, changed }) => html`<div class=${classMap({ changed })}><dt>me.${name}</dt>
         <dd>${value}${changed ? html` <b>${t('editor-changed')}</b>` : nothing}</dd></div>`,
     )}</dl>`;
 }

@@ -94,7 +94,8 @@ function status(state) {
  * @param {() => void} run
  */
 export function tools(store, services, editor, run) {
-  const [state, { commands }] = [store.state(), services];
+  const state = store.state();
+  const { commands } = services;
   const { isBusy } = state.check;
   /** @param {Record<string, string>} changes */
   function changeModel(changes) {

@@ -33,7 +33,8 @@ import { tools } from './tools.js';
  * @param {Editor | null} editor
  */
 function problems(store, { closeProgramDraft }, editor) {
-  const [program, run] = [programOf(store.state()), store.run()];
+  const program = programOf(store.state());
+  const run = store.run();
   const { text, error, isRestored } = store.state().program;
   const { output, property_error: ofProperty } = run?.report ?? {};
   return [
@@ -100,11 +101,11 @@ export const mount = defineView(({ store, update, signal }, services) => {
     const error = (report?.output?.error ?? report?.property_error)?.error;
     // The properties of an assignment are another text.
     const failed = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
-    const now = { ran: call?.lines ?? [], failed };
-    if (JSON.stringify(now) === marks) return;
-    marks = JSON.stringify(now);
-    editor.mark(now);
-    const last = now.ran.at(-1);
+    const lines = { ran: call?.lines ?? [], failed };
+    if (JSON.stringify(lines) === marks) return;
+    marks = JSON.stringify(lines);
+    editor.mark(lines);
+    const last = lines.ran.at(-1);
     if (last && hideCounterexample && !state.playing) editor.reveal(last);
   }
 
@@ -135,7 +136,9 @@ export const mount = defineView(({ store, update, signal }, services) => {
   return {
     render(state) {
       if (!programOf(state)) return algorithmPage(state, store, services);
-      const [{ text }, result, assignment] = [state.program, store.run(), assignmentOf(state)];
+      const { text } = state.program;
+      const result = store.run();
+      const assignment = assignmentOf(state);
       loadCall(state);
       if (editor && text !== shown) {
         [shown, marks] = [text, ''];

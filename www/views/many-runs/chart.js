@@ -4,7 +4,7 @@
 import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html } from 'lit';
 import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
-import { withLegend } from '../stage/legend.js';
+import { lineSymbol, withLegend } from '../stage/legend.js';
 import { figure, savedChart, steps } from './figure.js';
 import { positionsOf } from './plan.js';
 import { isWrong } from './runs.js';
@@ -58,7 +58,8 @@ function bordersOf(cells) {
       .filter((other) => Math.abs(other.x - x) + Math.abs(other.y - y) === 1)
       .filter((other) => boundText(runs) && !other.runs.beyond)
       .map((other) => {
-        const [dx, dy] = [(other.x - x) / 2, (other.y - y) / 2];
+        const dx = (other.x - x) / 2;
+        const dy = (other.y - y) / 2;
         const ends = { x1: x + dx - dy, x2: x + dx + dy, y1: y + dy - dx, y2: y + dy + dx };
         return { ...ends, bound: boundText(runs) };
       }),
@@ -75,7 +76,8 @@ export function figureScale(plan, figures) {
   const { fact, marked } = plan.sweep;
   const label = shownName(fact, marked);
   const scale = { label, grid: true, nice: true, ticks: 4, tickFormat: shortFormat(plan) };
-  const [least, most] = [Math.min(...figures), Math.max(0, ...figures)];
+  const least = Math.min(...figures);
+  const most = Math.max(0, ...figures);
   if (marked || most === 0) return { ...scale, domain: [0, 1] };
   if (least === 0 || most < LOGARITHMIC_FROM * least) return { ...scale, zero: true };
   return { ...scale, type: 'log', label: t('runs-logarithmic', { label }) };
@@ -236,7 +238,7 @@ const optionsOf = (plan, cells) => (plan.axes.length > 1 ? heatMap : points)(pla
  */
 const LINES = {
   bound: (pen) => pen.move(-9, 0).line(9, 0).paint('chart-line', { width: 3 }),
-  formula: (pen) => pen.move(-9, 0).line(9, 0).paint('chart-line'),
+  formula: lineSymbol('chart-line', 9),
   baseline: (pen) => pen.move(-9, 0).line(-3, 0).move(3, 0).line(9, 0).paint('chart-line'),
 };
 

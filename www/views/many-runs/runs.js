@@ -72,7 +72,8 @@ export function barsOf(values) {
   const where = (/** @type {(value: string) => boolean} */ fits) =>
     [...values.keys()].filter((i) => fits(values[i]));
   const bars = Array.from({ length: Math.ceil(range / width) }, (_, i) => {
-    const [from, to] = [least + i * width, least + (i + 1) * width - 1];
+    const from = least + i * width;
+    const to = least + (i + 1) * width - 1;
     const tick = formatNumber(from) + (width > 1 ? `–${formatNumber(to)}` : '');
     const runs = where((value) => from <= Number(value) && Number(value) <= to);
     return { value: tick, tick, runs };

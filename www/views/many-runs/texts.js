@@ -9,7 +9,7 @@ import { capitalize, formatNumber, formatPercent, has, rounded, t } from '../../
 export const PER_MILLE = 1e-3;
 
 /** @param {number} value */
-export const decimal = (value) => formatNumber(rounded(value, 1), { maximumFractionDigits: 20 });
+const decimal = (value) => formatNumber(rounded(value, 1), { maximumFractionDigits: 20 });
 
 /** @param {string} fact */
 export const factName = (fact) =>

@@ -4,6 +4,7 @@
 import { drawArrow } from '../../draw/arrow.js';
 import { glyph, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
+import { pointBetween } from '../../draw/points.js';
 import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
@@ -97,10 +98,7 @@ export function lineOf({ trace }, layout, id) {
  * @param {number} share of its length
  * @returns {Point}
  */
-export const pointOn = ({ start, end }, share) => ({
-  x: start.x + share * (end.x - start.x),
-  y: start.y + share * (end.y - start.y),
-});
+export const pointOn = ({ start, end }, share) => pointBetween(start, end, share);
 
 /**
  * @param {Pen} pen

@@ -2,7 +2,7 @@
 // arrow for each message. It also finds what is at a point of it.
 
 import { distanceTo } from '../../draw/arrow.js';
-import { cross, crown, mask } from '../../draw/figures.js';
+import { cross, crown, mask, rect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, fitted, placeLabel, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
@@ -71,12 +71,6 @@ export function drawSpacetime(pen, scene, layout) {
   drawSteps(pen, layout);
   if (!scene.isOnStage) drawFoot(pen, scene, layout, ids);
 }
-
-/**
- * @param {Pen} pen
- * @param {Box} box
- */
-const rect = (pen, { x, y, width, height }) => pen.rect(x, y, width, height);
 
 /**
  * The lanes with the names beside them.

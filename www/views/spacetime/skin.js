@@ -1,13 +1,14 @@
 // The space-time diagram as a skin of the stage. It shows only the past. If the run is too long for
 // the stage, the window follows the playhead.
 
-import { cross, mask } from '../../draw/figures.js';
+import { cross } from '../../draw/figures.js';
+import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
-import { idFor, has, t, tFor } from '../../i18n/index.js';
+import { idFor, t } from '../../i18n/index.js';
 import { historyOf } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
-import { entry } from '../stage/legend.js';
+import { entry, lineSymbol, maskSymbol, namedEntry } from '../stage/legend.js';
 import { straightRoute } from '../stage/route.js';
 import { failureOf, messagesIn } from './arrows.js';
 import { drawSpacetime, hitTest, nodePoint, nodeRadius, undrawnText } from './draw.js';
@@ -147,21 +148,16 @@ function legend(frame) {
    * @param {string} id
    * @param {(pen: Pen) => void} draw
    */
-  const symbol = (id, draw, width = 14) => {
-    const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
-    return entry(tFor(trace.header, id), draw, { width, short });
-  };
-  const line = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
-    pen.move(-12, 0).line(12, 0).paint(style);
+  const symbol = (id, draw, width = 14) => namedEntry(trace.header, id, draw, { width });
   /**
    * @param {number} count
    * @param {boolean} isReached
    */
   const tally = (count, isReached) => (/** @type {Pen} */ pen) =>
-    drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround({ x: 0, y: 0 }, 11, 9));
+    drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround(ORIGIN, 11, 9));
   const epochSymbol = (/** @type {Pen} */ pen) => pen.text('… 1', 0, 4, 'label-strong');
   const bar = (/** @type {'answered' | 'violated'} */ state) => (/** @type {Pen} */ pen) =>
-    drawBar(pen, boxAround({ x: 0, y: 0 }, 12, 6), state);
+    drawBar(pen, boxAround(ORIGIN, 12, 6), state);
   const history = historyOf(run);
   const entries = [
     history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
@@ -171,12 +167,10 @@ function legend(frame) {
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
     losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('undelivered')),
     crashes && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
-    lies && symbol('stage-lie', line('ride-lie.u'), 26),
-    withheld && symbol('stage-missing', line('silence'), 26),
+    lies && symbol('stage-lie', lineSymbol('ride-lie.u'), 26),
+    withheld && symbol('stage-missing', lineSymbol('silence'), 26),
     trace.header.faulty.some((node) => run.index.faults.byzantine(frame.now, node)) &&
-      symbol(idFor(trace.header, 'stage-byzantine'), (pen) =>
-        pen.group({ scale: 0.65 }, () => mask(pen)),
-      ),
+      symbol(idFor(trace.header, 'stage-byzantine'), maskSymbol),
     namesEpochs(run) &&
       epochName !== undefined &&
       entry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),

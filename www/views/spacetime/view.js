@@ -29,6 +29,8 @@ const FIRST_SIZE = { width: 900, height: 1200 };
 const SCROLL_LENGTH_MAX = 8_000_000;
 /** The box scrolls when the playhead leaves this part of the window. */
 const IN_SIGHT = { start: 0.08, end: 0.85 };
+/** A narrower box has no room for the diagram, in px. */
+const WIDTH_MIN = 40;
 
 /**
  * @param {Store} store
@@ -157,7 +159,8 @@ export const mount = defineView((host) => {
    * @param {Partial<Scale>} change
    */
   function setScale(change) {
-    const [run, { now }] = [store.run(), store.state()];
+    const run = store.run();
+    const { now } = store.state();
     if (!run || !painted) return;
     const { from, until } = painted;
     scale = { ...scale, ...change };
@@ -216,7 +219,7 @@ export const mount = defineView((host) => {
     },
     updated(state, previous) {
       const run = store.run();
-      if (!run?.trace.header.has_messages || box().clientWidth < 40) return;
+      if (!run?.trace.header.has_messages || box().clientWidth < WIDTH_MIN) return;
       resize(query('.canvas-whole'), viewport(run));
       follow(viewport(run), state, previous, isHovered(box()));
       const { layout } = viewport(run);

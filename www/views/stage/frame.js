@@ -113,7 +113,8 @@ export function hitTest(frame, x, y) {
     Math.hypot((at.x - x) / rx, (at.y - y) / ry);
   const figure = nearest(messages, ({ box }) => {
     if (!box) return Infinity;
-    const [rx, ry] = [box.width / 2, box.height / 2];
+    const rx = box.width / 2;
+    const ry = box.height / 2;
     return Math.max(Math.abs(box.x + rx - x) / rx, Math.abs(box.y + ry - y) / ry);
   });
   if (figure) return { kind: 'message', id: figure.id };

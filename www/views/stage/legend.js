@@ -1,7 +1,7 @@
 // The legend of a picture. That of the stage explains only what occurs in the run, and has captions
 // that say what is not drawn one by one.
 
-import { cross } from '../../draw/figures.js';
+import { cross, mask } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { has, t, tFor } from '../../i18n/index.js';
@@ -43,6 +43,30 @@ const ROW = 18;
  * @returns {Entry}
  */
 export const entry = (text, draw, more) => ({ text, draw, ...more });
+
+/**
+ * An entry with the sentence `id`, and with its attribute `short` if there is one.
+ * @param {Run['trace']['header']} header
+ * @param {string} id
+ * @param {Entry['draw']} draw
+ * @param {Partial<Entry>} more
+ */
+export function namedEntry(header, id, draw, more) {
+  const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
+  return entry(tFor(header, id), draw, { short, ...more });
+}
+
+/**
+ * @param {string} style
+ * @param {number} [half] of the line's length
+ * @returns {(pen: Pen) => void}
+ */
+export function lineSymbol(style, half = 12) {
+  return (pen) => pen.move(-half, 0).line(half, 0).paint(style);
+}
+
+/** @param {Pen} pen */
+export const maskSymbol = (pen) => pen.group({ scale: 0.65 }, () => mask(pen));
 
 /** @param {Entry} entry */
 const indentOf = ({ draw, width = SYMBOL }) => (draw ? width + 6 : 0);
@@ -156,7 +180,8 @@ function shorten(entries, most, width) {
 
 /** @param {Frame} frame */
 function captionsOf({ trace: { header }, form, inFlight }) {
-  const [links, count] = [header.edges.length, inFlight.length];
+  const links = header.edges.length;
+  const count = inFlight.length;
   if (form !== 'hidden') {
     return [
       links > LINKS_MAX && t('stage-many-links', { links }),
@@ -187,13 +212,10 @@ function faultEntries({ run, index, trace, skin, layout, now }) {
    * @param {string} id
    * @param {Entry['draw']} draw
    */
-  const fault = (id, draw, width = 26) => {
-    const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
-    return entry(tFor(trace.header, id), draw, { short, width, isFault: true });
-  };
-  const line = (/** @type {Pen} */ pen) => pen.move(-12, 0).line(12, 0);
+  const fault = (id, draw, width = 26) =>
+    namedEntry(trace.header, id, draw, { width, isFault: true });
   const cut = (/** @type {Pen} */ pen) => {
-    line(pen).paint('link-cut');
+    lineSymbol('link-cut')(pen);
     crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
   };
   const hasLines = !layout.nodesOnly;
@@ -202,7 +224,7 @@ function faultEntries({ run, index, trace, skin, layout, now }) {
       !skin.showsCrashes &&
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
     hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
-    hasLines && lies && fault('stage-lie', (pen) => line(pen).paint('lie')),
-    hasLines && withheld && fault('stage-missing', (pen) => line(pen).paint('silence')),
+    hasLines && lies && fault('stage-lie', lineSymbol('lie')),
+    hasLines && withheld && fault('stage-missing', lineSymbol('silence')),
   ];
 }

@@ -184,7 +184,8 @@ function moveToLane({ trace }, message, isWide) {
     message.y += (before % LANES.count) * LANES.stacked;
     return;
   }
-  const [right, down] = [-Math.sin(angle), Math.cos(angle)];
+  const right = -Math.sin(angle);
+  const down = Math.cos(angle);
   const offset = (before % LANES.count) * (Math.abs(right) * LANES.x + Math.abs(down) * LANES.y);
   message.x += right * offset;
   message.y += down * offset;

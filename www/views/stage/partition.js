@@ -2,6 +2,7 @@
 
 import { roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
+import { ORIGIN } from '../../draw/points.js';
 import { boxAround, TEXT_MIN } from '../../draw/text-layout.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -77,7 +78,7 @@ export function drawGroupMark(pen, group) {
   const number = group + 1;
   const numeral = 'X'.repeat(number / 10) + ROMAN_UNITS[number % 10];
   const half = Math.max(MARK_RADIUS, textWidth(numeral, TEXT_MIN, 700) / 2 + 4);
-  roundedRect(pen, boxAround({ x: 0, y: 0 }, half, MARK_RADIUS));
+  roundedRect(pen, boxAround(ORIGIN, half, MARK_RADIUS));
   pen.paint(`group-mark.${hueOf(group)}`);
   pen.text(numeral, 0, 4, 'group-number');
 }

@@ -1,6 +1,7 @@
 // The route of a message between two nodes: straight, or bent around the city. It lies a little to
 // the right, so that each direction has a lane.
 
+import { distanceBetween, pointBetween } from '../../draw/points.js';
 import { clamp } from '../../trace/clamp.js';
 
 /** @import { Ellipse, Pen, Point } from '../../draw/pen.js' */
@@ -38,7 +39,8 @@ export function cacheRoutes(nodes, create) {
  * @param {Point & {angle: number}} at
  */
 export function crossbar(pen, { x, y, angle }) {
-  const [dx, dy] = [6.5 * Math.sin(angle), -6.5 * Math.cos(angle)];
+  const dx = 6.5 * Math.sin(angle);
+  const dy = -6.5 * Math.cos(angle);
   return pen.move(x + dx, y + dy).line(x - dx, y - dy);
 }
 
@@ -54,8 +56,16 @@ export function curvedRoute(from, to, city, clearance, name) {
   const bend = bendRound(from, to, city);
   const start = towards(from, bend, beginning(from, bend, clearance, name));
   const end = towards(to, bend, beginning(to, bend, clearance, name));
-  return { from: start, bend, to: end, at: measure(start, bend, end) };
+  return bentRoute(start, bend, end);
 }
+
+/**
+ * @param {Point} from
+ * @param {Point} bend the control point
+ * @param {Point} to
+ * @returns {Route}
+ */
+export const bentRoute = (from, bend, to) => ({ from, bend, to, at: measure(from, bend, to) });
 
 /** Flatter routes pass over a name. */
 const FLAT = 0.15;
@@ -69,8 +79,9 @@ const FLAT = 0.15;
  * @returns {number} the distance from the camp at which a route begins
  */
 function beginning(camp, next, clearance, name) {
-  const length = Math.hypot(next.x - camp.x, next.y - camp.y) || 1;
-  const [across, down] = [Math.abs(next.x - camp.x) / length, (next.y - camp.y) / length];
+  const length = distanceBetween(camp, next) || 1;
+  const across = Math.abs(next.x - camp.x) / length;
+  const down = (next.y - camp.y) / length;
   return down < FLAT ? clearance : Math.max(clearance, Math.min(name.x / across, name.y / down));
 }
 
@@ -86,14 +97,13 @@ function beginning(camp, next, clearance, name) {
  */
 export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) {
   const clearance = r + 6;
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const length = distanceBetween(from, to);
   if (length === 0) return loop(from, center, clearance);
-  const [x, y] = [(offset * (from.y - to.y)) / length, (offset * (to.x - from.x)) / length];
+  const x = (offset * (from.y - to.y)) / length;
+  const y = (offset * (to.x - from.x)) / length;
   const shifted = (/** @type {Point} */ point) => ({ x: point.x + x, y: point.y + y });
-  const [start, end] = [
-    shifted(towards(from, to, clearance)),
-    shifted(towards(to, from, clearance)),
-  ];
+  const start = shifted(towards(from, to, clearance));
+  const end = shifted(towards(to, from, clearance));
   const bend = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
   const angle = Math.atan2(end.y - start.y, end.x - start.x);
   return {
@@ -101,12 +111,8 @@ export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) 
     bend,
     to: end,
     at: (share) => {
-      const part = clamp(share, 0, 1);
-      return {
-        x: start.x + part * (end.x - start.x),
-        y: start.y + part * (end.y - start.y),
-        angle,
-      };
+      const { x, y } = pointBetween(start, end, clamp(share, 0, 1));
+      return { x, y, angle };
     },
   };
 }
@@ -123,12 +129,10 @@ function loop(node, center, clearance) {
     x: node.x + distance * Math.cos(away + turn),
     y: node.y + distance * Math.sin(away + turn),
   });
-  const [start, bend, end] = [
-    pointAt(-0.6, clearance),
-    pointAt(0, 4 * clearance),
-    pointAt(0.6, clearance),
-  ];
-  return { from: start, bend, to: end, at: measure(start, bend, end) };
+  const start = pointAt(-0.6, clearance);
+  const bend = pointAt(0, 4 * clearance);
+  const end = pointAt(0.6, clearance);
+  return bentRoute(start, bend, end);
 }
 
 /**
@@ -144,20 +148,19 @@ function bendRound(from, to, city) {
     x: (x - city.x) / city.rx,
     y: (y - city.y) / city.ry,
   }));
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
   const length = Math.hypot(dx, dy) || 1;
-  const share = Math.min(0.85, Math.max(0.15, -(a.x * dx + a.y * dy) / (length * length)));
+  const share = clamp(-(a.x * dx + a.y * dy) / (length * length), 0.15, 0.85);
   const right = { x: -dy / length, y: dx / length };
   const near = { x: a.x + share * dx, y: a.y + share * dy };
   const offset = near.x * right.x + near.y * right.y;
   const side = offset < -0.08 ? -1 : 1;
   const push = Math.max(0, 1 - side * offset) / (2 * share * (1 - share));
-  const bow = BOW * Math.hypot(to.x - from.x, to.y - from.y);
   const center = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-  const straight = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   return {
-    x: center.x + side * right.x * push * city.rx - bow * ((to.y - from.y) / straight),
-    y: center.y + side * right.y * push * city.ry + bow * ((to.x - from.x) / straight),
+    x: center.x + side * right.x * push * city.rx - BOW * (to.y - from.y),
+    y: center.y + side * right.y * push * city.ry + BOW * (to.x - from.x),
   };
 }
 
@@ -168,9 +171,9 @@ function bendRound(from, to, city) {
  * @returns {Point}
  */
 function towards(from, to, distance) {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const length = distanceBetween(from, to) || 1;
   const share = Math.min(distance / length, 0.45);
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+  return pointBetween(from, to, share);
 }
 
 /**
@@ -181,7 +184,7 @@ function towards(from, to, distance) {
  * @param {Point} to
  * @returns {Route['at']}
  */
-export function measure(from, bend, to) {
+function measure(from, bend, to) {
   /**
    * @param {number} u
    * @returns {Point}
@@ -193,7 +196,7 @@ export function measure(from, bend, to) {
   const lengths = new Float64Array(STEPS + 1);
   for (let i = 1, last = from; i <= STEPS; i++) {
     const next = pointAt(i / STEPS);
-    lengths[i] = lengths[i - 1] + Math.hypot(next.x - last.x, next.y - last.y);
+    lengths[i] = lengths[i - 1] + distanceBetween(last, next);
     last = next;
   }
   return (share) => {

@@ -95,9 +95,9 @@ function layoutCache() {
   /** @type {{inputs: unknown[], arrangement: ReturnType<typeof layOut>} | undefined} */
   let last;
   return (/** @type {Scene} */ scene, /** @type {Size} */ size) => {
-    const { run, options, isSpacetime, hasIds, followedNode } = scene;
+    const { run, isSpacetime, hasIds, followedNode } = scene;
     const { width, height } = size;
-    const inputs = [run, options.layout, isSpacetime, hasIds, followedNode, width, height];
+    const inputs = [run, isSpacetime, hasIds, followedNode, width, height];
     if (!last?.inputs.every((input, i) => input === inputs[i]))
       last = { inputs, arrangement: layOut(scene, size) };
     return last.arrangement;

@@ -6,7 +6,7 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { withoutClients } from '../../trace/clients.js';
 import { byKind } from '../../trace/events-by-kind.js';
-import { tickOf } from '../../trace/time.js';
+import { earlierFirst, tickOf } from '../../trace/time.js';
 import { eventText, failureText, sentences } from '../../ui/events.js';
 import { nodesText } from '../../ui/names.js';
 import { labelOf, reasonText } from '../verdicts.js';
@@ -64,7 +64,7 @@ export function tell(run, { start, events, end }) {
       Object.assign(entry, { wrong, names: [...(entry.names ?? []), VIOLATION] });
     else entries.push({ tick, text: '', wrong, names: [VIOLATION] });
   }
-  entries.sort((a, b) => a.tick - b.tick);
+  entries.sort(earlierFirst);
   const names = violations.length > 0 ? ['last-decision', VIOLATION] : ['last-decision'];
   const last = { ...lastEntry(run, end, violations), names };
   return [{ tick: 0, text: start }, ...entries, last];
@@ -77,7 +77,7 @@ export function tell(run, { start, events, end }) {
 function joined(entries) {
   /** @type {Entry[]} */
   const result = [];
-  for (const entry of entries.toSorted((a, b) => a.tick - b.tick)) {
+  for (const entry of entries.toSorted(earlierFirst)) {
     const last = result.at(-1);
     if (last?.tick === entry.tick && last.text.length + entry.text.length <= JOINED_MAX) {
       last.text = sentences(last.text, entry.text);
@@ -155,7 +155,12 @@ function lastEntry(run, end, violations) {
 function assumptionsText({ broken_assumptions: broken, settings, faulty, byzantine }) {
   if (broken.length === 0) return '';
   const m = Number(settings.m);
-  const args = { m, n: 3 * m + 1, hasChanged: faulty.length > byzantine.length };
+  const args = {
+    m,
+    n: 3 * m + 1,
+    f: Number(settings.f),
+    hasChanged: faulty.length > byzantine.length,
+  };
   const list = broken.map((name) => t(`story-assumption.${name}`, args)).join('; ');
   return t('story-assumption', { count: broken.length, list });
 }

@@ -9,7 +9,7 @@ import { current } from '../../store/history.js';
 import { followedNode, isFiltered } from '../../store/lesson-state.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { decodeValue } from '../../trace/scenario.js';
-import { tickOf } from '../../trace/time.js';
+import { earlierFirst, tickOf } from '../../trace/time.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { labelOf } from '../verdicts.js';
 import { wrongText } from './entries.js';
@@ -115,7 +115,7 @@ function ofWorlds(worlds) {
   const wrong = violations.map((entry) => entry.wrong).join(' ');
   return [
     { tick: 0, text: t('worlds-moment') },
-    ...violations.filter(({ tick }) => tick < end).sort((a, b) => a.tick - b.tick),
+    ...violations.filter(({ tick }) => tick < end).sort(earlierFirst),
     { tick: end, text: t('worlds-end'), wrong },
   ];
 }
@@ -140,7 +140,7 @@ function withRemarks(entries, remarks, runs, lastTick) {
   return [
     ...entries.filter(({ tick }) => !remarkAt(tick)),
     ...fitting.filter((remark) => remarkAt(remark.tick) === remark),
-  ].sort((a, b) => a.tick - b.tick);
+  ].sort(earlierFirst);
 }
 
 /**

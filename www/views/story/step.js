@@ -17,7 +17,8 @@ const TOLD_FIRST = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arr
  * @returns {Action}
  */
 export function stepFrom(store, by) {
-  const [state, run] = [store.state(), store.run()];
+  const state = store.state();
+  const run = store.run();
   const { now, ticks } = state;
   if (!run) return { type: 'seek', now };
   const story = storyOf(state, run);

@@ -106,7 +106,7 @@ fn link_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> 
     let links = scenario.links();
     // A node checks its links even if it has none.
     let checks = u128::from(duration / PING_EVERY) * (links / 2 + n / TIMERS_A_MESSAGE);
-    if gossip.is_course { links + checks } else { 0 }
+    if gossip.is_p2psimpy { links + checks } else { 0 }
 }
 
 /// Messages about links and payments.

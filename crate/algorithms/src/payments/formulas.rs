@@ -51,7 +51,8 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     // The honest miners alone reach the last block in half of the time.
     let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
     let is_fast = lottery.block_time >= IDEAL_DELAYS_PER_BLOCK * scenario.network.delay;
-    let is_ideal = scenario.is_reliable() && !gossip.is_course && gossip.service == Service::Flood;
+    let is_ideal =
+        scenario.is_reliable() && !gossip.is_p2psimpy && gossip.service == Service::Flood;
     let is_fair = (lottery.mining, lottery.leader) == (Mining::Exponential, Leader::Any);
     if !(is_ideal && is_fair && complete && is_fast && has_time) {
         return None;

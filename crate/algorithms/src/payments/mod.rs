@@ -17,6 +17,7 @@ mod run;
 
 pub use report::{PaymentReport, PaymentsPart, Settlement};
 
+use bivouac_protocol::Clients;
 use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
@@ -76,8 +77,9 @@ impl Protocol for PaymentProtocol {
         run::start(scenario, record)
     }
 
-    fn client_links(&self, config: &Config) -> u32 {
-        config.get::<PaymentsConfig>().map_or(0, |config| config.gossip.client.links)
+    fn clients(&self, config: &Config) -> Clients {
+        let links = config.get::<PaymentsConfig>().map_or(0, |config| config.gossip.client.links);
+        Clients { count: u32::from(links > 0), links }
     }
 
     fn adjust(&self, scenario: &mut Scenario) {
@@ -85,10 +87,7 @@ impl Protocol for PaymentProtocol {
         let validation = config.gossip.validation;
         scenario.until = Some(config.until(&scenario.schedule));
         scenario.network.validation = Some(validation);
-    }
-
-    fn message_limit(&self) -> u128 {
-        NETWORK_MESSAGES_MAX
+        scenario.message_limit = NETWORK_MESSAGES_MAX;
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {

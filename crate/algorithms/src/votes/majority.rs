@@ -1,6 +1,5 @@
 //! Majority among all: every node sends its value to all others and takes the majority of what it
-//! received and its own value (the first exercise of the course, 2020; Thomas 1979 for the
-//! idea).
+//! received and its own value (an exercise of the conflicts notebook; Thomas 1979 for the idea).
 //!
 //! It is the vote of [`super::neighbours`] in a complete graph, with two differences: all vote at
 //! the same time, and a node's own value counts as a vote.

@@ -225,6 +225,27 @@ pub struct ExhaustiveReport {
     pub unused_lines: Vec<u32>,
 }
 
+/// The search of one set of faults.
+#[derive(Debug)]
+struct Pass {
+    faults: Faults,
+    /// The lies with which it was searched; `None` until it is done.
+    searched: Option<Alphabet>,
+}
+
+impl Pass {
+    fn has_liars(&self) -> bool {
+        !self.faults.byzantine.is_empty()
+    }
+}
+
+/// How many paths to a violation the engine has not confirmed.
+#[derive(Debug, Default)]
+struct Unconfirmed {
+    safety: u32,
+    liveness: u32,
+}
+
 /// A search in progress.
 #[derive(Debug)]
 pub struct Exhaustive {
@@ -234,16 +255,16 @@ pub struct Exhaustive {
     /// `holds`.
     has_grown: bool,
     transitions: Option<Transitions>,
-    /// Each set of faults, and the lies with which it has been searched.
-    passes: Vec<(Faults, Option<Alphabet>)>,
-    /// The index of the current one, and its search.
-    pass: (usize, Option<System>),
-    /// The states of the finished ones.
+    passes: Vec<Pass>,
+    /// The index of the current pass.
+    pass: usize,
+    /// The states of the current pass; `None` between passes.
+    system: Option<System>,
+    /// How many states the finished passes had.
     states: u64,
     cuts: Cuts,
     decisions: BTreeSet<Vec<Option<Value>>>,
-    /// How many paths the engine has not confirmed: of safety, and of termination.
-    unconfirmed: [u32; 2],
+    unconfirmed: Unconfirmed,
     reason: Option<Reason>,
     found: Option<Confirmed>,
     is_searching: bool,
@@ -258,11 +279,12 @@ impl Exhaustive {
             has_grown: false,
             transitions: None,
             passes: Vec::new(),
-            pass: (0, None),
+            pass: 0,
+            system: None,
             states: 0,
             cuts: Cuts::default(),
             decisions: BTreeSet::new(),
-            unconfirmed: [0; 2],
+            unconfirmed: Unconfirmed::default(),
             reason: None,
             found: None,
             is_searching: true,
@@ -304,8 +326,10 @@ impl Exhaustive {
         let steps = Steps::new(base, reads, cache);
         let steps = steps.map_err(|name| Reason::Uses { name })?;
         self.transitions = Some(Transitions::new(steps, model.asynchronous));
-        self.passes = self.all_faults().into_iter().map(|faults| (faults, None)).collect();
-        self.pass = (0, None);
+        self.passes =
+            self.all_faults().into_iter().map(|faults| Pass { faults, searched: None }).collect();
+        self.pass = 0;
+        self.system = None;
         Ok(())
     }
 
@@ -377,7 +401,8 @@ impl Exhaustive {
                     self.begin()
                 }
                 Err(Halt::Grows) => {
-                    (self.has_grown, self.options.repeats) = (true, Some(1));
+                    self.has_grown = true;
+                    self.options.repeats = Some(1);
                     self.begin()
                 }
             };
@@ -395,7 +420,7 @@ impl Exhaustive {
 
     /// One slice.
     fn search(&mut self) -> Result<(), Halt> {
-        let (Some(transitions), Some(system)) = (&mut self.transitions, &mut self.pass.1) else {
+        let (Some(transitions), Some(system)) = (&mut self.transitions, &mut self.system) else {
             return self.next_pass();
         };
         let megabytes = self.options.megabytes;
@@ -403,23 +428,21 @@ impl Exhaustive {
             return Err(Reason::Memory { megabytes }.into());
         }
         transitions.work = 0;
-        system.judges_termination &= self.found.is_none() && self.unconfirmed[1] < UNCONFIRMED_MAX;
+        system.judges_termination &=
+            self.found.is_none() && self.unconfirmed.liveness < UNCONFIRMED_MAX;
         let path = system.search(transitions);
         transitions.steps.check_reads()?;
         if let Some(path) = path? {
             let byzantine = &system.faults.byzantine;
-            let found = replay::confirm(
-                &self.checker,
-                (&path, byzantine),
-                (&mut system.sets, transitions),
-            )?;
+            let found =
+                replay::confirm(&self.checker, &path, byzantine, &mut system.sets, transitions)?;
             return self.record(&path, found);
         }
         self.states += system.count();
         self.cuts.timers |= system.cuts.timers;
         self.cuts.rounds |= system.cuts.rounds;
         self.decisions.extend(system.decisions());
-        self.passes[self.pass.0].1 = self.pass.1.take().map(|system| system.alphabet);
+        self.passes[self.pass].searched = self.system.take().map(|system| system.alphabet);
         Ok(())
     }
 
@@ -427,7 +450,11 @@ impl Exhaustive {
     fn record(&mut self, path: &Path, found: Option<Confirmed>) -> Result<(), Halt> {
         let is_unsafe = found.as_ref().is_some_and(|it| !it.is_liveness);
         if found.is_none() || !(path.is_liveness || is_unsafe) {
-            self.unconfirmed[usize::from(path.is_liveness)] += 1;
+            if path.is_liveness {
+                self.unconfirmed.liveness += 1;
+            } else {
+                self.unconfirmed.safety += 1;
+            }
             self.reason = self.reason.or((!path.is_cut).then_some(Reason::Unconfirmed));
         }
         if is_unsafe || self.found.is_none() {
@@ -436,34 +463,38 @@ impl Exhaustive {
         if is_unsafe {
             self.end(None);
         }
-        if self.unconfirmed[0] < UNCONFIRMED_MAX { Ok(()) } else { Err(Reason::Unconfirmed.into()) }
+        if self.unconfirmed.safety < UNCONFIRMED_MAX {
+            Ok(())
+        } else {
+            Err(Reason::Unconfirmed.into())
+        }
     }
 
     /// Lies can make honest nodes send new messages. Then there are more lies, and each set of
     /// Byzantine nodes is searched again.
     fn next_pass(&mut self) -> Result<(), Halt> {
         let Some(Transitions { steps, .. }) = &self.transitions else { return Ok(()) };
-        let has_liars = self.passes.iter().any(|(faults, _)| !faults.byzantine.is_empty());
+        let has_liars = self.passes.iter().any(Pass::has_liars);
         let alphabet = if has_liars { Alphabet::learn(steps) } else { Some(Alphabet::default()) };
         let alphabet = alphabet.ok_or(Reason::TooManyLies { most: LIES_MAX as u32 })?;
         let is_due = |index: &usize| {
-            let (faults, done) = &self.passes[*index];
-            done.as_ref().is_none_or(|done| !faults.byzantine.is_empty() && *done != alphabet)
+            let pass = &self.passes[*index];
+            pass.searched.as_ref().is_none_or(|lies| pass.has_liars() && *lies != alphabet)
         };
-        let Some(index) = (self.pass.0..self.passes.len()).chain(0..self.pass.0).find(is_due)
-        else {
+        let Some(index) = (self.pass..self.passes.len()).chain(0..self.pass).find(is_due) else {
             return self.finish();
         };
-        let faults = self.passes[index].0.clone();
+        let faults = self.passes[index].faults.clone();
         let inputs = self.all_inputs(&faults.byzantine)?;
         // In an election it also matters who has which input.
         let merges_inputs =
             self.options.merges_inputs && self.checker.problem() != Some(ProblemKind::Election);
         let options = Options { merges_inputs, ..self.options };
-        let bounds = (self.checker.model().clone(), options, self.rounds(steps));
-        let system =
-            self.transitions.as_mut().map(|it| System::new(it, bounds, faults, alphabet, inputs));
-        self.pass = (index, system);
+        let model = self.checker.model().clone();
+        let rounds = self.rounds(steps);
+        let begin = |it| System::new(it, model, options, rounds, faults, alphabet, inputs);
+        self.system = self.transitions.as_mut().map(begin);
+        self.pass = index;
         Ok(())
     }
 
@@ -474,7 +505,7 @@ impl Exhaustive {
             Some(REPEATS_MAX..) => return Err(Reason::Grows.into()),
             Some(repeats) => {
                 self.options.repeats = Some(repeats + 1);
-                self.passes.iter_mut().for_each(|(_, done)| *done = None);
+                self.passes.iter_mut().for_each(|pass| pass.searched = None);
             }
         }
         Ok(())
@@ -483,7 +514,7 @@ impl Exhaustive {
     /// How far it is.
     pub fn progress(&self) -> Progress {
         Progress {
-            states: self.states + self.pass.1.as_ref().map_or(0, System::count),
+            states: self.states + self.system.as_ref().map_or(0, System::count),
             node_states: self.transitions.as_ref().map_or(0, |it| it.steps.count()),
         }
     }
@@ -520,7 +551,9 @@ impl Exhaustive {
         } else if let Some(transitions) = &self.transitions {
             // The search has no times, and its own bound on rounds.
             let model = &mut report.model;
-            (model.deadline, model.grace, model.uses_chance) = (None, None, false);
+            model.deadline = None;
+            model.grace = None;
+            model.uses_chance = false;
             model.rounds = model.rounds.filter(|_| self.checker.base.settings.has("rounds"));
             report.result = CheckResult::Holds;
             self.describe(transitions, own);
@@ -538,7 +571,7 @@ impl Exhaustive {
             (self.cuts.timers || self.cuts.rounds, "unjudged_cut"),
             (has_goal && !model.lossy && transitions.may_be_endless(), "unjudged_endless"),
         ];
-        let obstacle = obstacles.into_iter().find(|it| it.0).map(|(_, code)| code);
+        let obstacle = obstacles.into_iter().find_map(|(applies, code)| applies.then_some(code));
         let judged = properties
             .into_iter()
             .filter(|it| it.kind == PropertyKind::Always || obstacle.is_none());
@@ -553,8 +586,8 @@ impl Exhaustive {
         own.rounds = self.cuts.rounds.then(|| self.rounds(steps));
         own.grace = GRACE_ROUNDS;
         own.timers = self.cuts.timers.then_some(self.options.timers);
-        let liars = self.passes.last().filter(|(faults, _)| !faults.byzantine.is_empty());
-        if let Some((_, Some(alphabet))) = liars {
+        let liars = self.passes.last().filter(|pass| pass.has_liars());
+        if let Some(alphabet) = liars.and_then(|pass| pass.searched.as_ref()) {
             own.lies = alphabet.texts();
             own.lie_rounds.extend(&alphabet.rounds);
             own.lie_phases.extend(&alphabet.phases);
@@ -576,7 +609,8 @@ impl Exhaustive {
             (true, "assumed"),
             (!own.unused_lines.is_empty(), "unused_lines"),
         ];
-        own.sentences = sentences.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+        own.sentences =
+            sentences.into_iter().filter_map(|(applies, code)| applies.then_some(code)).collect();
         own.is_bounded = own.sentences.iter().any(|code| BOUNDS.contains(code));
     }
 }

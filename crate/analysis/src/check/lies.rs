@@ -7,7 +7,7 @@
 use super::random::Random;
 use super::{Case, Checker};
 use bivouac_interpreter::Data;
-use bivouac_programs::{MessageContent, write_fields};
+use bivouac_programs::{MessageContent, ProgramConfig, write_fields};
 use bivouac_protocol::Family;
 use bivouac_scenario::ValueTable;
 use bivouac_scenario::params::TICKS_MAX;
@@ -635,7 +635,8 @@ pub(super) fn words(checker: &Checker) -> Vec<Data> {
     let values = values(checker);
     let mut messages = checker.vocabulary.messages();
     let has_place = messages.iter_mut().any(|content| !words_in(content, &values).is_empty());
-    let strings = checker.program().filter(|_| has_place).into_iter().flat_map(|it| it.strings());
+    let strings =
+        checker.program().filter(|_| has_place).into_iter().flat_map(ProgramConfig::strings);
     strings.filter(|text| text.len() <= WORD_BYTES_MAX).map(Data::from).collect()
 }
 

@@ -7,10 +7,10 @@ use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
 use bivouac_protocol::run::refusal;
 use bivouac_protocol::{ProtocolRun, Scenario};
-use bivouac_scenario::model::{Model, first_line, with_first_line};
+use bivouac_scenario::model::Model;
 use bivouac_scenario::params::{Role, TICKS_MAX};
 use bivouac_scenario::{
-    Allowed, InputError, ParamType, ParamValue, SHUFFLED, Settings, Source, escape, unescape,
+    Allowed, InputError, Pairs, ParamType, ParamValue, SHUFFLED, Settings, Source, escape, unescape,
 };
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
@@ -53,18 +53,16 @@ pub fn complete(registry: &'static Registry, text: &str) -> String {
     };
     let algorithm = scenario.protocol.algorithm();
     if algorithm.has_program {
-        let text = crate::plain_text(registry, text);
+        let pairs = Pairs::of(&crate::plain_text(registry, text));
         // In the scenario, another program has taken the place of a wrong one.
-        let given = text.split('&').find_map(|pair| unescape(pair.strip_prefix("py=")?));
+        let given = pairs.get("py").and_then(unescape);
         let program = given.as_ref().unwrap_or(&scenario.config::<ProgramConfig>().text);
-        return with_first_line(&text, program);
+        return pairs.or_first_line(program).to_string();
     }
-    let key = algorithm.tolerance.filter(|&key| key == "f" || !scenario.settings.has(key));
-    let renamed = |pair: &str| match pair.strip_prefix("f=") {
-        Some(count) => format!("{}={count}", key.unwrap_or("t_max")),
-        None => pair.into(),
-    };
-    text.split('&').map(renamed).collect::<Vec<_>>().join("&")
+    let tolerance = algorithm.tolerance.filter(|&key| key == "f" || !scenario.settings.has(key));
+    let renamed = |key| if key == "f" { tolerance.unwrap_or("t_max") } else { key };
+    let pairs = Pairs::of(text);
+    pairs.iter().map(|(key, value)| (renamed(key), value)).collect::<Pairs>().to_string()
 }
 
 fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Errors> {
@@ -101,8 +99,8 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
     settings.forget("until");
     // `requests=off` in a scenario only keeps the client out of the picture, so the checker drops it.
     // In a first line or an assignment, it is part of the model.
-    let is_stated = settings.has("properties")
-        || first_line(&program.text).any(|word| word.starts_with("requests="));
+    let is_stated =
+        settings.has("properties") || Pairs::of_first_line(&program.text).has("requests");
     if !is_stated {
         settings.forget("requests");
     }

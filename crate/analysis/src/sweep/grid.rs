@@ -5,6 +5,7 @@ use bivouac_interpreter::is_constant_name;
 use bivouac_protocol::Registry;
 use bivouac_protocol::monitor::Name;
 use bivouac_protocol::{Algorithm, Scenario, Speed};
+use bivouac_scenario::Pairs;
 use bivouac_scenario::{Allowed, InputError, ParamType, Source};
 use bivouac_sim::rng::{Purpose, draw};
 use std::collections::BTreeSet;
@@ -135,9 +136,9 @@ impl Grid {
     }
 
     /// The algorithms that its cells name.
-    pub fn algorithms(&self) -> BTreeSet<&str> {
-        let pairs = self.cells.iter().flat_map(|cell| cell.text.split('&'));
-        pairs.filter_map(|pair| pair.strip_prefix("alg=")).collect()
+    pub fn algorithms(&self) -> BTreeSet<String> {
+        let algorithm = |cell: &Cell| Pairs::of(&cell.text).get("alg").map(String::from);
+        self.cells.iter().filter_map(algorithm).collect()
     }
 
     /// Whether the sweep reports how long each run of this algorithm takes. An evaluator computes
@@ -224,21 +225,21 @@ impl Grid {
             Known {
                 seed: scenario.filter(|_| is_valid).map_or(1, |scenario| scenario.seed),
                 properties: properties.into_iter().map(|it| it.name).collect(),
-                own_measures: scenario.map(|it| it.protocol.own_measures(it)).unwrap_or_default(),
+                own_measures: scenario.map(|it| it.own_measures.clone()).unwrap_or_default(),
             }
         });
         reading.scenario.filter(|_| is_valid)
     }
 
     fn cell(&self, values: Vec<(String, String)>) -> Cell {
-        let text = self.text_with(&values);
-        let pairs: Vec<&str> = text.split('&').filter(|pair| !pair.starts_with("seed=")).collect();
-        Cell { values, text: pairs.join("&"), known: OnceLock::new() }
+        let pairs = Pairs::of(&self.text_with(&values)).without(|key, _| key == "seed");
+        Cell { values, text: pairs.to_string(), known: OnceLock::new() }
     }
 
     /// The scenario with `values` in place of its own.
     fn text_with(&self, values: &[(String, String)]) -> String {
-        with_constants(self.registry, pairs(&self.scenario, values).join("&"))
+        let pairs = Pairs::of(&self.scenario).with(values.iter().cloned().collect());
+        with_constants(self.registry, pairs.to_string())
     }
 }
 
@@ -247,17 +248,6 @@ impl Cell {
     pub fn text(&self) -> &str {
         &self.text
     }
-}
-
-/// A scenario's pairs, with these values in place of its own.
-fn pairs(scenario: &str, values: &[(String, String)]) -> Vec<String> {
-    let varied = |key: &str| values.iter().any(|(other, _)| other == key);
-    let stored = scenario.split('&').filter(|pair| {
-        let key = pair.split('=').next().unwrap_or_default();
-        !varied(key) && !key.is_empty()
-    });
-    let set = values.iter().map(|(key, value)| format!("{key}={value}"));
-    stored.map(ToString::to_string).chain(set).collect()
 }
 
 /// Reads `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.

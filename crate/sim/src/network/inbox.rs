@@ -1,7 +1,7 @@
 //! Inboxes: a node handles one message at a time, in the order of their arrival.
 //!
 //! Checking a message may take time: N(1, 0.2) ms for a signature and a shifted lognormal time for
-//! data, about 5.9 ms in all (the course's network, 2020). Duplicates are checked like other
+//! data, about 5.9 ms in all (as in the conflicts notebook). Duplicates are checked like other
 //! messages.
 
 use super::Validation;
@@ -89,7 +89,6 @@ mod tests {
         MessageMeta { validated, ..MessageMeta::default() }
     }
 
-    /// Seed row 37.
     #[test]
     fn a_message_waits_for_earlier_ones_even_if_it_needs_no_check() {
         let mut inboxes = inboxes(true);
@@ -101,7 +100,6 @@ mod tests {
         assert_eq!(elsewhere, 101, "another receiver has an inbox of its own");
     }
 
-    /// Seed row 38.
     #[test]
     fn only_a_receiver_that_checks_rejects() {
         let tampered = |checks, validated| inboxes(checks).rejects(&message(validated), TAMPERED);

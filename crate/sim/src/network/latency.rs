@@ -60,7 +60,6 @@ mod tests {
         2.0 * milliseconds((0..100_000).map(sample).sum()) / 100_000.0
     }
 
-    /// Seed row 29.
     #[test]
     fn round_trips_have_the_means_of_their_distributions() {
         let within_ohio =

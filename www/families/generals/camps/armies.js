@@ -1,6 +1,7 @@
 // The armies of the loyal generals after the last decision: they march to the city, or away from
 // it.
 
+import { pointBetween } from '../../../draw/points.js';
 import { arrowsOf } from './arrows.js';
 import { army } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -35,7 +36,7 @@ export function armiesOf(frame) {
     if (decided === null || faultOf(frame, camp.id) || isCrashed(frame, camp.id)) return [];
     const value = values[decided];
     const [from, to] = (value === 'a' ? towardsCity : awayFromCity)(camp, layout);
-    const at = { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
+    const at = pointBetween(from, to, share);
     const hasLabel =
       (value === 'a' ? (700 * layout.city.scale) / n : 140 * layout.scale) >= LABEL_FROM;
     // Before the city it stands on the arrows between the generals.
@@ -61,7 +62,8 @@ export function armiesOf(frame) {
 function towardsCity({ x, y }, { city, scale, ring }) {
   const aside = y > ring.y + 0.99 * ring.ry ? -44 * scale : 0;
   const center = { x: city.x, y: city.y - 32 * city.scale };
-  const [dx, dy] = [x - center.x, y - 16 * scale - center.y];
+  const dx = x - center.x;
+  const dy = y - 16 * scale - center.y;
   const wall = Math.hypot(
     dx / (105 * city.scale + 32 * scale),
     dy / (66 * city.scale + 42 * scale),
@@ -101,7 +103,8 @@ function awayFromCity({ x, y, side }, { scale, ring }) {
  */
 export function drawMarch(pen, { from, at, scale, value }) {
   const angle = Math.atan2(at.y - from.y, at.x - from.x);
-  const [dx, dy] = [14 * scale * Math.sin(angle), -14 * scale * Math.cos(angle)];
+  const dx = 14 * scale * Math.sin(angle);
+  const dy = -14 * scale * Math.cos(angle);
   pen
     .move(from.x, from.y)
     .line(at.x + dx, at.y + dy)
@@ -119,7 +122,8 @@ export function drawMarch(pen, { from, at, scale, value }) {
 export function drawArmy(pen, { at, scale, flip, value, label, box }, { size, names }) {
   pen.group({ x: at.x, y: at.y + 12 * scale, scale, flip }, () => army(pen, value));
   const half = box.width / 2;
-  const [x, y] = [Math.max(half, Math.min(at.x, size.width - half)), at.y - 23 * scale - 2];
+  const x = Math.max(half, Math.min(at.x, size.width - half));
+  const y = at.y - 23 * scale - 2;
   const taken = names.map((name) => boxAround(name, textWidth(name.text, name.size, 600) / 2, 7));
   if (label && placeLabel([boxAround({ x, y }, half, 8)], taken))
     pen.text(label, x, y, `army-text.${value}`);

@@ -8,6 +8,7 @@ import { boxAround, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
+import { clamp } from '../../../trace/clamp.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { reachOf } from '../../../views/stage/messages.js';
 import { straightRoute } from '../../../views/stage/route.js';
@@ -172,7 +173,7 @@ export function drawTag(pen, at, words, size) {
 }
 
 /** @param {number} scale of the camps */
-const textSize = (scale) => Math.min(14, Math.max(TEXT_MIN, 14 * scale));
+export const textSize = (scale) => clamp(14 * scale, TEXT_MIN, 14);
 
 /**
  * Places the tag of each arrow where it covers nothing, at best no other arrow, or else not at all.
@@ -211,7 +212,8 @@ export function receiptsOf(arrows, scale, width) {
   const size = textSize(scale);
   return arrows.flatMap(({ route, values, rounds }) => {
     const middle = route.at(0.5);
-    const [side, way] = [Math.sign(middle.x - route.from.x), route.from.y - middle.y];
+    const side = Math.sign(middle.x - route.from.x);
+    const way = route.from.y - middle.y;
     const listed = Math.max(1, values.filter(Boolean).length);
     const apart = Math.sign(way) * Math.max(0.9 * Math.abs(way), size * (listed + 1));
     return values.map((value, i) => {

@@ -1,6 +1,8 @@
 // Places the city and the camps on the stage: the city in the middle, the camps on a ring around it
 // with the commander at the top, as large as the space and their number allow.
 
+import { distanceBetween } from '../../../draw/points.js';
+import { clamp } from '../../../trace/clamp.js';
 import { cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
 
 /** @import { Ellipse, Point, Size } from '../../../draw/pen.js' */
@@ -49,9 +51,9 @@ export function arrangeCamps(n, { width, height }) {
   const { ring, scale } = fit(n, width, height);
   const sideOf = (/** @type {number} */ x) => (x < ring.x - ring.rx * 0.02 ? -1 : 1);
   const nodes = spread(n, ring).map(({ x, y }, id) => ({ id, x, y, side: sideOf(x) }));
-  const gap = n > 1 ? Math.hypot(nodes[0].x - nodes[1].x, nodes[0].y - nodes[1].y) : Infinity;
+  const gap = n > 1 ? distanceBetween(nodes[1], nodes[0]) : Infinity;
   const city = { x: ring.x, y: ring.y + 18 * scale, scale: cityScale(ring, scale) };
-  const riderScale = Math.min(1, Math.max(0.55, scale));
+  const riderScale = clamp(scale, 0.55, 1);
   // Where camps are small, their names are numbers.
   const name = { x: scale < 0.5 ? 40 : 66, y: 18 * scale + 20 + 52 * riderScale };
   const route = cacheRoutes(nodes, (from, to) =>
@@ -71,7 +73,7 @@ export function arrangeCamps(n, { width, height }) {
  */
 function fit(n, width, height) {
   const limit = Math.min(width / 600, height / 500);
-  let scale = Math.min(LARGEST, Math.max(0.1, limit));
+  let scale = clamp(limit, 0.1, LARGEST);
   let ring = ringFor(scale, width, height);
   for (let i = 0; i < 8; i++) {
     const spacing = circumference(ring) / n;
@@ -147,8 +149,9 @@ function spread(n, { x, y, rx, ry }) {
   };
   const lengths = [0];
   for (let i = 1; i <= steps; i++) {
-    const [a, b] = [pointAt(i - 1), pointAt(i)];
-    lengths.push(lengths[i - 1] + Math.hypot(b.x - a.x, b.y - a.y));
+    const a = pointAt(i - 1);
+    const b = pointAt(i);
+    lengths.push(lengths[i - 1] + distanceBetween(a, b));
   }
   let i = 0;
   return Array.from({ length: n }, (_, id) => {

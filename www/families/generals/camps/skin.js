@@ -1,12 +1,13 @@
 // The skin of the generals: nodes are camps around a city, and messages are riders with flags.
 
 import { crown, flag, FLAG_SCALE_MIN, glyph, mask } from '../../../draw/figures.js';
+import { clamp } from '../../../trace/clamp.js';
 import { banner, city, rider, tents } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
-import { entry } from '../../../views/stage/legend.js';
+import { entry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { isFiltered } from '../../../store/lesson-state.js';
@@ -82,7 +83,7 @@ function layOut(scene, size) {
  */
 function layOutNames(scene, arranged) {
   const { nodes, scale, gap } = arranged;
-  const size = Math.min(14, Math.max(TEXT_MIN, 13.5 * scale));
+  const size = clamp(13.5 * scale, TEXT_MIN, 14);
   const texts = nodes.map(({ id }) => {
     const width = id === COMMANDER ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
     const usual = id === COMMANDER ? t('stage-commander') : t('node-general', { name: String(id) });
@@ -163,7 +164,8 @@ export function drawBackground(pen, { layout }) {
  */
 function drawNodes(pen, frame) {
   const { layout } = frame;
-  const [arrows, armies] = [arrowsOf(frame), armiesOf(frame)];
+  const arrows = arrowsOf(frame);
+  const armies = armiesOf(frame);
   for (const one of armies) drawMarch(pen, one);
   const faint = armies.filter(({ isFaint }) => isFaint);
   for (const one of faint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
@@ -301,7 +303,8 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isLie, isHighlighted
   const scale = layout.riderScale / 2;
   const flagScale = Math.max(FLAG_SCALE_MIN, 1.5 * scale);
   const flip = Math.cos(angle) < 0;
-  const [pole, top] = [x + (flip ? 3 : -3) * scale, y - 90 * scale];
+  const pole = x + (flip ? 3 : -3) * scale;
+  const top = y - 90 * scale;
   const width = Math.max(104 * scale, 55 * scale + 35 * flagScale);
   const box = { x: x - 52 * scale, y: y - 94 * scale, width, height: 112 * scale };
   if (isHighlighted) pen.ellipse(x, y - 20 * scale, 44 * scale).paint('halo');
@@ -349,16 +352,15 @@ function legend(frame) {
   );
   const traced = tracedGeneral(frame);
   const ways = traced !== null && t('stage-ways', { name: String(traced) });
-  const mixed = (/** @type {Pen} */ pen) => pen.move(-10, 0).line(10, 0).paint('trail.u');
-  const traitor = (/** @type {Pen} */ pen) => pen.group({ scale: 0.65 }, () => mask(pen));
   return {
     entries: [
       hasQueues && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
       hasQueues && entry(t('stage-returning'), returning, { width: 30, optional: true }),
       ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
       header.faulty.some((id) => isTraitor(frame, id)) &&
-        entry(tFor(header, 'stage-byzantine'), traitor, { width: 14 }),
-      isMixed && entry(t('stage-mixed'), mixed, { short: t('stage-mixed.short') }),
+        entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
+      isMixed &&
+        entry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
     ],
     captions: [figure !== 'disc' && hasTallies(frame) && bricks, ways],
   };

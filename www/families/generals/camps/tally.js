@@ -2,6 +2,7 @@
 // that wait for its messenger.
 
 import { glyph } from '../../../draw/figures.js';
+import { clamp } from '../../../trace/clamp.js';
 import { CAMP } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
@@ -103,10 +104,11 @@ export function nameWidth({ trace }, { scale, gap }) {
  */
 function drawColumn(pen, style, { x, y, scale }, bricks) {
   if (bricks === 0) return;
-  const [width, height] = [BRICK.width * scale, BRICK.height * scale];
+  const width = BRICK.width * scale;
+  const height = BRICK.height * scale;
   const step = (BRICK.height + BRICK.gap) * scale;
   for (let i = 0; i < bricks; i++) {
-    const part = Math.max(0.2, Math.min(1, bricks - i));
+    const part = clamp(bricks - i, 0.2, 1);
     pen.rect(x - width / 2, y - i * step - height * part, width, height * part);
   }
   pen.paint(style);

@@ -1,11 +1,12 @@
 // Draws the execution graph up to the playhead, and finds the messages at a point of it.
 
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
-import { cross, mask, roundedRect } from '../../../draw/figures.js';
+import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatNumber, t, tFor } from '../../../i18n/index.js';
-import { drawLegend, entry, LEGEND_HEIGHT } from '../../../views/stage/legend.js';
+import { drawLegend, entry, LEGEND_HEIGHT, lineSymbol } from '../../../views/stage/legend.js';
 import { highlightOf, sum } from '../../../views/stage/scene.js';
 import { trailStyle } from '../camps/arrows.js';
 import { votesOf } from '../votes.js';
@@ -26,7 +27,6 @@ const DISC = 9;
 const SHARES = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
 /** How far beside an arrow the pointer may be, in px. */
 const REACH = 16;
-const ORIGIN = { x: 0, y: 0 };
 
 /** @param {string} outcome */
 const letterOf = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
@@ -169,12 +169,6 @@ const squareOf = ({ run, layout: { side } }, { senders }, { from, to }) => ({
   width: side - 2,
   height: side - 2,
 });
-
-/**
- * @param {Pen} pen
- * @param {Box} box
- */
-const rect = (pen, { x, y, width, height }) => pen.rect(x, y, width, height);
 
 /**
  * Adds the upper right corner of a square to the pen's path.
@@ -323,7 +317,7 @@ function legendOf({ run, trace: { header, messages }, index, layout }) {
   };
   const lie = layout.isMatrix
     ? symbol(t('graph-lie'), (pen) => corner(pen, square, square.width).paint('lie-corner'))
-    : entry(t('stage-lie.short'), (pen) => pen.move(-10, 0).line(10, 0).paint('lie-strong'));
+    : entry(t('stage-lie.short'), lineSymbol('lie-strong', 10));
   const delivered = header.outcomes.indexOf('delivered');
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },

@@ -88,7 +88,8 @@ function receivedBy({ trace: { header, events, messages }, index }, node) {
  */
 export function hasSameInbox(here, there, node, tick) {
   if ([here, there].some(({ trace }) => trace.header.faulty.includes(node))) return false;
-  const [one, other] = [receivedBy(here, node), receivedBy(there, node)];
+  const one = receivedBy(here, node);
+  const other = receivedBy(there, node);
   return (
     one.size > 0 &&
     one.size === other.size &&

@@ -3,13 +3,14 @@
 // plays.
 
 import { crown, flag, glyph, mask, roundedRect } from '../../../draw/figures.js';
+import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import { banner, rider, tents } from '../camps/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { orderHeld } from '../orders.js';
-import { drawTrail, drawTag, wordsOf } from '../camps/arrows.js';
+import { drawTag, drawTrail, textSize, wordsOf } from '../camps/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
 
 /** @import { Pen, Point, Size } from '../../../draw/pen.js' */
@@ -25,6 +26,10 @@ const MERGE = 0.3;
 const SPACING = 50;
 /** From this width on, names and values are words. */
 const WORDS_FROM = 250;
+/** Groups that are nearer to the middle leave no room for arrows between them, in px. */
+const ARROW_ROOM_MIN = 26;
+/** An arrow up to this length has no room for a word, in px. */
+const SHORT_ARROW_MAX = 80;
 /** Who tells whom, by corner. */
 const SIDES = [
   [0, 1],
@@ -48,16 +53,6 @@ export const roleName = (corner) =>
   corner === 0 ? t('stage-commander') : t('node-general', { name: String(corner) });
 
 /**
- * @param {Point} from
- * @param {Point} to
- * @param {number} share
- */
-const between = (from, to, share) => ({
-  x: from.x + share * (to.x - from.x),
-  y: from.y + share * (to.y - from.y),
-});
-
-/**
  * @param {Moment} moment
  * @param {Size} size
  */
@@ -66,11 +61,11 @@ function layOut({ run, tick, groupSize }, { width, height }) {
   const wide = SPACING * (groupSize - 1);
   const hasWords = width >= WORDS_FROM;
   const scale = Math.min(1.15, width / ((hasWords ? 270 : 225) + 2.6 * wide), height / 290);
-  const text = Math.min(14, Math.max(TEXT_MIN, 14 * scale));
+  const text = textSize(scale);
   const side = Math.min(width / 2 - (wide / 2 + (wide ? 52 : 38)) * scale, 0.6 * height);
   const half = (wide / 2 + 34) * scale;
   // Between close groups there is no space for arrows, so they run under them.
-  const isClose = groupSize > 1 && side - half < 26;
+  const isClose = groupSize > 1 && side - half < ARROW_ROOM_MIN;
   const names = groupSize > 1 ? text + 14 * scale + (isClose ? 62 : 10) : text + 18;
   const drop = Math.min(height - names - 104 * scale, Math.max(2.2 * side, 170));
   const top = (height - names - drop + 104 * scale) / 2;
@@ -84,7 +79,7 @@ function layOut({ run, tick, groupSize }, { width, height }) {
       y: top + (drop * (Math.cos(Math.PI / n) - Math.cos(angle))) / (1 + Math.cos(Math.PI / n)),
     };
     const offset = (corner === 0 ? -1 : 1) * (SPACING * (id % groupSize) - wide / 2) * scale;
-    return between(apart, { x: corners[corner].x + offset, y: corners[corner].y }, merged);
+    return pointBetween(apart, { x: corners[corner].x + offset, y: corners[corner].y }, merged);
   });
   return { scale, hasWords, text, corners, nodes, merged, half, isClose };
 }
@@ -96,7 +91,8 @@ function layOut({ run, tick, groupSize }, { width, height }) {
  * @returns {Route}
  */
 function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
-  const [a, b] = [corners[from], corners[to]];
+  const a = corners[from];
+  const b = corners[to];
   const sign = Math.sign(b.x - a.x);
   const gap = groupSize > 1 ? 16 * scale : 0;
   const lane = a.y + (isClose ? 40 : -22 * scale) - sign * Math.max(10, 17 * scale);
@@ -166,10 +162,11 @@ function drawSide(pen, triangle, from, to) {
   const other = from === 0 && firstMessage(triangle, 0, 3 - to);
   const differs = Boolean(other && other.value !== message.value);
   const route = routeOf(triangle, from, to);
-  const [at, values] = [route.at(0.48), [message.value]];
+  const at = route.at(0.48);
+  const values = [message.value];
   drawTrail(pen, { route, values, hasLie: message.isLie || differs });
-  const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y);
-  drawTag(pen, at, wordsOf(values, hasWords && length > 80), text);
+  const length = distanceBetween(route.from, route.to);
+  drawTag(pen, at, wordsOf(values, hasWords && length > SHORT_ARROW_MAX), text);
   if (message.isLie && from > 0) {
     pen.text(t('worlds-lie'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }
@@ -187,7 +184,9 @@ function drawSide(pen, triangle, from, to) {
 function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corner) {
   const { x, y } = corners[corner];
   const top = y - 102 * scale;
-  const [left, right, bottom] = [x - half - 12 * scale, x + half + 12 * scale, y + 14 * scale];
+  const left = x - half - 12 * scale;
+  const right = x + half + 12 * scale;
+  const bottom = y + 14 * scale;
   const box = { x: left, y: top, width: right - left, height: bottom - top };
   roundedRect(pen, box, 14 * scale).paint('group-ring');
   const role = t('worlds-acts-as', { role: roleName(corner) });
@@ -235,7 +234,7 @@ function drawMessage(pen, triangle, id) {
   const [start, end] = [from[id], to[id]].map((node) => Math.floor(node / groupSize));
   if (start === end && merged === 1) return;
   if (groupSize > 1 || end === 0 || start === end) {
-    const { x, y } = between(nodes[from[id]], nodes[to[id]], share);
+    const { x, y } = pointBetween(nodes[from[id]], nodes[to[id]], share);
     glyph(pen, valueStyle(order).shape, x, y - 20 * scale, 4).paint(`dot.${order}`);
     return;
   }

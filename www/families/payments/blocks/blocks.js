@@ -2,6 +2,7 @@
 
 import { glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
@@ -21,7 +22,6 @@ const HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
 const TWO_LINES_FROM = 30;
 /** The distance between the signs of two payments. */
 const SIGN = 11;
-const ORIGIN = { x: 0, y: 0 };
 
 /**
  * Beside an attacker, all honest miners have one colour.
@@ -89,7 +89,8 @@ function kindOf({ chain, isStale, isSecret, isAttacker }, position) {
  * @param {number} half a block's width
  */
 function connect(pen, from, to, half) {
-  const [start, end] = [from.x + half, to.x - half];
+  const start = from.x + half;
+  const end = to.x - half;
   const middle = (start + end) / 2;
   return pen.move(start, from.y).curve(middle, from.y, middle, to.y, end, to.y);
 }

@@ -1,6 +1,7 @@
 // The figures of a lottery.
 
 import { roundedRect } from '../../../draw/figures.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -16,9 +17,7 @@ export const DIE_SIDE = 20;
  * @param {number | 'win'} face any whole number from 0 on chooses one of the six
  */
 export function die(pen, face) {
-  roundedRect(pen, boxAround({ x: 0, y: 0 }, DIE_SIDE / 2), 4).paint(
-    face === 'win' ? 'die-won' : 'scroll',
-  );
+  roundedRect(pen, boxAround(ORIGIN, DIE_SIDE / 2), 4).paint(face === 'win' ? 'die-won' : 'scroll');
   if (face === 'win') return pen.shape(STAR).paint('flag-shape');
   for (const cell of FACES[face % FACES.length])
     pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);
@@ -43,7 +42,8 @@ export function shop(pen) {
   pen.rect(-15, -19, 13, 10).paint('wall');
   pen.rect(5, -19, 10, 19).paint('gate');
   for (let i = 0; i < 5; i++) {
-    const [top, low] = [-20 + 8 * i, -26 + 10.4 * i];
+    const top = -20 + 8 * i;
+    const low = -26 + 10.4 * i;
     const stripe = () =>
       pen
         .move(top, -46)

@@ -6,7 +6,7 @@ import { withoutClients } from '../../../trace/clients.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { asSquares } from '../../../views/stage/dots/arrangements.js';
-import { cacheRoutes, measure, straightRoute } from '../../../views/stage/route.js';
+import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
 import { GENESIS } from '../chain.js';
 import { readersOf } from '../readers.js';
 import { chainIn, columnsOf, lanesOf, steadyTick, treeOf } from './tree.js';
@@ -126,7 +126,7 @@ function arcRoute(one, other, { nodes, r }) {
   const from = { x: one.x, y };
   const bend = { x: (one.x + other.x) / 2, y: y - 2 * share * (y - 12) };
   const to = { x: other.x, y };
-  return { from, bend, to, at: measure(from, bend, to) };
+  return bentRoute(from, bend, to);
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import { mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
@@ -61,7 +62,7 @@ export function drawMiners(pen, tree) {
  * @param {string | null} highlight
  */
 function drawClient(pen, highlight) {
-  roundedRect(pen, boxAround({ x: 0, y: 0 }, CLIENT.rx, CLIENT.ry), 3).paint(highlight ?? 'scroll');
+  roundedRect(pen, boxAround(ORIGIN, CLIENT.rx, CLIENT.ry), 3).paint(highlight ?? 'scroll');
   pen.text(t('stage-client'), 0, 4, 'axis-text');
 }
 
@@ -155,7 +156,7 @@ function drawPanel(pen, tree, node, hasWon) {
   );
 
   const block = tip(now, node);
-  const chip = chipBox({ x: 0, y: 0 }, chain.nameOf(block), line - 2);
+  const chip = chipBox(ORIGIN, chain.nameOf(block), line - 2);
   const words = textWidth(t('blocks-builds'), TEXT_MIN) + 2;
   const indent = words + chip.width <= panel.width ? words : 0;
   pen.group({ ...startOf(2, indent + chip.width), data: { builds: chain.nameOf(block) } }, () => {

@@ -58,15 +58,13 @@ export function drawNotes(pen, tree) {
     if (!at) continue;
     const percent = formatPercent(share);
     const texts = [t('blocks-builds.share', { percent }), percent];
-    const around = (/** @type {number} */ width) =>
-      boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2]);
     const right = { x: at.x + grid.block.width / 2 + 6, y: at.y - TEXT_MIN / 2 };
     const isExtended = tree.mined.some(({ parent }) => parent === tip);
     if (!isExtended && writeLine(write, texts, 'remark', right)) continue;
     // Links to other lanes leave a block towards the middle of the tree.
     const isLow = at.y > (height + size.height) / 2;
     write(texts, 'remark', (width) => {
-      const [below, above] = around(width);
+      const [below, above] = boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2]);
       return isLow ? [below, above] : [above, below];
     });
   }
@@ -112,7 +110,7 @@ function attackerTexts({ scene, teams, chain, best, mined, purchase, isSecret })
  * @returns {Box[]} of the numbers
  */
 function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) {
-  const needed = readersOf(scene).ledger?.ship ?? 0;
+  const needed = readersOf(scene).ledger?.confirmations ?? 0;
   return [...blocks].flatMap(([position, { x, y }]) => {
     if (block === null || !chain.within(block, position) || !chain.within(position, end)) return [];
     const count = chain.heightOf(position) - chain.heightOf(block) + 1;
@@ -146,7 +144,7 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
     payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
   // A merchant that catches up may get more confirmations at once than it needs.
   const atShipment = shipped && chain.depthIn(payment.id, shipped.head)?.depth;
-  const args = { depth, confirmations: atShipment ?? ledger?.ship };
+  const args = { depth, confirmations: atShipment ?? ledger?.confirmations };
   const short = t(`blocks-merchant-${state}.short`, args);
   const top = scene.layout.height;
   pen.group(

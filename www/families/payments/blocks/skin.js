@@ -3,6 +3,7 @@
 
 import { along, drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { kindOf } from '../../../trace/fields.js';
@@ -132,7 +133,7 @@ function legend(frame) {
       optional,
     });
   const block = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
-    roundedRect(pen, boxAround({ x: 0, y: 0 }, 9), 3).paint(style);
+    roundedRect(pen, boxAround(ORIGIN, 9), 3).paint(style);
   const entries = [
     symbol('win', (pen) => die(pen, 'win')),
     form === 'dots'

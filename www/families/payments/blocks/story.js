@@ -2,7 +2,7 @@
 
 import { formatPercent, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
-import { tickOf } from '../../../trace/time.js';
+import { earlierFirst, tickOf } from '../../../trace/time.js';
 import { sentences } from '../../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../../ui/names.js';
 import { firstAfterEachFault, participantsText } from '../../../views/story/entries.js';
@@ -79,7 +79,7 @@ function forkEntries(run, chain, open) {
   const siblings = [...groupBy(open, ({ parent }) => parent).values()];
   const forks = siblings
     .flatMap(([first, second]) => (second ? { ...second, first } : []))
-    .sort((a, b) => a.tick - b.tick);
+    .sort(earlierFirst);
   return firstAfterEachFault(run, forks, TOLD_MAX, ({ tick, miner, position, first }) => ({
     tick,
     text: t('story-fork', {
@@ -104,7 +104,7 @@ function publicationEntries(run, chain, secret) {
   const byTick = groupBy(secret, ({ position }) => secrets.get(position)?.published ?? Infinity);
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick }) => tick < Infinity)
-    .sort((a, b) => a.tick - b.tick);
+    .sort(earlierFirst);
   return firstAfterEachFault(run, publications, TOLD_MAX, ({ tick, blocks }) => {
     const heights = correct.map((node) => chain.heightOf(chain.head(tick, node)));
     const { height, position } = blocks[blocks.length - 1];
@@ -129,7 +129,7 @@ function switchEntries(run, chain) {
     const told = all.find(({ tick }) => violated.has(tick)) ?? all[all.length - 1];
     const nodes = all.filter(({ tick }) => tick <= told.tick).map(({ node }) => node);
     return { ...told, nodes: [...new Set(nodes)] };
-  }).sort((a, b) => a.tick - b.tick);
+  }).sort(earlierFirst);
   /**
    * @param {(typeof switches)[number]} change
    * @returns {Entry}

@@ -80,7 +80,8 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, events } })
  */
 export function steadyTick({ run, now, paused, remarkedAt }) {
   if (paused) return now;
-  const [ticks, brief] = [changesOf(run), FLICKER_MS * playbackSpeedAt(run.trace, now)];
+  const ticks = changesOf(run);
+  const brief = FLICKER_MS * playbackSpeedAt(run.trace, now);
   let shown = now;
   for (let i = upperBound(ticks, now) - 1; ticks[i + 1] - ticks[i] < brief && ticks[i] > 0; i--) {
     if (now - ticks[i] > 3 * brief) return now;
@@ -145,7 +146,9 @@ function teamsOf(scene) {
  * @returns {Purchase | null}
  */
 function purchaseOf(scene) {
-  const [{ now }, { ledger }, followed] = [scene, readersOf(scene), followedIn(scene)];
+  const { now } = scene;
+  const { ledger } = readersOf(scene);
+  const followed = followedIn(scene);
   const chain = chainIn(scene);
   const entries = ledger?.entries(now) ?? [];
   const entry =
@@ -176,7 +179,7 @@ function pinnedHeights(scene, teams, purchase, isOpen) {
     const rivals = placements(purchase.entry.payment.id).filter(
       ({ block, value }) => value !== purchase.value && block < minedBy(scene.now),
     );
-    const shipped = first + (readersOf(scene).ledger?.ship ?? 1) - 1;
+    const shipped = first + (readersOf(scene).ledger?.confirmations ?? 1) - 1;
     heights.push(first, ...rivals.slice(0, 1).map(({ block }) => heightOf(block)));
     if (purchase.entry.unpaid) heights.push(heightOf(purchase.end), heightOf(purchase.end) + 1);
     heights.push(Math.min(shipped, heightOf(purchase.end)), isOpen ? first : first - 1);

@@ -21,7 +21,8 @@ const GAPS = [4, 20, 40];
  * @param {DotFrame} frame
  */
 function paymentsOf(frame) {
-  const [{ trace, layout }, followed] = [frame, followedIn(frame)];
+  const { trace, layout } = frame;
+  const followed = followedIn(frame);
   const { from, to, value } = trace.messages;
   const id = rejectedCopies(frame).find((one) => valueName(trace.header, value[one]) === 't');
   const got = id === undefined ? null : followed?.by[from[id]];

@@ -36,13 +36,15 @@ export function connectionStyle(scene, ends) {
  * @param {Frame} frame
  */
 export function drawSpread(pen, frame) {
-  const [{ layout, trace, now }, followed] = [frame, followedIn(frame)];
+  const { layout, trace, now } = frame;
+  const followed = followedIn(frame);
   if (!followed) return;
   const { header, messages } = trace;
   const isSmall = followed.order.length <= ARROWS_MAX;
   for (const { node, from, value, tick } of followed.order) {
     if (from === null || tick > now) continue;
-    const [route, name] = [layout.route(from, node), valueName(header, value)];
+    const route = layout.route(from, node);
+    const name = valueName(header, value);
     const isForgery = isSmall && name === 't' && faultOf(frame, from) === 'byzantine';
     drawArrow(pen, route, isForgery ? 'lie' : `spread.${name}`, { tip: isSmall ? 'head' : null });
   }
@@ -57,7 +59,8 @@ export function drawSpread(pen, frame) {
  * @returns {number[]} messages with the followed payment, in a small network
  */
 export function rejectedCopies(scene) {
-  const [{ header, events, messages }, followed] = [scene.trace, followedIn(scene)];
+  const { header, events, messages } = scene.trace;
+  const followed = followedIn(scene);
   if (!followed || followed.order.length > ARROWS_MAX) return [];
   return Array.from(readersOf(scene).network.undelivered(scene.now, Infinity))
     .filter((event) => header.kinds[events.kind[event]] === 'reject')
@@ -75,7 +78,8 @@ export function drawUndelivered(pen, frame) {
   const { header, events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));
   for (const event of readersOf({ trace }).network.undelivered(now, span)) {
-    const [id, kind] = [events.message[event], header.kinds[events.kind[event]]];
+    const id = events.message[event];
+    const kind = header.kinds[events.kind[event]];
     if (id >= messages.length) continue;
     const route = layout.route(messages.from[id], messages.to[id]);
     const { x, y, angle } = route.at(kind === 'lose' ? Math.min(0.5, reachOf(frame, id)) : 1);

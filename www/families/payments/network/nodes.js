@@ -57,7 +57,8 @@ function countVersions(scene, ids) {
  * @returns {{value?: string | null, parts?: [string, number][]}}
  */
 export function contentOf(scene, id) {
-  const [{ payments }, followed] = [readersOf(scene), followedIn(scene)];
+  const { payments } = readersOf(scene);
+  const followed = followedIn(scene);
   // A client that made two versions has neither.
   if (id >= payments.nodeCount && followed?.versions.length !== 1) return {};
   if (followed) return { value: versionAt(scene, followed, id) };
@@ -71,7 +72,8 @@ const inboxesOf = memoizeWeak((/** @type {Scene} */ scene) =>
 /** @type {NodeLook} */
 export const look = {
   disc(pen, frame, id) {
-    const [{ r }, { payments }] = [frame.layout, readersOf(frame)];
+    const { r } = frame.layout;
+    const { payments } = readersOf(frame);
     const { value = null, parts } = contentOf(frame, id);
     if (parts) drawPie(pen, r, parts, payments.madeBy(frame.now));
     else drawDisc(pen, r, value, id >= payments.nodeCount);
@@ -143,7 +145,8 @@ export function drawPie(pen, r, parts, total) {
  * @param {number} count
  */
 function drawInbox(pen, r, count) {
-  const [x, y] = [r * 0.7, -r * 1.05];
+  const x = r * 0.7;
+  const y = -r * 1.05;
   pen.group({ x, y, data: { inbox: count } }, () => {
     pen.rect(0, -5, 14, 10).paint('scroll');
     pen.move(0, -5).line(7, 1).line(14, -5).paint('scroll-line');
@@ -156,7 +159,8 @@ function drawInbox(pen, r, count) {
  * @returns {{title: string, segments: Segment[]}}
  */
 export function tallyOf(scene) {
-  const [{ payments }, followed] = [readersOf(scene), followedIn(scene)];
+  const { payments } = readersOf(scene);
+  const followed = followedIn(scene);
   const nodes = countedNodes(scene);
   const count = nodes.length;
   if (followed) {

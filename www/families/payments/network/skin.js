@@ -56,7 +56,8 @@ export const network = {
   drawForeground(pen, frame) {
     if (!frame.layout.nodesOnly) drawUndelivered(pen, frame);
     drawPayments(pen, frame);
-    const [{ bar }, { title, segments }] = [frame.layout.tally, tallyOf(frame)];
+    const { bar } = frame.layout.tally;
+    const { title, segments } = tallyOf(frame);
     if (bar) drawTally(pen, bar, title, segments);
   },
   legend,
@@ -68,7 +69,8 @@ export const network = {
  * @param {number} id
  */
 function contentOf(scene, id) {
-  const [{ trace }, followed] = [scene, followedIn(scene)];
+  const { trace } = scene;
+  const followed = followedIn(scene);
   const carried = carriedBy(trace, id);
   const version = carried.find(({ payment }) => payment === followed?.id) ?? carried[0];
   const value = valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';

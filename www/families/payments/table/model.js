@@ -153,11 +153,10 @@ const paid = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 
  * @returns {Sums}
  */
 function sumsOf(payments, held, tick, made) {
-  const [falses, nones] = [
-    new Array(payments.nodeCount).fill(0),
-    new Array(payments.nodeCount).fill(0),
-  ];
-  const [columnFalses, columnNones] = [new Array(made).fill(0), new Array(made).fill(0)];
+  const falses = new Array(payments.nodeCount).fill(0);
+  const nones = new Array(payments.nodeCount).fill(0);
+  const columnFalses = new Array(made).fill(0);
+  const columnNones = new Array(made).fill(0);
   for (let position = 0; position < made; position++) {
     for (let node = 0; node < payments.nodeCount; node++) {
       const truth = truthOf(held(tick, node, position)?.value, payments.list[position]);
@@ -263,7 +262,8 @@ function marked(store, other) {
  * @returns {Stores}
  */
 export function compareStores(one, other) {
-  const [left, right] = [marked(one, other), marked(other, one)];
+  const left = marked(one, other);
+  const right = marked(other, one);
   const both = left.filter(({ differs }) => differs !== 'missing');
   return {
     lines: Array.from({ length: Math.max(left.length, right.length) }, (_, i) => [

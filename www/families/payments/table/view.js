@@ -2,6 +2,7 @@
 // decided. It can also show balances, or two stores side by side in the order of arrival.
 
 import { html } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
 import { upperBound } from '../../../trace/binary-search.js';
@@ -296,11 +297,9 @@ export const mount = defineView((host) => {
   function onClick(event) {
     const clicked = /** @type {Element} */ (event.target).closest('[data-payment]');
     if (!clicked) return selectClicked(store, event);
-    const [{ stage }, node, id] = [
-      store.state(),
-      nodeAt(event),
-      clicked.getAttribute('data-payment') ?? '',
-    ];
+    const { stage } = store.state();
+    const node = nodeAt(event);
+    const id = clicked.getAttribute('data-payment') ?? '';
     const follow = node === null && stage.follow === id ? undefined : id;
     store.dispatch({ type: 'stage', options: { ...stage, follow } });
     change({ cell: node === null ? null : { node, payment: Number(id) } });
@@ -354,12 +353,15 @@ function cellOf(state, { payment }, cell, node) {
   const { table } = state;
   const numbers = table.show !== 'versions';
   const isFocused = table.cell?.node === node && table.cell.payment === payment.id;
-  const chosen = isFollowed(state, payment);
-  return html`<td class="cell cell-${cell.truth} ${
-    numbers ? 'cell-number' : ''
-  } ${!numbers && cell.letter ? `cell-${cell.letter}` : ''} ${
-    cell.short ? 'cell-short' : ''
-  } ${isFocused ? 'cell-looked' : ''} ${chosen ? 'cell-chosen' : ''}" data-truth=${cell.truth}
+  const classes = classMap({
+    [`cell-${cell.truth}`]: true,
+    [`cell-${cell.letter}`]: !numbers && cell.letter !== null,
+    'cell-number': numbers,
+    'cell-short': cell.short,
+    'cell-looked': isFocused,
+    'cell-chosen': isFollowed(state, payment),
+  });
+  return html`<td class="cell ${classes}" data-truth=${cell.truth}
     data-payment=${payment.id}>${inside(cell, numbers)}</td>`;
 }
 
@@ -372,20 +374,15 @@ function line(state, model, { node, cells, falses, byzantine, balance }) {
   const { selection, hover, names, table } = state;
   const is = (/** @type {State['hover']} */ target) =>
     target?.kind === 'node' && target.id === node;
-  return html`<tr data-row-of=${node} class="${is(selection) ? 'row-chosen' : ''} ${
-    is(hover) ? 'row-near' : ''
-  }"><th scope="row"><button class="plain" data-node=${node}
-      aria-pressed=${is(selection)}>${nodeName(names, node)}${
-        byzantine
-          ? html`<span class="faulty-mark">${icons.mask}</span>${unseen(t('table-faulty'))}`
-          : null
-      }</button></th>
+  const classes = classMap({ 'row-chosen': is(selection), 'row-near': is(hover) });
+  const mark = html`<span class="faulty-mark">${icons.mask}</span>${unseen(t('table-faulty'))}`;
+  const balanceCell = html`<td class="sum ${classMap({ 'cell-short': balance < 0 })}"
+    >${formatAmount(balance)}</td>`;
+  return html`<tr data-row-of=${node} class=${classes}>
+    <th scope="row"><button class="plain" data-node=${node} aria-pressed=${is(selection)}
+      >${nodeName(names, node)}${byzantine ? mark : null}</button></th>
     <td class="sum" data-falses=${falses}>${falses}</td>
-    ${
-      table.show === 'balances'
-        ? html`<td class="sum ${balance < 0 ? 'cell-short' : ''}">${formatAmount(balance)}</td>`
-        : null
-    }
+    ${table.show === 'balances' ? balanceCell : null}
     ${cells.map((cell, i) => cellOf(state, model.heads[i], cell, node))}</tr>`;
 }
 
@@ -395,13 +392,10 @@ function line(state, model, { node, cells, falses, byzantine, balance }) {
  */
 function columnHead(state, { payment, made, overdraft }) {
   const chosen = isFollowed(state, payment);
-  return html`<th scope="col" class=${chosen ? 'cell-chosen' : ''}><button class="plain ${
-    made ? '' : 'unmade'
-  }" data-payment=${payment.id} aria-pressed=${chosen}>${paymentName(payment)}${
-    overdraft && made
-      ? html`<b class="wrong" aria-hidden="true">!</b>${unseen(t('table-overdraft-mark'))}`
-      : null
-  }</button></th>`;
+  const mark = html`<b class="wrong" aria-hidden="true">!</b>${unseen(t('table-overdraft-mark'))}`;
+  return html`<th scope="col" class=${classMap({ 'cell-chosen': chosen })}><button
+    class="plain ${classMap({ unmade: !made })}" data-payment=${payment.id} aria-pressed=${chosen}
+    >${paymentName(payment)}${overdraft && made ? mark : null}</button></th>`;
 }
 
 /**
@@ -410,13 +404,10 @@ function columnHead(state, { payment, made, overdraft }) {
  * @param {boolean} made
  */
 function shareCell(share, made) {
+  if (!made) return html`<td></td>`;
   const height = Math.round(24 * share * 10) / 10;
-  return html`<td>${
-    made
-      ? html`<svg class="share" viewBox="0 0 20 24" aria-hidden="true"><rect
-    x="2" y=${24 - height} width="16" height=${height} /></svg>${formatShortPercent(share)}`
-      : null
-  }</td>`;
+  return html`<td><svg class="share" viewBox="0 0 20 24" aria-hidden="true"><rect
+    x="2" y=${24 - height} width="16" height=${height} /></svg>${formatShortPercent(share)}</td>`;
 }
 
 /**
@@ -428,28 +419,32 @@ function grid(state, model) {
   const { show } = state.table;
   const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
   const nodeCount = model.nodes.all;
-  return html`<table class="cells cells-${show}">
+  const recorded = record.map((cell, i) => cellOf(state, heads[i], cell, null));
+  const falseCounts = heads.map(
+    ({ falses, made }) => html`<td data-falses=${falses}>${made ? falses : null}</td>`,
+  );
+  const noneCounts = heads.map(
+    ({ nones, made }) => html`<td data-nones=${nones}>${made ? nones : null}</td>`,
+  );
+  const shares = heads.map(({ nones, made }) => shareCell(nones / Math.max(1, nodeCount), made));
+  return html`<table class="cells">
     <caption class="unseen">${t('table-caption', { what: t(`table-show.${show}`) })}</caption>
     <thead><tr><th scope="col">${t('table-node-head')}</th><th scope="col">${t('table-falses')}</th>
       ${show === 'balances' ? html`<th scope="col">${t('table-balance')}</th>` : null}
       ${heads.map((head) => columnHead(state, head))}</tr></thead>
     <tbody>
-      <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${record.map((cell, i) =>
-        cellOf(state, heads[i], cell, null),
-      )}</tr>
+      <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${recorded}</tr>
       ${rows.map((row) => line(state, model, row))}</tbody>
     <tfoot>
-      <tr data-sum="false"><th scope="row">${t('table-sum-false')}</th>${gap}${heads.map(
-        (head) => html`<td data-falses=${head.falses}>${head.made ? head.falses : null}</td>`,
-      )}</tr>
-      <tr data-sum="none"><th scope="row">${t('table-sum-none')}</th>${gap}${heads.map(
-        (head) => html`<td data-nones=${head.nones}>${head.made ? head.nones : null}</td>`,
-      )}</tr>
-      <tr class="shares"><th scope="row">${t('table-share')}</th>${gap}${heads.map(
-        ({ nones, made }) => shareCell(nones / Math.max(1, nodeCount), made),
-      )}</tr>
+      <tr data-sum="false"><th scope="row">${t('table-sum-false')}</th>${gap}${falseCounts}</tr>
+      <tr data-sum="none"><th scope="row">${t('table-sum-none')}</th>${gap}${noneCounts}</tr>
+      <tr class="shares"><th scope="row">${t('table-share')}</th>${gap}${shares}</tr>
     </tfoot></table>`;
 }
+
+/** @param {Head['payment']} payment */
+const paymentButton = (payment) =>
+  html`<button class="plain" data-payment=${payment.id}>${paymentName(payment)}</button>`;
 
 /** @param {Marked} entry */
 function differenceOf({ differs, there }) {
@@ -466,11 +461,9 @@ function differenceOf({ differs, there }) {
 function entryCells(state, entry) {
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
   const { payment, value, since, differs } = entry;
-  const chosen = isFollowed(state, payment) ? 'cell-chosen' : '';
-  return html`<td class=${chosen}><button class="plain" data-payment=${payment.id}>${paymentName(
-    payment,
-  )}</button></td>
-    <td class=${chosen} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
+  const classes = classMap({ 'cell-chosen': isFollowed(state, payment) });
+  return html`<td class=${classes}>${paymentButton(payment)}</td>
+    <td class=${classes} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
     <td class="small">${timeText(since)}</td>
     <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
 }
@@ -488,11 +481,13 @@ function chooser({ names, change }, payments, side, pair) {
     stores[side] = Number(/** @type {HTMLSelectElement} */ (target).value);
     change({ stores });
   };
-  return html`<label>${side === 0 ? t('table-left') : t('table-right')} <select @change=${set}>${Array.from(
+  const options = Array.from(
     { length: payments.nodeCount },
     (_, node) => html`<option value=${node}
       .selected=${node === pair[side]}>${nodeName(names, node)}</option>`,
-  )}</select></label>`;
+  );
+  const label = t(side === 0 ? 'table-left' : 'table-right');
+  return html`<label>${label} <select @change=${set}>${options}</select></label>`;
 }
 
 /**
@@ -567,13 +562,13 @@ function verdicts(state, run) {
     <p>${t('table-verdict-sum', { agreed: agreed.length, all: found.length, good: good.length, open })}</p>
     <div class="scroll-x" tabindex="0" role="region" aria-label=${t('table-verdicts')}>
     <table class="tally verdict-table"><thead><tr>
-      ${[t('table-verdict-columns.payment'), t('table-verdict-columns.before'), t('table-verdict-columns.verdict')].map((name) => html`<th scope="col">${name}</th>`)}
+      <th scope="col">${t('table-verdict-columns.payment')}</th>
+      <th scope="col">${t('table-verdict-columns.before')}</th>
+      <th scope="col">${t('table-verdict-columns.verdict')}</th>
     </tr></thead><tbody>${found.map(
       (one) => html`<tr data-verdict=${one.state}
-      class=${isFollowed(state, one.payment) ? 'row-chosen' : ''}>
-      <th scope="row"><button class="plain" data-payment=${one.payment.id}>${paymentName(
-        one.payment,
-      )}</button></th>
+      class=${classMap({ 'row-chosen': isFollowed(state, one.payment) })}>
+      <th scope="row">${paymentButton(one.payment)}</th>
       <td>${coloredText(versionCounts(one.before))}</td>
       <td class="verdict-words"><span class="verdict-${one.state}"
         aria-hidden="true">${sign[one.state]}</span> ${coloredText(verdictSentence(one))}</td></tr>`,

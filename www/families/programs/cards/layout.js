@@ -1,8 +1,9 @@
 // Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them show
 // most. Ids go clockwise. A route bends round the cards between its ends.
 
+import { distanceBetween } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
-import { cacheRoutes, measure } from '../../../views/stage/route.js';
+import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { formatOf, TALLIES_MAX } from './content.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
@@ -101,7 +102,8 @@ const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
 function stretch(points, area, card) {
   const along = (/** @type {'x' | 'y'} */ axis, /** @type {'width' | 'height'} */ side) => {
     const all = points.map((point) => point[axis]);
-    const [least, span] = [Math.min(...all), Math.max(...all) - Math.min(...all)];
+    const least = Math.min(...all);
+    const span = Math.max(...all) - least;
     const share = (/** @type {number} */ at) => (span < 1e-6 ? 0.5 : (at - least) / span);
     return all.map((at) => area[axis] + card[side] / 2 + share(at) * (area[side] - card[side]));
   };
@@ -146,7 +148,8 @@ function arrange(n, area, card, gap) {
  * @returns {Route}
  */
 function routeBetween(from, to, nodes, card, size) {
-  const [rx, ry] = [card.width / 2 + 4, card.height / 2 + 4];
+  const rx = card.width / 2 + 4;
+  const ry = card.height / 2 + 4;
   /**
    * Where the line from the middle of a card to a point leaves the card.
    * @param {Point} node
@@ -156,26 +159,21 @@ function routeBetween(from, to, nodes, card, size) {
     const share = Math.min(rx / Math.abs(x - node.x), ry / Math.abs(y - node.y));
     return { x: node.x + share * (x - node.x), y: node.y + share * (y - node.y) };
   };
-  const route = (/** @type {Point[]} */ [start, bend, end]) => ({
-    from: start,
-    bend,
-    to: end,
-    at: measure(start, bend, end),
-  });
   if (from === to) {
     const side = from.y < size.height / 2 ? 1 : -1;
-    return route(
-      [-1, 0, 1].map((i) => ({ x: from.x + 16 * i, y: from.y + side * (i ? ry : ry + 50) })),
-    );
+    const y = from.y + side * ry;
+    const bend = { x: from.x, y: y + side * 50 };
+    return bentRoute({ x: from.x - 16, y }, bend, { x: from.x + 16, y });
   }
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const [start, end] = [edge(from, to), edge(to, from)];
+  const length = distanceBetween(from, to);
+  const start = edge(from, to);
+  const end = edge(to, from);
   const routes = BOWS.map((bow) => {
     const bend = {
       x: (start.x + end.x) / 2 + (bow * (from.y - to.y)) / length,
       y: (start.y + end.y) / 2 + (bow * (to.x - from.x)) / length,
     };
-    return route([edge(from, bend), bend, edge(to, bend)]);
+    return bentRoute(edge(from, bend), bend, edge(to, bend));
   });
   const others = nodes
     .filter((one) => one !== from && one !== to)

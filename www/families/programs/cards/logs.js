@@ -4,6 +4,7 @@
 import { groupBy } from '../../../trace/binary-search.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { fieldHistory, itemsOf, stateAt } from '../../../trace/node-state.js';
+import { earlierFirst } from '../../../trace/time.js';
 import { entryOf } from './content.js';
 
 /** @import { Trace } from '../../../trace/decode.js' */
@@ -22,7 +23,7 @@ export const isReplicatedLog = (trace) =>
 function* statesOf({ trace, index }, names) {
   const changes = names
     .flatMap((name) => (fieldHistory(trace).get(name) ?? []).map((one) => ({ ...one, name })))
-    .sort((a, b) => a.tick - b.tick);
+    .sort(earlierFirst);
   /** @type {Record<string, Data>[]} */
   const states = [];
   for (const all of groupBy(changes, ({ tick, node }) => `${tick} ${node}`).values()) {

@@ -4,9 +4,11 @@
 import { along, drawArrow } from '../../../draw/arrow.js';
 import { cross, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, overlap, placeLabel } from '../../../draw/text-layout.js';
 import { KIND_MAX, messageLabel, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
+import { clamp } from '../../../trace/clamp.js';
 import { clipped, programKindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
@@ -142,7 +144,7 @@ function isStopped(scene, layout, id) {
  * @param {boolean} [hasFlap]
  */
 export function drawEnvelope(pen, hue, hasFlap = true) {
-  roundedRect(pen, boxAround({ x: 0, y: 0 }, 10, 7.5), 2).paint(`message.${hue}`);
+  roundedRect(pen, boxAround(ORIGIN, 10, 7.5), 2).paint(`message.${hue}`);
   if (hasFlap) pen.move(-9, -6).line(0, 1.5).line(9, -6).paint(`message-route.${hue}`);
 }
 
@@ -239,13 +241,12 @@ export function lossesOf(scene, layout) {
   for (const id of index.inFlightDuring(now - LOSS_MS * playbackSpeedAt(trace, now), now)) {
     if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
     if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
-    const [route, reach] = [layout.route(from[id], to[id]), reachOf(scene, id)];
+    const route = layout.route(from[id], to[id]);
+    const reach = reachOf(scene, id);
     const card = withTags(layout)[to[id]];
     const isClear = (/** @type {number} */ share) => !overlap(card, boxAround(route.at(share), 5));
     const end = reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1);
-    const boxes = LOSS_SHIFTS.map((shift) =>
-      boxAround(route.at(Math.max(0, Math.min(1, end + shift))), LOSS),
-    );
+    const boxes = LOSS_SHIFTS.map((shift) => boxAround(route.at(clamp(end + shift, 0, 1)), LOSS));
     const others = [
       ...layout.boxes,
       ...tagBoxes(scene, layout),

@@ -3,6 +3,7 @@
 
 import { crown, glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
@@ -68,7 +69,8 @@ function drawCard(pen, frame, id) {
   const { form } = frame.layout;
   const { width, height } = frame.layout.card;
   const card = cardOf(frame, id);
-  const [crashed, fault] = [isCrashed(frame, id), faultOf(frame, id)];
+  const crashed = isCrashed(frame, id);
+  const fault = faultOf(frame, id);
   const outline = (/** @type {number} */ by) =>
     roundedRect(
       pen,
@@ -356,7 +358,7 @@ function drawClient(pen, frame, id) {
   const long = t('stage-command', { fate: short });
   const text = textWidth(long, TEXT_MIN, 700) < width ? long : short;
   pen.group({ x: width / 2, y: height + 5, data: { command, fate } }, () => {
-    const box = boxAround({ x: 0, y: 0 }, textWidth(text, TEXT_MIN, 700) / 2 + 4, 8);
+    const box = boxAround(ORIGIN, textWidth(text, TEXT_MIN, 700) / 2 + 4, 8);
     roundedRect(pen, box).paint({ committed: 'tally-chip', lost: 'plate.t', open: 'event' }[fate]);
     pen.text(text, 0, 4.2, 'entry-text');
   });

@@ -2,13 +2,14 @@
 // label with its kind.
 
 import { along } from '../../../draw/arrow.js';
-import { mask, roundedRect } from '../../../draw/figures.js';
+import { roundedRect } from '../../../draw/figures.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { KIND_MAX } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clipped, programKindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { entry } from '../../../views/stage/legend.js';
+import { entry, maskSymbol } from '../../../views/stage/legend.js';
 import { faultOf } from '../../../views/stage/scene.js';
 import { cardOf, entryText, formatOf } from './content.js';
 import { layOut } from './layout.js';
@@ -89,7 +90,7 @@ function legend(frame) {
    */
   const symbol = (id, draw, more = {}) => entry(t(id), draw, { width: 14, ...more });
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
-    roundedRect(pen, boxAround({ x: 0, y: 0 }, 6), 3).paint(style);
+    roundedRect(pen, boxAround(ORIGIN, 6), 3).paint(style);
   const entries = [
     kinds.length > 0 && entry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
     hasLog && symbol('stage-log.committed', square('plate.a')),
@@ -113,8 +114,7 @@ function legend(frame) {
       symbol(faults.includes('byzantine') ? 'stage-lost-or-withheld' : 'stage-lost', drawLoss, {
         isFault: true,
       }),
-    faults.includes('byzantine') &&
-      symbol('stage-byzantine', (pen) => pen.group({ scale: 0.65 }, () => mask(pen))),
+    faults.includes('byzantine') && symbol('stage-byzantine', maskSymbol),
     faults.includes('crash') && symbol('stage-may-crash', square('may-crash'), { optional: true }),
     trace.signatures.length > 0 &&
       symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),

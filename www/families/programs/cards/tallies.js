@@ -10,6 +10,9 @@ import { t } from '../../../i18n/index.js';
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Answer, Tally } from './content.js' */
 
+/** A chip up to this width has no room for a colon, in px. */
+const NARROW_CHIP_MAX = 28;
+
 /**
  * @param {Tally} tally
  * @returns {string} such as "2×A 1×B", or "3" for answers without a value
@@ -68,7 +71,7 @@ export function drawTally(pen, tally, width, hasChips) {
 function drawChip(pen, node, answer, width, entry) {
   const isValue = typeof answer === 'string';
   const sign = isValue ? valueStyle(answer).letter : answer === false ? '×' : '';
-  const text = sign ? [node, sign].join(width > 28 ? ': ' : '') : `${node}`;
+  const text = sign ? [node, sign].join(width > NARROW_CHIP_MAX ? ': ' : '') : `${node}`;
   const hue = isValue ? answer : answer === false ? 't' : entry?.hue;
   const [plate, ink] =
     answer === undefined

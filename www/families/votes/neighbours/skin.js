@@ -4,6 +4,7 @@
 import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import {
   boxAround,
   boxesBeside,
@@ -36,8 +37,10 @@ import { drawVote } from './figures.js';
 const BUBBLE_FROM = { width: 520, height: 280 };
 /** Among more nodes, the bubble would cover some. */
 const BUBBLE_NODES_MAX = 12;
-/** The distance between two votes in the bubble, and how many it shows. */
-const [VOTE, VOTES_MAX] = [24, 12];
+/** The distance between two votes in the bubble, in px. */
+const VOTE = 24;
+/** The bubble shows more votes only as numbers. */
+const VOTES_MAX = 12;
 /** The height of a line of the caption. */
 const LINE = 14;
 /** Up to so many arrows have labels. */
@@ -46,6 +49,10 @@ const FLAGS_MAX = 16;
 
 /** How far the bubble may be from its node, in px. */
 const GAPS = [4, 16, 32, 64, 100, 150, 220];
+/** On a narrower stage, the caption does not fit into one line. */
+const ONE_LINE_FROM = 640;
+/** Below a node of a smaller radius, there is no room for its old value. */
+const OLD_VALUE_FROM = 16;
 
 /** @type {Skin<ReturnType<typeof layOut>>} */
 export const neighbours = {
@@ -103,7 +110,7 @@ function layOut(scene, size) {
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
   // The caption also stands in for a bubble that finds no room.
-  const lines = !isExplained(scene) ? 0 : size.width < 640 ? 2 : 1;
+  const lines = !isExplained(scene) ? 0 : size.width < ONE_LINE_FROM ? 2 : 1;
   const top = LINE * lines + 4;
   // The table takes the place of the tally.
   const network = layOutDots(scene, rest, { top, hasTally: false });
@@ -220,15 +227,16 @@ function drawHeard(pen, frame, { node, turn: { heard } }) {
   const to = nodes[node];
   const width = Math.max(1.5, r / (heard.length <= FEW ? 7 : 10));
   for (const id of heard) {
-    const [name, start] = [nameOf(frame, value[id]), nodes[from[id]]];
+    const name = nameOf(frame, value[id]);
+    const start = nodes[from[id]];
     const isLie = frame.index.isLie(id);
-    const isLong = Math.hypot(start.x - to.x, start.y - to.y) > 5 * r;
+    const isLong = distanceBetween(to, start) > 5 * r;
     pen.group({ data: { heard: from[id] } }, () => {
       const route = straightRoute(start, to, 1.3 * r, to, 0);
       drawArrow(pen, { from: start, to: route.to }, isLie ? 'lie-strong' : `ripple.${name}`, {
         width,
       });
-      const [x, y] = [to.x + 0.6 * (start.x - to.x), to.y + 0.6 * (start.y - to.y)];
+      const { x, y } = pointBetween(to, start, 0.6);
       if (heard.length <= FEW && isLong) drawVote(pen, name, x, y, Math.min(11, r * 0.6));
     });
   }
@@ -250,7 +258,7 @@ function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
     nodes.forEach(({ x, y }, id) => involved.includes(id) || pen.ellipse(x, y, r * 1.3));
     pen.paint('veil');
   } else pen.ellipse(nodes[node].x, nodes[node].y, r * 1.3).paint('selected');
-  if (heard.length > FEW || r < 16) return;
+  if (heard.length > FEW || r < OLD_VALUE_FROM) return;
   for (const id of heard) {
     const { x, y } = nodes[from[id]];
     if (!isVoting(frame, from[id]) || frame.index.votes.held(frame.now, from[id]) === value[id])
@@ -286,8 +294,8 @@ function drawCaption(pen, frame, focus) {
 function bubbleBox({ layout: { nodes, r, table }, trace }, { node, turn }, size) {
   const at = nodes[node];
   const senders = turn.heard.map((id) => nodes[trace.messages.from[id]]);
-  const arrows = senders.flatMap(({ x, y }) =>
-    [0.3, 0.6].map((share) => ({ x: at.x + share * (x - at.x), y: at.y + share * (y - at.y) })),
+  const arrows = senders.flatMap((sender) =>
+    [0.3, 0.6].map((share) => pointBetween(at, sender, share)),
   );
   const candidates = boxesBeside(
     boxAround(at, r),
@@ -333,7 +341,8 @@ function drawBubble(
   { layout: { nodes, r } },
   { node, box, heading, shown, row, line, reason },
 ) {
-  const [at, x] = [nodes[node], box.x + box.width / 2];
+  const at = nodes[node];
+  const x = box.x + box.width / 2;
   const angle = Math.atan2(box.y + box.height / 2 - at.y, x - at.x);
   pen.move(at.x + 1.3 * r * Math.cos(angle), at.y + 1.3 * r * Math.sin(angle));
   pen.line(x, box.y + box.height / 2).paint('link-related');

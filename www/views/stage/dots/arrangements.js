@@ -1,6 +1,7 @@
 // Places the nodes of a network: by their links, or as a field of squares. Nothing in it is random.
 
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
+import { distanceBetween } from '../../../draw/points.js';
 
 /** @import { Box, Point } from '../../../draw/pen.js' */
 
@@ -26,7 +27,7 @@ function radiusFor(nodes, most) {
   let near = Infinity;
   for (let i = 0; i < nodes.length; i++) {
     for (let j = 0; j < i; j++) {
-      near = Math.min(near, Math.hypot(nodes[i].x - nodes[j].x, nodes[i].y - nodes[j].y));
+      near = Math.min(near, distanceBetween(nodes[j], nodes[i]));
     }
   }
   return Math.min(most, Math.max(RADIUS_MIN, near * 0.36));
@@ -48,7 +49,8 @@ export function byLinks(n, edges, topology) {
     const margin = most * 1.3 + 12;
     const wide = Math.max(20, area.width / 2 - margin - 10);
     const high = Math.max(20, area.height / 2 - margin);
-    const [rx, ry] = [Math.min(wide, high * widest), Math.min(high, wide * tallest)];
+    const rx = Math.min(wide, high * widest);
+    const ry = Math.min(high, wide * tallest);
     const center = centerOf(area);
     const nodes = unit.map(({ x, y }) => ({ x: center.x + rx * x, y: center.y + ry * y }));
     return { nodes, r: radiusFor(nodes, most) };
@@ -104,10 +106,12 @@ function lattice(n, edges) {
  */
 function normalize(points) {
   const fit = (/** @type {number[]} */ all) => {
-    const [low, high] = [Math.min(...all), Math.max(...all)];
+    const low = Math.min(...all);
+    const high = Math.max(...all);
     return (/** @type {number} */ at) => (high > low ? (2 * (at - low)) / (high - low) - 1 : 0);
   };
-  const [x, y] = [fit(points.map((point) => point.x)), fit(points.map((point) => point.y))];
+  const x = fit(points.map((point) => point.x));
+  const y = fit(points.map((point) => point.y));
   return points.map((point) => ({ x: x(point.x), y: y(point.y) }));
 }
 
@@ -118,7 +122,8 @@ function normalize(points) {
  * @returns {Arrangement}
  */
 export function asSquares(n, area) {
-  const [{ width, height }, middle] = [area, centerOf(area)];
+  const { width, height } = area;
+  const middle = centerOf(area);
   const columns = Math.ceil(Math.sqrt((n * width) / height));
   const rows = Math.ceil(n / columns);
   const side = Math.min(width / columns, height / rows);

@@ -37,7 +37,7 @@ const CLEARANCES = [1.35, 1.15];
  * @param {object} [options]
  * @param {number} [options.top] the height of the captions
  * @param {boolean} [options.hasTally]
- * @param {(node: Point, r: number, id: number) => Box[]} [options.marks] what names must not cover
+ * @param {(node: Point, r: number) => Box[]} [options.marks] what names must not cover
  */
 export function layOut(scene, size, { top = 0, hasTally = true, marks } = {}) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
@@ -74,7 +74,7 @@ const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header: { n, edges,
  * @param {Scene} scene
  * @param {Arrangement} arranged
  * @param {Box} area
- * @param {(node: Point, r: number, id: number) => Box[]} [marks]
+ * @param {(node: Point, r: number) => Box[]} [marks]
  */
 function layOutNames({ trace, names, hasIds }, arranged, area, marks) {
   const { nodes, r } = arranged;
@@ -82,7 +82,7 @@ function layOutNames({ trace, names, hasIds }, arranged, area, marks) {
   const taken = [
     { x: 0, y: 0, width: area.width, height: area.y },
     ...nodes.map((node, id) => boxAround(node, trace.header.faulty.includes(id) ? RING * r : r)),
-    ...nodes.flatMap((node, id) => marks?.(node, r, id) ?? []),
+    ...nodes.flatMap((node) => marks?.(node, r) ?? []),
   ];
   return nodes.map((node, id) => {
     const name = nodeName(names, id);

@@ -24,6 +24,8 @@ const GLYPH = 0.74;
  * @type {Record<string, number>}
  */
 const BASELINES = { up: 0.52, down: 0.14 };
+/** A square with a smaller half side has no room for its letter, in px. */
+const SQUARE_LETTER_FROM = 7.5;
 
 /**
  * What a node shows, unless it is Byzantine.
@@ -69,7 +71,8 @@ export const drawNodes = (pen, frame, look = HOLDING) =>
 function drawDiscs(pen, frame, look) {
   const { nodes, names, r } = frame.layout;
   nodes.forEach(({ x, y }, id) => {
-    const [highlight, fault] = [highlightOf(frame, 'node', id), faultOf(frame, id)];
+    const highlight = highlightOf(frame, 'node', id);
+    const fault = faultOf(frame, id);
     const body = () => (fault === 'byzantine' ? drawByzantine(pen, r) : look.disc(pen, frame, id));
     const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
@@ -181,7 +184,7 @@ function drawSquares(pen, frame, look) {
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
     const [, value] = style.split(/\.(.*)/);
     const letter = value && valueStyle(value).letter;
-    if (!letter || r < 7.5 || textWidth(letter, size) > 2 * r) continue;
+    if (!letter || r < SQUARE_LETTER_FROM || textWidth(letter, size) > 2 * r) continue;
     for (const id of ids)
       pen.text(letter, nodes[id].x, nodes[id].y + size * 0.36, 'disc-letter', { size });
   }

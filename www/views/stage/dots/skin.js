@@ -1,7 +1,7 @@
 // The skin of networks: nodes are discs. A message is a flag with its value, or a tag with its kind
 // or literal.
 
-import { flag, FLAG_SCALE_MIN, mask } from '../../../draw/figures.js';
+import { flag, FLAG_SCALE_MIN, mask, rect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { messageLabel } from '../../../draw/values.js';
@@ -81,7 +81,7 @@ function drawMessage(pen, frame, message, box) {
     pen.ellipse(center, box.y + box.height / 2, box.width / 2 + 10, 17).paint('halo');
   if (isTag(frame.trace, id, value)) {
     for (const style of ['flag-rim', `flag.${value}`, ...(isLie ? ['flag-lie'] : [])]) {
-      pen.rect(box.x, box.y, box.width, box.height).paint(style);
+      rect(pen, box).paint(style);
     }
     pen.text(messageLabel(frame.trace, id), center, box.y + 12.5, 'flag-text', { size: TEXT_MIN });
   } else pen.group({ x, y, scale: FLAG_SCALE_MIN }, () => drawFlag(pen, message));

@@ -17,6 +17,10 @@ import { sum } from '../scene.js';
 /** On a lower stage, the nodes need the room of the bar. */
 const SHOWN_FROM = 170;
 const HEIGHT = { bar: 22, title: 20 };
+/** With less padding, a segment of the bar has no room for its text, in px. */
+const TEXT_PADDING_MIN = 4;
+/** The shape of a value needs more padding than this, in px. */
+const SHAPE_WIDTH = 17;
 
 /**
  * @param {Size} size
@@ -86,8 +90,8 @@ export function drawTally(pen, { x, y, width: whole, height }, title, segments) 
     pen.group({ x, y, data: { tally: value ?? text, count } }, () => {
       pen.rect(0, 0, width, height).paint(style);
       pen.move(0, 0).line(0, height).paint('bar-edge');
-      if (padding < 4) return;
-      const shape = value && padding > 17 && valueStyle(value).shape;
+      if (padding < TEXT_PADDING_MIN) return;
+      const shape = value && padding > SHAPE_WIDTH && valueStyle(value).shape;
       if (shape) glyph(pen, shape, padding - 4, height / 2, 5).paint('flag-shape');
       const textStyle = style === 'tally-none' ? 'tally-text' : 'bar-text';
       pen.text(text, width / 2 + (shape ? 6 : 0), height / 2 + 5, textStyle, { size });

@@ -215,7 +215,6 @@ mod tests {
         }
     }
 
-    /// Seed rows 13, 14.
     #[test]
     fn both_rules_count_the_reports_of_one_level_alike() {
         // Lieutenant 1 of four heard ATTACK from the commander and from 2, RETREAT from 3.

@@ -133,8 +133,7 @@ impl Protocol for OralMessages {
         trace: &Trace,
         faults: &FaultsBefore,
     ) -> Vec<Assumption> {
-        let is_traitor = |&node: &usize| faults.byzantine[node] || faults.crashed[node];
-        let traitors = (0..scenario.n as usize).filter(is_traitor).count();
+        let traitors = faults.count();
         let is_within_bound = bound(scenario, traitors).iter().all(|condition| condition.holds);
         let is_flat = scenario.config::<OmConfig>().rule == Rule::Flat;
         faults.broken(&[

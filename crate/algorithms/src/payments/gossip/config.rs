@@ -10,8 +10,8 @@ use bivouac_sim::network::{Normal, Validation};
 
 /// How long a node waits before it first asks, beyond one interval.
 pub(crate) const PULL_AFTER: Normal = Normal { mean: 200_000, sd: 100_000 };
-/// How often a node of the course's network checks its links, and after how long without a message
-/// it gives one up.
+/// How often a node of p2psimpy's network checks its links, and after how long without a message it
+/// gives one up.
 pub(crate) const PING_EVERY: Tick = 500_000;
 pub(crate) const SILENCE: Tick = 3_000_000;
 /// How often the client pays, and what it has at first.
@@ -31,11 +31,11 @@ pub(crate) struct GossipConfig {
     pub ttl: u32,
     /// How often a node asks, or how long a round takes.
     pub interval: Tick,
-    /// Whether nodes behave as in the course's network. They make links by a hello and check them
-    /// by pings. A list of payments in a message still grows on its way, because it is no copy.
-    pub is_course: bool,
+    /// Whether nodes behave as in p2psimpy's network. They make links by a hello and check them by
+    /// pings. A list of payments in a message still grows on its way, because it is no copy.
+    pub is_p2psimpy: bool,
     /// Whether nodes go on pinging a neighbour whose link they have given up, and link to it again.
-    /// Miners do. In the course's gossip a link that was given up is lost for good.
+    /// Miners do. In p2psimpy's gossip a link that was given up is lost for good.
     pub restores_links: bool,
     /// What receivers check.
     pub validation: Validation,
@@ -56,7 +56,8 @@ pub(crate) struct ClientConfig {
     pub count: u32,
     /// Whether a payment that its account does not cover counts, too. Else it tries until the end.
     pub counts_skips: bool,
-    /// Whether its account must cover only the first version of a payment, as in the course.
+    /// Whether its account must cover only the first version of a payment, as in the conflicts
+    /// notebook.
     pub may_overdraw: bool,
 }
 
@@ -119,7 +120,7 @@ choice! {
 /// Reads the parameters. In an ideal network the client pays at once, and each version of a payment
 /// begins at one node.
 pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
-    let is_course = reader.word("network") == P2PSIMPY;
+    let is_p2psimpy = reader.word("network") == P2PSIMPY;
     let kind = Client::named(reader.word("client"));
     let rejects = reader.settings.word("signatures") != Some("off");
     GossipConfig {
@@ -127,21 +128,21 @@ pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
         fanout: reader.int("fanout") as u32,
         ttl: reader.int("ttl") as u32,
         interval: reader.settings.time("interval").expect("the table has a default"),
-        is_course,
+        is_p2psimpy,
         restores_links: false,
-        validation: Validation { rejects, takes_time: is_course },
+        validation: Validation { rejects, takes_time: is_p2psimpy },
         client: ClientConfig {
             kind,
             links: match kind {
                 Client::None => 0,
-                _ if is_course => 6,
+                _ if is_p2psimpy => 6,
                 Client::Honest => 1,
                 Client::Conflicting => 2,
             },
-            from: if is_course { 1_000_000 } else { 0 },
+            from: if is_p2psimpy { 1_000_000 } else { 0 },
             count: if kind == Client::None { 0 } else { reader.int("payments") as u32 },
             counts_skips: reader.settings.time("until").is_none(),
-            may_overdraw: is_course,
+            may_overdraw: is_p2psimpy,
         },
     }
 }

@@ -53,7 +53,7 @@ pub(crate) enum Content {
 pub(crate) enum KnownIds {
     /// As it was when the message was sent.
     AsSent(Rc<[PaymentId]>),
-    /// As it is when the message is read: the course's network passes the list itself, not a copy.
+    /// As it is when the message is read: p2psimpy's network passes the list itself, not a copy.
     Live(SharedIds),
 }
 

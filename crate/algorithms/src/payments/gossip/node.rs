@@ -86,7 +86,7 @@ pub(crate) fn nodes<M>(
     let gossip = Rc::new(gossip.clone());
     let node = |(me, neighbours): (usize, Vec<NodeId>)| {
         let me = me as NodeId;
-        let links = if gossip.is_course { Links::default() } else { Links::given(&neighbours) };
+        let links = if gossip.is_p2psimpy { Links::default() } else { Links::given(&neighbours) };
         let pays = me >= scenario.n;
         let miner = if pays { None } else { miner(me) };
         GossipNode {
@@ -347,7 +347,7 @@ impl<M> GossipNode<M> {
 
     /// Sends a few nodes the list of its payments, so that they answer with what it does not have.
     fn pull(&mut self, cx: &mut Context<GossipMessage>) {
-        let known = if self.gossip.is_course && self.gossip.service != Service::Ranged {
+        let known = if self.gossip.is_p2psimpy && self.gossip.service != Service::Ranged {
             KnownIds::Live(self.store.shared_ids())
         } else {
             KnownIds::AsSent(self.known())

@@ -1,5 +1,5 @@
 //! The account of a client and the payments that it makes. A cheating client makes two versions of
-//! each payment (the exercise of the course, 2020).
+//! each payment (as in the conflicts notebook).
 
 use super::config::{BALANCE, Client, ClientConfig};
 use crate::payments::ledger::{A, B, NTH_MAX, PAYMENT_DRAWS, Payment, PaymentVersions, number};
@@ -95,7 +95,6 @@ mod tests {
             .collect()
     }
 
-    /// Seed rows 32, 34.
     #[test]
     fn both_versions_start_from_the_balance_after_the_last_recorded_payment() {
         let mut balance = 100;
@@ -117,7 +116,6 @@ mod tests {
         assert!(number >= 11, "a hundred coins last for at least eleven payments");
     }
 
-    /// Seed row 35.
     #[test]
     fn a_payment_that_the_balance_does_not_cover_is_skipped_and_its_number_is_used_later() {
         let all = payments(wallet("&client=conflicting"), 60);

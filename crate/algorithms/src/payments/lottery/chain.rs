@@ -239,7 +239,6 @@ mod tests {
         assert_eq!(chain.height(), 2);
     }
 
-    /// Seed row 51.
     #[test]
     fn a_payment_fits_in_a_chain_only_once_in_whichever_version() {
         let mut chain = Chain::new();

@@ -2,7 +2,7 @@
 //!
 //! A node puts its block on top of the longest valid chain that it knows, with payments that are
 //! not in that chain yet. With normal times it chooses the place of the block before it waits, as
-//! the course's nodes do, else when it wins.
+//! in the lottery of Blockchain Engineering (docs/origins.md), else when it wins.
 
 mod selfish;
 

@@ -1,7 +1,7 @@
 //! Agreement by lottery: from time to time a node wins the right to make a block of payments. It
 //! puts the block on top of the longest chain that it knows (Nakamoto, "Bitcoin", 2008). In the
-//! course's lottery of 2020 the waiting times are normally distributed. There are also slots with
-//! known winners.
+//! lottery of Blockchain Engineering (docs/origins.md) the waiting times are normally distributed.
+//! There are also slots with known winners.
 //!
 //! Payments and blocks are passed on by the nodes of [`super::gossip`].
 

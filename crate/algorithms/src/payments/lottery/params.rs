@@ -61,7 +61,8 @@ choice! {
     /// How a winner is drawn.
     Mining {
         /// Each node wins after a normally distributed time, whatever the others do, as in the
-        /// course's network. Its standard deviation is a fifth of its mean.
+        /// lottery of Blockchain Engineering (docs/origins.md). Its standard deviation is a fifth
+        /// of its mean.
         Normal = "normal",
         /// Each node may win at any moment, with a probability proportional to its power.
         Exponential = "exponential",

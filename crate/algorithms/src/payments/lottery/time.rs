@@ -17,8 +17,8 @@ pub(super) fn exponential(mean: Tick, power: u64, total: u64, draws: &mut Draws)
     (libm::round(waits) as Tick).max(1)
 }
 
-/// How long a node waits in the course's lottery, whatever the others do. A pool that mines for
-/// several `miners` wins as often as they would together.
+/// How long a node waits with `draw=normal`, whatever the others do. A pool that mines for several
+/// `miners` wins as often as they would together.
 pub(super) fn normal(lottery: &LotteryConfig, miners: u64, draws: &mut Draws) -> Tick {
     let mean = lottery.block_time / miners;
     normal_ticks(Normal { mean, sd: mean / 5 }, draws).max(1)

@@ -4,7 +4,7 @@
 //! that enough of them have, or none. Phase 2: send your proposal and wait for n - f messages. If
 //! enough of them propose the same value, adopt it; if many do, decide it; if too few do, toss a
 //! coin. Protocol B tolerates f Byzantine nodes if n > 5f, and protocol A tolerates f crashes if
-//! n > 2f. The course's exercise is a third variant with fixed thresholds.
+//! n > 2f. The conflicts notebook has a third variant with fixed thresholds.
 //!
 //! Validity: if all honest nodes have the same input, only that value may be decided. In protocol A
 //! the inputs of all nodes count, because a node does not lie before it crashes.

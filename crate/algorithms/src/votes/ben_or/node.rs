@@ -23,8 +23,8 @@ struct PhaseMessages {
     senders: Vec<bool>,
 }
 
-/// In phase 2 of the course's variant, a node adopts or decides a value with more proposals than
-/// this.
+/// In phase 2 of the conflicts notebook's variant, a node adopts or decides a value with more
+/// proposals than this.
 const COURSE_ADOPT: u32 = 5;
 const COURSE_DECIDE: u32 = 15;
 
@@ -199,8 +199,8 @@ fn votes(heard: &[Value]) -> VoteCounts {
     VoteCounts::of(heard.iter().copied().filter(|&value| value != NO_PROPOSAL))
 }
 
-/// Whether "no proposal" is the most common message, as the course's variant counts it. Of equally
-/// common ones, the first that arrived counts.
+/// Whether "no proposal" is the most common message, as the conflicts notebook's variant counts it.
+/// Of equally common ones, the first that arrived counts.
 fn no_proposal_leads(heard: &[Value], unsure: u32, votes: u32, leader: Value) -> bool {
     let first = heard.iter().find(|&&value| value == NO_PROPOSAL || value == leader);
     unsure > votes || (unsure == votes && first == Some(&NO_PROPOSAL))

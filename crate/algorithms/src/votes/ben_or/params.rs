@@ -24,7 +24,7 @@ pub struct BenOrConfig {
 choice! {
     /// Which version of the protocol.
     Variant {
-        /// The course's version, with fixed thresholds.
+        /// The conflicts notebook's version, with fixed thresholds.
         Course = "course",
         /// Ben-Or's protocol B, against Byzantine nodes: n > 5f.
         Byzantine = "byzantine",

@@ -1,6 +1,6 @@
 //! Majority among neighbours: in each round every node sends its value to its neighbours and takes
 //! the most common value that they sent (local majority rule; Goles and Olivos 1980 for two values
-//! at once). In the exercise of the course, nodes vote one after another within a round.
+//! at once). In the conflicts notebook, nodes vote one after another within a round.
 //!
 //! The nodes must converge, and to a value that was among the most common ones at the start.
 //! A node without neighbours keeps its value.

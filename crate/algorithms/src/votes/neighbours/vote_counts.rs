@@ -89,7 +89,6 @@ mod tests {
         count(votes).winner(scenario.config(), || chance).map(|value| value.0)
     }
 
-    /// Seed row 45.
     #[test]
     fn each_rule_needs_its_own_share_of_the_votes() {
         let wins = |votes: &[u8], rule| winner(votes, &format!("rule={rule}&tie=lowest"), 0);
@@ -101,7 +100,6 @@ mod tests {
         assert_eq!(wins(&[], "plurality"), None);
     }
 
-    /// Seed row 45.
     #[test]
     fn the_rule_for_ties_decides_a_tie() {
         let tied = |keys: &str, chance| winner(&[2, 0, 0, 2, 1], keys, chance);

@@ -129,8 +129,10 @@ pub(super) struct Confirmed {
 /// A run of the engine that follows a path and violates a property, if one is found.
 pub(super) fn confirm(
     checker: &Checker,
-    (path, byzantine): (&Path, &[NodeId]),
-    (sets, transitions): (&mut Sets, &mut Transitions),
+    path: &Path,
+    byzantine: &[NodeId],
+    sets: &mut Sets,
+    transitions: &mut Transitions,
 ) -> Result<Option<Confirmed>, Halt> {
     let mut events = Vec::new();
     for node in (0..checker.base.n).filter(|node| !byzantine.contains(node)) {
@@ -213,15 +215,31 @@ struct Planner<'a> {
     /// Whether timers fire as early as they can.
     hurries: bool,
     /// The last round that has ended, and when.
-    round: (Round, Tick),
+    round: Round,
+    round_end: Tick,
     /// When each node has taken its last step.
     times: Vec<Tick>,
     /// When invariants have last seen a step. They need the order of the path.
     seen: Tick,
-    timers: Vec<(Tick, NodeId, Timer)>,
+    timers: Vec<PendingTimer>,
     sent: Vec<Sent>,
-    /// For each link: how many messages it has had, and the round and phase of the last one.
-    links: BTreeMap<(NodeId, NodeId), (u32, Round, u8)>,
+    /// By sender and receiver.
+    links: BTreeMap<(NodeId, NodeId), LinkState>,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct PendingTimer {
+    due: Tick,
+    node: NodeId,
+    timer: Timer,
+}
+
+/// How many messages a link has had, and the round and phase of the last one.
+#[derive(Default)]
+struct LinkState {
+    count: u32,
+    round: Round,
+    phase: u8,
 }
 
 impl<'a> Planner<'a> {
@@ -233,7 +251,8 @@ impl<'a> Planner<'a> {
             steps,
             case,
             hurries,
-            round: (0, 0),
+            round: 0,
+            round_end: 0,
             times: vec![0; base.n as usize],
             seen: 0,
             timers: Vec::new(),
@@ -257,11 +276,11 @@ impl<'a> Planner<'a> {
                 }
                 Some(Trigger::Receive(letter)) => self.receive(node, letter, earliest),
                 Some(Trigger::Wake(timer)) => self.wake(node, timer, earliest),
-                Some(Trigger::EndRound(round)) if round > self.round.0 => {
+                Some(Trigger::EndRound(round)) if round > self.round => {
                     self.end_round(round, needs_times);
-                    self.round.1
+                    self.round_end
                 }
-                Some(_) => self.round.1,
+                Some(_) => self.round_end,
             };
             started.insert(node);
             self.times[node as usize] = now.max(self.times[node as usize]);
@@ -283,8 +302,10 @@ impl<'a> Planner<'a> {
         let seen: Vec<Act> = event.acts.iter().copied().filter(is_seen).collect();
         for act in &event.acts {
             match *act {
-                Act::Set(timer, ticks) => self.timers.push((now + ticks, node, timer)),
-                Act::Cancel(timer) => self.timers.retain(|it| (it.1, it.2) != (node, timer)),
+                Act::Set(timer, ticks) => {
+                    self.timers.push(PendingTimer { due: now + ticks, node, timer });
+                }
+                Act::Cancel(timer) => self.timers.retain(|it| (it.node, it.timer) != (node, timer)),
                 _ => {}
             }
         }
@@ -292,9 +313,10 @@ impl<'a> Planner<'a> {
         for index in (0..cut).chain(last_messages(&seen, cut)) {
             let Act::Send(to, letter) = seen[index] else { continue };
             let step = self.steps.letter(letter).step;
-            let (count, round, phase) = self.links.entry((node, to)).or_default();
+            let LinkState { count, round, phase } = self.links.entry((node, to)).or_default();
             *phase = if *round == step.round { phase.checked_add(1).unwrap_or(1) } else { 1 };
-            (*count, *round) = (*count + 1, step.round);
+            *count += 1;
+            *round = step.round;
             let (id, step) =
                 (MessageId { from: node, to, count: *count }, StepKey { phase: *phase, ..step });
             let arrives = now + self.travel(step, to);
@@ -304,8 +326,8 @@ impl<'a> Planner<'a> {
 
     fn wake(&mut self, node: NodeId, timer: Timer, earliest: Tick) -> Tick {
         self.timers.sort_unstable();
-        let index = self.timers.iter().position(|it| (it.1, it.2) == (node, timer));
-        let due = index.map_or(earliest, |index| self.timers.remove(index).0);
+        let index = self.timers.iter().position(|it| (it.node, it.timer) == (node, timer));
+        let due = index.map_or(earliest, |index| self.timers.remove(index).due);
         if !self.hurries || due <= earliest {
             return due;
         }
@@ -347,7 +369,7 @@ impl<'a> Planner<'a> {
         }
         let value = index.map_or(NO_PROPOSAL, |index| Value(index as u8));
         // An entry for the tick at which a round ends would come before that end.
-        let (travel, begin) = (self.travel(step, to), self.round.1 + Tick::from(self.round.0 > 0));
+        let (travel, begin) = (self.travel(step, to), self.round_end + Tick::from(self.round > 0));
         let tick = earliest.saturating_sub(travel).max(begin);
         let inject = Action::Inject(MessageKey::Step(step), to, value, write_fields(fields));
         self.case.schedule.push(ScheduleEntry::At(tick, inject));
@@ -381,12 +403,12 @@ impl<'a> Planner<'a> {
     /// When a round ends depends on messages that Byzantine nodes withhold, so the engine is asked.
     fn end_round(&mut self, round: Round, needs_time: bool) {
         self.hold_back();
-        self.round.0 = round;
+        self.round = round;
         if needs_time {
             let mut run = self.checker.start(&self.case, Some(silence(&self.case))).0;
             while run.engine().rounds_ended() < round && !run.advance(1) {}
-            self.round.1 = run.engine().now();
+            self.round_end = run.engine().now();
         }
-        self.times.fill(self.round.1);
+        self.times.fill(self.round_end);
     }
 }

@@ -106,8 +106,10 @@ pub(super) struct System {
     states: InternTable<u32>,
     /// The state from which each was first reached. A first state is its own.
     parents: Vec<u32>,
-    /// The state that is being expanded, and how many of its steps are done.
-    next: (u32, usize),
+    /// The state that is being expanded.
+    current: u32,
+    /// How many steps of that state are done.
+    steps_done: usize,
     views: InternTable<NodeView>,
     /// An observation is the number of its inputs and that of its views.
     observations: InternTable<u32>,
@@ -139,7 +141,9 @@ fn is_new_crash(acts: &[Act], cut: usize) -> bool {
 impl System {
     pub(super) fn new(
         transitions: &mut Transitions,
-        (model, options, rounds): (Arc<Model>, Options, Round),
+        model: Arc<Model>,
+        options: Options,
+        rounds: Round,
         faults: Faults,
         alphabet: Alphabet,
         inputs: Vec<Vec<Value>>,
@@ -158,7 +162,8 @@ impl System {
             classes: Vec::new(),
             states: InternTable::default(),
             parents: Vec::new(),
-            next: (0, 0),
+            current: 0,
+            steps_done: 0,
             views: InternTable::default(),
             observations: InternTable::default(),
             judgements: Vec::new(),
@@ -262,20 +267,21 @@ impl System {
 
     /// Goes on until it finds a path, or all states are done.
     pub(super) fn search(&mut self, transitions: &mut Transitions) -> Result<Option<Path>, Halt> {
-        while self.next.0 < self.states.count() {
+        while self.current < self.states.count() {
             if transitions.work >= SLICE {
                 return Err(Halt::Pause);
             }
-            let (number, state) = (self.next.0, self.state(self.next.0));
+            let (number, state) = (self.current, self.state(self.current));
             let steps = self.steps(transitions, &state)?;
-            while let Some(&step) = steps.get(self.next.1) {
+            while let Some(&step) = steps.get(self.steps_done) {
                 let after = self.apply(transitions, state, step)?;
-                self.next.1 += 1;
+                self.steps_done += 1;
                 let Some(after) = after else { return self.path(transitions, number, Some(step)) };
                 self.add(&after, number);
             }
             transitions.work += 1 + steps.len() as u32;
-            self.next = (number + 1, 0);
+            self.current += 1;
+            self.steps_done = 0;
             if self.is_blocked(transitions, &state) {
                 return self.path(transitions, number, None);
             }

@@ -36,6 +36,15 @@ pub(super) fn is_seen(act: &Act) -> bool {
     !matches!(act, Act::Set(..) | Act::Cancel(_))
 }
 
+/// A node receives `message` in the state `from`.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Edge {
+    from: Local,
+    to: Local,
+    message: u32,
+    label: Label,
+}
+
 impl Transitions {
     pub(super) fn new(steps: Steps, allows_timers: bool) -> Self {
         let mut labels = InternTable::default();
@@ -103,35 +112,39 @@ impl Transitions {
     /// Whether nodes might answer each other for ever. For that a node must return to a state and
     /// send on the way, and the messages that it sends must lead to such a step again.
     pub(super) fn may_be_endless(&self) -> bool {
-        let mut edges: Vec<(Local, Local, u32, Label)> = Vec::new();
+        let mut edges: Vec<Edge> = Vec::new();
         for (&(from, trigger), outcomes) in &self.known {
             if let Trigger::Receive(message) = trigger {
                 let outcomes = outcomes.clone().map(|index| self.outcome(index));
                 let changes = outcomes.filter(|&outcome| outcome != (from, SILENT));
-                edges.extend(changes.map(|(to, label)| (from, to, message, label)));
+                edges.extend(changes.map(|(to, label)| Edge { from, to, message, label }));
             }
         }
         edges.sort_unstable();
         // Kahn's topological sort leaves the states on and after a cycle.
         let mut entries = vec![0_u32; self.steps.count() as usize];
-        for edge in edges.iter().filter(|edge| edge.0 != edge.1) {
-            entries[edge.1 as usize] += 1;
+        for edge in edges.iter().filter(|edge| edge.from != edge.to) {
+            entries[edge.to as usize] += 1;
         }
         let mut open: Vec<_> =
             (0..self.steps.count()).filter(|&it| entries[it as usize] == 0).collect();
         while let Some(local) = open.pop() {
-            let later = &edges[edges.partition_point(|edge| edge.0 < local)..];
-            for edge in later.iter().take_while(|edge| edge.0 == local).filter(|it| it.1 != local) {
-                entries[edge.1 as usize] -= 1;
-                open.extend((entries[edge.1 as usize] == 0).then_some(edge.1));
+            let later = &edges[edges.partition_point(|edge| edge.from < local)..];
+            for edge in
+                later.iter().take_while(|edge| edge.from == local).filter(|it| it.to != local)
+            {
+                entries[edge.to as usize] -= 1;
+                open.extend((entries[edge.to as usize] == 0).then_some(edge.to));
             }
         }
-        edges.retain(|edge| edge.3 != SILENT && (edge.0 == edge.1 || entries[edge.0 as usize] > 0));
+        edges.retain(|edge| {
+            edge.label != SILENT && (edge.from == edge.to || entries[edge.from as usize] > 0)
+        });
         loop {
-            let acts = edges.iter().flat_map(|edge| &self.labels[edge.3]);
+            let acts = edges.iter().flat_map(|edge| &self.labels[edge.label]);
             let sent = |act: &Act| if let Act::Send(_, it) = *act { Some(it) } else { None };
             let (sent, before): (BTreeSet<u32>, _) = (acts.filter_map(sent).collect(), edges.len());
-            edges.retain(|edge| sent.contains(&edge.2));
+            edges.retain(|edge| sent.contains(&edge.message));
             if edges.len() == before {
                 return before > 0;
             }

@@ -1,0 +1,44 @@
+//! The errors that end the command, and its exit codes.
+
+use crate::sentences;
+use bivouac::InputError;
+use std::io;
+
+/// The exit code if a file cannot be read or written, or the system refuses something else.
+const EXIT_SYSTEM: u8 = 1;
+/// The exit code if the program of a run has an error, or a property in Python.
+pub(crate) const EXIT_PROGRAM: u8 = 1;
+/// The exit code if a check finds a violation.
+pub(crate) const EXIT_VIOLATED: u8 = 1;
+/// The exit code if a scenario or an option is not valid.
+pub(crate) const EXIT_INPUT: u8 = 2;
+/// The exit code if a run would have too many messages.
+pub(crate) const EXIT_COST: u8 = 3;
+
+/// Why a subcommand has no result.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum Error {
+    /// An argument is wrong. The text says what is allowed.
+    #[error("{0}")]
+    Usage(String),
+    #[error("{}", sentences::error(.0))]
+    Scenario(#[from] InputError),
+    #[error(transparent)]
+    System(#[from] io::Error),
+}
+
+pub(crate) type Result<T, E = Error> = std::result::Result<T, E>;
+
+impl Error {
+    pub(crate) fn exit_code(&self) -> u8 {
+        match self {
+            Self::Usage(_) | Self::Scenario(_) => EXIT_INPUT,
+            Self::System(_) => EXIT_SYSTEM,
+        }
+    }
+}
+
+/// Whether the reader of the output has stopped early, as `head` does. That is no failure.
+pub(crate) fn is_closed_pipe(error: &io::Error) -> bool {
+    error.kind() == io::ErrorKind::BrokenPipe
+}

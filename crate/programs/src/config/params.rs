@@ -1,0 +1,281 @@
+//! The parameters of a program, and how they become a [`ProgramConfig`].
+
+use crate::commands::store::OperationKind;
+use crate::config::{HANDLERS, ProgramConfig, RARE_HANDLERS, Stop, Workload};
+use crate::python_properties::module::{PROGRAM_KEY, PropertyModule};
+use bivouac_interpreter::{Arguments, Data, MILLION_STEPS, Program};
+use bivouac_protocol::{Config, Members};
+use bivouac_scenario::PROPERTIES_KEY;
+use bivouac_scenario::Pairs;
+use bivouac_scenario::model::{self, ProblemKind};
+use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
+use bivouac_scenario::params::Role::{Algorithm, Code, Network};
+use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, SIZE_AND_LIMITS, graph, strategy};
+use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
+use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, ParamValue};
+use bivouac_sim::{NodeId, Round};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The program that runs where none is given: a majority in one round. Links without a program
+/// count on it, so it never changes.
+pub(crate) const DEFAULT_PROGRAM: &str = include_str!("default_program.py");
+
+/// The key that sets constants of the program, as in `constants=TIMEOUT:200,RETRIES:3`.
+pub const CONSTANTS_KEY: &str = "constants";
+
+/// The most characters of a program.
+pub const PROGRAM_MAX: usize = 32_768;
+
+/// How many clients a store has by default, and how many commands each client.
+const STORE_CLIENTS: u32 = 3;
+const COMMANDS: u32 = 5;
+
+/// What faulty nodes may do.
+const STRATEGIES: &[&str] =
+    &["honest", "same", "random", "equivocate", "flip", "split", "crash", "silent"];
+
+#[rustfmt::skip]
+const PARAMS: &[Param] = &[
+    param("values", Algorithm, ParamType::CountOrLiterals, Value("2")).unit("values"),
+    param("inputs", Algorithm, ParamType::Literals, Nothing),
+    SHARES,
+    param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty").prominent(),
+    param("stop", Algorithm, choice(Stop::NAMES), Value("decided")),
+    strategy(STRATEGIES, "random"),
+    param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
+        .needs(&[("problem", &["generals"])]),
+    param("disk", Algorithm, ParamType::Text { max: 4_096 }, Nothing),
+    param(CONSTANTS_KEY, Algorithm, ParamType::Text { max: 1_024 }, Nothing),
+    param(PROGRAM_KEY, Code, ParamType::Program { max: PROGRAM_MAX }, Nothing).guesses(&["program", "code"]),
+    graph("complete"),
+];
+
+/// All parameters.
+pub(crate) fn params() -> Vec<Param> {
+    [PARAMS, SIZE_AND_LIMITS, GRAPH_DETAILS, model::PROGRAM_PARAMS].concat()
+}
+
+/// Reads the parameters, and the program, which is `text` unless the scenario has one.
+pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str) -> Config {
+    let Members { n, faulty, .. } = *members;
+    reader.at_most("f", 0, n - 1, "n - 1");
+    let text = reader.settings.string(PROGRAM_KEY).unwrap_or_else(|| text.into());
+    let (text, mut program) = program(reader, text);
+    set_constants(reader, &mut program);
+    let program = Arc::new(program);
+    let problem = problem(reader, &text);
+    let stop = if problem == ProblemKind::Generals {
+        if reader.settings.has("stop") {
+            reader.refuse("stop", Allowed::Either { one: "stop", other: "problem=generals" });
+        }
+        Stop::Quiet
+    } else {
+        reader.only_with("messengers", &["problem=generals".into()]);
+        Stop::named(reader.word("stop"))
+    };
+    let workload = workload(reader, &text, problem);
+    let has_custom_clients = workload.is_some() && problem == ProblemKind::Custom;
+    let (key, properties) = match reader.settings.string(PROPERTIES_KEY) {
+        Some(text) => (PROPERTIES_KEY, PropertyModule::given(&text, has_custom_clients)),
+        None => (PROGRAM_KEY, PropertyModule::own(&text, &program, has_custom_clients)),
+    };
+    let properties = properties.map_err(|error| reader.refuse_with(key, error)).ok().flatten();
+    if workload
+        .as_ref()
+        .is_some_and(|it| !allows_clients(reader, it, &program, properties.as_ref()))
+    {
+        // The rest of the scenario must be valid, so it gets a problem without clients.
+        reader
+            .settings
+            .put("problem", ParamValue::Word(ProblemKind::NAMES[ProblemKind::Consensus as usize]));
+        return configure(reader, members, &text);
+    }
+    let is_fifo = is_fifo(reader, &text);
+    let switch = |key| reader.settings.word(key).map(|word| word == "on");
+    Config::new(ProgramConfig {
+        problem,
+        workload,
+        is_fifo,
+        constants: reader.settings.string(CONSTANTS_KEY),
+        has_client: switch("requests").unwrap_or(problem == ProblemKind::Log),
+        signatures: switch("signatures"),
+        deadline: reader.settings.time("deadline"),
+        stop,
+        disks: disks(reader, n),
+        properties: properties.map(Arc::new),
+        steps_max: reader.settings.int("steps_max").map_or(MILLION_STEPS, |it| it as u32),
+        f: reader.settings.int("f").map_or((faulty.len() as u32).min(n - 1), |f| f as u32),
+        rounds: reader.int("rounds") as Round,
+        watched: None,
+        program,
+        text,
+    })
+}
+
+/// What the first line of `program` has after `key=`. With given properties that line does not
+/// count, because somebody else has stated what the program must do.
+fn in_first_line(reader: &ParamReader, program: &str, key: &str) -> Option<String> {
+    if reader.settings.has(PROPERTIES_KEY) {
+        return None;
+    }
+    Pairs::of_first_line(program).get(key).map(String::from)
+}
+
+/// The value of `key` in the scenario, or else in the first line of `program`.
+fn stated(reader: &mut ParamReader, program: &str, key: &'static str) -> Option<ParamValue> {
+    if let Some(value) = reader.settings.get(key) {
+        return Some(value);
+    }
+    let text = in_first_line(reader, program, key)?;
+    let param = reader.settings.params().find(|param| param.key == key)?;
+    match param.kind.read(key, &text) {
+        Ok(value) => return Some(value),
+        Err(error) if reader.errors.iter().all(|known| known.key != key) => {
+            reader.refuse_with(key, error);
+        }
+        Err(_) => {}
+    }
+    None
+}
+
+/// The problem that is [`stated`], or else consensus.
+fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
+    match stated(reader, program, "problem") {
+        Some(ParamValue::Word(word)) => ProblemKind::named(word),
+        _ => ProblemKind::Consensus,
+    }
+}
+
+/// Whether the scenario says `channels=fifo`, or else the first line of `program`.
+fn is_fifo(reader: &mut ParamReader, program: &str) -> bool {
+    let is_in_line = in_first_line(reader, program, "channels").as_deref() == Some(model::FIFO);
+    if !reader.settings.has("channels") {
+        return is_in_line;
+    }
+    // Without the default in the text, the first line would win when that is read again.
+    if is_in_line {
+        reader.settings.pin("channels");
+    }
+    reader.word("channels") == model::FIFO
+}
+
+/// What the clients do; `None` if there are none.
+fn workload(reader: &mut ParamReader, program: &str, problem: ProblemKind) -> Option<Workload> {
+    let mut count = |key| match stated(reader, program, key) {
+        Some(ParamValue::Int(count)) => Some(count as u32),
+        _ => None,
+    };
+    let clients = match problem {
+        ProblemKind::Store => count("clients").unwrap_or(STORE_CLIENTS),
+        ProblemKind::Custom => count("clients")?,
+        _ => {
+            refuse_keys_of_clients(reader);
+            return None;
+        }
+    };
+    Some(Workload {
+        clients,
+        commands: count("commands").unwrap_or(COMMANDS),
+        retries: stated(reader, program, "retry") != Some(ParamValue::Word("off")),
+        operations: (problem == ProblemKind::Store).then(|| operations(reader, program)),
+    })
+}
+
+/// For a problem without clients. If the scenario itself has `problem`, its preview has a notice
+/// about these keys instead.
+fn refuse_keys_of_clients(reader: &mut ParamReader) {
+    if !reader.settings.has("problem") {
+        for key in ["clients", "commands", "operations", "retry"] {
+            reader.only_with(key, &["problem=store".into()]);
+        }
+    }
+}
+
+/// The operations of a store that are [`stated`], or else all. Their order has no effect.
+fn operations(reader: &mut ParamReader, program: &str) -> Vec<OperationKind> {
+    let mut chosen = match stated(reader, program, "operations") {
+        Some(ParamValue::Texts(names)) => names,
+        _ => Vec::new(),
+    };
+    if let Some(unknown) = chosen.iter().find(|name| !OperationKind::NAMES.contains(&name.as_str()))
+    {
+        reader.refuse_value("operations", unknown, Allowed::one_of(OperationKind::NAMES, unknown));
+        chosen.clear();
+    }
+    let is_chosen = |name: &&&str| chosen.is_empty() || chosen.iter().any(|it| it == **name);
+    OperationKind::NAMES.iter().filter(is_chosen).map(|name| OperationKind::named(name)).collect()
+}
+
+/// Whether the rest of the scenario can have clients. If not, `reader` gets an error.
+fn allows_clients(
+    reader: &mut ParamReader,
+    workload: &Workload,
+    program: &Program,
+    properties: Option<&PropertyModule>,
+) -> bool {
+    let is_set = |key, word| reader.settings.word(key) == Some(word);
+    let conflicts = [
+        (is_set("faults", "byzantine"), "faults=byzantine"),
+        (is_set("stop", "agreed"), "stop=agreed"),
+        (is_set("requests", "on"), "requests=on"),
+        (program.defines("end_round"), "end_round"),
+    ];
+    let can_draw = workload.operations.is_some() || properties.is_some_and(|it| it.has_operation);
+    let allowed = match conflicts.into_iter().find(|(applies, _)| *applies) {
+        Some((_, other)) => Allowed::Either { one: "clients", other },
+        None if can_draw => return true,
+        None => Allowed::OperationFunction,
+    };
+    reader.refuse_value("clients", &workload.clients.to_string(), allowed);
+    false
+}
+
+/// Gives `program` the constants of the scenario, or none if one of them is wrong.
+fn set_constants(reader: &mut ParamReader, program: &mut Program) {
+    let Some(text) = reader.settings.string(CONSTANTS_KEY) else { return };
+    let mut changed = program.clone();
+    let mut set = |entry: &str| {
+        let Some((name, number)) = entry.split_once(':') else { return false };
+        let number = Arguments::parse(number.trim()).and_then(|mut given| given.values.pop());
+        number.is_some_and(|number| changed.set_constant(name.trim(), &number))
+    };
+    let Some(wrong) = text.split(',').find(|entry| !set(entry)) else {
+        *program = changed;
+        return;
+    };
+    let names: Vec<String> = program.constant_names().map(String::from).collect();
+    let allowed =
+        if names.is_empty() { Allowed::NoConstants } else { Allowed::Constants { names } };
+    reader.refuse_value(CONSTANTS_KEY, wrong, allowed);
+}
+
+/// Reads the disks, such as `{0: (1, None, []), 2: 'x'}`.
+fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
+    let Some(text) = reader.settings.string("disk") else { return BTreeMap::new() };
+    let disk = |(id, data): &(Data, Data)| {
+        let Data::Int(id) = id else { return None };
+        Some((u32::try_from(*id).ok().filter(|&id| id < n)?, data.clone()))
+    };
+    let disks = Arguments::parse(&text).and_then(|given| match (&*given.values, &*given.named) {
+        ([Data::Dict(pairs)], []) => pairs.iter().map(disk).collect(),
+        _ => None,
+    });
+    disks.unwrap_or_else(|| {
+        reader.refuse_value("disk", &text, Allowed::Disks { max: n - 1 });
+        BTreeMap::new()
+    })
+}
+
+/// The text of the program, with what was read from it. What is wrong becomes an error, and the
+/// first program takes its place.
+fn program(reader: &mut ParamReader, text: String) -> (String, Program) {
+    match Program::with_handlers(&text, HANDLERS, RARE_HANDLERS) {
+        Ok(program) => (text, program),
+        Err(error) => {
+            reader.refuse_with(PROGRAM_KEY, InputError::of_program(PROGRAM_KEY, &text, error));
+            let first = Program::parse(DEFAULT_PROGRAM).expect("the first program is valid");
+            (DEFAULT_PROGRAM.into(), first)
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! The fields of a message as the text of a fault.
+//!
+//! Python has no literal for a message or a signed value inside a field. A fault writes them as
+//! `Message_(sender=0, …)` and `Signed_(value='a', signers=[0])`.
+
+use bivouac_interpreter::{Arguments, Data};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+/// Each type of record, with its name in a fault.
+const RECORDS: [(&str, &str); 2] = [("message", "Message_"), ("signed value", "Signed_")];
+
+/// Fields as a fault writes them.
+pub fn write_fields(mut named: Vec<(String, Data)>) -> String {
+    fn write(data: &mut Data) {
+        data.parts_mut().into_iter().for_each(write);
+        if let Data::Record(kind, fields) = data
+            && let Some((_, name)) = RECORDS.iter().find(|(known, _)| known == kind)
+        {
+            let state = Arguments { values: Vec::new(), named: std::mem::take(fields) };
+            *data = Data::Instance((*name).into(), Box::new(state));
+        }
+    }
+    for (_, data) in &mut named {
+        write(data);
+    }
+    Arguments { values: Vec::new(), named }.to_string()
+}
+
+/// The latest results of [`read_fields`]. A run of the checker repeats the lies of the run that it
+/// forks from. To parse them again would take a fifth of the time of a check of QBFT.
+#[derive(Default)]
+struct ParsedFields {
+    by_text: BTreeMap<String, Vec<(String, Data)>>,
+    text_bytes: usize,
+}
+
+/// When the texts of [`ParsedFields`] have more bytes, it begins again.
+const PARSED_BYTES_MAX: usize = 1_000_000;
+
+thread_local! {
+    static PARSED: RefCell<ParsedFields> = RefCell::default();
+}
+
+/// The fields that a fault has written.
+pub(crate) fn read_fields(text: &str) -> Option<Vec<(String, Data)>> {
+    PARSED.with_borrow_mut(|parsed| {
+        if let Some(known) = parsed.by_text.get(text) {
+            return Some(known.clone());
+        }
+        let fields = parse_fields(text)?;
+        if parsed.text_bytes > PARSED_BYTES_MAX {
+            *parsed = ParsedFields::default();
+        }
+        parsed.text_bytes += text.len();
+        parsed.by_text.insert(text.into(), fields.clone());
+        Some(fields)
+    })
+}
+
+fn parse_fields(text: &str) -> Option<Vec<(String, Data)>> {
+    fn read(data: &mut Data) {
+        data.parts_mut().into_iter().for_each(read);
+        if let Data::Instance(name, state) = data
+            && let Some((kind, _)) = RECORDS.iter().find(|(_, known)| known == name)
+        {
+            *data = Data::Record(kind, std::mem::take(&mut state.named));
+        }
+    }
+    let mut named = Arguments::parse(text)?.named;
+    for (_, data) in &mut named {
+        read(data);
+    }
+    Some(named)
+}

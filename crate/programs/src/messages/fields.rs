@@ -1,0 +1,43 @@
+//! The named fields of a message, and the memory that they take.
+
+use bivouac_interpreter::{Budget, Data, Problem};
+use std::rc::Rc;
+
+/// About how much memory an event takes while it waits in the queue.
+pub(crate) const QUEUED_BYTES: u64 = 96;
+/// The field with the value of a message, if the table of values does not take it.
+pub(crate) const VALUE: &str = "value";
+/// The fields of every message that a program cannot replace, as it can `round` and `phase`.
+pub(crate) const OWN_FIELDS: [&str; 3] = ["sender", "value", "signers"];
+
+/// The fields that a program gives to a message. All receivers of a broadcast share them. They
+/// count as memory of the run until the last one has read them.
+#[derive(Debug)]
+pub(crate) struct MessageFields {
+    pub(crate) named: Vec<(String, Data)>,
+    pub(crate) budget: Budget,
+    bytes: u64,
+}
+
+impl MessageFields {
+    pub(crate) fn new(
+        mut named: Vec<(String, Data)>,
+        receivers: usize,
+        budget: Budget,
+    ) -> Result<Rc<Self>, Problem> {
+        named.shrink_to_fit();
+        let bytes = Data::bytes_of_fields(&named) + QUEUED_BYTES * (1 + receivers as u64);
+        budget.allocate(bytes)?;
+        Ok(Rc::new(Self { named, budget, bytes }))
+    }
+}
+
+impl Drop for MessageFields {
+    fn drop(&mut self) {
+        self.budget.free(self.bytes);
+    }
+}
+
+pub(crate) fn take_field(named: &mut Vec<(String, Data)>, name: &str) -> Option<Data> {
+    named.iter().position(|(known, _)| known == name).map(|index| named.remove(index).1)
+}

@@ -1,0 +1,172 @@
+//! A program's message, and how a fault changes it.
+
+use crate::messages::fault_text::read_fields;
+use crate::messages::fields::{MessageFields, VALUE, take_field};
+use crate::messages::signatures::{Signatures, Signers};
+use bivouac_interpreter::{Data, Problem};
+use bivouac_scenario::ValueTable;
+use bivouac_sim::fields::{self};
+use bivouac_sim::message_key::{MessageKey, StepKey};
+use bivouac_sim::node::{Message, MessageMeta};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Value};
+use std::any::Any;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// A message of a program: a value, and named fields.
+#[derive(Clone, Debug)]
+pub(crate) struct ProgramMessage {
+    pub(crate) step: StepKey,
+    /// Its index in the table, or else [`ValueTable::within`] of the field [`VALUE`].
+    pub(crate) value: Value,
+    /// What the sender wrote, if the table has an equal value of another type: `1.0` for `1`.
+    pub(crate) exact: Option<Rc<Data>>,
+    pub(crate) table: Rc<RefCell<ValueTable>>,
+    pub(crate) fields: Rc<MessageFields>,
+    pub(crate) signers: Signers,
+    pub(crate) signatures: Rc<RefCell<Signatures>>,
+    /// Whether the value was changed to one that its signers have not signed.
+    pub(crate) forged: bool,
+    /// Whether a signed value or a message within its fields is forged.
+    pub(crate) forged_field: bool,
+}
+
+/// What the engine knows of the value of a message, and [`ProgramMessage::exact`]. Data that the
+/// table does not take is added to the fields. A signature needs a value in the table.
+pub(crate) fn place_value(
+    mut data: Data,
+    is_signed: bool,
+    named: &mut Vec<(String, Data)>,
+    table: &RefCell<ValueTable>,
+) -> Result<(Value, Option<Rc<Data>>), Problem> {
+    let mut table = table.borrow_mut();
+    let index = if is_signed { Some(table.intern(&data)?) } else { table.intern_sent(&data) };
+    let Some(value) = index else {
+        let value = table.within(&mut data);
+        named.push((VALUE.into(), data));
+        return Ok((value, None));
+    };
+    let differs = !matches!(data, Data::Text(_)) && data != table.data(value);
+    Ok((value, differs.then(|| Rc::new(data))))
+}
+
+impl ProgramMessage {
+    /// That field is always the last one.
+    fn has_value_field(&self) -> bool {
+        self.fields.named.last().is_some_and(|(name, _)| name == VALUE)
+    }
+
+    /// Its value as a program sees it; `None` if that is among the fields.
+    pub(crate) fn data(&self) -> Data {
+        if self.has_value_field() {
+            return Data::None;
+        }
+        self.exact.as_deref().map_or_else(|| self.table.borrow().data(self.value), Data::clone)
+    }
+
+    /// Whether a fault has made up a signature in these fields.
+    pub(crate) fn forges(&self, fields: &[(String, Data)]) -> bool {
+        fields.iter().any(|(_, data)| self.signatures.borrow().is_forged(data, &self.table))
+    }
+}
+
+impl Message for ProgramMessage {
+    fn key(&self) -> MessageKey {
+        MessageKey::Step(self.step)
+    }
+
+    fn value(&self) -> Value {
+        if self.value == NOTHING { NO_PROPOSAL } else { self.value }
+    }
+
+    fn with_value(&self, value: Value) -> Self {
+        let forged = !self.signatures.borrow().are_genuine(&self.signers, value);
+        let exact = self.exact.clone().filter(|_| value == self.value);
+        let mut message = Self { value, exact, forged, ..self.clone() };
+        if value != self.value && self.has_value_field() {
+            let mut named = self.fields.named.clone();
+            for (_, data) in named.iter_mut().filter(|(name, _)| name == VALUE) {
+                self.table.borrow().replace_within(data, value);
+            }
+            // Without memory for the lie, the run ends at its next step.
+            message.fields =
+                MessageFields::new(named, 1, self.fields.budget.clone()).unwrap_or(message.fields);
+        }
+        message
+    }
+
+    fn alter_fields(&mut self, fields: &str) -> Option<bool> {
+        let mut named = self.fields.named.clone();
+        let mut given = read_fields(fields)?;
+        let forges = self.forges(&given);
+        let mut value = self.value;
+        let mut exact = self.exact.clone();
+        match take_field(&mut given, VALUE) {
+            Some(mut data) if self.has_value_field() => {
+                value = self.table.borrow().within(&mut data);
+                given.push((VALUE.into(), data));
+            }
+            Some(data) => {
+                (value, exact) =
+                    place_value(data, !self.signers.is_empty(), &mut named, &self.table).ok()?;
+            }
+            None => {}
+        }
+        for (name, data) in given {
+            named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
+        }
+        let changed = named != self.fields.named || value != self.value;
+        self.fields = MessageFields::new(named, 1, self.fields.budget.clone()).ok()?;
+        self.forged_field |= forges;
+        self.value = value;
+        self.exact = exact;
+        *self = self.with_value(value);
+        Some(changed)
+    }
+
+    fn meta(&self) -> MessageMeta {
+        MessageMeta {
+            forged: self.forged || self.forged_field,
+            fixed_value: self.value == NOTHING,
+            value_in_fields: self.has_value_field(),
+            ..MessageMeta::default()
+        }
+    }
+
+    fn signers(&self) -> Vec<NodeId> {
+        self.signers.to_vec()
+    }
+
+    fn fields(&self) -> fields::Fields {
+        let named = self.fields.named.iter();
+        named.fold(fields::Fields::default(), |all, (name, data)| all.with(name.clone(), data))
+    }
+}
+
+/// What a program has put into a message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MessageContent {
+    /// Its value. One that the table of values does not take is the field `value` instead.
+    pub value: Data,
+    /// Who signed the value.
+    pub signers: Vec<NodeId>,
+    /// Its named fields.
+    pub fields: Vec<(String, Data)>,
+}
+
+impl MessageContent {
+    /// The content of a message, if it is a program's.
+    pub fn of(message: &dyn Any) -> Option<Self> {
+        let message: &ProgramMessage = message.downcast_ref()?;
+        Some(Self {
+            value: message.data(),
+            signers: message.signers.to_vec(),
+            fields: message.fields.named.clone(),
+        })
+    }
+
+    /// The named fields of any message, without a copy.
+    pub fn fields_of(message: &dyn Any) -> &[(String, Data)] {
+        message.downcast_ref::<ProgramMessage>().map_or(&[], |message| &message.fields.named)
+    }
+}

@@ -1,0 +1,88 @@
+//! Signatures. Nobody can sign in the name of an honest node, and everybody sees whether a
+//! signature is genuine (assumption A4 of Lamport's paper). Faulty nodes sign for each other.
+
+use crate::messages::fields::{MessageFields, OWN_FIELDS, VALUE};
+use bivouac_interpreter::Data;
+use bivouac_scenario::ValueTable;
+use bivouac_sim::message_key::StepKey;
+use bivouac_sim::{NOTHING, NodeId, Value};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// Those who signed a value, in order. Each also signs the signatures before its own.
+pub(crate) type Signers = Rc<[NodeId]>;
+
+fn number(data: &Data) -> Option<u32> {
+    if let Data::Int(int) = data { u32::try_from(*int).ok() } else { None }
+}
+
+/// Reads a list of ids.
+pub(crate) fn signers_of(data: &Data) -> Option<Signers> {
+    if let Data::List(ids) = data { ids.iter().map(number).collect() } else { None }
+}
+
+/// Who has signed what.
+#[derive(Debug)]
+pub(crate) struct Signatures {
+    made: BTreeSet<(Signers, Value)>,
+    /// The messages so far, if the model has signatures. Each counts as signed by its sender.
+    sent: Vec<(StepKey, Value, Rc<MessageFields>)>,
+    /// The nodes that sign whatever a liar needs.
+    pub(crate) faulty: BTreeSet<NodeId>,
+}
+
+impl Signatures {
+    pub(crate) fn new(faulty: &[NodeId]) -> Self {
+        Self { made: BTreeSet::new(), sent: Vec::new(), faulty: faulty.iter().copied().collect() }
+    }
+
+    /// A node signs a value after others. It signs only once.
+    pub(crate) fn sign(&mut self, node: NodeId, value: Value, before: &Signers) -> Signers {
+        if before.contains(&node) {
+            return before.clone();
+        }
+        let signers: Signers = before.iter().copied().chain([node]).collect();
+        self.made.insert((signers.clone(), value));
+        signers
+    }
+
+    pub(crate) fn record(&mut self, step: StepKey, value: Value, fields: Rc<MessageFields>) {
+        self.sent.push((step, value, fields));
+    }
+
+    /// Whether it contains a signed value or a message that an honest node has not made.
+    pub(crate) fn is_forged(&self, data: &Data, table: &RefCell<ValueTable>) -> bool {
+        data.any(&|part| matches!(part, Data::Record(_, fields) if self.verify(fields, table) != Some(true)))
+    }
+
+    /// Whether a record is genuine; `None` if it is neither a signed value nor a message.
+    fn verify(&self, fields: &[(String, Data)], table: &RefCell<ValueTable>) -> Option<bool> {
+        let field = |name: &str| fields.iter().find(|it| it.0 == name).map(|(_, data)| data);
+        let value = table.borrow().find(field(VALUE)?).unwrap_or(NOTHING);
+        let is_signed = self.are_genuine(&signers_of(field("signers")?)?, value);
+        let Some(sender) = field("sender") else { return Some(is_signed) };
+        let sender = number(sender)?;
+        let was_sent = self.sent.iter().rev().any(|(step, sent, given)| {
+            // A field of the program may take the place of the round or the phase.
+            let is_true = |(name, data): &(String, Data)| match name.as_str() {
+                _ if given.named.iter().any(|(known, _)| known == name) => true,
+                "round" => number(data) == Some(step.round.into()),
+                "phase" => number(data) == Some(step.phase.into()),
+                name => OWN_FIELDS.contains(&name),
+            };
+            step.from == sender
+                && (*sent == value || given.named.iter().any(|(name, _)| name == VALUE))
+                && given.named.iter().all(|(name, data)| field(name) == Some(data))
+                && fields.iter().all(is_true)
+        });
+        Some(is_signed && (was_sent || self.faulty.contains(&sender)))
+    }
+
+    /// Whether all of them have signed this value.
+    pub(crate) fn are_genuine(&self, signers: &Signers, value: Value) -> bool {
+        signers.iter().enumerate().all(|(index, node)| {
+            self.faulty.contains(node) || self.made.contains(&(signers[..=index].into(), value))
+        })
+    }
+}

@@ -1,0 +1,542 @@
+//! The functions that a program can call on `me`, and what they ask the engine to do.
+
+use crate::commands::encoding::{command_id, reply_fields};
+use crate::config::{ProgramConfig, SENDER};
+use crate::messages::fields::{MessageFields, OWN_FIELDS, QUEUED_BYTES};
+use crate::messages::message::{ProgramMessage, place_value};
+use crate::messages::signatures::{Signatures, Signers, signers_of};
+use crate::node::shared::Shared;
+use crate::optional_state::Detail;
+use crate::python_properties::module::PROGRAM_DRAWS;
+use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem, shortened};
+use bivouac_protocol::Scenario;
+use bivouac_scenario::ValueTable;
+use bivouac_scenario::model::ProblemKind;
+use bivouac_sim::message_key::StepKey;
+use bivouac_sim::network::latency::ticks;
+use bivouac_sim::node::{Context, Effect};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Value};
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// The functions of `me`. The error about an unknown function lists them.
+pub(crate) const METHODS: &[&str] =
+    &["send", "broadcast", "decide", "toss", "wake_in", "cancel", "silent", "sign", "reply"];
+/// The fields of `me` that a program cannot change.
+const READ_ONLY: &[&str] = &["id", "n", "f", "rounds", "input", "values", "neighbours", "now"];
+/// About how much memory the trace takes for a message, and for another event. It also counts where
+/// no trace is kept, so a sweep has the same runs as the page.
+const MESSAGE_BYTES: u64 = 160;
+const EVENT_BYTES: u64 = 64;
+/// The steps of a timer, and of a message of a node to itself. The trace does not limit these.
+const OWN_EVENT_STEPS: u64 = 100;
+/// It is a step to search this many events of the queue.
+const EVENTS_A_STEP: u64 = 32;
+/// Up to so many names of timers are searched one by one.
+const FEW_TIMERS: usize = 8;
+/// It is a step to compare this many bytes of the name of a timer.
+const NAME_BYTES_A_STEP: u64 = 100;
+/// About how much memory a signer takes in a message, and in the table of signatures.
+const SIGNER_BYTES_SENT: u64 = 16;
+const SIGNER_BYTES_STORED: u64 = 4;
+/// The most characters of a wrong argument in an error.
+const FOUND_MAX: usize = 80;
+/// The longest time after which a node can wake, in milliseconds.
+const WAIT_MAX: u32 = 1_000_000_000;
+
+/// What a node is, and what it has sent.
+#[derive(Clone, Debug)]
+pub(crate) struct Outbox {
+    pub(crate) me: NodeId,
+    /// How many nodes there are.
+    pub(crate) n: u32,
+    pub(crate) neighbours: Vec<NodeId>,
+    pub(crate) input: Value,
+    /// How many values the scenario has.
+    pub(crate) values: u8,
+    pub(crate) table: Rc<RefCell<ValueTable>>,
+    /// The round of the messages that it sends.
+    pub(crate) round: Round,
+    /// The round for which `end_round` is running. A decision in this call belongs to that round.
+    pub(crate) ending: Option<Round>,
+    /// How many messages of this round each node has got.
+    pub(crate) sent: (Round, BTreeMap<NodeId, u8>),
+    /// Whether what it sends to others now waits for the end of the round.
+    pub(crate) holds_back: bool,
+    /// These messages with their receivers. They get their steps when they leave.
+    pub(crate) waiting: Vec<(NodeId, ProgramMessage)>,
+    /// Whether its messages count as signed, so that a liar can pass them on.
+    signs_messages: bool,
+    pub(crate) tosses: (Round, u64),
+    /// How many random numbers its program has drawn.
+    pub(crate) draws: u64,
+    /// From whom it has received a message of each round.
+    pub(crate) heard: BTreeSet<(Round, NodeId)>,
+    /// The names of its timers, and their numbers by the text of the name.
+    pub(crate) timers: Vec<Data>,
+    timer_numbers: BTreeMap<String, usize>,
+    /// The value that it holds.
+    pub(crate) held: Value,
+    pub(crate) decided: Option<Value>,
+    /// Whether the nodes are a commander and his lieutenants. Their trace is that of generals: it
+    /// has no inputs, and a decision belongs to no round.
+    pub(crate) generals: bool,
+    pub(crate) signatures: Rc<RefCell<Signatures>>,
+    pub(crate) progress: Rc<RefCell<RoundProgress>>,
+}
+
+/// How far the nodes of an instance are.
+#[derive(Debug)]
+pub(crate) struct RoundProgress {
+    /// The honest nodes that still have to decide.
+    pub(crate) undecided: Vec<NodeId>,
+    /// The last round whose end a node was told.
+    pub(crate) ended: Round,
+    /// Whether rounds go on when all have decided.
+    pub(crate) goes_on: bool,
+}
+
+impl Outbox {
+    pub(crate) fn new(
+        me: NodeId,
+        neighbours: Vec<NodeId>,
+        scenario: &Scenario,
+        table: Rc<RefCell<ValueTable>>,
+        signatures: &Rc<RefCell<Signatures>>,
+        progress: &Rc<RefCell<RoundProgress>>,
+    ) -> Self {
+        let config: &ProgramConfig = scenario.config();
+        let generals = config.problem == ProblemKind::Generals;
+        let is_lieutenant = generals && me != SENDER;
+        let input = if is_lieutenant { NO_PROPOSAL } else { scenario.inputs[me as usize] };
+        Self {
+            me,
+            n: scenario.n,
+            neighbours,
+            input,
+            values: scenario.values,
+            table,
+            round: 1,
+            ending: None,
+            sent: (0, BTreeMap::new()),
+            holds_back: false,
+            waiting: Vec::new(),
+            signs_messages: config.signatures == Some(true),
+            tosses: (0, 0),
+            draws: 0,
+            heard: BTreeSet::new(),
+            timers: Vec::new(),
+            timer_numbers: BTreeMap::new(),
+            held: input,
+            decided: None,
+            generals,
+            signatures: signatures.clone(),
+            progress: progress.clone(),
+        }
+    }
+
+    /// The round to which the value that it holds now belongs.
+    fn round_of_value(&self) -> Round {
+        self.ending.unwrap_or(self.round)
+    }
+
+    /// The node crashes before these effects. A decision that it made earlier still binds it.
+    pub(crate) fn crash(&mut self, unfinished: &[Effect]) {
+        self.heard.clear();
+        self.waiting.clear();
+        if unfinished.iter().any(|effect| matches!(effect, Effect::Decide(..))) {
+            self.decided = None;
+            self.progress.borrow_mut().undecided.push(self.me);
+        }
+    }
+
+    /// Notes that a message has come.
+    pub(crate) fn record(&mut self, round: Round, from: NodeId) {
+        self.heard.insert((round, from));
+    }
+
+    /// The neighbours from whom no message of a round has come.
+    fn silent(&self, round: Round) -> Data {
+        let silent = self.neighbours.iter().filter(|&&id| !self.heard.contains(&(round, id)));
+        Data::List(silent.map(|&node| Data::from(node)).collect())
+    }
+
+    /// The key of the next message to a node. Its phase says how many there were in this round.
+    fn step(&mut self, to: NodeId) -> StepKey {
+        if self.sent.0 != self.round {
+            self.sent = (self.round, BTreeMap::new());
+        }
+        let phase = self.sent.1.entry(to).or_default();
+        *phase = phase.checked_add(1).unwrap_or(1);
+        StepKey { round: self.round, phase: *phase, from: self.me }
+    }
+
+    /// Sends a message, or keeps it for the next round.
+    pub(crate) fn send(
+        &mut self,
+        to: NodeId,
+        mut message: ProgramMessage,
+        cx: &mut Context<ProgramMessage>,
+    ) {
+        if self.holds_back && to != self.me {
+            return self.waiting.push((to, message));
+        }
+        message.step = self.step(to);
+        if self.signs_messages {
+            self.signatures.borrow_mut().record(
+                message.step,
+                message.value,
+                message.fields.clone(),
+            );
+        }
+        cx.send(to, message);
+    }
+
+    /// The value that a program names.
+    fn value(&self, data: &Data) -> Result<Value, Problem> {
+        self.table.borrow_mut().intern(data)
+    }
+
+    /// How a program sees a value.
+    pub(crate) fn data(&self, value: Value) -> Data {
+        self.table.borrow().data(value)
+    }
+
+    /// A value, and who signed it. A message or a signed value has both.
+    fn signed(&self, data: Data) -> Result<(Data, Signers), Problem> {
+        let Data::Record(_, fields) = data else { return Ok((data, Signers::default())) };
+        let field = |name: &str| fields.iter().find(|(known, _)| known == name);
+        let field = |name| field(name).map_or(&Data::None, |(_, data)| data);
+        let value = field("value");
+        let names = field("signers");
+        let index = self.table.borrow().find(value).unwrap_or(NOTHING);
+        let genuine = |signers: &Signers| self.signatures.borrow().are_genuine(signers, index);
+        let signers = signers_of(names).filter(genuine);
+        let forged = || Problem::NotSigned { value: value.to_string(), signers: names.to_string() };
+        signers.map(|signers| (value.clone(), signers)).ok_or_else(forged)
+    }
+}
+
+/// How a program sees who signed a value.
+pub(crate) fn names_of(signers: &Signers) -> Data {
+    Data::List(signers.iter().copied().map(Data::from).collect())
+}
+
+/// A node during a call of its program.
+pub(crate) struct NodeHost<'a> {
+    pub(crate) outbox: &'a mut Outbox,
+    pub(crate) cx: &'a mut Context<ProgramMessage>,
+    pub(crate) shared: &'a Rc<RefCell<Shared>>,
+}
+
+impl Host for NodeHost<'_> {
+    fn methods(&self) -> &'static [&'static str] {
+        METHODS
+    }
+
+    fn compares(&self, method: &str) -> bool {
+        method == "decide" || method == "reply"
+    }
+
+    fn is_read_only(&self, field: &str) -> bool {
+        READ_ONLY.contains(&field)
+    }
+
+    fn call(&mut self, method: &str, mut arguments: Arguments) -> Result<Data, Problem> {
+        match method {
+            "send" => {
+                let to = arguments.take(method, "to")?;
+                let to = self.receiver(&to)?;
+                self.send(&[to], method, arguments)?;
+            }
+            // A node hears itself at once.
+            "broadcast" => {
+                let mut all = self.outbox.neighbours.clone();
+                all.push(self.outbox.me);
+                all.sort_unstable();
+                self.send(&all, method, arguments)?;
+            }
+            "decide" => {
+                let value = arguments.take(method, "value")?;
+                arguments.end(method)?;
+                self.decide(&value)?;
+            }
+            "reply" => {
+                let command = arguments.take(method, "command")?;
+                let result = arguments.take(method, "result").unwrap_or(Data::None);
+                arguments.end(method)?;
+                self.reply(&command, &result)?;
+            }
+            "toss" => {
+                arguments.end(method)?;
+                self.budget().allocate(EVENT_BYTES)?;
+                return Ok(self.toss());
+            }
+            "sign" => {
+                self.need_signatures("me.sign")?;
+                let value = arguments.take(method, "value")?;
+                arguments.end(method)?;
+                return self.sign(value);
+            }
+            "silent" => {
+                let round = arguments.take(method, "round")?;
+                arguments.end(method)?;
+                let round = whole("silent", &round, Round::MAX.into())?;
+                self.shared.borrow_mut().details.read(Detail::Silence);
+                return Ok(self.outbox.silent(round as Round));
+            }
+            "wake_in" => {
+                let delay = arguments.take(method, "ms")?;
+                let name = arguments.take(method, "name").unwrap_or(Data::None);
+                arguments.end(method)?;
+                self.wake_in(&delay, name)?;
+            }
+            "cancel" => {
+                let name = arguments.take(method, "name").unwrap_or(Data::None);
+                arguments.end(method)?;
+                self.cancel(&name)?;
+            }
+            _ => unreachable!("only the listed methods are called"),
+        }
+        Ok(Data::None)
+    }
+
+    fn misses_field(&mut self, record: &str, field: &str) {
+        self.shared.borrow_mut().details.read_field(record, field);
+    }
+
+    fn lists_fields(&mut self, record: &str) {
+        self.shared.borrow_mut().details.read_all(record);
+    }
+
+    fn random(&mut self) -> Result<u64, Problem> {
+        self.shared.borrow_mut().uses_chance = true;
+        self.outbox.draws += 1;
+        Ok(self.cx.draw(PROGRAM_DRAWS, &[self.outbox.me.into(), self.outbox.draws]))
+    }
+
+    fn watches(&self, field: &str) -> bool {
+        ["value", "round"].contains(&field)
+    }
+
+    fn set(&mut self, field: &str, value: &Data) -> Result<(), Problem> {
+        if field == "round" {
+            let round = whole("me.round", value, Round::MAX.into())?;
+            self.outbox.round = round as Round;
+            return Ok(());
+        }
+        let value = self.outbox.value(value)?;
+        self.hold(value)
+    }
+
+    fn print(&mut self, text: &str) -> Result<(), Problem> {
+        self.shared.borrow_mut().print(self.outbox.me, self.cx.now, text)
+    }
+}
+
+/// A whole number from 1 up to a limit.
+fn whole(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
+    let whole = match data {
+        Data::Float(number) if number.fract() != 0.0 => {
+            return Err(Problem::Type { function: name.into(), found: "float".into() });
+        }
+        Data::Int(whole) => u32::try_from(*whole).ok(),
+        Data::Float(number) => Some(*number as u32),
+        _ => None,
+    };
+    let whole = whole.filter(|whole| (1..=most).contains(whole));
+    whole.ok_or_else(|| Problem::Range { name: name.into(), least: 1, most })
+}
+
+impl NodeHost<'_> {
+    pub(crate) fn budget(&self) -> Budget {
+        self.shared.borrow().budget.clone()
+    }
+
+    /// Refuses a feature if the scenario forbids signatures.
+    fn need_signatures(&self, feature: &'static str) -> Result<(), Problem> {
+        match self.shared.borrow().config.signatures {
+            Some(false) => Err(Problem::NeedsModel { feature, needs: "signatures=on" }),
+            _ => Ok(()),
+        }
+    }
+
+    fn receiver(&self, to: &Data) -> Result<NodeId, Problem> {
+        let id = if let Data::Int(id) = to { u32::try_from(*id).ok() } else { None };
+        let Outbox { me, neighbours, n, .. } = &*self.outbox;
+        let node = id.filter(|id| id == me || neighbours.contains(id));
+        node.ok_or_else(|| Problem::NotANode { found: to.to_string(), most: n - 1 })
+    }
+
+    fn send(
+        &mut self,
+        receivers: &[NodeId],
+        method: &str,
+        mut arguments: Arguments,
+    ) -> Result<(), Problem> {
+        let data = arguments.take(method, "value").unwrap_or(Data::None);
+        let (data, signers) = self.outbox.signed(data)?;
+        let mut fields = std::mem::take(&mut arguments.named);
+        arguments.end(method)?;
+        if let Some((name, _)) = fields.iter().find(|(name, _)| OWN_FIELDS.contains(&&**name)) {
+            return Err(Problem::WrongArgument { function: method.into(), name: name.clone() });
+        }
+        let (value, exact) =
+            place_value(data, !signers.is_empty(), &mut fields, &self.outbox.table)?;
+        if fields.iter().any(|(_, data)| data.any(&|part| matches!(part, Data::Record(..)))) {
+            self.need_signatures("me.send(…, field=message)")?;
+        }
+        let budget = self.budget();
+        let fields = MessageFields::new(fields, receivers.len(), budget.clone())?;
+        budget.allocate(exact.as_deref().map_or(0, Data::bytes))?;
+        for &to in receivers {
+            budget.allocate(SIGNER_BYTES_SENT * signers.len() as u64)?;
+            if to == self.outbox.me {
+                budget.spend(OWN_EVENT_STEPS)?;
+            } else {
+                budget.allocate(MESSAGE_BYTES)?;
+            }
+            let step = StepKey { round: self.outbox.round, phase: 1, from: self.outbox.me };
+            let message = ProgramMessage {
+                step,
+                value,
+                exact: exact.clone(),
+                table: self.outbox.table.clone(),
+                fields: fields.clone(),
+                signers: signers.clone(),
+                signatures: self.outbox.signatures.clone(),
+                forged: false,
+                forged_field: false,
+            };
+            self.outbox.send(to, message, self.cx);
+        }
+        Ok(())
+    }
+
+    /// Sends `result` to the client of `command`. Clients and properties lack the program's classes.
+    fn reply(&mut self, command: &Data, result: &Data) -> Result<(), Problem> {
+        let mut shared = self.shared.borrow_mut();
+        let known = command_id(command).and_then(|(client, number)| {
+            Some((client, number, shared.history.find(client, number)?))
+        });
+        let Some((client, number, index)) = known else {
+            return Err(Problem::NotACommand { found: shortened(command.to_string(), FOUND_MAX) });
+        };
+        let result = result.without_classes();
+        shared.history.note_reply(index);
+        shared.has_changed = true;
+        shared.recorder.note_reply(index, &result);
+        shared.budget.allocate(MESSAGE_BYTES)?;
+        let named = reply_fields(number, result);
+        let message = ProgramMessage {
+            step: StepKey { round: self.outbox.round, phase: 1, from: self.outbox.me },
+            value: NOTHING,
+            exact: None,
+            table: self.outbox.table.clone(),
+            fields: MessageFields::new(named, 1, shared.budget.clone())?,
+            signers: Signers::default(),
+            signatures: self.outbox.signatures.clone(),
+            forged: false,
+            forged_field: false,
+        };
+        self.outbox.send(client, message, self.cx);
+        Ok(())
+    }
+
+    fn sign(&mut self, data: Data) -> Result<Data, Problem> {
+        let (data, before) = self.outbox.signed(data)?;
+        let value = self.outbox.value(&data)?;
+        let signers = self.outbox.signatures.borrow_mut().sign(self.outbox.me, value, &before);
+        self.budget().allocate(EVENT_BYTES + SIGNER_BYTES_STORED * signers.len() as u64)?;
+        let fields = [("value", data), ("signers", names_of(&signers))];
+        let fields = fields.map(|(name, data)| (name.to_owned(), data));
+        Ok(Data::Record("signed value", fields.into()))
+    }
+
+    fn hold(&mut self, value: Value) -> Result<(), Problem> {
+        if self.outbox.held != value {
+            self.budget().allocate(EVENT_BYTES)?;
+            self.outbox.held = value;
+            self.cx.hold(value, self.outbox.round_of_value());
+        }
+        Ok(())
+    }
+
+    fn decide(&mut self, data: &Data) -> Result<(), Problem> {
+        let value = self.outbox.table.borrow_mut().intern_decision(data)?;
+        match self.outbox.decided {
+            Some(before) if before == value => {}
+            Some(before) => {
+                let name = |value| self.outbox.data(value).to_text();
+                return Err(Problem::Decided { before: name(before), now: name(value) });
+            }
+            None => {
+                self.outbox.decided = Some(value);
+                self.outbox.progress.borrow_mut().undecided.retain(|&node| node != self.outbox.me);
+                if self.outbox.generals {
+                    self.cx.decide(value, 0);
+                } else {
+                    self.hold(value)?;
+                    self.cx.decide(value, self.outbox.round_of_value());
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The first toss of a round is that of Ben-Or's algorithm.
+    fn toss(&mut self) -> Data {
+        self.shared.borrow_mut().uses_chance = true;
+        let round = self.outbox.round;
+        let before = if self.outbox.tosses.0 == round { self.outbox.tosses.1 } else { 0 };
+        self.outbox.tosses = (round, before + 1);
+        let counters = [u64::from(round), u64::from(self.outbox.me), before];
+        self.outbox.data(self.cx.toss(&counters[..if before == 0 { 2 } else { 3 }], round))
+    }
+
+    /// The number of the timer with a name, if it was ever set.
+    fn find_timer(&self, name: &Data) -> Result<Option<usize>, Problem> {
+        self.budget().spend(OWN_EVENT_STEPS + name.bytes() / NAME_BYTES_A_STEP)?;
+        // Most programs have a few timers whose names are strings, which need no formatting.
+        if matches!(name, Data::Text(_)) && self.outbox.timers.len() <= FEW_TIMERS {
+            return Ok(self.outbox.timers.iter().position(|known| known == name));
+        }
+        Ok(self.outbox.timer_numbers.get(&name.to_string()).copied())
+    }
+
+    fn cancel(&mut self, name: &Data) -> Result<(), Problem> {
+        let Some(timer) = self.find_timer(name)? else { return Ok(()) };
+        // The engine searches its queue, which has at most this many events.
+        let queued = self.shared.borrow().timers_set + self.cx.messages.len() as u64;
+        self.budget().spend(queued / EVENTS_A_STEP)?;
+        self.cx.cancel(timer as u32);
+        Ok(())
+    }
+
+    fn wake_in(&mut self, delay: &Data, name: Data) -> Result<(), Problem> {
+        let milliseconds = match delay {
+            Data::Int(whole) => *whole as f64,
+            Data::Float(number) => *number,
+            _ => f64::NAN,
+        };
+        if !(0.0..=f64::from(WAIT_MAX)).contains(&milliseconds) {
+            return Err(Problem::Range { name: "wake_in".into(), least: 0, most: WAIT_MAX });
+        }
+        if !self.shared.borrow().config.program.defines("wake") {
+            return Err(Problem::NoTimerHandler);
+        }
+        let budget = self.budget();
+        let known = self.find_timer(&name)?;
+        let timers = &mut self.outbox.timers;
+        self.shared.borrow_mut().timers_set += 1;
+        budget.allocate(QUEUED_BYTES + if known.is_none() { 2 * name.bytes() } else { 0 })?;
+        let timer = known.unwrap_or_else(|| {
+            self.outbox.timer_numbers.insert(name.to_string(), timers.len());
+            timers.push(name);
+            timers.len() - 1
+        });
+        self.cx.wake_in(ticks(milliseconds).max(1), timer as u32);
+        Ok(())
+    }
+}

@@ -1,0 +1,444 @@
+//! A node that runs a program.
+
+pub(crate) mod host;
+pub(crate) mod output;
+pub(crate) mod recorder;
+pub(crate) mod shared;
+pub(crate) mod show;
+
+use crate::commands::encoding::{command_content, command_data};
+use crate::commands::history::milliseconds;
+use crate::config::{ProgramConfig, SENDER, Stop};
+use crate::messages::fault_text::read_fields;
+use crate::messages::fields::{MessageFields, OWN_FIELDS, VALUE, take_field};
+use crate::messages::message::{ProgramMessage, place_value};
+use crate::messages::signatures::{Signatures, Signers, signers_of};
+use crate::node::host::{NodeHost, Outbox, RoundProgress, names_of};
+use crate::node::recorder::DISK;
+use crate::node::shared::{Shared, without_location};
+use crate::node::show::shown_state;
+use crate::optional_state::{Detail, MESSAGE};
+use crate::python_properties::copies::SharedMachine;
+use bivouac_interpreter::{Argument, Data, Error, FieldCopy, Machine, Problem};
+use bivouac_protocol::Scenario;
+use bivouac_protocol::properties::{FaultStatus, Nodes};
+use bivouac_scenario::model::ProblemKind;
+use bivouac_sim::fields::{self, MessageKind};
+use bivouac_sim::message_key::{MessageKey, StepKey};
+use bivouac_sim::node::{Context, Effect, Message, Node, Randomness, Timer};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+/// The most bytes of the name of a kind. A longer one is a field like any other.
+const KIND_MAX: usize = 40;
+
+/// The timer that ends a round of fixed length, one tick before the observer looks.
+const END_OF_ROUND: Timer = Timer::MAX;
+
+/// A node: its copy of the program, and what the program cannot change.
+#[derive(Debug)]
+pub(crate) struct ProgramNode {
+    /// Nothing before the start, after an error, and while it is crashed.
+    pub(crate) machine: Option<SharedMachine>,
+    crashed: bool,
+    has_started: bool,
+    is_byzantine: bool,
+    seed: u64,
+    /// The id that the program sees. Only that of a twin differs from the true one.
+    role: NodeId,
+    /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
+    pub(crate) disk: Option<Data>,
+    pub(crate) outbox: Outbox,
+    config: Rc<ProgramConfig>,
+    /// How long a round takes, if an observer ends the run.
+    round_ticks: Tick,
+    /// Whether the program has run since its state was described.
+    has_run: Cell<bool>,
+    pub(crate) shared: Rc<RefCell<Shared>>,
+}
+
+/// The nodes of a scenario, by id.
+pub(crate) fn program_nodes(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Vec<ProgramNode> {
+    let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.faulty)));
+    let config: &ProgramConfig = scenario.config();
+    let roles = Nodes::<Value>::of(scenario).roles;
+    let decides = |&node: &NodeId| config.problem != ProblemKind::Generals || node != SENDER;
+    let undecided = scenario.correct_nodes().filter(decides).collect();
+    let goes_on = config.goes_on();
+    let progress = Rc::new(RefCell::new(RoundProgress { undecided, ended: 0, goes_on }));
+    let node = |(id, neighbours): (NodeId, _)| ProgramNode {
+        machine: None,
+        crashed: false,
+        has_started: false,
+        is_byzantine: roles[id as usize] == FaultStatus::Byzantine,
+        seed: scenario.seed,
+        role: id,
+        disk: shared.borrow().config.disks.get(&id).cloned(),
+        outbox: Outbox::new(
+            id,
+            neighbours,
+            scenario,
+            shared.borrow().values.clone(),
+            &signatures,
+            &progress,
+        ),
+        config: shared.borrow().config.clone(),
+        round_ticks: scenario.slot_ticks(),
+        has_run: Cell::new(true),
+        shared: shared.clone(),
+    };
+    (0..scenario.n).zip(scenario.neighbours()).map(node).collect()
+}
+
+impl Node for ProgramNode {
+    type Message = ProgramMessage;
+
+    fn kind_of(message: &ProgramMessage) -> MessageKind {
+        match message.fields.named.iter().find(|(name, _)| name == "kind") {
+            Some((_, Data::Text(kind))) if kind.len() <= KIND_MAX => MessageKind::new(kind.clone()),
+            // A member of an enumeration.
+            Some((_, Data::Name(name)))
+                if let Some((_, kind)) = name.split_once('.')
+                    && kind.len() <= KIND_MAX =>
+            {
+                MessageKind::new(kind.to_owned())
+            }
+            _ => MessageKind::new(""),
+        }
+    }
+
+    fn state(&self) -> Option<fields::Fields> {
+        let machine = self.machine.as_ref().filter(|_| !self.shared.borrow().has_failed())?;
+        self.has_run.take().then(|| shown_state(&machine.borrow(), &self.config))
+    }
+
+    fn timer_name(&self, timer: Timer) -> Option<String> {
+        self.outbox.timers.get(timer as usize).map(Data::to_text)
+    }
+
+    fn start(&mut self, cx: &mut Context<ProgramMessage>) {
+        self.has_started = true;
+        if !self.outbox.generals {
+            cx.hold(self.outbox.input, 0);
+        }
+        if self.config.stop == Stop::Agreed && self.config.has_rounds() {
+            cx.wake_in(self.round_ticks - 1 - cx.now % self.round_ticks, END_OF_ROUND);
+        }
+        if !self.crashed {
+            self.boot(cx);
+        }
+    }
+
+    fn crash(&mut self, now: Tick, unfinished: &[Effect]) -> bool {
+        if !self.has_started && self.config.properties.is_some() {
+            self.publish_start();
+        }
+        self.crashed = true;
+        self.outbox.crash(unfinished);
+        let mut shared = self.shared.borrow_mut();
+        shared.crash(self.outbox.me);
+        let Some(machine) = self.machine.take() else { return true };
+        let mut machine = machine.borrow_mut();
+        machine.release();
+        match machine.copy_field(DISK, &shared.budget) {
+            FieldCopy::Value(disk) => self.disk = Some(disk),
+            FieldCopy::Absent => self.disk = Some(Data::None),
+            FieldCopy::Impossible if shared.has_failed() => {}
+            FieldCopy::Impossible => {
+                let problem = Problem::NotStorable { name: DISK.into() };
+                shared.fail(self.outbox.me, now, without_location(problem));
+            }
+        }
+        true
+    }
+
+    fn recover(&mut self, cx: &mut Context<ProgramMessage>) {
+        if !std::mem::take(&mut self.crashed) {
+            return;
+        }
+        // The engine counts the rounds that it ends. Other rounds are state of the program.
+        self.outbox.round = self.outbox.progress.borrow().ended.saturating_add(1);
+        if self.outbox.decided.is_none() {
+            self.outbox.held = self.outbox.input;
+            if !self.outbox.generals {
+                cx.hold(self.outbox.input, self.outbox.round);
+            }
+        }
+        self.boot(cx);
+    }
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
+        let MessageKey::Step(step) = key else { return None };
+        let mut named = read_fields(fields)?;
+        let table = self.outbox.table.clone();
+        let signers = take_field(&mut named, "signers")
+            .map_or(Some(Signers::default()), |it| signers_of(&it))?;
+        let data = take_field(&mut named, VALUE);
+        if named.iter().any(|(name, _)| OWN_FIELDS.contains(&&**name)) {
+            return None;
+        }
+        let (value, exact) = match data {
+            Some(data) => place_value(data, !signers.is_empty(), &mut named, &table).ok()?,
+            None => (value, None),
+        };
+        let fields = MessageFields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
+        let signatures = self.outbox.signatures.clone();
+        let message = ProgramMessage {
+            step,
+            value,
+            exact,
+            table,
+            fields,
+            signers,
+            signatures,
+            forged: false,
+            forged_field: false,
+        };
+        Some(ProgramMessage {
+            forged_field: message.forges(&message.fields.named),
+            ..message.with_value(value)
+        })
+    }
+
+    fn twin(&self, role: NodeId, input: Value) -> Option<Self> {
+        let mut outbox = self.outbox.clone();
+        outbox.input = if outbox.generals && role != SENDER { NO_PROPOSAL } else { input };
+        outbox.progress =
+            Rc::new(RefCell::new(RoundProgress { undecided: Vec::new(), ended: 0, goes_on: true }));
+        let budget = self.shared.borrow().budget.sibling();
+        let shared = Shared::new(self.config.clone(), outbox.table.clone(), budget);
+        Some(Self {
+            machine: None,
+            role,
+            disk: self.disk.clone(),
+            config: self.config.clone(),
+            has_run: Cell::new(false),
+            shared: Rc::new(RefCell::new(shared)),
+            outbox,
+            ..*self
+        })
+    }
+
+    fn has_timer(&self, timer: Timer, name: &str) -> bool {
+        let known = self.outbox.timers.get(timer as usize);
+        known.is_some_and(|known| name.is_empty() || known.to_string() == name)
+    }
+
+    fn takes_requests(&self) -> bool {
+        self.config.program.defines("request")
+    }
+
+    fn request(&mut self, command: &str, cx: &mut Context<ProgramMessage>) {
+        let command = self.shared.borrow_mut().commands.parse(command).unwrap_or(Data::None);
+        self.call("request", Some(Argument::Data(command)), cx);
+    }
+
+    fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
+        if from >= self.outbox.n {
+            return self.receive_request(from, &message, cx);
+        }
+        let ProgramMessage {
+            step: StepKey { round, phase, .. },
+            value,
+            exact,
+            fields,
+            signers,
+            ..
+        } = message;
+        self.outbox.record(round, from);
+        let own = [
+            ("sender", Data::from(from)),
+            ("value", exact.map_or_else(|| self.outbox.data(value), Rc::unwrap_or_clone)),
+            ("round", Data::from(u32::from(round))),
+            ("phase", Data::from(u32::from(phase))),
+            ("signers", names_of(&signers)),
+        ];
+        let mut all = Vec::with_capacity(own.len() + fields.named.len());
+        let is_replaced = |name: &str| fields.named.iter().any(|(other, _)| other == name);
+        all.extend(own.iter().filter(|(name, _)| !is_replaced(name)).map(|(name, it)| (*name, it)));
+        for hidden in self.shared.borrow().details.hidden_fields(MESSAGE) {
+            all.retain(|&(name, _)| name != hidden);
+        }
+        all.extend(fields.named.iter().map(|(name, data)| (name.as_str(), data)));
+        self.call_within_round("receive", Argument::Record(MESSAGE, all), cx);
+    }
+
+    fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
+        if timer == END_OF_ROUND {
+            // After a restart this timer is late.
+            cx.wake_in(self.round_ticks - (cx.now + 1) % self.round_ticks, END_OF_ROUND);
+            return self.round_ended(((cx.now + 1) / self.round_ticks) as Round, cx);
+        }
+        let name = self.outbox.timers.get(timer as usize).cloned().unwrap_or(Data::None);
+        self.call_within_round("wake", Argument::Data(name), cx);
+    }
+
+    /// After the last honest node has decided, programs are not told about later rounds.
+    fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
+        let mut progress = self.outbox.progress.borrow_mut();
+        if progress.undecided.is_empty() && round > progress.ended && !progress.goes_on {
+            return;
+        }
+        progress.ended = progress.ended.max(round);
+        drop(progress);
+        self.outbox.ending = Some(self.outbox.round.max(round));
+        self.outbox.round = self.outbox.round.max(round.saturating_add(1));
+        let now = Data::from(u32::from(self.outbox.round));
+        if let Some(machine) = &self.machine {
+            machine.borrow_mut().set_field("round", &now);
+        }
+        // No round follows the last one, so nothing may arrive any more.
+        self.outbox.holds_back = round >= self.config.rounds && self.config.stop != Stop::Agreed;
+        for (to, message) in std::mem::take(&mut self.outbox.waiting) {
+            self.outbox.send(to, message, cx);
+        }
+        self.call("end_round", Some(Argument::Data(Data::from(u32::from(round)))), cx);
+        self.outbox.ending = None;
+        self.outbox.holds_back = false;
+    }
+
+    fn set_byzantine(&mut self, _now: Tick, byzantine: bool) {
+        self.is_byzantine = true;
+        let faulty = &mut self.outbox.signatures.borrow_mut().faulty;
+        if byzantine {
+            faulty.insert(self.outbox.me)
+        } else {
+            faulty.remove(&self.outbox.me)
+        };
+    }
+
+    fn held(&self) -> Option<Value> {
+        Some(self.outbox.held).filter(|&held| held != NO_PROPOSAL)
+    }
+}
+
+impl ProgramNode {
+    /// The request of a client has arrived.
+    fn receive_request(
+        &mut self,
+        client: NodeId,
+        request: &ProgramMessage,
+        cx: &mut Context<ProgramMessage>,
+    ) {
+        let Some((number, operation)) = command_content(request) else { return };
+        let mut shared = self.shared.borrow_mut();
+        let Some(index) = shared.history.find(client, number) else { return };
+        shared.history.reach(index, self.outbox.me);
+        shared.has_changed = true;
+        drop(shared);
+        let command = command_data(client, number, operation.clone());
+        self.call("request", Some(Argument::Data(command)), cx);
+    }
+
+    /// Runs the program from its top, with nothing but its disk.
+    fn boot(&mut self, cx: &mut Context<ProgramMessage>) {
+        if self.shared.borrow().has_failed() {
+            return;
+        }
+        let recovers = self.disk.is_some() && self.config.program.defines("recover");
+        let mut fields = self.first_fields();
+        fields.push((DISK, self.disk.take().unwrap_or(Data::None)));
+        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
+            Ok(machine) => self.machine = Some(Rc::new(RefCell::new(machine))),
+            Err(error) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, error),
+        }
+        self.end_call(Ok(()), cx.now);
+        self.call(if recovers { "recover" } else { "start" }, None, cx);
+    }
+
+    /// The node crashes before it starts. Properties still see the variables that `start` gives it.
+    /// They come from a copy that shares nothing with the run.
+    fn publish_start(&self) {
+        let Some(mut copy) = self.twin(self.role, self.outbox.input) else { return };
+        copy.outbox.table = Rc::new(RefCell::new(self.outbox.table.borrow().clone()));
+        copy.outbox.signatures = Rc::new(RefCell::new(Signatures::new(&[])));
+        copy.start(&mut Context::new(Randomness::Seed(self.seed)));
+        if let Some(machine) = &copy.machine
+            && let Some(python) = &mut self.shared.borrow_mut().python
+        {
+            python.update(self.outbox.me as usize, machine);
+        }
+    }
+
+    /// A message makes one hop in a round. So what this handler sends to others belongs to the
+    /// next. With an observer, rounds have a fixed length instead.
+    fn call_within_round(
+        &mut self,
+        name: &str,
+        argument: Argument,
+        cx: &mut Context<ProgramMessage>,
+    ) {
+        self.outbox.holds_back = self.config.has_rounds() && self.config.stop != Stop::Agreed;
+        self.call(name, Some(argument), cx);
+        self.outbox.holds_back = false;
+    }
+
+    /// The fields that `me` has at the start.
+    fn first_fields(&self) -> Vec<(&'static str, Data)> {
+        let Outbox { n, values, neighbours, .. } = &self.outbox;
+        let known = |value| self.outbox.data(Value(value));
+        let mut neighbours = neighbours.clone();
+        neighbours.sort_unstable();
+        let mut fields = vec![
+            ("id", Data::from(self.role)),
+            ("n", Data::from(*n)),
+            ("f", Data::from(self.config.f)),
+            ("rounds", Data::from(u32::from(self.config.rounds))),
+            ("input", self.outbox.data(self.outbox.input)),
+            ("value", self.outbox.data(self.outbox.input)),
+            ("values", Data::List((0..*values).map(known).collect())),
+            ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
+            ("round", Data::from(u32::from(self.outbox.round))),
+        ];
+        if self.shared.borrow().details.has(Detail::Clock) {
+            fields.push(("now", milliseconds(0)));
+        }
+        fields
+    }
+
+    /// Calls the handler `name` with `me` and `argument`, if the program has it. After an error no
+    /// node does anything.
+    fn call(&mut self, name: &str, argument: Option<Argument>, cx: &mut Context<ProgramMessage>) {
+        if self.shared.borrow().has_failed() || !self.config.program.defines(name) {
+            return;
+        }
+        let Some(machine) = &self.machine else { return };
+        let mut machine = machine.borrow_mut();
+        if self.shared.borrow().details.has(Detail::Clock) {
+            machine.set_field("now", &milliseconds(cx.now));
+        }
+        let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
+        let begun =
+            self.shared.borrow().recorder.begin(self.outbox.me, cx.now, name, argument.as_ref());
+        let wants_lines = watched || begun.is_some() || self.shared.borrow().recorder.wants_lines;
+        machine.lines = wants_lines.then(Vec::new);
+        let before = if watched { machine.fields() } else { Vec::new() };
+        self.has_run.set(true);
+        let arguments = std::iter::once(Argument::Me).chain(argument).collect();
+        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        let result = machine.call(name, arguments, &mut host);
+        let mut shared = self.shared.borrow_mut();
+        shared.last = Some(self.outbox.me);
+        if let Some(handler) = begun {
+            shared.recorder.end(handler, &mut machine);
+        } else if watched {
+            shared.recorder.saw(self.outbox.me, cx.now, &before, &mut machine);
+        }
+        drop((shared, machine));
+        self.end_call(result.map(drop), cx.now);
+    }
+
+    /// The program was loaded, or a handler has run, with this `result`.
+    fn end_call(&mut self, result: Result<(), Error>, now: Tick) {
+        let Some(machine) = &self.machine else { return };
+        let mut shared = self.shared.borrow_mut();
+        match result.and_then(|()| shared.publish(self.outbox.me, machine)) {
+            Ok(()) => {}
+            // A Byzantine node may as well stop.
+            Err(_) if self.is_byzantine => self.machine = None,
+            Err(error) => shared.fail(self.outbox.me, now, error),
+        }
+    }
+}

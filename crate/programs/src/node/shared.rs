@@ -1,0 +1,151 @@
+//! The state that all nodes of a run share.
+
+use crate::commands::history::History;
+use crate::commands::log::{Commands, NodeLog};
+use crate::config::ProgramConfig;
+use crate::node::output::{Output, Printed};
+use crate::node::recorder::Recorder;
+use crate::optional_state::Details;
+use crate::python_properties::calls::PythonProperties;
+use crate::python_properties::copies::SharedMachine;
+use crate::python_properties::module::PROGRAM_KEY;
+use bivouac_interpreter::{Budget, Error, Location, MILLION_STEPS, Problem};
+use bivouac_protocol::Scenario;
+use bivouac_protocol::report::RunError;
+use bivouac_scenario::{InputError, ValueTable};
+use bivouac_sim::{NodeId, Tick};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The most lines of output that are kept. One more line, `…`, stands for the rest.
+const PRINTED_MAX: usize = 1_000;
+
+/// How many bytes a byte of output counts. The report copies it several times, and may escape it.
+const PRINTED_BYTES: u64 = 32;
+
+/// What all nodes of a run write to, and no program can read.
+#[derive(Debug)]
+pub(crate) struct Shared {
+    pub(crate) config: Rc<ProgramConfig>,
+    pub(crate) values: Rc<RefCell<ValueTable>>,
+    pub(crate) output: Output,
+    pub(crate) budget: Budget,
+    /// How many timers all nodes have set so far.
+    pub(crate) timers_set: u64,
+    /// Whether a node has tossed a coin or drawn a random number.
+    pub(crate) uses_chance: bool,
+    pub(crate) recorder: Recorder,
+    /// The node that has run the last handler, until a search has read it.
+    pub(crate) last: Option<NodeId>,
+    /// The log of each node; empty if logs are not kept.
+    pub(crate) logs: Vec<NodeLog>,
+    pub(crate) commands: Commands,
+    pub(crate) history: History,
+    /// The properties in Python, if there are any.
+    pub(crate) python: Option<PythonProperties>,
+    /// Whether something that properties read has changed since the monitor saw it.
+    pub(crate) has_changed: bool,
+    pub(crate) details: Details,
+}
+
+impl Shared {
+    pub(crate) fn of_run(scenario: &Scenario) -> Rc<RefCell<Self>> {
+        let letters = || ValueTable::letters(scenario.values);
+        let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
+        let config: &ProgramConfig = scenario.config();
+        let budget = Budget::new(config.steps_max);
+        let mut shared = Self::new(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget);
+        shared.recorder.wants_lines = scenario.fault_source.is_some();
+        if config.keeps_logs() {
+            shared.logs = vec![NodeLog::default(); scenario.n as usize];
+        }
+        // A low limit for the program must not make its properties fail.
+        let of_properties = Budget::new(config.steps_max.max(MILLION_STEPS));
+        let load = |module| PythonProperties::new(module, scenario.n, of_properties);
+        shared.python = config.properties.clone().map(load);
+        Rc::new(RefCell::new(shared))
+    }
+
+    /// That of nodes which no property judges.
+    pub(crate) fn new(
+        config: Rc<ProgramConfig>,
+        values: Rc<RefCell<ValueTable>>,
+        budget: Budget,
+    ) -> Self {
+        Self {
+            output: Output::default(),
+            budget,
+            timers_set: 0,
+            uses_chance: false,
+            recorder: Recorder::new(&config),
+            last: None,
+            config,
+            values,
+            logs: Vec::new(),
+            commands: Commands::default(),
+            history: History::default(),
+            python: None,
+            has_changed: false,
+            details: Details::default(),
+        }
+    }
+
+    /// Shows the properties that `machine` has started or run a handler of `node`.
+    ///
+    /// # Errors
+    /// Its log cannot be copied.
+    pub(crate) fn publish(&mut self, node: NodeId, machine: &SharedMachine) -> Result<(), Error> {
+        if let Some(python) = &mut self.python {
+            self.has_changed |= python.update(node as usize, machine);
+        }
+        if let Some(log) = self.logs.get_mut(node as usize) {
+            let has_changed = log.update(&mut machine.borrow_mut(), &self.budget);
+            self.has_changed |= has_changed.map_err(without_location)?;
+        }
+        Ok(())
+    }
+
+    /// Tells the properties that `node` has crashed.
+    pub(crate) fn crash(&mut self, node: NodeId) {
+        if let Some(python) = &mut self.python {
+            python.copies.crash(node as usize);
+        }
+        if let Some(log) = self.logs.get_mut(node as usize) {
+            log.crash();
+        }
+    }
+
+    pub(crate) fn error(&self) -> Option<&RunError> {
+        self.output.error.as_ref()
+    }
+
+    pub(crate) fn take_error(&mut self) -> Option<RunError> {
+        self.output.error.take()
+    }
+
+    pub(crate) fn has_failed(&self) -> bool {
+        self.output.error.is_some()
+    }
+
+    /// Ends the run: no node does anything after that.
+    pub(crate) fn fail(&mut self, node: NodeId, tick: Tick, error: Error) {
+        let error = InputError::of_program(PROGRAM_KEY, &self.config.text, error);
+        self.output.error = Some(RunError { node, tick, error });
+    }
+
+    pub(crate) fn print(&mut self, node: NodeId, tick: Tick, text: &str) -> Result<(), Problem> {
+        let text = match self.output.printed.len() {
+            ..PRINTED_MAX => text,
+            PRINTED_MAX => "…",
+            _ => return Ok(()),
+        };
+        self.budget.allocate(PRINTED_BYTES * text.len() as u64)?;
+        self.output.printed.push(Printed { node, tick, text: text.into() });
+        Ok(())
+    }
+}
+
+/// An error that belongs to no statement is shown at the start of the program.
+pub(crate) fn without_location(problem: Problem) -> Error {
+    Error::new(Location { line: 1, column: 1 }, problem)
+}

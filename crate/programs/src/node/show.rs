@@ -1,0 +1,42 @@
+//! The state of a program as readers see it: what its function `show` returns, or some fields of
+//! `me` with well-known names.
+
+use crate::config::ProgramConfig;
+use crate::node::host::METHODS;
+use crate::python_properties::module::PROGRAM_KEY;
+use bivouac_interpreter::{Arguments, Data, Host, Machine, Problem};
+use bivouac_scenario::InputError;
+use bivouac_sim::fields::Fields;
+use std::collections::BTreeMap;
+
+/// The fields of `me` that are shown if a program has no `show`.
+const DEFAULT_NAMES: [&str; 7] = ["value", "role", "term", "view", "ballot", "log", "committed"];
+
+/// The host during `show`. It refuses every method.
+struct Spectator;
+
+impl Host for Spectator {
+    fn methods(&self) -> &'static [&'static str] {
+        METHODS
+    }
+
+    fn call(&mut self, method: &str, _arguments: Arguments) -> Result<Data, Problem> {
+        Err(Problem::ShowActs { name: method.into() })
+    }
+}
+
+/// The state of a node. An error in `show` must not end the run, so it is shown as the state.
+pub(crate) fn shown_state(machine: &Machine, config: &ProgramConfig) -> Fields {
+    let (shown, steps) = machine.show(&DEFAULT_NAMES, &mut Spectator);
+    let state = Fields { cost: steps as usize, ..Fields::default() };
+    match shown {
+        Ok(fields) => fields.into_iter().fold(state, |state, (name, value)| match value {
+            Ok(data) => state.with(name, data),
+            Err(text) => state.with(name, BTreeMap::from([("repr", text)])),
+        }),
+        Err(error) => {
+            let error = InputError::of_program(PROGRAM_KEY, &config.text, error);
+            state.with("show", BTreeMap::from([("error", error)]))
+        }
+    }
+}

@@ -1,0 +1,299 @@
+//! What goes on around the nodes of a program. After each handler the monitor is shown the new
+//! state, the client of a log makes its next request, and the end of the run is set.
+//!
+//! Only a setting ends a run, never a violation. Neither reads the fault model.
+
+use crate::clients::log_client::LogClient;
+use crate::commands::linearizability::Linearizability;
+use crate::config::{ProgramConfig, Stop};
+use crate::node::shared::Shared;
+use crate::properties::problems::{RunState, properties_of};
+use crate::python_properties::calls::PythonProperties;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::limit::Limit;
+use bivouac_protocol::monitor::{Judgement, Monitor, PropertyKind, Verdict};
+use bivouac_protocol::properties::FaultStatus;
+use bivouac_protocol::report::Measures;
+use bivouac_protocol::violation::{RunEnd, Violation};
+use bivouac_scenario::model::ProblemKind;
+use bivouac_sim::engine::{Engine, Supervisor};
+use bivouac_sim::{NodeId, Round, Tick};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The time that a program has if nothing else is known, in delays of a message.
+pub const USUAL_DELAYS: Tick = 2_000;
+/// With a deadline, a run goes on for so many rounds after termination.
+pub const GRACE_ROUNDS: Round = 2;
+/// A run without rounds goes on for this part of its deadline.
+const GRACE_DIVISOR: Tick = 100;
+/// A time limit begins after so many times the stabilisation time (GST).
+const STABILISATION_FACTOR: Tick = 4;
+
+/// For how many ticks a run with this deadline goes on after termination.
+pub fn grace(deadline: Tick) -> Tick {
+    deadline.div_ceil(GRACE_DIVISOR)
+}
+
+/// The monitor of a run, with the state that it has seen last.
+#[derive(Debug)]
+pub(crate) struct Judge {
+    config: Rc<ProgramConfig>,
+    monitor: Monitor<RunState>,
+    state: RunState,
+    /// The roles before the start.
+    first_roles: Vec<FaultStatus>,
+    client: Option<LogClient>,
+    /// The key `until`, if the scenario has it.
+    until: Option<Tick>,
+    /// The default time limit, if the run may never end and the scenario sets no limit.
+    usual_time: Option<Tick>,
+    /// The time of the first decision of any node.
+    first_decision: Option<Tick>,
+    /// Since when all has happened that must happen eventually, if anything must.
+    pub(crate) terminated: Option<Tick>,
+    has_begun: bool,
+    /// The measures in Python, once the run is over.
+    pub(crate) measures: Measures,
+}
+
+/// The engine's handle on a [`Judge`].
+#[derive(Debug)]
+pub(crate) struct JudgeHandle(pub(crate) Rc<RefCell<Judge>>);
+
+impl Supervisor for JudgeHandle {
+    fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
+        let mut judge = self.0.borrow_mut();
+        judge.state.shared.borrow_mut().recorder.close(engine.trace());
+        if judge.state.shared.borrow().has_failed() {
+            return;
+        }
+        if judge.update(engine, node) {
+            judge.show(engine, None);
+        }
+        if engine.is_open() {
+            judge.request(engine);
+            judge.set_end(engine);
+        }
+    }
+}
+
+impl Judge {
+    pub(crate) fn new(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Self {
+        let config = shared.borrow().config.clone();
+        let state = RunState::new(scenario, shared);
+        let has_timers = config.program.defines("wake") && !config.has_rounds();
+        let may_be_endless = has_timers || config.has_client || config.workload.is_some();
+        let is_limited = scenario.until.is_some() || config.deadline.is_some();
+        Self {
+            monitor: Monitor::new(properties_of(scenario)),
+            first_roles: state.decisions.roles.clone(),
+            state,
+            client: config.has_client.then(|| LogClient::new(scenario)),
+            until: scenario.until.filter(|_| scenario.settings.has("until")),
+            usual_time: (may_be_endless && !is_limited)
+                .then(|| USUAL_DELAYS * scenario.network.delay),
+            first_decision: None,
+            terminated: None,
+            has_begun: false,
+            measures: Measures::new(),
+            config,
+        }
+    }
+
+    /// Whether safety is violated, or there is an error.
+    pub(crate) fn has_failed(&self) -> bool {
+        self.monitor.judgement.error.is_some()
+            || self.state.shared.borrow().has_failed()
+            || self.monitor.verdicts(PropertyKind::Always).any(|it| it == Verdict::Violated)
+    }
+
+    /// Whether the search for a linearization has run out of steps.
+    pub(crate) fn is_undecided(&self) -> bool {
+        self.state.linearizability == Linearizability::Unknown
+    }
+
+    pub(crate) fn judgement(&self) -> Judgement {
+        let mut judgement = self.monitor.judgement.clone();
+        if let Some(error) = self.state.shared.borrow().error() {
+            judgement.abandon(error.clone().into());
+        }
+        judgement
+    }
+
+    /// Reads what a step has changed in this node, or in any. Says whether there is something.
+    fn update(&mut self, engine: &Engine, node: Option<NodeId>) -> bool {
+        let mut has_changed = std::mem::take(&mut self.state.shared.borrow_mut().has_changed);
+        let n = self.first_roles.len() as NodeId;
+        if node.is_some_and(|node| node >= n) {
+            self.state.judge_answers();
+            return has_changed;
+        }
+        let ids = match node.filter(|_| std::mem::replace(&mut self.has_begun, true)) {
+            Some(node) => node..node + 1,
+            None => 0..n,
+        };
+        for id in ids {
+            has_changed |= self.update_node(engine, id);
+        }
+        let RunState { log, shared, decisions, crashed, .. } = &mut self.state;
+        // It is unknown whether a node committed before it crashed in this handler.
+        if let Some(id) =
+            node.filter(|_| self.config.problem == ProblemKind::Log).map(|node| node as usize)
+            && decisions.roles[id] != FaultStatus::Byzantine
+            && !crashed[id]
+        {
+            let Shared { logs, commands, .. } = &mut *shared.borrow_mut();
+            log.update(id as NodeId, &mut logs[id], commands, engine);
+        }
+        has_changed
+    }
+
+    fn update_node(&mut self, engine: &Engine, node: NodeId) -> bool {
+        let RunState { decisions, crashed, sent, shared, .. } = &mut self.state;
+        let id = node as usize;
+        let has_sent = std::mem::replace(&mut sent[id], engine.sent_by(node)) != sent[id];
+        let is_noticed =
+            has_sent && shared.borrow().python.as_ref().is_some_and(PythonProperties::reads_sent);
+        let faults = engine.faults();
+        let before = (decisions.roles[id], decisions.values[id], crashed[id]);
+        crashed[id] = faults.crashed(node);
+        decisions.values[id] = engine.trace().tally().decided[id].map(|(value, _)| value);
+        decisions.roles[id] = match self.first_roles[id] {
+            _ if faults.has_turned(node) => FaultStatus::Byzantine,
+            FaultStatus::Correct if !faults.is_correct(node) => FaultStatus::Crashed,
+            FaultStatus::Correct if crashed[id] || before.0 != FaultStatus::Correct => {
+                FaultStatus::Restarted
+            }
+            first => first,
+        };
+        if decisions.values[id].is_some() && decisions.roles[id] != FaultStatus::Byzantine {
+            self.first_decision.get_or_insert(engine.now());
+        }
+        is_noticed || before != (decisions.roles[id], decisions.values[id], crashed[id])
+    }
+
+    fn show(&mut self, engine: &Engine, end: Option<RunEnd>) {
+        self.state.is_disturbed =
+            engine.faults().any_so_far() || engine.trace().tally().dropped > 0;
+        self.monitor.observe(engine.now(), &self.state, end);
+        if self.note_property_error(engine) {
+            // The properties before the failed one are not known any more, either.
+            self.monitor.observe(engine.now(), &self.state, end);
+        }
+    }
+
+    /// Takes the first error of the properties into the judgement. Says whether it is new.
+    fn note_property_error(&mut self, engine: &Engine) -> bool {
+        if self.monitor.judgement.error.is_some() {
+            return false;
+        }
+        let Some(error) = self.state.property_error() else { return false };
+        self.monitor.judgement.error = Some(Violation { tick: engine.now(), ..error });
+        true
+    }
+
+    fn request(&mut self, engine: &mut Engine) {
+        if let Some(client) = self.client.as_mut().filter(|_| !engine.faults().awaits_request()) {
+            let is_open = |command: &str| !self.state.is_committed(command);
+            if let Some(entry) = client.request(engine.now(), is_open) {
+                engine.schedule(entry);
+            }
+        }
+    }
+
+    /// When this much time has passed after the network has stabilised. Time-outs that doubled
+    /// until then need time in proportion.
+    fn after(&self, ticks: Tick, engine: &Engine) -> Tick {
+        // A faulty sender may begin its broadcast at any time.
+        let is_free =
+            self.config.problem == ProblemKind::ReliableBroadcast && self.state.has_faulty_sender();
+        let begin = self.first_decision.filter(|_| is_free).unwrap_or(0);
+        STABILISATION_FACTOR * engine.faults().stable().max(begin) + ticks
+    }
+
+    fn set_end(&mut self, engine: &mut Engine) {
+        let is_done = self.monitor.judgement.terminated
+            && self.monitor.verdicts(PropertyKind::Eventually).next().is_some()
+            && !engine.faults().awaits_recovery()
+            && self.state.shared.borrow().history.busy_clients == 0;
+        let has_open_commands = self.state.shared.borrow().history.open().next().is_some();
+        self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
+        // A function `eventually_` must still hold when all faults are over.
+        let done = self.terminated.filter(|_| !self.config.has_eventually());
+        // A delayed request or reply may still arrive.
+        let late = if has_open_commands { engine.faults().stable() } else { 0 };
+        let end = match (self.config.deadline, done) {
+            (Some(deadline), Some(tick)) => {
+                engine.limit_rounds(GRACE_ROUNDS);
+                tick.max(late) + grace(deadline)
+            }
+            (Some(deadline), None) => self.after(deadline, engine),
+            (None, Some(_))
+                if self.config.serves_commands()
+                    && self.config.stop == Stop::Decided
+                    && !has_open_commands =>
+            {
+                return engine.halt();
+            }
+            (None, _) => match self.usual_time {
+                Some(ticks) => self.after(ticks, engine),
+                None => return,
+            },
+        };
+        engine.end_before(end.min(self.until.unwrap_or(end)));
+    }
+
+    /// The limit of rounds or the default limit of time, if it has ended the run. [`Limit::of`] reports
+    /// the other limits.
+    pub(crate) fn limit(&self, engine: &Engine) -> Option<Limit> {
+        // After an error the engine counts on, but no node does anything.
+        if self.state.shared.borrow().has_failed() {
+            return None;
+        }
+        let rounds = self.config.rounds;
+        let ended = engine.observation().map_or(engine.rounds_ended(), |seen| seen.rounds);
+        if ended >= rounds && !self.monitor.judgement.terminated {
+            return Some(Limit::Rounds { rounds });
+        }
+        let tick = self.after(self.usual_time?, engine);
+        (engine.now() >= tick).then_some(Limit::Until { tick })
+    }
+
+    /// Judges the last state of the run.
+    pub(crate) fn finish(&mut self, engine: &Engine) {
+        if self.state.shared.borrow().has_failed() {
+            return;
+        }
+        self.update(engine, None);
+        // Once an observer sees all hold one value, that counts as their decision.
+        if engine.observation().is_some_and(|seen| seen.reached.is_some()) {
+            let values = self.state.decisions.values.iter_mut().zip(engine.held());
+            values.for_each(|(decision, held)| *decision = decision.or(held));
+        }
+        self.show(engine, self.end(engine));
+        self.measures = self.state.measure();
+        self.note_property_error(engine);
+    }
+
+    /// `None` if a mere limit has stopped the run.
+    fn end(&self, engine: &Engine) -> Option<RunEnd> {
+        let faults = engine.faults();
+        let chance = self.state.shared.borrow().uses_chance;
+        let last_round = RunEnd::Rounds { rounds: self.config.rounds, chance };
+        if let Some(seen) = engine.observation() {
+            let is_last = seen.rounds >= self.config.rounds;
+            return seen.reached.map(|_| RunEnd::Stop).or(is_last.then_some(last_round));
+        }
+        let due = self.config.deadline.map(|deadline| self.after(deadline, engine));
+        let due = due.filter(|&due| self.until.is_none_or(|until| due <= until));
+        if engine.is_open() && !faults.awaits_request() && !faults.awaits_recovery() {
+            Some(if engine.announces_rounds() { last_round } else { RunEnd::Rest })
+        } else if due.is_some_and(|due| engine.is_open() || due <= engine.now()) {
+            Some(RunEnd::Deadline { chance })
+        } else {
+            let has_goal = self.monitor.verdicts(PropertyKind::Eventually).next().is_some();
+            (has_goal && self.monitor.judgement.terminated).then_some(RunEnd::Stop)
+        }
+    }
+}

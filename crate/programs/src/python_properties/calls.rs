@@ -1,0 +1,450 @@
+//! Calls the properties of a run.
+//!
+//! The reads of each call are recorded. Its result stands until one of them would give another value.
+
+use crate::commands::history::History;
+use crate::optional_state::{Detail, Details, MESSAGE};
+use crate::python_properties::copies::{FieldRead, NodeCopies, SharedMachine};
+use crate::python_properties::module::{
+    APPLY, LoadingHost, OPERATION, PropertyModule, is_eventual,
+};
+use bivouac_interpreter::{
+    Argument, Budget, Data, Error, FIELD_NAMES, FieldCopy, Host, Problem, PropertyMachine,
+    shortened,
+};
+use bivouac_protocol::monitor::Finding;
+use bivouac_protocol::report::Measures;
+use bivouac_protocol::violation::{NodeFields, Violation, ViolationReason};
+use bivouac_scenario::InputError;
+use bivouac_sim::NodeId;
+use bivouac_sim::rng::Draws;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// The field of a node that counts its messages to others. It changes in most handlers, so a
+/// property depends on it only if it asks for it by name.
+const SENT: &str = "sent";
+/// The other fields of a node that come from the engine.
+const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];
+/// The fields of `me` that no program changes, and that say nothing about a violation.
+pub(crate) const CONSTANT_FIELDS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
+/// A call of a property seldom reads more fields.
+const USUAL_READS: usize = 16;
+/// The most characters of a field or a result in a violation.
+const TEXT_MAX: usize = 120;
+
+/// The host of `operation`. Its random numbers are those of one command.
+struct OperationHost(Draws);
+
+impl Host for OperationHost {
+    fn random(&mut self) -> Result<u64, Problem> {
+        Ok(self.0.next_u64())
+    }
+}
+
+/// What the engine knows of a node that a property gets.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct NodeStatus {
+    pub(crate) id: usize,
+    pub(crate) decision: Data,
+    pub(crate) crashed: bool,
+    pub(crate) sent: u32,
+}
+
+impl NodeStatus {
+    /// The value of `name`, if it is one of [`OF_THE_ENGINE`].
+    fn field(&self, name: &str) -> Option<Data> {
+        match name {
+            "decision" => Some(self.decision.clone()),
+            "crashed" => Some(Data::Bool(self.crashed)),
+            _ => None,
+        }
+    }
+}
+
+/// What a call of a property has read.
+#[derive(Debug, Default)]
+struct PropertyReads {
+    fields: Vec<FieldRead>,
+    /// Whether it has read one of [`OF_THE_ENGINE`].
+    status: bool,
+    /// Whether it has read [`SENT`].
+    sent: bool,
+    /// [`History::version`], if it has got the history.
+    history: Option<u32>,
+}
+
+/// The host during a call of a property.
+struct PropertyHost<'a> {
+    /// The nodes that the property gets, by ascending id.
+    nodes: &'a [NodeStatus],
+    copies: &'a mut NodeCopies,
+    details: &'a mut Details,
+    is_given: bool,
+    reads: PropertyReads,
+}
+
+impl PropertyHost<'_> {
+    /// A field that the program has.
+    fn own_field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
+        let read = self.copies.read(node, name);
+        let read = read.ok_or_else(|| Problem::NotCopyable { name: name.into() })?;
+        let copy = read.copy.clone();
+        self.reads.fields.push(read);
+        Ok(copy)
+    }
+}
+
+impl Host for PropertyHost<'_> {
+    /// A variable of the program hides a field of the engine. That does not hold for given
+    /// properties, which must not be told a decision that the engine has not seen.
+    fn field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
+        let nodes = self.nodes;
+        let status = &nodes[nodes.partition_point(|other| other.id < node)];
+        if let Some(data) = status.field(name) {
+            self.reads.status = true;
+            let own = if self.is_given { None } else { Some(self.own_field(node, name)?) };
+            let own = own.filter(|own| **own != FieldCopy::Absent);
+            return Ok(own.unwrap_or_else(|| Rc::new(FieldCopy::Value(data))));
+        }
+        if name == SENT && (self.is_given || *self.own_field(node, name)? == FieldCopy::Absent) {
+            self.reads.sent = true;
+            self.details.read(Detail::Sent);
+            return Ok(Rc::new(FieldCopy::Value(status.sent.into())));
+        }
+        let copy = self.own_field(node, name)?;
+        if name == FIELD_NAMES
+            && let FieldCopy::Value(Data::List(own)) = &*copy
+        {
+            let names = own.iter().cloned().chain(OF_THE_ENGINE.map(Data::from));
+            return Ok(Rc::new(FieldCopy::Value(Data::List(names.collect()))));
+        }
+        Ok(copy)
+    }
+
+    fn misses_field(&mut self, record: &str, field: &str) {
+        if record == MESSAGE {
+            self.details.read_field(record, field);
+        }
+    }
+
+    fn lists_fields(&mut self, record: &str) {
+        if record == MESSAGE {
+            self.details.read_all(record);
+        }
+    }
+}
+
+/// A call of a property, with all on which its result depends.
+#[derive(Debug)]
+struct PropertyCall {
+    nodes: Vec<NodeStatus>,
+    reads: PropertyReads,
+    /// [`PropertyMachine::writes`] before the call.
+    writes: u64,
+    result: Result<bool, Error>,
+}
+
+/// The properties of one run. Their global variables last as long, so an invariant can keep a
+/// history.
+#[derive(Debug)]
+pub(crate) struct PythonProperties {
+    module: Arc<PropertyModule>,
+    machine: Result<PropertyMachine, Error>,
+    pub(crate) copies: NodeCopies,
+    /// The last call of each property, in the order of the module.
+    calls: Vec<Option<PropertyCall>>,
+    /// [`PropertyMachine::writes`] at the last [`Self::update`].
+    writes: u64,
+    /// After it, none of them is called any more.
+    pub(crate) error: Option<Violation>,
+}
+
+impl PythonProperties {
+    /// Loads the properties for a run of `n` nodes.
+    pub(crate) fn new(module: Arc<PropertyModule>, n: u32, budget: Budget) -> Self {
+        let program = module.program.clone();
+        Self {
+            machine: PropertyMachine::new(program, budget.clone(), &mut LoadingHost::default()),
+            copies: NodeCopies::new(n, module.is_given(), budget),
+            calls: module.names.iter().map(|_| None).collect(),
+            writes: 0,
+            error: None,
+            module,
+        }
+    }
+
+    /// `machine` has started or run a handler of `node`. Says whether a property may have another
+    /// result now.
+    pub(crate) fn update(&mut self, node: usize, machine: &SharedMachine) -> bool {
+        if self.error.is_some() {
+            return false;
+        }
+        let has_changed = self.copies.update(node, machine);
+        let Ok(own) = &mut self.machine else { return true };
+        // Given properties share no global variable with the program.
+        let has_withheld = !self.module.is_given() && own.follow(&mut machine.borrow_mut());
+        if has_withheld {
+            self.calls.fill_with(|| None);
+        }
+        // The global variables that a property has written are among what it reads next time.
+        let has_written = std::mem::replace(&mut self.writes, own.writes()) != own.writes();
+        has_changed || has_withheld || has_written || self.is_exhausted()
+    }
+
+    /// Whether their budget is used up. The next call then ends with that error.
+    fn is_exhausted(&self) -> bool {
+        self.copies.budget.spend(0).is_err()
+    }
+
+    /// Whether the last call of a property has read how many messages a node has sent.
+    pub(crate) fn reads_sent(&self) -> bool {
+        self.calls.iter().flatten().any(|call| call.reads.sent)
+    }
+
+    /// Whether one of them has changed a global variable.
+    pub(crate) fn keeps_history(&self) -> bool {
+        self.machine.as_ref().is_ok_and(|machine| machine.writes() > 0)
+    }
+
+    /// From now on, their steps and their memory count in `budget`.
+    pub(crate) fn charge(&mut self, budget: Budget) {
+        if let Ok(machine) = &mut self.machine {
+            machine.charge(budget.clone());
+        }
+        self.copies.budget = budget;
+    }
+
+    /// The names of the fields that the property `name` has read in its last call.
+    pub(crate) fn fields_read_by(&self, name: &str) -> BTreeSet<String> {
+        let index = self.module.names.iter().position(|known| known == name);
+        let call = index.and_then(|index| self.calls[index].as_ref());
+        call.iter().flat_map(|call| &call.reads.fields).map(|read| read.name().into()).collect()
+    }
+
+    /// Judges `nodes` by the property at `index` of the module. Before the run is over, one that must
+    /// hold eventually leaves no trace: neither in the global variables, nor as an error.
+    pub(crate) fn judge(
+        &mut self,
+        index: usize,
+        nodes: Vec<NodeStatus>,
+        is_over: bool,
+        history: &History,
+        details: &mut Details,
+    ) -> Finding {
+        if self.error.is_some() || !nodes.iter().all(|node| self.copies.has_started(node.id)) {
+            return Finding::Open;
+        }
+        let last = self.calls[index].take().filter(|last| self.would_repeat(last, &nodes, history));
+        let call = match last {
+            Some(last) => PropertyCall { nodes, ..last },
+            None => self.call(index, nodes, history, details),
+        };
+        let may_wait = is_eventual(&self.module.names[index]) && !is_over && !self.is_exhausted();
+        let finding = match call.result {
+            Ok(true) => Finding::Held,
+            _ if may_wait => Finding::Open,
+            _ => self.failure(index, &call),
+        };
+        self.calls[index] = Some(call);
+        finding
+    }
+
+    /// Whether a call with `nodes` would read what `last` has read.
+    fn would_repeat(&self, last: &PropertyCall, nodes: &[NodeStatus], history: &History) -> bool {
+        let both = || last.nodes.iter().zip(nodes);
+        self.machine.as_ref().is_ok_and(|machine| machine.writes() == last.writes)
+            && last.nodes.iter().map(|node| node.id).eq(nodes.iter().map(|node| node.id))
+            && (!last.reads.status
+                || both()
+                    .all(|(old, new)| old.decision == new.decision && old.crashed == new.crashed))
+            && (!last.reads.sent || both().all(|(old, new)| old.sent == new.sent))
+            && last.reads.history.is_none_or(|version| version == history.version)
+            && last.reads.fields.iter().all(|read| self.copies.is_current(read))
+            && !self.is_exhausted()
+    }
+
+    fn call(
+        &mut self,
+        index: usize,
+        nodes: Vec<NodeStatus>,
+        history: &History,
+        details: &mut Details,
+    ) -> PropertyCall {
+        let machine = match &mut self.machine {
+            Ok(machine) => machine,
+            Err(error) => {
+                let result = Err(error.clone());
+                return PropertyCall { nodes, reads: PropertyReads::default(), writes: 0, result };
+            }
+        };
+        let name = &self.module.names[index];
+        let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
+        let writes = machine.writes();
+        let arguments = self.module.arguments(name, &ids, history);
+        let has_history = matches!(arguments.last(), Some(Argument::Data(_)));
+        let mut host = PropertyHost {
+            nodes: &nodes,
+            copies: &mut self.copies,
+            details,
+            is_given: self.module.is_given(),
+            reads: PropertyReads {
+                fields: Vec::with_capacity(USUAL_READS),
+                history: has_history.then_some(history.version),
+                ..PropertyReads::default()
+            },
+        };
+        let result = if is_eventual(name) {
+            machine.try_out(name, arguments, &mut host)
+        } else {
+            machine.call(name, arguments, &mut host)
+        };
+        let reads = host.reads;
+        let result = result.and_then(|data| {
+            if let Data::Bool(holds) = data {
+                return Ok(holds);
+            }
+            let problem = Problem::PropertyResult { name: name.clone(), found: short(&data) };
+            Err(Error::new(self.module.program.location_of(name), problem))
+        });
+        PropertyCall { nodes, reads, writes, result }
+    }
+
+    /// A call has returned `False` or failed an `assert`, which is a violation, or it has an error.
+    fn failure(&mut self, index: usize, call: &PropertyCall) -> Finding {
+        let states = call.nodes.iter().filter_map(|node| self.describe(node)).collect();
+        let PropertyModule { key, text, names, .. } = &*self.module;
+        let error = call.result.clone().err();
+        let is_violation =
+            error.as_ref().is_none_or(|error| matches!(error.problem, Problem::Assertion { .. }));
+        let violation = Violation {
+            error: error.map(|error| InputError::of_program(key, text, error)),
+            states,
+            ..Violation::new(ViolationReason::False, Vec::new(), Vec::new())
+        };
+        if is_violation {
+            return violation.into();
+        }
+        self.error = Some(Violation {
+            property: names[index].clone().into(),
+            reason: ViolationReason::PropertyError,
+            ..violation
+        });
+        Finding::Open
+    }
+
+    /// The values of the measures for `nodes`, without those that return `None`.
+    pub(crate) fn measure(&mut self, nodes: &[NodeStatus], history: &History) -> Measures {
+        let module = self.module.clone();
+        let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
+        let mut measures = Measures::new();
+        for name in &module.measures {
+            let mut host = PropertyHost {
+                nodes,
+                copies: &mut self.copies,
+                details: &mut Details::default(),
+                is_given: module.is_given(),
+                reads: PropertyReads::default(),
+            };
+            let result =
+                try_out(&self.machine, name, module.arguments(name, &ids, history), &mut host);
+            let read = |data: Data| match data {
+                Data::None => Ok(None),
+                Data::Bool(truth) => Ok(Some(u64::from(truth))),
+                Data::Int(count @ 0..) => Ok(Some(count.unsigned_abs())),
+                other => Err(Problem::MeasureResult { name: name.clone(), found: short(&other) }),
+            };
+            if let Some(Some(value)) = self.read_result(name, result, read) {
+                measures.insert(name.clone().into(), value);
+            }
+        }
+        measures
+    }
+
+    /// The operation of the command of `client` with this `number`; `None` after an error.
+    pub(crate) fn operation(&mut self, client: NodeId, number: u32, draws: Draws) -> Option<Data> {
+        let arguments = [client, number].map(|it| Argument::Data(it.into())).into();
+        let result = try_out(&self.machine, OPERATION, arguments, &mut OperationHost(draws));
+        self.read_result(OPERATION, result, |operation| Ok(operation.without_classes()))
+    }
+
+    /// The next state and the result of `operation` in `state`; `None` after an error.
+    pub(crate) fn apply(&mut self, state: &Data, operation: &Data) -> Option<(Data, Data)> {
+        if self.error.is_some() {
+            return None;
+        }
+        let arguments = [state, operation].map(|it| Argument::Data(it.clone())).into();
+        let result = try_out(&self.machine, APPLY, arguments, &mut ());
+        let (state, result) = self.read_result(APPLY, result, |pair| match &pair {
+            Data::Tuple(items) if let [state, result] = &items[..] => {
+                Ok((state.clone(), result.clone()))
+            }
+            other => Err(Problem::ApplyResult { found: short(other) }),
+        })?;
+        Some((state, self.machine.as_mut().ok()?.without_classes(&result)))
+    }
+
+    /// Passes the `result` of the function `name` to `read`. An error of either becomes that of the
+    /// properties, and gives `None`.
+    fn read_result<T>(
+        &mut self,
+        name: &str,
+        result: Result<Data, Error>,
+        read: impl FnOnce(Data) -> Result<T, Problem>,
+    ) -> Option<T> {
+        let PropertyModule { key, text, program, .. } = &*self.module;
+        let located = |problem| Error::new(program.location_of(name), problem);
+        let error = match result.and_then(|data| read(data).map_err(located)) {
+            Ok(value) => return Some(value),
+            Err(error) => error,
+        };
+        self.error.get_or_insert_with(|| Violation {
+            property: name.to_owned().into(),
+            error: Some(InputError::of_program(key, text, error)),
+            ..Violation::new(ViolationReason::PropertyError, Vec::new(), Vec::new())
+        });
+        None
+    }
+
+    /// The fields of a node that properties have read. `None` if there is nothing to say about it.
+    fn describe(&mut self, node: &NodeStatus) -> Option<NodeFields> {
+        let mut fields = self.copies.values(node.id);
+        fields.retain(|(name, _)| {
+            let is_hidden =
+                self.module.is_given() && (name == SENT || OF_THE_ENGINE.contains(&&**name));
+            !is_hidden && !CONSTANT_FIELDS.contains(&&**name)
+        });
+        for name in OF_THE_ENGINE {
+            let is_set = |data: &Data| !matches!(data, Data::None | Data::Bool(false));
+            if let Some(data) = node.field(name).filter(is_set)
+                && fields.iter().all(|(own, _)| own != name)
+            {
+                fields.push((name.into(), data));
+            }
+        }
+        if self.reads_sent() && fields.iter().all(|(own, _)| own != SENT) {
+            fields.push((SENT.into(), node.sent.into()));
+        }
+        if fields.is_empty() {
+            return None;
+        }
+        let text = |(name, data): &(String, Data)| shortened(format!("{name}={data}"), TEXT_MAX);
+        Some(NodeFields { node: node.id as NodeId, fields: fields.iter().map(text).collect() })
+    }
+}
+
+/// [`PropertyMachine::try_out`], or the error with which the properties failed to load.
+fn try_out(
+    machine: &Result<PropertyMachine, Error>,
+    name: &str,
+    arguments: Vec<Argument>,
+    host: &mut dyn Host,
+) -> Result<Data, Error> {
+    machine.as_ref().map_err(Error::clone)?.try_out(name, arguments, host)
+}
+
+/// A wrong result, for an error.
+fn short(data: &Data) -> String {
+    shortened(data.to_string(), TEXT_MAX)
+}

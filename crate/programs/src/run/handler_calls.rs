@@ -1,0 +1,59 @@
+//! Repeats a run to find out what its handlers did.
+
+use crate::config::{ProgramConfig, Watched};
+use crate::node::recorder::{HandlerCall, ProgramCall};
+use crate::node::shared::Shared;
+use crate::run::member::Member;
+use bivouac_protocol::{Config, ProtocolRun, Scenario};
+use bivouac_sim::trace::Record;
+use bivouac_sim::{NodeId, Tick};
+use std::cell::Ref;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How many events a run takes before it is asked for its time again.
+const EVENTS_A_SLICE: u32 = 64;
+
+/// Begins the run of `scenario`, and records the calls that are `watched`. `None` if no program runs.
+fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dyn ProtocolRun>> {
+    let mut scenario = scenario.clone();
+    let program = scenario.config.get::<ProgramConfig>()?.clone();
+    scenario.config = Config::new(ProgramConfig { watched: Some(watched), ..program });
+    Some(scenario.protocol.start(&scenario, record))
+}
+
+/// What the nodes of a run share.
+fn shared(run: &dyn ProtocolRun) -> Ref<'_, Shared> {
+    run.engine().nodes::<Member>()[0].node().expect("clients come last").shared.borrow()
+}
+
+/// The last call of a node's program up to `tick`, merged with its earlier calls at that tick. If
+/// no node is given, all nodes count. `None` if there was no call, or the run has no program.
+pub fn last_call(scenario: &Scenario, tick: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
+    let mut run = begin(scenario, Watched::Last(tick, node), Record::Sums)?;
+    while run.engine().now() <= tick && !run.advance(EVENTS_A_SLICE) {}
+    shared(&*run).recorder.call.clone()
+}
+
+/// The handlers of a run, and what a property has read of their work.
+#[derive(Clone, Debug)]
+pub struct CallHistory {
+    /// The handlers, in the order in which they ran.
+    pub handlers: Vec<HandlerCall>,
+    /// For each node and variable, the index of the last handler that has changed it.
+    pub writers: BTreeMap<(NodeId, String), usize>,
+    /// The fields that the property has read in its last call, if it is written in Python.
+    pub read: BTreeSet<String>,
+}
+
+/// The history of a run up to its first error or violation of safety, with the reads of the property
+/// named `property`. `None` if the run has no program.
+pub fn history(scenario: &Scenario, property: &str) -> Option<CallHistory> {
+    let mut run = begin(scenario, Watched::All, Record::Events)?;
+    while !run.has_failed() && !run.advance(1) {}
+    let Shared { recorder, python, .. } = &*shared(&*run);
+    Some(CallHistory {
+        handlers: recorder.handlers.clone(),
+        writers: recorder.journal.writers.clone(),
+        read: python.as_ref().map(|python| python.fields_read_by(property)).unwrap_or_default(),
+    })
+}

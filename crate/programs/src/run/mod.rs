@@ -1,0 +1,152 @@
+//! A run of a program: its nodes, its clients and its judge in one engine.
+
+pub(crate) mod handler_calls;
+pub(crate) mod member;
+
+use crate::clients::client::Client;
+use crate::config::{ProgramConfig, Stop};
+use crate::node::output::{Output, ProgramPart};
+use crate::node::program_nodes;
+use crate::node::shared::Shared;
+use crate::properties::judge::{Judge, JudgeHandle};
+use crate::run::member::Member;
+use bivouac_protocol::limit::Limit;
+use bivouac_protocol::monitor::Judgement;
+use bivouac_protocol::run::LastHandler;
+use bivouac_protocol::{Part, ProtocolReport, ProtocolRun, Scenario, TracedRun};
+use bivouac_scenario::ValueName;
+use bivouac_sim::Tick;
+use bivouac_sim::engine::{Engine, Faults, Setup};
+use bivouac_sim::trace::{Record, Trace};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// Of how many messages the report has the fields.
+const REPORTED_MAX: usize = 10_000;
+
+/// A run of a program.
+pub(crate) struct ProgramRun {
+    engine: Box<Engine>,
+    shared: Rc<RefCell<Shared>>,
+    judge: Rc<RefCell<Judge>>,
+    is_over: bool,
+}
+
+impl ProgramRun {
+    pub(crate) fn begin(scenario: &Scenario, record: Record) -> Self {
+        let config: &ProgramConfig = scenario.config();
+        let shared = Shared::of_run(scenario);
+        let judge = Rc::new(RefCell::new(Judge::new(scenario, &shared)));
+        let is_observed = config.stop == Stop::Agreed;
+        let mut setup = Setup {
+            observer: is_observed.then(|| scenario.observer(scenario.slot_ticks(), config.rounds)),
+            rounds: if config.has_rounds() && !is_observed { config.rounds } else { 0 },
+            supervisor: Some(Box::new(JudgeHandle(judge.clone()))),
+            ..scenario.setup(record)
+        };
+        setup.faults.exempt_from_partitions(scenario.n);
+        let nodes = program_nodes(scenario, &shared).into_iter().map(Member::Node);
+        let clients = Client::all(scenario, &shared).into_iter().map(Member::Client);
+        let mut engine = Engine::new(setup, nodes.chain(clients).collect());
+        if config.stop == Stop::Decided && !config.goes_on() && !config.serves_commands() {
+            engine.end_when_all_decided(scenario.n);
+        }
+        Self { engine, shared, judge, is_over: false }
+    }
+}
+
+impl ProtocolRun for ProgramRun {
+    fn engine(&self) -> &Engine {
+        &self.engine
+    }
+
+    fn has_failed(&self) -> bool {
+        self.judge.borrow().has_failed()
+    }
+
+    fn terminated(&self) -> Option<Tick> {
+        self.judge.borrow().terminated
+    }
+
+    fn is_undecided(&self) -> bool {
+        self.judge.borrow().is_undecided()
+    }
+
+    fn uses_chance(&self) -> bool {
+        self.shared.borrow().uses_chance
+    }
+
+    fn steps(&self) -> u64 {
+        self.shared.borrow().budget.total_steps()
+    }
+
+    fn property_steps(&self) -> u64 {
+        let python = &self.shared.borrow().python;
+        python.as_ref().map_or(0, |python| python.copies.budget.total_steps())
+    }
+
+    fn last_handler(&self) -> Option<LastHandler> {
+        let node = self.shared.borrow_mut().last.take()?;
+        let machine = self.engine.nodes::<Member>()[node as usize].node()?.machine.as_ref()?;
+        let mut machine = machine.borrow_mut();
+        let mut lines = machine.lines.take().unwrap_or_default();
+        lines.sort_unstable();
+        lines.dedup();
+        let mut gauges = Vec::new();
+        machine.gauges(&mut gauges);
+        Some(LastHandler { node, lines, gauges })
+    }
+}
+
+impl TracedRun for ProgramRun {
+    fn trace(&self) -> &Trace {
+        self.engine.trace()
+    }
+
+    fn faults(&self) -> &Faults {
+        self.engine.faults()
+    }
+
+    fn advance(&mut self, budget: u32) -> bool {
+        if !self.is_over && self.engine.advance(budget) {
+            self.is_over = true;
+            self.judge.borrow_mut().finish(&self.engine);
+        }
+        self.is_over
+    }
+
+    fn value_names(&self, _scenario: &Scenario) -> Vec<ValueName> {
+        self.shared.borrow().values.borrow().names()
+    }
+
+    fn judge(&self, _scenario: &Scenario) -> Judgement {
+        self.judge.borrow().judgement()
+    }
+
+    fn report(&self, scenario: &Scenario, _: &Judgement) -> ProtocolReport {
+        let engine = self.engine();
+        let fields = &engine.trace().descriptions().fields;
+        let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
+        let output = Output { fields, ..self.shared.borrow().output.clone() };
+        let agreed = engine.observation().and_then(|seen| seen.reached);
+        let report = match agreed.filter(|_| output.error.is_none()) {
+            // The value that a node holds counts as its decision, unless it has decided.
+            Some(round) => {
+                let held = engine.held().into_iter().zip(&engine.trace().tally().decided);
+                let decisions = held.map(|(held, decided)| decided.map(|it| it.0).or(held));
+                ProtocolReport::of_decisions(decisions.collect(), round)
+            }
+            None => ProtocolReport::of_trace(scenario, engine.trace()),
+        };
+        ProtocolReport {
+            limit: Limit::of(scenario, engine).or(self.judge.borrow().limit(engine)),
+            error: output.error.clone(),
+            measures: self.judge.borrow().measures.clone(),
+            part: Part::new(ProgramPart {
+                output,
+                history: self.shared.borrow().history.commands.clone(),
+            }),
+            ..report
+        }
+    }
+}

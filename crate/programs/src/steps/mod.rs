@@ -1,0 +1,878 @@
+//! Single steps of a program's nodes, for the exhaustive search. A step runs the same node and the
+//! same handlers as the engine does. States of nodes and messages are known by their numbers.
+
+pub(crate) mod intern_table;
+
+use crate::config::ProgramConfig;
+use crate::messages::fault_text::write_fields;
+use crate::messages::message::ProgramMessage;
+use crate::node::recorder::DISK;
+use crate::node::shared::Shared;
+use crate::node::{ProgramNode, program_nodes};
+use crate::optional_state::{Detail, Details};
+use crate::properties::judge::GRACE_ROUNDS;
+use crate::properties::problems::{RunState, properties_of};
+use crate::python_properties::copies::{CopiedFields, SharedMachine};
+use crate::python_properties::module::{PropertyModule, is_eventual};
+use crate::steps::intern_table::InternTable;
+use bivouac_interpreter::{Budget, Data, Distinctions, FIELD_NAMES, FieldCopy, NODE};
+use bivouac_protocol::Scenario;
+use bivouac_protocol::monitor::{Monitor, PropertyKind, Verdict};
+use bivouac_protocol::properties::FaultStatus;
+use bivouac_protocol::violation::RunEnd;
+use bivouac_scenario::PROPERTIES_KEY;
+use bivouac_sim::message_key::{MessageKey, StepKey};
+use bivouac_sim::node::{Context, Effect, Node, Randomness, Timer};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use rustc_hash::FxHashMap;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::rc::Rc;
+
+/// The most handlers of a step. A node may send to itself for ever.
+const HANDLERS_MAX: usize = 1_000;
+/// The most coins that a step may toss, and the most seeds that are tried to see them all.
+const TOSSES_MAX: u32 = 8;
+const SEEDS_MAX: u64 = 10_000;
+/// How many states are sampled to find the variable with the most values.
+const SAMPLE_MAX: usize = 2_000;
+/// About how much memory is taken by a summary, by a cached state beside its machine, and by the
+/// data for each byte of its key.
+const SUMMARY_BYTES: u64 = 80;
+const CACHED_BYTES: u64 = 1_000;
+const DATA_BYTES_PER_KEY_BYTE: u64 = 16;
+/// The details that the search does not model, as a program writes them.
+const REFUSED: [(Detail, &str); 3] = [
+    (Detail::WholeNode, "vars(me), str(me)"),
+    (Detail::Clock, "me.now"),
+    (Detail::Sent, "node.sent"),
+];
+
+/// The number of the state of a node. The first ones are the nodes before their start, by id.
+pub type Local = u32;
+
+/// What makes a node take a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Trigger {
+    /// It starts with this input.
+    Start(Value),
+    /// The message with this number arrives.
+    Receive(u32),
+    /// A timer expires.
+    Wake(Timer),
+    /// A round ends.
+    EndRound(Round),
+    /// It receives what it has sent to itself at its start or at the end of a round. If the program
+    /// has properties, this is a step of its own, because the other nodes come first.
+    Own,
+}
+
+/// What a node does in a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Act {
+    /// It sends the message with this number to another node.
+    Send(NodeId, u32),
+    /// It decides.
+    Decide(Value),
+    /// It sets a timer for so many ticks.
+    Set(Timer, Tick),
+    /// It cancels a timer.
+    Cancel(Timer),
+    /// A handler ends that has sent, decided, or changed what properties read. The number is that
+    /// of these fields.
+    Return(u32),
+    /// A handler fails.
+    Fail,
+}
+
+/// A message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Letter {
+    /// Its sender, round and phase. The phase is 1 if the program cannot read it.
+    pub step: StepKey,
+    /// Its value.
+    pub value: Data,
+    /// Its named fields.
+    pub fields: Vec<(String, Data)>,
+}
+
+/// Why a step cannot be taken.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// The program uses this, which the search does not model.
+    Uses(&'static str),
+    /// The program or a property has read something that the states leave out. The search must begin
+    /// again, with [`Steps::reads`].
+    Inexact,
+}
+
+/// What a program and its properties are known to read. States differ only in that. The default is
+/// nothing, and a search adds to it until nothing else is read.
+#[derive(Clone, Debug, Default)]
+pub struct KnownReads {
+    details: BTreeSet<Detail>,
+    /// The fields of `me` that properties read.
+    fields: BTreeSet<Rc<str>>,
+}
+
+impl KnownReads {
+    /// All that keeps states apart without giving Byzantine nodes more lies.
+    pub fn assumed() -> Self {
+        let details = [Detail::Input, Detail::Value, Detail::Identity, Detail::SetOrder];
+        Self { details: details.into(), fields: BTreeSet::new() }
+    }
+}
+
+/// What properties see of a node.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct NodeView {
+    /// The number of its fields; 0 before its start.
+    pub fields: u32,
+    /// Its decision.
+    pub decision: Option<Value>,
+    /// Whether it has crashed.
+    pub crashed: bool,
+}
+
+/// What the properties say about the nodes at one moment.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Assessment {
+    /// No safety property is violated.
+    pub is_safe: bool,
+    /// Termination is violated if nothing more happens.
+    pub is_waiting: bool,
+    /// The engine ends the run after this many more rounds, if all nodes are done.
+    pub rounds_left: Option<Round>,
+}
+
+/// All of a node that can change.
+#[derive(Debug, Default)]
+struct LocalState {
+    machine: Option<SharedMachine>,
+    rest: EngineState,
+}
+
+/// What the engine keeps for a node.
+#[derive(Clone, Debug, Default)]
+struct EngineState {
+    round: Round,
+    decided: Option<Value>,
+    /// Empty unless the program can read phases.
+    sent: (Round, BTreeMap<NodeId, u8>),
+    /// Empty unless it can ask who was silent.
+    heard: BTreeSet<(Round, NodeId)>,
+    /// Ascending.
+    timers: Vec<Timer>,
+    /// The messages to itself that it has not received yet.
+    own: VecDeque<u32>,
+    /// The messages that leave at the end of the round.
+    waiting: Vec<(NodeId, ProgramMessage)>,
+}
+
+/// What is kept of every state. Its machine can be computed again from the step that first led to
+/// it.
+#[derive(Clone, Copy, Debug)]
+struct LocalSummary {
+    node: NodeId,
+    origin: Option<FirstStep>,
+    fields: u32,
+    timers: u32,
+    has_own: bool,
+}
+
+/// The step that first led to a state.
+#[derive(Clone, Copy, Debug)]
+struct FirstStep {
+    from: Local,
+    trigger: Trigger,
+    /// The seed of its coins.
+    seed: u32,
+}
+
+/// The nodes of a scenario, and all states and messages that they have had so far.
+#[derive(Debug)]
+pub struct Steps {
+    scenario: Scenario,
+    shared: Rc<RefCell<Shared>>,
+    /// Each takes on a state for one step.
+    nodes: Vec<ProgramNode>,
+    context: Context<ProgramMessage>,
+    /// For how many names the views have the fields.
+    field_count: usize,
+    keys: InternTable<u8>,
+    key: Vec<u8>,
+    summaries: Vec<LocalSummary>,
+    timers: InternTable<Timer>,
+    /// The latest states, in order and with their sizes.
+    cache: FxHashMap<Local, LocalState>,
+    cached: VecDeque<(Local, u64)>,
+    /// How many bytes they take, and how many they may take.
+    cache_bytes: u64,
+    cache_bytes_max: u64,
+    /// The result of the last step, if that state was known. Most steps change nothing.
+    spare: Option<(Local, LocalState)>,
+    letter_keys: InternTable<u8>,
+    letters: Vec<(Letter, Option<ProgramMessage>)>,
+    field_keys: InternTable<u8>,
+    /// What properties read of a node, by number; `None` before its start.
+    fields: Vec<Option<CopiedFields>>,
+    /// Whether each line has run.
+    lines: Vec<bool>,
+    /// The messages that nodes have sent, also to themselves.
+    pub sent: BTreeSet<u32>,
+    /// Whether a node has tossed a coin.
+    pub has_tossed: bool,
+    /// What is shown to the properties.
+    moment: RunState,
+}
+
+/// Appends bytes that differ for different data.
+fn encode(data: &Data, out: &mut Vec<u8>) {
+    match data {
+        Data::None => out.push(0),
+        Data::Int(int) => out.extend([1].into_iter().chain(int.to_le_bytes())),
+        Data::Text(text) => out.extend([2].into_iter().chain(text.bytes()).chain([0xff])),
+        Data::List(items) | Data::Tuple(items) => {
+            out.push(if matches!(data, Data::List(_)) { 3 } else { 4 });
+            for item in items {
+                encode(item, out);
+            }
+            out.push(0xff);
+        }
+        other => out.extend([6].into_iter().chain(format!("{other:?}").bytes()).chain([0xff])),
+    }
+}
+
+fn encode_fields(fields: &[(String, Data)], out: &mut Vec<u8>) {
+    for (name, data) in fields {
+        out.extend(name.bytes().chain([0xfe]));
+        encode(data, out);
+    }
+    out.push(0xff);
+}
+
+fn encode_copies(fields: &CopiedFields, out: &mut Vec<u8>) {
+    for copy in fields.values() {
+        match &**copy {
+            FieldCopy::Value(data) => encode(data, out),
+            FieldCopy::Absent => out.push(0xfe),
+            FieldCopy::Impossible => out.push(0xfd),
+        }
+    }
+    out.push(0xff);
+}
+
+impl Steps {
+    /// The nodes of a program's scenario, with states that have what is in `reads`. Copies of nodes
+    /// may take `cache_bytes_max`.
+    ///
+    /// # Errors
+    /// The name of something that the scenario has and the search does not model.
+    pub fn new(
+        scenario: &Scenario,
+        reads: KnownReads,
+        cache_bytes_max: u64,
+    ) -> Result<Self, &'static str> {
+        let config: &ProgramConfig = scenario.config();
+        if config.properties.as_deref().is_some_and(PropertyModule::is_given) {
+            return Err(PROPERTIES_KEY);
+        }
+        let field_count = reads.fields.len();
+        let shared = Shared::of_run(scenario);
+        shared.borrow_mut().recorder.wants_lines = true;
+        shared.borrow_mut().details = Details::only(reads.details);
+        if let Some(python) = &mut shared.borrow_mut().python {
+            python.copies.names = reads.fields;
+        }
+        let mut timers = InternTable::default();
+        let mut keys = InternTable::default();
+        let mut field_keys = InternTable::default();
+        field_keys.number(&[]);
+        let unborn = |node: NodeId| {
+            keys.number(&node.to_le_bytes());
+            LocalSummary {
+                node,
+                origin: None,
+                fields: 0,
+                timers: timers.number(&[]),
+                has_own: false,
+            }
+        };
+        Ok(Self {
+            summaries: (0..scenario.n).map(unborn).collect(),
+            field_count,
+            nodes: program_nodes(scenario, &shared),
+            moment: RunState::new(scenario, &shared),
+            scenario: scenario.clone(),
+            shared,
+            context: Context::new(Randomness::Seed(0)),
+            keys,
+            key: Vec::new(),
+            timers,
+            cache: FxHashMap::default(),
+            cached: VecDeque::new(),
+            cache_bytes: 0,
+            cache_bytes_max,
+            spare: None,
+            letter_keys: InternTable::default(),
+            letters: Vec::new(),
+            field_keys,
+            fields: vec![None],
+            lines: vec![false; config.text.lines().count() + 2],
+            sent: BTreeSet::new(),
+            has_tossed: false,
+        })
+    }
+
+    /// All that the program and its properties have read so far.
+    pub fn reads(&self) -> KnownReads {
+        let shared = self.shared.borrow();
+        let fields = shared.python.as_ref().map(|python| python.copies.names.clone());
+        KnownReads { details: shared.details.wanted(), fields: fields.unwrap_or_default() }
+    }
+
+    /// Checks the steps and the assessments so far. None of them counts after an error.
+    ///
+    /// # Errors
+    /// Code has read what the states leave out, or a property keeps a history, which they lack.
+    pub fn check_reads(&self) -> Result<(), Refusal> {
+        let Shared { python, details, .. } = &mut *self.shared.borrow_mut();
+        let mut has_new_fields = false;
+        if let Some(python) = python {
+            if python.keeps_history() {
+                return Err(Refusal::Uses("global"));
+            }
+            has_new_fields = python.copies.names.len() > self.field_count;
+            for name in python.copies.names.iter().filter(|_| has_new_fields) {
+                match &**name {
+                    FIELD_NAMES => details.read_all(NODE),
+                    name => details.read_field(NODE, name),
+                }
+            }
+        }
+        match REFUSED.iter().find(|(detail, _)| details.missed.contains(detail)) {
+            Some((_, name)) => Err(Refusal::Uses(name)),
+            None if has_new_fields || !details.missed.is_empty() => Err(Refusal::Inexact),
+            None => Ok(()),
+        }
+    }
+
+    /// Whether the states have a detail.
+    fn has(&self, detail: Detail) -> bool {
+        self.shared.borrow().details.has(detail)
+    }
+
+    /// Whether the program has properties of its own.
+    pub fn has_properties(&self) -> bool {
+        self.shared.borrow().python.is_some()
+    }
+
+    /// Whether the program has a handler for timers.
+    pub fn has_timers(&self) -> bool {
+        self.scenario.config::<ProgramConfig>().program.defines("wake")
+    }
+
+    /// How many rounds the engine ends at most.
+    pub fn rounds(&self) -> Round {
+        let config: &ProgramConfig = self.scenario.config();
+        if config.has_rounds() { config.rounds } else { 0 }
+    }
+
+    /// Whether the program reads the round or the phase of a message.
+    pub fn reads_stamps(&self) -> bool {
+        [Detail::Round, Detail::Phase, Detail::Silence].into_iter().any(|it| self.has(it))
+    }
+
+    /// Whether the phases of messages are kept.
+    pub fn reads_phases(&self) -> bool {
+        self.has(Detail::Phase)
+    }
+
+    /// The nodes to which a node can send.
+    pub fn neighbours(&self, node: NodeId) -> &[NodeId] {
+        &self.nodes[node as usize].outbox.neighbours
+    }
+
+    /// `me.values`.
+    pub fn values(&self) -> Vec<Data> {
+        (0..self.scenario.values).map(|index| self.nodes[0].outbox.data(Value(index))).collect()
+    }
+
+    /// How many states of nodes there are.
+    pub fn count(&self) -> u32 {
+        self.keys.count()
+    }
+
+    /// About how much memory it takes.
+    pub fn bytes(&self) -> u64 {
+        let data = self.letter_keys.bytes() + self.field_keys.bytes();
+        let summaries = SUMMARY_BYTES * self.summaries.len() as u64;
+        self.keys.bytes() + summaries + DATA_BYTES_PER_KEY_BYTE * data + self.cache_bytes
+    }
+
+    /// The timers that are set in a state, ascending.
+    pub fn timers(&self, local: Local) -> &[Timer] {
+        &self.timers[self.summaries[local as usize].timers]
+    }
+
+    /// The name of a timer, as Python writes it.
+    pub fn timer_name(&self, node: NodeId, timer: Timer) -> String {
+        self.nodes[node as usize].outbox.timers[timer as usize].to_string()
+    }
+
+    /// Whether the next step from a state must be [`Trigger::Own`].
+    pub fn has_own_messages(&self, local: Local) -> bool {
+        self.summaries[local as usize].has_own
+    }
+
+    /// The message with a number.
+    pub fn letter(&self, number: u32) -> &Letter {
+        &self.letters[number as usize].0
+    }
+
+    /// The number of a message.
+    pub fn number(&mut self, letter: Letter) -> u32 {
+        let (number, is_new) = self.letter_number(letter.step, &letter.value, &letter.fields);
+        if is_new {
+            self.letters.push((letter, None));
+        }
+        number
+    }
+
+    fn letter_number(
+        &mut self,
+        step: StepKey,
+        value: &Data,
+        fields: &[(String, Data)],
+    ) -> (u32, bool) {
+        self.key.clear();
+        self.key.extend(step.from.to_le_bytes().into_iter().chain(step.round.to_le_bytes()));
+        self.key.push(step.phase);
+        encode(value, &mut self.key);
+        encode_fields(fields, &mut self.key);
+        self.letter_keys.insert(&self.key)
+    }
+
+    /// Each state that a step can lead to, with what the node does on the way. There are several if
+    /// it tosses coins.
+    ///
+    /// # Errors
+    /// The step does what the search cannot follow.
+    pub fn step(
+        &mut self,
+        local: Local,
+        trigger: Trigger,
+    ) -> Result<Vec<(Local, Vec<Act>)>, Refusal> {
+        // Seeds are tried until the falls of the coins that they give have probability 1.
+        let mut outcomes = Vec::new();
+        let mut falls = Vec::new();
+        let mut weight = 0;
+        for seed in 0..SEEDS_MAX as u32 {
+            let mut state = self.state(local)?;
+            let mut acts = Vec::new();
+            let (fall, fields) = self.run(local, &mut state, trigger, seed, &mut acts)?;
+            if falls.contains(&fall) {
+                continue;
+            }
+            let after = if acts.last() == Some(&Act::Fail) {
+                local
+            } else {
+                self.intern(state, fields, FirstStep { from: local, trigger, seed })?
+            };
+            outcomes.push((after, acts));
+            weight += 1 << (TOSSES_MAX - fall.ilog2());
+            if weight == 1 << TOSSES_MAX {
+                return Ok(outcomes);
+            }
+            falls.push(fall);
+        }
+        Err(Refusal::Uses("me.toss"))
+    }
+
+    /// A copy of a state.
+    fn state(&mut self, local: Local) -> Result<LocalState, Refusal> {
+        if let Some((_, state)) = self.spare.take_if(|(spare, _)| *spare == local) {
+            return Ok(state);
+        }
+        let mut known = local;
+        let mut way = Vec::new();
+        let mut state = loop {
+            if let Some(state) = self.cache.get(&known) {
+                break state.copy();
+            }
+            let Some(origin) = self.summaries[known as usize].origin else {
+                break LocalState {
+                    machine: None,
+                    rest: EngineState { round: 1, ..EngineState::default() },
+                };
+            };
+            way.push(origin);
+            known = origin.from;
+        };
+        for &FirstStep { from, trigger, seed } in way.iter().rev() {
+            self.run(from, &mut state, trigger, seed, &mut Vec::new())?;
+        }
+        if !way.is_empty() {
+            self.keep(local, state.copy());
+        }
+        Ok(state)
+    }
+
+    fn keep(&mut self, local: Local, state: LocalState) {
+        let bytes = CACHED_BYTES + state.machine.as_ref().map_or(0, |it| it.borrow().bytes());
+        self.cache.insert(local, state);
+        self.cached.push_back((local, bytes));
+        self.cache_bytes += bytes;
+        while self.cache_bytes > self.cache_bytes_max
+            && let Some((oldest, bytes)) = self.cached.pop_front()
+        {
+            self.cache.remove(&oldest);
+            self.cache_bytes -= bytes;
+        }
+    }
+
+    fn intern(
+        &mut self,
+        state: LocalState,
+        fields: u32,
+        origin: FirstStep,
+    ) -> Result<Local, Refusal> {
+        let node = self.summaries[origin.from as usize].node;
+        let distinctions = Distinctions {
+            identity: self.has(Detail::Identity),
+            set_order: self.has(Detail::SetOrder),
+        };
+        let key = &mut self.key;
+        let EngineState { round, decided, sent, heard, timers, own, waiting } = &state.rest;
+        let timers = self.timers.number(timers);
+        key.clear();
+        key.extend([node as u8, decided.unwrap_or(NO_PROPOSAL).0]);
+        key.extend(round.to_le_bytes().into_iter().chain(timers.to_le_bytes()));
+        if !(sent.1.is_empty() && heard.is_empty() && own.is_empty()) {
+            key.extend(format!("#{sent:?}{heard:?}{own:?}").bytes());
+        }
+        for (to, message) in waiting {
+            key.extend([0xfd, *to as u8]);
+            encode(&message.data(), key);
+            encode_fields(&message.fields.named, key);
+        }
+        let has_own = !own.is_empty();
+        let machine = state.machine.as_ref().expect("a node that has not failed has a machine");
+        if !machine.borrow().encode(distinctions, key) {
+            return Err(Refusal::Uses("iter"));
+        }
+        let (local, is_new) = self.keys.insert(key);
+        if !is_new {
+            self.spare = Some((local, state));
+            return Ok(local);
+        }
+        self.summaries.push(LocalSummary { node, origin: Some(origin), fields, timers, has_own });
+        // A node fails when it crashes with a disk that cannot be copied.
+        let disk = machine.borrow_mut().copy_field(DISK, &self.shared.borrow().budget);
+        if disk == FieldCopy::Impossible {
+            return Err(Refusal::Uses("me.disk"));
+        }
+        self.keep(local, state);
+        Ok(local)
+    }
+
+    /// Takes a step from `local`, of which `state` is a copy. Returns the coins as bits after a
+    /// leading 1, and the number of the fields that properties read.
+    fn run(
+        &mut self,
+        local: Local,
+        state: &mut LocalState,
+        trigger: Trigger,
+        seed: u32,
+        acts: &mut Vec<Act>,
+    ) -> Result<(u32, u32), Refusal> {
+        let LocalSummary { node: id, mut fields, .. } = self.summaries[local as usize];
+        let budget = Budget::default();
+        if let Some(machine) = &state.machine {
+            machine.borrow_mut().charge(budget.clone());
+        }
+        self.renew_budget_of_properties();
+        self.shared.borrow_mut().budget = budget;
+        self.context.set(0, Randomness::Seed(seed.into()));
+        self.exchange(id, state);
+        self.nodes[id as usize].outbox.tosses = (0, 0);
+        self.nodes[id as usize].outbox.draws = 0;
+        let rest = &mut state.rest;
+        let mut fall = 1;
+        let mut own_left = match trigger {
+            Trigger::Own => rest.own.len(),
+            Trigger::Start(_) | Trigger::EndRound(_) if self.has_properties() => 0,
+            _ => HANDLERS_MAX,
+        };
+        let mut next = Some(trigger).filter(|&it| it != Trigger::Own);
+        while let Some(trigger) = next.take().or_else(|| {
+            own_left = own_left.checked_sub(1)?;
+            rest.own.pop_front().map(Trigger::Receive)
+        }) {
+            let before = acts.len();
+            self.call(id, trigger, &mut rest.timers)?;
+            self.read_effects(id, rest, &mut fall, acts)?;
+            self.end_handler(id)?;
+            let is_endless = rest.own.len() > HANDLERS_MAX;
+            if self.shared.borrow_mut().take_error().is_some() || is_endless {
+                acts.push(Act::Fail);
+                break;
+            }
+            let is_seen = |act: &Act| matches!(act, Act::Send(..) | Act::Decide(_));
+            let old = std::mem::replace(&mut fields, self.published(id));
+            if old != fields || acts[before..].iter().any(is_seen) {
+                acts.push(Act::Return(fields));
+            }
+        }
+        let is_split = matches!(trigger, Trigger::Start(_) | Trigger::EndRound(_) | Trigger::Own);
+        if !(rest.own.is_empty() || (is_split && self.has_properties())) {
+            acts.push(Act::Fail);
+        }
+        self.exchange(id, state);
+        if !self.reads_phases() {
+            state.rest.sent = Default::default();
+        }
+        if !self.has(Detail::Silence) {
+            state.rest.heard.clear();
+        }
+        Ok((fall, fields))
+    }
+
+    /// The limits of a run do not apply to a search, so each step and each assessment has a budget.
+    fn renew_budget_of_properties(&self) {
+        if let Some(python) = &mut self.shared.borrow_mut().python {
+            python.charge(Budget::default());
+        }
+    }
+
+    /// Swaps a state with that of the node that takes the steps.
+    fn exchange(&mut self, id: NodeId, LocalState { machine, rest }: &mut LocalState) {
+        let node = &mut self.nodes[id as usize];
+        std::mem::swap(&mut node.machine, machine);
+        std::mem::swap(&mut node.outbox.round, &mut rest.round);
+        std::mem::swap(&mut node.outbox.decided, &mut rest.decided);
+        std::mem::swap(&mut node.outbox.sent, &mut rest.sent);
+        std::mem::swap(&mut node.outbox.heard, &mut rest.heard);
+        std::mem::swap(&mut node.outbox.waiting, &mut rest.waiting);
+    }
+
+    /// Runs one handler.
+    fn call(
+        &mut self,
+        id: NodeId,
+        trigger: Trigger,
+        timers: &mut Vec<Timer>,
+    ) -> Result<(), Refusal> {
+        let node = &mut self.nodes[id as usize];
+        let cx = &mut self.context;
+        match trigger {
+            Trigger::Start(input) => {
+                if node.outbox.input != NO_PROPOSAL {
+                    node.outbox.input = input;
+                }
+                node.disk = self.shared.borrow().config.disks.get(&id).cloned();
+                node.start(cx);
+            }
+            Trigger::Receive(number) => {
+                let (letter, message) = &mut self.letters[number as usize];
+                if message.is_none() {
+                    *message = made_up(letter, node);
+                }
+                node.receive(letter.step.from, message.clone().ok_or(Refusal::Uses("value"))?, cx);
+            }
+            Trigger::Wake(timer) => {
+                timers.remove(timers.partition_point(|&other| other < timer));
+                node.wake(timer, cx);
+            }
+            Trigger::EndRound(round) => node.round_ended(round, cx),
+            Trigger::Own => unreachable!("such a message is received like any other"),
+        }
+        Ok(())
+    }
+
+    fn read_effects(
+        &mut self,
+        id: NodeId,
+        rest: &mut EngineState,
+        fall: &mut u32,
+        acts: &mut Vec<Act>,
+    ) -> Result<(), Refusal> {
+        let mut effects = std::mem::take(&mut self.context.effects);
+        for effect in effects.drain(..) {
+            match effect {
+                Effect::Send(to, slot) => {
+                    let number = self.take_message(slot);
+                    if to == id {
+                        rest.own.push_back(number);
+                    } else {
+                        acts.push(Act::Send(to, number));
+                    }
+                }
+                Effect::Wake(ticks, timer) => {
+                    rest.timers.insert(rest.timers.partition_point(|&other| other < timer), timer);
+                    acts.push(Act::Set(timer, ticks));
+                }
+                Effect::Cancel(timer) => {
+                    rest.timers.retain(|&other| other != timer);
+                    acts.push(Act::Cancel(timer));
+                }
+                Effect::Decide(value, _) => acts.push(Act::Decide(value)),
+                Effect::Toss(..) if fall.ilog2() == TOSSES_MAX => {
+                    return Err(Refusal::Uses("me.toss"));
+                }
+                Effect::Toss(side, _) => {
+                    *fall = 2 * *fall + u32::from(side.0);
+                    self.has_tossed = true;
+                }
+                _ => {}
+            }
+        }
+        self.context.effects = effects;
+        Ok(())
+    }
+
+    fn take_message(&mut self, slot: u32) -> u32 {
+        let mut message = self.context.take(slot).expect("a message stays until it is read");
+        if !self.reads_phases() {
+            message.step.phase = 1;
+        }
+        let step = message.step;
+        let value = message.data();
+        let fields = message.fields.clone();
+        let (value, fields) = match fields.named.split_last() {
+            Some(((name, value), others)) if name == "value" => (value, others),
+            _ => (&value, &fields.named[..]),
+        };
+        let (number, is_new) = self.letter_number(step, value, fields);
+        if is_new {
+            self.letters
+                .push((Letter { step, value: value.clone(), fields: fields.to_vec() }, None));
+        }
+        if self.sent.insert(number) {
+            self.letters[number as usize].1 = Some(message);
+        }
+        number
+    }
+
+    /// Notes the lines of the last handler, checks what it has read, and removes the fields of `me`
+    /// that the states leave out.
+    fn end_handler(&mut self, id: NodeId) -> Result<(), Refusal> {
+        let node = &self.nodes[id as usize];
+        if node.outbox.draws > 0 {
+            return Err(Refusal::Uses("random"));
+        }
+        if let Some(machine) = &node.machine {
+            let mut machine = machine.borrow_mut();
+            for line in machine.lines.take().unwrap_or_default() {
+                if let Some(has_run) = self.lines.get_mut(line as usize) {
+                    *has_run = true;
+                }
+            }
+            let details = &mut self.shared.borrow_mut().details;
+            if machine.revealed().identity {
+                details.read(Detail::Identity);
+            }
+            if machine.revealed().set_order {
+                details.read(Detail::SetOrder);
+            }
+            details.hidden_fields(NODE).for_each(|name| machine.remove_field(name));
+        }
+        self.check_reads()
+    }
+
+    /// The number of what properties read of a node now.
+    fn published(&mut self, id: NodeId) -> u32 {
+        let Some(python) = &mut self.shared.borrow_mut().python else { return 0 };
+        // The copies may be those of another state, if the program has no handler for this step.
+        if let Some(machine) = &self.nodes[id as usize].machine {
+            python.update(id as usize, machine);
+        }
+        let Some(fields) = python.copies.complete(id as usize) else { return 0 };
+        self.key.clear();
+        encode_copies(fields, &mut self.key);
+        let (number, is_new) = self.field_keys.insert(&self.key);
+        if is_new {
+            self.fields.push(Some(fields.clone()));
+        }
+        number
+    }
+
+    /// Applies the properties of the run to nodes with these inputs and views. `is_disturbed` says
+    /// whether the network may have failed. The result counts only if [`Self::check_reads`] passes.
+    pub fn judge(
+        &mut self,
+        inputs: &[Value],
+        byzantine: &[NodeId],
+        is_disturbed: bool,
+        views: &[NodeView],
+    ) -> Assessment {
+        self.renew_budget_of_properties();
+        let moment = &mut self.moment;
+        for (id, view) in views.iter().enumerate() {
+            if let Some(python) = &mut self.shared.borrow_mut().python {
+                python.copies.restore(id, self.fields[view.fields as usize].clone());
+            }
+            moment.decisions.values[id] = view.decision;
+            moment.crashed[id] = view.crashed;
+            moment.decisions.roles[id] = match view.crashed {
+                _ if byzantine.contains(&(id as NodeId)) => FaultStatus::Byzantine,
+                true => FaultStatus::Crashed,
+                false => FaultStatus::Correct,
+            };
+        }
+        moment.is_disturbed =
+            is_disturbed || !byzantine.is_empty() || moment.crashed.contains(&true);
+        inputs.clone_into(&mut moment.inputs);
+        // Each state is judged as if the run ended there.
+        let mut monitor = Monitor::new(properties_of(&self.scenario));
+        monitor.observe(0, moment, Some(RunEnd::Rest));
+        let error = self.shared.borrow_mut().python.as_mut().and_then(|it| it.error.take());
+        let failed = error.map(|error| is_eventual(&error.property));
+        let is_violated = |kind| monitor.verdicts(kind).any(|it| it == Verdict::Violated);
+        let may_end = !self.scenario.config::<ProgramConfig>().has_eventually();
+        let is_done = may_end && monitor.verdicts(PropertyKind::Eventually).eq([Verdict::Held]);
+        Assessment {
+            is_safe: !is_violated(PropertyKind::Always) && failed != Some(false),
+            is_waiting: is_violated(PropertyKind::Eventually) || failed == Some(true),
+            rounds_left: is_done.then_some(GRACE_ROUNDS),
+        }
+    }
+
+    /// The lines that no handler has run, without those of properties and of `show`.
+    pub fn unused_lines(&self) -> Vec<u32> {
+        let program = &self.scenario.config::<ProgramConfig>().program;
+        let is_searched = |name: &str| name != "show" && !PropertyModule::calls(name, false);
+        let lines = program.lines_of_functions(is_searched);
+        lines.into_iter().filter(|&line| self.lines.get(line as usize) == Some(&false)).collect()
+    }
+
+    /// The field of `me` that has the most values in the latest states.
+    pub fn largest_variable(&self) -> Option<String> {
+        let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for (local, _) in self.cached.iter().rev().take(SAMPLE_MAX) {
+            let machine = self.cache.get(local).and_then(|state| state.machine.as_ref());
+            for (name, value) in machine.map(|it| it.borrow_mut().fields()).unwrap_or_default() {
+                values.entry(name).or_default().insert(value);
+            }
+        }
+        values.retain(|name, all| all.len() > 1 && !["id", "neighbours"].contains(&&**name));
+        values.into_iter().max_by_key(|(_, all)| all.len()).map(|(name, _)| name)
+    }
+}
+
+impl LocalState {
+    fn copy(&self) -> Self {
+        let machine = self.machine.as_ref().map(|machine| machine.borrow().duplicate());
+        Self {
+            machine: machine.map(|machine| Rc::new(RefCell::new(machine))),
+            rest: self.rest.clone(),
+        }
+    }
+}
+
+/// A message that no node has sent, as the engine would inject it.
+fn made_up(letter: &Letter, node: &ProgramNode) -> Option<ProgramMessage> {
+    let value = ("value".into(), letter.value.clone());
+    let fields = write_fields(letter.fields.iter().cloned().chain([value]).collect());
+    node.forge(MessageKey::Step(letter.step), NO_PROPOSAL, &fields)
+}

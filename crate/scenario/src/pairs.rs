@@ -1,0 +1,123 @@
+//! Settings as text, before they are validated, and how those of several sources are combined.
+//!
+//! Of two sources with the same key, the earlier one in this list wins:
+//!
+//! 1. a change: an argument of the command, an axis of a sweep, or `with` in a question;
+//! 2. the scenario. In an assignment that is the model of the case, then that of the file;
+//! 3. the first line of the program, unless the scenario has `properties`;
+//! 4. the default of the algorithm.
+//!
+//! A check takes the whole first line, and so does the command when it reads a program's file. Any other
+//! run takes only `problem`, `channels=fifo` and the keys of clients from it.
+
+use crate::text::escape;
+use std::fmt;
+
+/// The key of properties that somebody other than the program's author has stated.
+pub const PROPERTIES_KEY: &str = "properties";
+
+/// A list of `key=value`, still escaped. A malformed or repeated pair stays in the list, so that
+/// [`Settings::parse`](crate::Settings::parse) can report it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Pairs(Vec<String>);
+
+/// The pairs of a scenario's text.
+pub(crate) fn pieces(text: &str) -> impl Iterator<Item = &str> {
+    text.split('&').filter(|piece| !piece.is_empty())
+}
+
+/// Without `=`, the value is empty.
+pub(crate) fn key_and_value(pair: &str) -> (&str, &str) {
+    pair.split_once('=').unwrap_or((pair, ""))
+}
+
+/// What follows `# bivouac:` in a program's first line; empty without such a line.
+pub(crate) fn first_line(program: &str) -> &str {
+    let line = program.trim_start_matches('\u{feff}').trim_start().lines().next();
+    let comment = line.and_then(|line| line.strip_prefix('#'));
+    comment.and_then(|text| text.trim_start().strip_prefix("bivouac:")).unwrap_or_default()
+}
+
+impl Pairs {
+    /// The pairs of a scenario's text, such as `alg=om&n=4`.
+    pub fn of(text: &str) -> Self {
+        Self(pieces(text).map(String::from).collect())
+    }
+
+    /// The pairs of a fault model, such as `n=3 f=1`. There, `t` means `t_max`.
+    pub fn of_model(model: &str) -> Self {
+        let pair = |word: &str| {
+            let Some((key, value)) = word.split_once('=') else { return escape(word) };
+            let key = if key == "t" { "t_max" } else { key };
+            let value = if value.starts_with(['[', '{']) { escape(value) } else { value.into() };
+            format!("{key}={value}")
+        };
+        Self(model.split_whitespace().map(pair).collect())
+    }
+
+    /// The model in a program's first line, such as `# bivouac: n=3 f=1`.
+    pub fn of_first_line(program: &str) -> Self {
+        Self::of_model(first_line(program))
+    }
+
+    /// Each key with its escaped value.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.iter().map(|pair| key_and_value(pair))
+    }
+
+    /// The first escaped value of `key`.
+    pub fn get(&self, key: &str) -> Option<&str> {
+        self.0.iter().find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
+    }
+
+    /// Whether a pair has `key`, with or without a value.
+    pub fn has(&self, key: &str) -> bool {
+        self.iter().any(|(known, _)| known == key)
+    }
+
+    /// Removes the pairs for whose key and value `is_removed` holds.
+    #[must_use]
+    pub fn without(mut self, is_removed: impl Fn(&str, &str) -> bool) -> Self {
+        self.0.retain(|pair| {
+            let (key, value) = key_and_value(pair);
+            !is_removed(key, value)
+        });
+        self
+    }
+
+    /// Appends `changes`, which replace the pairs with their keys.
+    #[must_use]
+    pub fn with(self, changes: Self) -> Self {
+        let mut all = self.without(|key, _| changes.has(key));
+        all.0.extend(changes.0);
+        all
+    }
+
+    /// Appends those `defaults` whose keys are missing.
+    #[must_use]
+    pub fn or(mut self, defaults: Self) -> Self {
+        let missing = defaults.without(|key, _| self.has(key));
+        self.0.extend(missing.0);
+        self
+    }
+
+    /// Takes the first line of `program` as defaults, unless there is a [`PROPERTIES_KEY`].
+    #[must_use]
+    pub fn or_first_line(self, program: &str) -> Self {
+        if self.has(PROPERTIES_KEY) { self } else { self.or(Self::of_first_line(program)) }
+    }
+}
+
+/// From keys and escaped values.
+impl<K: fmt::Display, V: fmt::Display> FromIterator<(K, V)> for Pairs {
+    fn from_iter<I: IntoIterator<Item = (K, V)>>(pairs: I) -> Self {
+        Self(pairs.into_iter().map(|(key, value)| format!("{key}={value}")).collect())
+    }
+}
+
+/// The text of a scenario.
+impl fmt::Display for Pairs {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str(&self.0.join("&"))
+    }
+}
