@@ -4,7 +4,7 @@
 //! the file again.
 
 use crate::support::scenarios::buffer;
-use bivouac::generals::om::Generals;
+use bivouac::generals::om::OmReport;
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeMap;
@@ -71,7 +71,7 @@ fn the_texts_of_the_scenarios_are_canonical() {
 fn scenarios_of_the_generals_end_as_the_theory_says() {
     let said = |name: &str| {
         let run = Run::begin(&REGISTRY, &scenarios()[name]).expect("a run").finish();
-        Generals::of(&run.report()).expect("generals").clone()
+        OmReport::of(&run.report()).expect("generals").clone()
     };
     let (held, violated) = (Verdict::Held, Verdict::Violated);
     assert_eq!(said("three-m").recursive.agreement, violated);

@@ -5,7 +5,7 @@
 //! text of the scenario, which can be pasted into the page.
 
 use bivouac::generals::om::evaluation::{Evaluator, decisions, evaluate};
-use bivouac::generals::om::{self, Generals, OmConfig};
+use bivouac::generals::om::{self, OmConfig, OmReport};
 use bivouac::sweep::RunResult;
 use bivouac::{REGISTRY, Report, Run, Scenario, Value};
 
@@ -63,7 +63,7 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
         let scenario = parse(&text);
         let evaluation = evaluate(&scenario).unwrap_or_else(|| panic!("not accepted: {text}"));
         let run = report(&text);
-        let generals = Generals::of(&run).expect("generals");
+        let generals = OmReport::of(&run).expect("generals");
         assert_eq!(named(&scenario, &evaluation.recursive), generals.recursive.decisions, "{text}");
         assert_eq!(named(&scenario, &evaluation.flat), generals.flat.decisions, "{text}");
         let rule = scenario.config::<OmConfig>().rule;

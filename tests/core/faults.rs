@@ -1,7 +1,7 @@
 //! The fault schedule. Each kind of entry is applied to each algorithm, and its effect is read from
 //! the trace. Random schedules check what must hold for all of them.
 
-use bivouac::generals::om::{Generals, GeneralsPreview};
+use bivouac::generals::om::{GeneralsPreview, OmReport};
 use bivouac::programs::Output;
 use bivouac::scenario::Allowed;
 use bivouac::trace::{EventKind, Events, Missed, OUTCOME_NAMES, Record, Trace};
@@ -594,7 +594,7 @@ fn a_changed_message_does_not_make_its_sender_a_traitor() {
 #[test]
 fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     let plain = finish(FOUR).report();
-    assert_eq!(Generals::of(&plain).expect("generals").recursive.validity, Verdict::Held);
+    assert_eq!(OmReport::of(&plain).expect("generals").recursive.validity, Verdict::Held);
     let attacks = |list: &str| {
         let report = report(&format!("{FOUR}&schedule={list}&strategy=flip"));
         assert!(!report.nodes[1].correct);

@@ -4,7 +4,7 @@
 //!
 //! Most tests call `bivouac sweep` with fixed seeds. The message of a failure contains the call.
 
-use bivouac::generals::om::Generals;
+use bivouac::generals::om::OmReport;
 use bivouac::payments::{PaymentReport, ledger};
 use bivouac::sweep::RunResult;
 use bivouac::{REGISTRY, Report, Run, Scenario, Verdict};
@@ -163,7 +163,7 @@ fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
             let first = honest.next().expect("an honest node");
             assert!(first.is_some() && honest.all(|other| other == first), "{text}");
             let scenario = Scenario::parse(&REGISTRY, text).expect("a valid scenario");
-            let order = Generals::of(&run).map(|it| if it.order == "a" { "a" } else { "b" });
+            let order = OmReport::of(&run).map(|it| if it.order == "a" { "a" } else { "b" });
             let inputs =
                 scenario.inputs.iter().map(|&it| scenario.alphabet().name(it)).chain(order);
             assert!(

@@ -4,7 +4,7 @@
 //! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
 //! text of the scenario, which can be pasted into the page.
 
-use bivouac::generals::om::{Answer, Forecast, Generals, GeneralsPreview};
+use bivouac::generals::om::{Forecast, GeneralsPreview, OmReport, RuleOutcome};
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
 
@@ -20,8 +20,8 @@ fn report(text: &str) -> Report {
     finish(text).report()
 }
 
-fn generals(text: &str) -> Generals {
-    Generals::of(&report(text)).expect("a scenario of generals").clone()
+fn generals(text: &str) -> OmReport {
+    OmReport::of(&report(text)).expect("a scenario of generals").clone()
 }
 
 fn forecast(text: &str) -> Forecast {
@@ -30,7 +30,7 @@ fn forecast(text: &str) -> Forecast {
     generals.forecast.clone().unwrap_or_else(|| panic!("no forecast: {text}"))
 }
 
-fn breaks(answer: &Answer) -> bool {
+fn breaks(answer: &RuleOutcome) -> bool {
     answer.agreement == Verdict::Violated || answer.validity == Verdict::Violated
 }
 
@@ -148,7 +148,7 @@ fn the_closed_form_equals_the_run() {
         );
         let forecast = forecast(&text);
         let report = report(&text);
-        let said = Generals::of(&report).expect("generals");
+        let said = OmReport::of(&report).expect("generals");
         assert_eq!(forecast.flat.decisions, said.flat.decisions, "{text}");
         assert_eq!(forecast.recursive.decisions, said.recursive.decisions, "{text}");
         for (heard, node) in forecast.heard.iter().zip(&report.nodes) {
@@ -236,7 +236,7 @@ fn a_second_traitor_does_not_change_the_lies_of_the_first() {
 #[test]
 fn with_a_silent_commander_everybody_retreats() {
     let report = report("alg=om&n=5&m=1&faulty=0&strategy=silent");
-    let said = Generals::of(&report).expect("generals");
+    let said = OmReport::of(&report).expect("generals");
     assert_eq!(said.recursive.decisions[1..], [Some("r"); 4]);
     assert_eq!(report.messages.sent, 12, "they relay the default to each other");
     assert!(report.nodes.iter().skip(1).all(|node| node.heard["r"] == 3));

@@ -39,7 +39,7 @@ for (const text of LOTTERIES) {
       const ids = new Set(walk(id));
       assert.equal(ids.size, height);
       for (const one of chain.blocks) {
-        assert.equal(chain.within(one.position, position), ids.has(one.id));
+        assert.equal(chain.isAncestorOrSelf(one.position, position), ids.has(one.id));
       }
     }
     const moves = ['head', 'reorganise'].map((name) => header.kinds.indexOf(name));

@@ -4,7 +4,7 @@ use crate::input::for_shell;
 use crate::sentences::{self, visible};
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
 use bivouac::Family;
-use bivouac::generals::om::{Answer, Generals, GeneralsPreview};
+use bivouac::generals::om::{GeneralsPreview, OmReport, RuleOutcome};
 use bivouac::payments::PaymentReport;
 use bivouac::programs::{Command, Output, Printed};
 use bivouac::trace::{CHANGE_NAMES, Changes, NO_VALUE, NONE};
@@ -39,7 +39,7 @@ pub(crate) fn text(
     if !report.verdict.0.is_empty() {
         writeln!(out, "{}", verdicts(all))?;
     }
-    if let Some(Generals { recursive, flat, .. }) = Generals::of(report)
+    if let Some(OmReport { recursive, flat, .. }) = OmReport::of(report)
         && recursive.decisions != flat.decisions
     {
         answer("by OM(m)", recursive, out)?;
@@ -64,7 +64,7 @@ pub(crate) fn text(
 
 fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     faults(report, out)?;
-    match Generals::of(report) {
+    match OmReport::of(report) {
         Some(_) => return generals(report, out),
         None if run.scenario().family() == Family::Payments => payments(report, out)?,
         None if run.trace().has_messages() => nodes(report, run, out)?,
@@ -288,7 +288,7 @@ fn fault(node: &NodeReport) -> String {
     if node.correct { String::new() } else { paint(BAD, "faulty") }
 }
 
-fn answer(rule: &str, answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
+fn answer(rule: &str, answer: &RuleOutcome, out: &mut dyn Write) -> io::Result<()> {
     let both = [("agreement", answer.agreement), ("validity", answer.validity)];
     writeln!(out, "{rule}: {}", verdicts(both))
 }

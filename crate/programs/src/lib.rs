@@ -257,7 +257,7 @@ impl Protocol for InPython {
         match key {
             "f" => Some(config.f.to_string()),
             "problem" => Some(ProblemKind::NAMES[config.problem as usize].into()),
-            "requests" => Some(if config.has_client { "on" } else { "off" }.into()),
+            "requests" => Some(if config.has_log_client { "on" } else { "off" }.into()),
             "clients" => Some(config.workload.as_ref()?.clients.to_string()),
             "commands" => Some(config.workload.as_ref()?.commands.to_string()),
             "retry" => Some(if config.workload.as_ref()?.retries { "on" } else { "off" }.into()),

@@ -10,7 +10,7 @@ pub(crate) const MESSAGE: &str = "message";
 
 /// Something that a program can read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Detail {
+pub(crate) enum OptionalState {
     /// `me.now`, which the module `time` reads, too.
     Clock,
     /// All fields of `me` at once.
@@ -31,36 +31,36 @@ pub(crate) enum Detail {
     Sent,
 }
 
-/// The details that are fields: the type of the record, and the name.
-const FIELDS: [(&str, &str, Detail); 5] = [
-    (NODE, "now", Detail::Clock),
-    (NODE, "input", Detail::Input),
-    (NODE, "value", Detail::Value),
-    (MESSAGE, "round", Detail::Round),
-    (MESSAGE, "phase", Detail::Phase),
+/// The optional parts that are fields: the type of the record, and the name.
+const FIELDS: [(&str, &str, OptionalState); 5] = [
+    (NODE, "now", OptionalState::Clock),
+    (NODE, "input", OptionalState::Input),
+    (NODE, "value", OptionalState::Value),
+    (MESSAGE, "round", OptionalState::Round),
+    (MESSAGE, "phase", OptionalState::Phase),
 ];
 
-/// Which details a program gets, and which it has looked for. The default gives it all.
+/// Which optional parts a program gets, and which it has looked for. The default gives it all.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Details {
+pub(crate) struct OptionalStateReads {
     /// Those that it gets; `None` for all.
-    given: Option<BTreeSet<Detail>>,
+    given: Option<BTreeSet<OptionalState>>,
     /// The others that it has looked for.
-    pub(crate) missed: BTreeSet<Detail>,
+    pub(crate) missed: BTreeSet<OptionalState>,
 }
 
-impl Details {
-    pub(crate) fn only(given: BTreeSet<Detail>) -> Self {
+impl OptionalStateReads {
+    pub(crate) fn only(given: BTreeSet<OptionalState>) -> Self {
         Self { given: Some(given), missed: BTreeSet::new() }
     }
 
     /// Those that the program gets or has missed.
-    pub(crate) fn wanted(&self) -> BTreeSet<Detail> {
+    pub(crate) fn wanted(&self) -> BTreeSet<OptionalState> {
         self.given.iter().flatten().chain(&self.missed).copied().collect()
     }
 
-    pub(crate) fn has(&self, detail: Detail) -> bool {
-        self.given.as_ref().is_none_or(|given| given.contains(&detail))
+    pub(crate) fn has(&self, part: OptionalState) -> bool {
+        self.given.as_ref().is_none_or(|given| given.contains(&part))
     }
 
     /// The names of the fields that are left out of a record of the type `record`.
@@ -69,10 +69,10 @@ impl Details {
         hidden.map(|field| field.1)
     }
 
-    /// The program has looked for `detail`.
-    pub(crate) fn read(&mut self, detail: Detail) {
-        if !self.has(detail) {
-            self.missed.insert(detail);
+    /// The program has looked for `part`.
+    pub(crate) fn read(&mut self, part: OptionalState) {
+        if !self.has(part) {
+            self.missed.insert(part);
         }
     }
 
@@ -86,10 +86,10 @@ impl Details {
     /// It has looked at all fields of a record of the type `record`.
     pub(crate) fn read_all(&mut self, record: &str) {
         if record == NODE {
-            self.read(Detail::WholeNode);
+            self.read(OptionalState::WholeNode);
         } else if record == MESSAGE {
-            self.read(Detail::Round);
-            self.read(Detail::Phase);
+            self.read(OptionalState::Round);
+            self.read(OptionalState::Phase);
         }
     }
 }

@@ -181,7 +181,7 @@ pub trait ProtocolRun: TracedRun {
         false
     }
     /// Whether a safety property has reached a limit of its own, so that its verdict stays open.
-    fn is_undecided(&self) -> bool {
+    fn is_linearizability_unknown(&self) -> bool {
         false
     }
 

@@ -19,7 +19,7 @@ const GENERALS_MAX = 120;
 const pairText = ({ a, r }) => `${formatNumber(BigInt(a))} / ${formatNumber(BigInt(r))}`;
 
 /** @param {string | null | undefined} letter */
-const initial = (letter) =>
+const decisionLetter = (letter) =>
   html`<b class="value-${letter ?? 'none'}">${letter?.toUpperCase() ?? '—'}</b>`;
 
 /**
@@ -35,7 +35,7 @@ function table(generals, heard, { flat, recursive }) {
   const row = (id) => html`<tr>
     <th scope="row">${nodeName(namesIn(generals), id)} ${generals.faulty.includes(id) ? traitor : nothing}</th>
     <td data-heard=${id}>${heard ? pairText(heard[id]) : '—'}</td>
-    <td>${initial(flat?.decisions[id])}</td><td>${initial(recursive?.decisions[id])}</td></tr>`;
+    <td>${decisionLetter(flat?.decisions[id])}</td><td>${decisionLetter(recursive?.decisions[id])}</td></tr>`;
   const ids = [...Array(Math.min(generals.n, GENERALS_MAX)).keys()].filter(
     (id) => id !== COMMANDER,
   );

@@ -4,7 +4,7 @@ import { present } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { byKind } from '../../trace/events-by-kind.js';
 
-/** @import { Generals, Report } from '../../pkg/types.js' */
+/** @import { OmReport, Report } from '../../pkg/types.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
 
@@ -21,7 +21,7 @@ export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
 
 /**
  * @param {Run} run
- * @returns {Report & Partial<Generals>} only OM(m) has all parts
+ * @returns {Report & Partial<OmReport>} only OM(m) has all parts
  */
 export const reportOf = ({ report }) => report;
 

@@ -66,7 +66,7 @@ function orderEntries(run) {
   if (orders.length === 0) return [];
   const lie = orders.find(run.index.isLie);
   const isFaulty = run.index.faults.byzantine(0, COMMANDER);
-  // Of a loyal commander's order that is changed on its way, the fault tells.
+  // For a loyal commander, show the original order. The fault's own entry reports any tampering.
   const said = isFaulty ? messages.value : messages.held;
   const texts = Array.from(
     groupBy(orders, (id) => said[id]),

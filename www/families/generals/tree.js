@@ -49,8 +49,9 @@ export const shownLevels = ({ levels }, height) =>
   );
 
 /**
- * Each message has a row. What a general said itself comes first among the votes about it. With
- * `rule=flat` there are no majorities, so it is the parent of its reports.
+ * Each message has a row. The first child of a majority is the general's own message, and the
+ * relays follow. With `rule=flat` there are no majorities, so that message is the parent of the
+ * relays.
  * @param {Level[]} levels
  * @param {Size} step from one level to the next, and from one row to the next
  * @param {boolean} hasMajorities

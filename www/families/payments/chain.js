@@ -9,7 +9,7 @@ import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
-/** The position of the genesis block, which is also its id in the tables. */
+/** The position of the genesis block. Its id in the tables is `GENESIS_ID`. */
 export const GENESIS = -1;
 const GENESIS_ID = 2 ** 32 - 2;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
@@ -33,20 +33,20 @@ const CAUSES = /** @type {const} */ (['unchanged', 'extended', 'longer', 'tie', 
  * @typedef {{block: number, value: number, depth: number}} Depth
  */
 /**
- * A node has changed from the chain that ends in `old` to that of `head`, and gave up `left` blocks.
- * @typedef {{tick: number, node: number, old: number, head: number, left: number,
+ * A node has changed from the chain that ends in `old` to that of `head`, and gave up `depth` blocks.
+ * @typedef {{tick: number, node: number, old: number, head: number, depth: number,
  *   cause: (typeof CAUSES)[number]}} Reorganisation
  */
 /**
  * @typedef {Object} Chain
  * @property {Block[]} blocks     in the order of mining
- * @property {(tick: number) => number} minedBy  the number of blocks mined up to the tick
+ * @property {(tick: number) => number} countMinedUntil  the number of blocks mined up to the tick
  * @property {(id: number) => number | null} positionOf  the position of a block, by its id
  * @property {(tick: number, node: number) => number} head  the last block of the chain of a node
  * @property {(tick: number, node: number) => number} tipRow  its row in the table `tips`, or -1
  * @property {(tick: number) => number} best  the last block of the chain that most correct nodes
  *   have; among equals, the highest
- * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
+ * @property {(block: number, head: number) => boolean} isAncestorOrSelf  whether the chain that ends in
  *   `head` contains a block
  * @property {(position: number) => number} heightOf  of the genesis block too
  * @property {(position: number) => string} nameOf  its height, with a letter if the run has several
@@ -68,7 +68,7 @@ export function chainOf(trace) {
   const miners = [...Array(header.n - header.clients).keys()];
   const correct = miners.filter((node) => !header.faulty.includes(node));
   const { blocks, roots, positions } = growTree(trace);
-  const within = ancestry(blocks, roots);
+  const isAncestorOrSelf = ancestry(blocks, roots);
   const rows = rowsByNode(tips, header.n);
   const headIn = (/** @type {number} */ row) => positions.get(tips.head[row]) ?? GENESIS;
   /** @type {Chain['tipRow']} */
@@ -80,7 +80,7 @@ export function chainOf(trace) {
     groupBy(correct.length > 0 ? correct : miners, (node) => head(tick, node));
   const best = memoizeLast((/** @type {number} */ tick) => mostOf(heads(tick), heightOf));
   const ticks = blocks.map((block) => block.tick);
-  const minedBy = (/** @type {number} */ tick) => upperBound(ticks, tick);
+  const countMinedUntil = (/** @type {number} */ tick) => upperBound(ticks, tick);
   const names = namesOf(blocks);
   const placements = placementsOf(blocks);
   const paid = (/** @type {number} */ payment) => placements.get(payment) ?? [];
@@ -90,13 +90,13 @@ export function chainOf(trace) {
     best,
     heightOf,
     nameOf: (position) => names[position] ?? '0',
-    within,
-    minedBy,
+    isAncestorOrSelf,
+    countMinedUntil,
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
     tipRow,
     placements: paid,
     depthIn: (payment, end) => {
-      const found = paid(payment).find(({ block }) => within(block, end));
+      const found = paid(payment).find(({ block }) => isAncestorOrSelf(block, end));
       return found ? { ...found, depth: heightOf(end) - heightOf(found.block) + 1 } : null;
     },
     reorganisations: Array.from(
@@ -107,7 +107,7 @@ export function chainOf(trace) {
         // The rows of a node follow each other.
         old: headIn(row - 1),
         head: headIn(row),
-        left: tips.replaced[row],
+        depth: tips.replaced[row],
         cause: CAUSES[tips.cause[row]],
       }),
     ).sort(earlierFirst),

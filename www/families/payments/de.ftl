@@ -480,9 +480,9 @@ story-switch =
     } für { $cause ->
         [tie] die gleich lange Kette des Angreifers
        *[longer] eine längere Kette
-    } { $left ->
+    } { $depth ->
         [one] Block { $name }
-       *[other] { $left } Blöcke
+       *[other] { $depth } Blöcke
     } auf.
 story-payment =
     { $payment ->

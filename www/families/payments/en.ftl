@@ -498,9 +498,9 @@ story-switch =
     { CAPITALIZE($nodes) } changed to { $cause ->
         [tie] the attacker’s equally long chain
        *[longer] a longer chain
-    }, and gave up { $left ->
+    }, and gave up { $depth ->
         [one] block { $name }.
-       *[other] { $left } blocks.
+       *[other] { $depth } blocks.
     }
 story-payment =
     { $payment ->

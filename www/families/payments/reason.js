@@ -63,7 +63,7 @@ function switchText({ trace: { header } }, chain, tick, node) {
     miner: nodeNamesOf(header).name(miner),
     height,
     old: chain.heightOf(last.old),
-    count: last.left,
+    count: last.depth,
   });
 }
 
@@ -82,7 +82,7 @@ function chainReason(run, chain, tick, node) {
   return sentences(
     last ? t('reason-chain', { height, miner }) : t('reason-chain.empty'),
     switchText(run, chain, tick, node),
-    !chain.within(best, head) &&
+    !chain.isAncestorOrSelf(best, head) &&
       t(other > height ? 'reason-chain.behind' : 'reason-chain.fork', { height: other }),
   );
 }

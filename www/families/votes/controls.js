@@ -12,13 +12,13 @@ const BEN_OR_NODES_MAX = 25;
 /** Beyond `NODES_MAX`, the control of a grid or a ring steps through the squares of these sides. */
 const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
 const FIELD_GRAPHS = ['grid', 'ring'];
-/** A vote among all that never ends would go on for a thousand rounds, and not be there at once. */
+/** The controls limit a vote among all to this many rounds. A thousand would be slow to compute. */
 export const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 
 /**
- * Starting values that the scenario lists would hide the change. Among neighbours they stay,
- * because the reader can give a node the new value.
+ * The control for the number of values. A change clears `inputs`, or no node would start with an
+ * added value. A vote among neighbours keeps `inputs`, because the reader can edit each input.
  * @param {Valid} valid
  * @returns {Control}
  */

@@ -25,7 +25,7 @@ const ROUNDS_TOLD = 5;
 export const story = memoizeWeak((/** @type {Run} */ run) => {
   const { algorithm, settings } = run.trace.header;
   const { events } = byKind(run.trace);
-  // Otherwise an observer ends the vote, and no node decides by itself.
+  // Whether nodes decide by themselves. If not, an observer ends the vote.
   const decides = algorithm === 'ben-or' || settings.stop === 'decided';
   const unanimous = events('unanimous');
   const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];

@@ -54,7 +54,7 @@ const NARROW_CELL_MAX = 14;
 const LETTER_FROM = 10;
 
 /**
- * Such a run has decisions, and no ending to name.
+ * Whether the run is Ben-Or. The table then shows decisions, and labels no fixed point or cycle.
  * @param {Scene} scene
  */
 const hasCoins = ({ trace }) => trace.header.algorithm === 'ben-or';

@@ -205,7 +205,7 @@ fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[PaymentNode], e
     measures.insert("heads".into(), heads.len() as u64);
     // Otherwise the end of the run would cost a selfish miner all blocks of its last race.
     let winner = leading_secret_chain(engine).unwrap_or(best);
-    let main = winner.back(winner.head()).filter(|block| block.height <= best.height());
+    let main = winner.ancestors(winner.head()).filter(|block| block.height <= best.height());
     let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));
     measures.insert("faulty_blocks".into(), faulty.count() as u64);
 }

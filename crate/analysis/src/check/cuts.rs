@@ -44,7 +44,7 @@ const VARIANTS: [Variant; 4] = [
 pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
     let index = run.checked_sub(FIRST_RUN)?;
     let n = checker.base.n;
-    let has_log_client = checker.program()?.has_client;
+    let has_log_client = checker.program()?.has_log_client;
     let serves = has_log_client || checker.clients() > 0;
     let variants = if serves { &VARIANTS[..] } else { &VARIANTS[..1] };
     let variant = variants.get((index / CUTS) as usize).filter(|_| (2..=NODES_MAX).contains(&n))?;

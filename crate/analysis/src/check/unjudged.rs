@@ -42,7 +42,9 @@ impl Checker {
         }
         match violation {
             Some(found) => !is_out_of_budget(found) || found.tick <= OWN_LENGTH * self.scale.usual,
-            None => !run.is_undecided() && run.engine().reached_message_limit().is_none(),
+            None => {
+                !run.is_linearizability_unknown() && run.engine().reached_message_limit().is_none()
+            }
         }
     }
 }

@@ -30,8 +30,9 @@ pub trait Specification {
     /// The state before the first operation.
     fn initial(&self) -> Self::State;
 
-    /// The state after the call at `index`; `None` if its result is impossible in `state`. The result
-    /// of an open call is any. For that, `None` says that taking effect here explains nothing.
+    /// The state after the call at `index`; `None` if its result is impossible in `state`. An open
+    /// (pending) call may have any result. For an open call, `None` prunes the search: linearizing
+    /// the call here cannot help.
     fn step(&mut self, state: Self::State, index: usize, is_open: bool) -> Option<Self::State>;
 
     /// Whether [`Self::step`] has no memory left for new states. The search then ends undecided.

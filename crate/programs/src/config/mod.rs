@@ -38,7 +38,7 @@ pub struct ProgramConfig {
     /// What it must achieve.
     pub problem: ProblemKind,
     /// Whether a client repeats its requests until they are committed.
-    pub has_client: bool,
+    pub has_log_client: bool,
     /// What its clients do, if it has clients that are nodes of the engine.
     pub(crate) workload: Option<Workload>,
     /// Whether links keep their messages in order.
@@ -68,7 +68,7 @@ impl PartialEq for ProgramConfig {
             && self.f == other.f
             && self.rounds == other.rounds
             && self.problem == other.problem
-            && self.has_client == other.has_client
+            && self.has_log_client == other.has_log_client
             && self.workload == other.workload
             && self.is_fifo == other.is_fifo
             && self.constants == other.constants
@@ -102,7 +102,7 @@ impl ProgramConfig {
 
     /// Whether the logs of its nodes are read: to judge them, or for the client.
     pub(crate) fn keeps_logs(&self) -> bool {
-        self.problem == ProblemKind::Log || self.has_client
+        self.problem == ProblemKind::Log || self.has_log_client
     }
 
     /// Whether its goal is to serve commands. Decisions then do not end its run.

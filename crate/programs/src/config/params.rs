@@ -98,7 +98,7 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         workload,
         is_fifo,
         constants: reader.settings.string(CONSTANTS_KEY),
-        has_client: switch("requests").unwrap_or(problem == ProblemKind::Log),
+        has_log_client: switch("requests").unwrap_or(problem == ProblemKind::Log),
         signatures: switch("signatures"),
         deadline: reader.settings.time("deadline"),
         stop,
@@ -267,8 +267,8 @@ fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
     })
 }
 
-/// The text of the program, with what was read from it. What is wrong becomes an error, and the
-/// first program takes its place.
+/// Returns the source and the parsed program. If parsing fails, `reader` gets the error and
+/// [`DEFAULT_PROGRAM`] is used.
 fn program(reader: &mut ParamReader, text: String) -> (String, Program) {
     match Program::with_handlers(&text, HANDLERS, RARE_HANDLERS) {
         Ok(program) => (text, program),

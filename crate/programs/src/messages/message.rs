@@ -51,7 +51,7 @@ pub(crate) fn place_value(
 }
 
 impl ProgramMessage {
-    /// That field is always the last one.
+    /// Whether the value is stored in the named field [`VALUE`], which is always the last field.
     fn has_value_field(&self) -> bool {
         self.fields.named.last().is_some_and(|(name, _)| name == VALUE)
     }

@@ -6,7 +6,7 @@ use crate::messages::fields::{MessageFields, OWN_FIELDS, QUEUED_BYTES};
 use crate::messages::message::{ProgramMessage, place_value};
 use crate::messages::signatures::{Signatures, Signers, signers_of};
 use crate::node::shared::Shared;
-use crate::optional_state::Detail;
+use crate::optional_state::OptionalState;
 use crate::python_properties::module::PROGRAM_DRAWS;
 use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem, shortened};
 use bivouac_protocol::Scenario;
@@ -29,7 +29,8 @@ const READ_ONLY: &[&str] = &["id", "n", "f", "rounds", "input", "values", "neigh
 /// no trace is kept, so a sweep has the same runs as the page.
 const MESSAGE_BYTES: u64 = 160;
 const EVENT_BYTES: u64 = 64;
-/// The steps of a timer, and of a message of a node to itself. The trace does not limit these.
+/// The interpreter steps charged for a timer or a message to self. The trace's limits do not cover
+/// these events.
 const OWN_EVENT_STEPS: u64 = 100;
 /// It is a step to search this many events of the queue.
 const EVENTS_A_STEP: u64 = 32;
@@ -47,7 +48,7 @@ const WAIT_MAX: u32 = 1_000_000_000;
 
 /// What a node is, and what it has sent.
 #[derive(Clone, Debug)]
-pub(crate) struct Outbox {
+pub(crate) struct NodeRuntime {
     pub(crate) me: NodeId,
     /// How many nodes there are.
     pub(crate) n: u32,
@@ -60,7 +61,7 @@ pub(crate) struct Outbox {
     pub(crate) round: Round,
     /// The round for which `end_round` is running. A decision in this call belongs to that round.
     pub(crate) ending: Option<Round>,
-    /// How many messages of this round each node has got.
+    /// A round, and how many messages this node has sent to each receiver in that round.
     pub(crate) sent: (Round, BTreeMap<NodeId, u8>),
     /// Whether what it sends to others now waits for the end of the round.
     pub(crate) holds_back: bool,
@@ -97,7 +98,7 @@ pub(crate) struct RoundProgress {
     pub(crate) goes_on: bool,
 }
 
-impl Outbox {
+impl NodeRuntime {
     pub(crate) fn new(
         me: NodeId,
         neighbours: Vec<NodeId>,
@@ -225,7 +226,7 @@ pub(crate) fn names_of(signers: &Signers) -> Data {
 
 /// A node during a call of its program.
 pub(crate) struct NodeHost<'a> {
-    pub(crate) outbox: &'a mut Outbox,
+    pub(crate) runtime: &'a mut NodeRuntime,
     pub(crate) cx: &'a mut Context<ProgramMessage>,
     pub(crate) shared: &'a Rc<RefCell<Shared>>,
 }
@@ -252,8 +253,8 @@ impl Host for NodeHost<'_> {
             }
             // A node hears itself at once.
             "broadcast" => {
-                let mut all = self.outbox.neighbours.clone();
-                all.push(self.outbox.me);
+                let mut all = self.runtime.neighbours.clone();
+                all.push(self.runtime.me);
                 all.sort_unstable();
                 self.send(&all, method, arguments)?;
             }
@@ -283,8 +284,8 @@ impl Host for NodeHost<'_> {
                 let round = arguments.take(method, "round")?;
                 arguments.end(method)?;
                 let round = whole("silent", &round, Round::MAX.into())?;
-                self.shared.borrow_mut().details.read(Detail::Silence);
-                return Ok(self.outbox.silent(round as Round));
+                self.shared.borrow_mut().optional_reads.read(OptionalState::Silence);
+                return Ok(self.runtime.silent(round as Round));
             }
             "wake_in" => {
                 let delay = arguments.take(method, "ms")?;
@@ -303,17 +304,17 @@ impl Host for NodeHost<'_> {
     }
 
     fn misses_field(&mut self, record: &str, field: &str) {
-        self.shared.borrow_mut().details.read_field(record, field);
+        self.shared.borrow_mut().optional_reads.read_field(record, field);
     }
 
     fn lists_fields(&mut self, record: &str) {
-        self.shared.borrow_mut().details.read_all(record);
+        self.shared.borrow_mut().optional_reads.read_all(record);
     }
 
     fn random(&mut self) -> Result<u64, Problem> {
         self.shared.borrow_mut().uses_chance = true;
-        self.outbox.draws += 1;
-        Ok(self.cx.draw(PROGRAM_DRAWS, &[self.outbox.me.into(), self.outbox.draws]))
+        self.runtime.draws += 1;
+        Ok(self.cx.draw(PROGRAM_DRAWS, &[self.runtime.me.into(), self.runtime.draws]))
     }
 
     fn watches(&self, field: &str) -> bool {
@@ -323,15 +324,15 @@ impl Host for NodeHost<'_> {
     fn set(&mut self, field: &str, value: &Data) -> Result<(), Problem> {
         if field == "round" {
             let round = whole("me.round", value, Round::MAX.into())?;
-            self.outbox.round = round as Round;
+            self.runtime.round = round as Round;
             return Ok(());
         }
-        let value = self.outbox.value(value)?;
+        let value = self.runtime.value(value)?;
         self.hold(value)
     }
 
     fn print(&mut self, text: &str) -> Result<(), Problem> {
-        self.shared.borrow_mut().print(self.outbox.me, self.cx.now, text)
+        self.shared.borrow_mut().print(self.runtime.me, self.cx.now, text)
     }
 }
 
@@ -364,7 +365,7 @@ impl NodeHost<'_> {
 
     fn receiver(&self, to: &Data) -> Result<NodeId, Problem> {
         let id = if let Data::Int(id) = to { u32::try_from(*id).ok() } else { None };
-        let Outbox { me, neighbours, n, .. } = &*self.outbox;
+        let NodeRuntime { me, neighbours, n, .. } = &*self.runtime;
         let node = id.filter(|id| id == me || neighbours.contains(id));
         node.ok_or_else(|| Problem::NotANode { found: to.to_string(), most: n - 1 })
     }
@@ -376,14 +377,14 @@ impl NodeHost<'_> {
         mut arguments: Arguments,
     ) -> Result<(), Problem> {
         let data = arguments.take(method, "value").unwrap_or(Data::None);
-        let (data, signers) = self.outbox.signed(data)?;
+        let (data, signers) = self.runtime.signed(data)?;
         let mut fields = std::mem::take(&mut arguments.named);
         arguments.end(method)?;
         if let Some((name, _)) = fields.iter().find(|(name, _)| OWN_FIELDS.contains(&&**name)) {
             return Err(Problem::WrongArgument { function: method.into(), name: name.clone() });
         }
         let (value, exact) =
-            place_value(data, !signers.is_empty(), &mut fields, &self.outbox.table)?;
+            place_value(data, !signers.is_empty(), &mut fields, &self.runtime.table)?;
         if fields.iter().any(|(_, data)| data.any(&|part| matches!(part, Data::Record(..)))) {
             self.need_signatures("me.send(…, field=message)")?;
         }
@@ -392,24 +393,24 @@ impl NodeHost<'_> {
         budget.allocate(exact.as_deref().map_or(0, Data::bytes))?;
         for &to in receivers {
             budget.allocate(SIGNER_BYTES_SENT * signers.len() as u64)?;
-            if to == self.outbox.me {
+            if to == self.runtime.me {
                 budget.spend(OWN_EVENT_STEPS)?;
             } else {
                 budget.allocate(MESSAGE_BYTES)?;
             }
-            let step = StepKey { round: self.outbox.round, phase: 1, from: self.outbox.me };
+            let step = StepKey { round: self.runtime.round, phase: 1, from: self.runtime.me };
             let message = ProgramMessage {
                 step,
                 value,
                 exact: exact.clone(),
-                table: self.outbox.table.clone(),
+                table: self.runtime.table.clone(),
                 fields: fields.clone(),
                 signers: signers.clone(),
-                signatures: self.outbox.signatures.clone(),
+                signatures: self.runtime.signatures.clone(),
                 forged: false,
                 forged_field: false,
             };
-            self.outbox.send(to, message, self.cx);
+            self.runtime.send(to, message, self.cx);
         }
         Ok(())
     }
@@ -430,24 +431,24 @@ impl NodeHost<'_> {
         shared.budget.allocate(MESSAGE_BYTES)?;
         let named = reply_fields(number, result);
         let message = ProgramMessage {
-            step: StepKey { round: self.outbox.round, phase: 1, from: self.outbox.me },
+            step: StepKey { round: self.runtime.round, phase: 1, from: self.runtime.me },
             value: NOTHING,
             exact: None,
-            table: self.outbox.table.clone(),
+            table: self.runtime.table.clone(),
             fields: MessageFields::new(named, 1, shared.budget.clone())?,
             signers: Signers::default(),
-            signatures: self.outbox.signatures.clone(),
+            signatures: self.runtime.signatures.clone(),
             forged: false,
             forged_field: false,
         };
-        self.outbox.send(client, message, self.cx);
+        self.runtime.send(client, message, self.cx);
         Ok(())
     }
 
     fn sign(&mut self, data: Data) -> Result<Data, Problem> {
-        let (data, before) = self.outbox.signed(data)?;
-        let value = self.outbox.value(&data)?;
-        let signers = self.outbox.signatures.borrow_mut().sign(self.outbox.me, value, &before);
+        let (data, before) = self.runtime.signed(data)?;
+        let value = self.runtime.value(&data)?;
+        let signers = self.runtime.signatures.borrow_mut().sign(self.runtime.me, value, &before);
         self.budget().allocate(EVENT_BYTES + SIGNER_BYTES_STORED * signers.len() as u64)?;
         let fields = [("value", data), ("signers", names_of(&signers))];
         let fields = fields.map(|(name, data)| (name.to_owned(), data));
@@ -455,54 +456,58 @@ impl NodeHost<'_> {
     }
 
     fn hold(&mut self, value: Value) -> Result<(), Problem> {
-        if self.outbox.held != value {
+        if self.runtime.held != value {
             self.budget().allocate(EVENT_BYTES)?;
-            self.outbox.held = value;
-            self.cx.hold(value, self.outbox.round_of_value());
+            self.runtime.held = value;
+            self.cx.hold(value, self.runtime.round_of_value());
         }
         Ok(())
     }
 
     fn decide(&mut self, data: &Data) -> Result<(), Problem> {
-        let value = self.outbox.table.borrow_mut().intern_decision(data)?;
-        match self.outbox.decided {
+        let value = self.runtime.table.borrow_mut().intern_decision(data)?;
+        match self.runtime.decided {
             Some(before) if before == value => {}
             Some(before) => {
-                let name = |value| self.outbox.data(value).to_text();
+                let name = |value| self.runtime.data(value).to_text();
                 return Err(Problem::Decided { before: name(before), now: name(value) });
             }
             None => {
-                self.outbox.decided = Some(value);
-                self.outbox.progress.borrow_mut().undecided.retain(|&node| node != self.outbox.me);
-                if self.outbox.generals {
+                self.runtime.decided = Some(value);
+                self.runtime
+                    .progress
+                    .borrow_mut()
+                    .undecided
+                    .retain(|&node| node != self.runtime.me);
+                if self.runtime.generals {
                     self.cx.decide(value, 0);
                 } else {
                     self.hold(value)?;
-                    self.cx.decide(value, self.outbox.round_of_value());
+                    self.cx.decide(value, self.runtime.round_of_value());
                 }
             }
         }
         Ok(())
     }
 
-    /// The first toss of a round is that of Ben-Or's algorithm.
+    /// Tosses a coin. The first toss of a round uses the same RNG counters as the built-in Ben-Or.
     fn toss(&mut self) -> Data {
         self.shared.borrow_mut().uses_chance = true;
-        let round = self.outbox.round;
-        let before = if self.outbox.tosses.0 == round { self.outbox.tosses.1 } else { 0 };
-        self.outbox.tosses = (round, before + 1);
-        let counters = [u64::from(round), u64::from(self.outbox.me), before];
-        self.outbox.data(self.cx.toss(&counters[..if before == 0 { 2 } else { 3 }], round))
+        let round = self.runtime.round;
+        let before = if self.runtime.tosses.0 == round { self.runtime.tosses.1 } else { 0 };
+        self.runtime.tosses = (round, before + 1);
+        let counters = [u64::from(round), u64::from(self.runtime.me), before];
+        self.runtime.data(self.cx.toss(&counters[..if before == 0 { 2 } else { 3 }], round))
     }
 
     /// The number of the timer with a name, if it was ever set.
     fn find_timer(&self, name: &Data) -> Result<Option<usize>, Problem> {
         self.budget().spend(OWN_EVENT_STEPS + name.bytes() / NAME_BYTES_A_STEP)?;
         // Most programs have a few timers whose names are strings, which need no formatting.
-        if matches!(name, Data::Text(_)) && self.outbox.timers.len() <= FEW_TIMERS {
-            return Ok(self.outbox.timers.iter().position(|known| known == name));
+        if matches!(name, Data::Text(_)) && self.runtime.timers.len() <= FEW_TIMERS {
+            return Ok(self.runtime.timers.iter().position(|known| known == name));
         }
-        Ok(self.outbox.timer_numbers.get(&name.to_string()).copied())
+        Ok(self.runtime.timer_numbers.get(&name.to_string()).copied())
     }
 
     fn cancel(&mut self, name: &Data) -> Result<(), Problem> {
@@ -528,11 +533,11 @@ impl NodeHost<'_> {
         }
         let budget = self.budget();
         let known = self.find_timer(&name)?;
-        let timers = &mut self.outbox.timers;
+        let timers = &mut self.runtime.timers;
         self.shared.borrow_mut().timers_set += 1;
         budget.allocate(QUEUED_BYTES + if known.is_none() { 2 * name.bytes() } else { 0 })?;
         let timer = known.unwrap_or_else(|| {
-            self.outbox.timer_numbers.insert(name.to_string(), timers.len());
+            self.runtime.timer_numbers.insert(name.to_string(), timers.len());
             timers.push(name);
             timers.len() - 1
         });

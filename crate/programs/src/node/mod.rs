@@ -13,11 +13,11 @@ use crate::messages::fault_text::read_fields;
 use crate::messages::fields::{MessageFields, OWN_FIELDS, VALUE, take_field};
 use crate::messages::message::{ProgramMessage, place_value};
 use crate::messages::signatures::{Signatures, Signers, signers_of};
-use crate::node::host::{NodeHost, Outbox, RoundProgress, names_of};
+use crate::node::host::{NodeHost, NodeRuntime, RoundProgress, names_of};
 use crate::node::recorder::DISK;
 use crate::node::shared::{Shared, without_location};
 use crate::node::show::shown_state;
-use crate::optional_state::{Detail, MESSAGE};
+use crate::optional_state::{MESSAGE, OptionalState};
 use crate::python_properties::copies::SharedMachine;
 use bivouac_interpreter::{Argument, Data, Error, FieldCopy, Machine, Problem};
 use bivouac_protocol::Scenario;
@@ -49,7 +49,7 @@ pub(crate) struct ProgramNode {
     role: NodeId,
     /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
     pub(crate) disk: Option<Data>,
-    pub(crate) outbox: Outbox,
+    pub(crate) runtime: NodeRuntime,
     config: Rc<ProgramConfig>,
     /// How long a round takes, if an observer ends the run.
     round_ticks: Tick,
@@ -75,7 +75,7 @@ pub(crate) fn program_nodes(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -
         seed: scenario.seed,
         role: id,
         disk: shared.borrow().config.disks.get(&id).cloned(),
-        outbox: Outbox::new(
+        runtime: NodeRuntime::new(
             id,
             neighbours,
             scenario,
@@ -114,13 +114,13 @@ impl Node for ProgramNode {
     }
 
     fn timer_name(&self, timer: Timer) -> Option<String> {
-        self.outbox.timers.get(timer as usize).map(Data::to_text)
+        self.runtime.timers.get(timer as usize).map(Data::to_text)
     }
 
     fn start(&mut self, cx: &mut Context<ProgramMessage>) {
         self.has_started = true;
-        if !self.outbox.generals {
-            cx.hold(self.outbox.input, 0);
+        if !self.runtime.generals {
+            cx.hold(self.runtime.input, 0);
         }
         if self.config.stop == Stop::Agreed && self.config.has_rounds() {
             cx.wake_in(self.round_ticks - 1 - cx.now % self.round_ticks, END_OF_ROUND);
@@ -135,9 +135,9 @@ impl Node for ProgramNode {
             self.publish_start();
         }
         self.crashed = true;
-        self.outbox.crash(unfinished);
+        self.runtime.crash(unfinished);
         let mut shared = self.shared.borrow_mut();
-        shared.crash(self.outbox.me);
+        shared.crash(self.runtime.me);
         let Some(machine) = self.machine.take() else { return true };
         let mut machine = machine.borrow_mut();
         machine.release();
@@ -147,7 +147,7 @@ impl Node for ProgramNode {
             FieldCopy::Impossible if shared.has_failed() => {}
             FieldCopy::Impossible => {
                 let problem = Problem::NotStorable { name: DISK.into() };
-                shared.fail(self.outbox.me, now, without_location(problem));
+                shared.fail(self.runtime.me, now, without_location(problem));
             }
         }
         true
@@ -158,11 +158,11 @@ impl Node for ProgramNode {
             return;
         }
         // The engine counts the rounds that it ends. Other rounds are state of the program.
-        self.outbox.round = self.outbox.progress.borrow().ended.saturating_add(1);
-        if self.outbox.decided.is_none() {
-            self.outbox.held = self.outbox.input;
-            if !self.outbox.generals {
-                cx.hold(self.outbox.input, self.outbox.round);
+        self.runtime.round = self.runtime.progress.borrow().ended.saturating_add(1);
+        if self.runtime.decided.is_none() {
+            self.runtime.held = self.runtime.input;
+            if !self.runtime.generals {
+                cx.hold(self.runtime.input, self.runtime.round);
             }
         }
         self.boot(cx);
@@ -171,7 +171,7 @@ impl Node for ProgramNode {
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
         let MessageKey::Step(step) = key else { return None };
         let mut named = read_fields(fields)?;
-        let table = self.outbox.table.clone();
+        let table = self.runtime.table.clone();
         let signers = take_field(&mut named, "signers")
             .map_or(Some(Signers::default()), |it| signers_of(&it))?;
         let data = take_field(&mut named, VALUE);
@@ -183,7 +183,7 @@ impl Node for ProgramNode {
             None => (value, None),
         };
         let fields = MessageFields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
-        let signatures = self.outbox.signatures.clone();
+        let signatures = self.runtime.signatures.clone();
         let message = ProgramMessage {
             step,
             value,
@@ -202,12 +202,12 @@ impl Node for ProgramNode {
     }
 
     fn twin(&self, role: NodeId, input: Value) -> Option<Self> {
-        let mut outbox = self.outbox.clone();
-        outbox.input = if outbox.generals && role != SENDER { NO_PROPOSAL } else { input };
-        outbox.progress =
+        let mut runtime = self.runtime.clone();
+        runtime.input = if runtime.generals && role != SENDER { NO_PROPOSAL } else { input };
+        runtime.progress =
             Rc::new(RefCell::new(RoundProgress { undecided: Vec::new(), ended: 0, goes_on: true }));
         let budget = self.shared.borrow().budget.sibling();
-        let shared = Shared::new(self.config.clone(), outbox.table.clone(), budget);
+        let shared = Shared::new(self.config.clone(), runtime.table.clone(), budget);
         Some(Self {
             machine: None,
             role,
@@ -215,13 +215,13 @@ impl Node for ProgramNode {
             config: self.config.clone(),
             has_run: Cell::new(false),
             shared: Rc::new(RefCell::new(shared)),
-            outbox,
+            runtime,
             ..*self
         })
     }
 
     fn has_timer(&self, timer: Timer, name: &str) -> bool {
-        let known = self.outbox.timers.get(timer as usize);
+        let known = self.runtime.timers.get(timer as usize);
         known.is_some_and(|known| name.is_empty() || known.to_string() == name)
     }
 
@@ -235,7 +235,7 @@ impl Node for ProgramNode {
     }
 
     fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
-        if from >= self.outbox.n {
+        if from >= self.runtime.n {
             return self.receive_request(from, &message, cx);
         }
         let ProgramMessage {
@@ -246,10 +246,10 @@ impl Node for ProgramNode {
             signers,
             ..
         } = message;
-        self.outbox.record(round, from);
+        self.runtime.record(round, from);
         let own = [
             ("sender", Data::from(from)),
-            ("value", exact.map_or_else(|| self.outbox.data(value), Rc::unwrap_or_clone)),
+            ("value", exact.map_or_else(|| self.runtime.data(value), Rc::unwrap_or_clone)),
             ("round", Data::from(u32::from(round))),
             ("phase", Data::from(u32::from(phase))),
             ("signers", names_of(&signers)),
@@ -257,7 +257,7 @@ impl Node for ProgramNode {
         let mut all = Vec::with_capacity(own.len() + fields.named.len());
         let is_replaced = |name: &str| fields.named.iter().any(|(other, _)| other == name);
         all.extend(own.iter().filter(|(name, _)| !is_replaced(name)).map(|(name, it)| (*name, it)));
-        for hidden in self.shared.borrow().details.hidden_fields(MESSAGE) {
+        for hidden in self.shared.borrow().optional_reads.hidden_fields(MESSAGE) {
             all.retain(|&(name, _)| name != hidden);
         }
         all.extend(fields.named.iter().map(|(name, data)| (name.as_str(), data)));
@@ -270,46 +270,46 @@ impl Node for ProgramNode {
             cx.wake_in(self.round_ticks - (cx.now + 1) % self.round_ticks, END_OF_ROUND);
             return self.round_ended(((cx.now + 1) / self.round_ticks) as Round, cx);
         }
-        let name = self.outbox.timers.get(timer as usize).cloned().unwrap_or(Data::None);
+        let name = self.runtime.timers.get(timer as usize).cloned().unwrap_or(Data::None);
         self.call_within_round("wake", Argument::Data(name), cx);
     }
 
     /// After the last honest node has decided, programs are not told about later rounds.
     fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
-        let mut progress = self.outbox.progress.borrow_mut();
+        let mut progress = self.runtime.progress.borrow_mut();
         if progress.undecided.is_empty() && round > progress.ended && !progress.goes_on {
             return;
         }
         progress.ended = progress.ended.max(round);
         drop(progress);
-        self.outbox.ending = Some(self.outbox.round.max(round));
-        self.outbox.round = self.outbox.round.max(round.saturating_add(1));
-        let now = Data::from(u32::from(self.outbox.round));
+        self.runtime.ending = Some(self.runtime.round.max(round));
+        self.runtime.round = self.runtime.round.max(round.saturating_add(1));
+        let now = Data::from(u32::from(self.runtime.round));
         if let Some(machine) = &self.machine {
             machine.borrow_mut().set_field("round", &now);
         }
         // No round follows the last one, so nothing may arrive any more.
-        self.outbox.holds_back = round >= self.config.rounds && self.config.stop != Stop::Agreed;
-        for (to, message) in std::mem::take(&mut self.outbox.waiting) {
-            self.outbox.send(to, message, cx);
+        self.runtime.holds_back = round >= self.config.rounds && self.config.stop != Stop::Agreed;
+        for (to, message) in std::mem::take(&mut self.runtime.waiting) {
+            self.runtime.send(to, message, cx);
         }
         self.call("end_round", Some(Argument::Data(Data::from(u32::from(round)))), cx);
-        self.outbox.ending = None;
-        self.outbox.holds_back = false;
+        self.runtime.ending = None;
+        self.runtime.holds_back = false;
     }
 
     fn set_byzantine(&mut self, _now: Tick, byzantine: bool) {
         self.is_byzantine = true;
-        let faulty = &mut self.outbox.signatures.borrow_mut().faulty;
+        let faulty = &mut self.runtime.signatures.borrow_mut().faulty;
         if byzantine {
-            faulty.insert(self.outbox.me)
+            faulty.insert(self.runtime.me)
         } else {
-            faulty.remove(&self.outbox.me)
+            faulty.remove(&self.runtime.me)
         };
     }
 
     fn held(&self) -> Option<Value> {
-        Some(self.outbox.held).filter(|&held| held != NO_PROPOSAL)
+        Some(self.runtime.held).filter(|&held| held != NO_PROPOSAL)
     }
 }
 
@@ -324,7 +324,7 @@ impl ProgramNode {
         let Some((number, operation)) = command_content(request) else { return };
         let mut shared = self.shared.borrow_mut();
         let Some(index) = shared.history.find(client, number) else { return };
-        shared.history.reach(index, self.outbox.me);
+        shared.history.reach(index, self.runtime.me);
         shared.has_changed = true;
         drop(shared);
         let command = command_data(client, number, operation.clone());
@@ -339,10 +339,10 @@ impl ProgramNode {
         let recovers = self.disk.is_some() && self.config.program.defines("recover");
         let mut fields = self.first_fields();
         fields.push((DISK, self.disk.take().unwrap_or(Data::None)));
-        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        let mut host = NodeHost { runtime: &mut self.runtime, cx, shared: &self.shared };
         match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
             Ok(machine) => self.machine = Some(Rc::new(RefCell::new(machine))),
-            Err(error) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, error),
+            Err(error) => return self.shared.borrow_mut().fail(self.runtime.me, cx.now, error),
         }
         self.end_call(Ok(()), cx.now);
         self.call(if recovers { "recover" } else { "start" }, None, cx);
@@ -351,14 +351,14 @@ impl ProgramNode {
     /// The node crashes before it starts. Properties still see the variables that `start` gives it.
     /// They come from a copy that shares nothing with the run.
     fn publish_start(&self) {
-        let Some(mut copy) = self.twin(self.role, self.outbox.input) else { return };
-        copy.outbox.table = Rc::new(RefCell::new(self.outbox.table.borrow().clone()));
-        copy.outbox.signatures = Rc::new(RefCell::new(Signatures::new(&[])));
+        let Some(mut copy) = self.twin(self.role, self.runtime.input) else { return };
+        copy.runtime.table = Rc::new(RefCell::new(self.runtime.table.borrow().clone()));
+        copy.runtime.signatures = Rc::new(RefCell::new(Signatures::new(&[])));
         copy.start(&mut Context::new(Randomness::Seed(self.seed)));
         if let Some(machine) = &copy.machine
             && let Some(python) = &mut self.shared.borrow_mut().python
         {
-            python.update(self.outbox.me as usize, machine);
+            python.update(self.runtime.me as usize, machine);
         }
     }
 
@@ -370,15 +370,15 @@ impl ProgramNode {
         argument: Argument,
         cx: &mut Context<ProgramMessage>,
     ) {
-        self.outbox.holds_back = self.config.has_rounds() && self.config.stop != Stop::Agreed;
+        self.runtime.holds_back = self.config.has_rounds() && self.config.stop != Stop::Agreed;
         self.call(name, Some(argument), cx);
-        self.outbox.holds_back = false;
+        self.runtime.holds_back = false;
     }
 
     /// The fields that `me` has at the start.
     fn first_fields(&self) -> Vec<(&'static str, Data)> {
-        let Outbox { n, values, neighbours, .. } = &self.outbox;
-        let known = |value| self.outbox.data(Value(value));
+        let NodeRuntime { n, values, neighbours, .. } = &self.runtime;
+        let known = |value| self.runtime.data(Value(value));
         let mut neighbours = neighbours.clone();
         neighbours.sort_unstable();
         let mut fields = vec![
@@ -386,13 +386,13 @@ impl ProgramNode {
             ("n", Data::from(*n)),
             ("f", Data::from(self.config.f)),
             ("rounds", Data::from(u32::from(self.config.rounds))),
-            ("input", self.outbox.data(self.outbox.input)),
-            ("value", self.outbox.data(self.outbox.input)),
+            ("input", self.runtime.data(self.runtime.input)),
+            ("value", self.runtime.data(self.runtime.input)),
             ("values", Data::List((0..*values).map(known).collect())),
             ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
-            ("round", Data::from(u32::from(self.outbox.round))),
+            ("round", Data::from(u32::from(self.runtime.round))),
         ];
-        if self.shared.borrow().details.has(Detail::Clock) {
+        if self.shared.borrow().optional_reads.has(OptionalState::Clock) {
             fields.push(("now", milliseconds(0)));
         }
         fields
@@ -406,25 +406,25 @@ impl ProgramNode {
         }
         let Some(machine) = &self.machine else { return };
         let mut machine = machine.borrow_mut();
-        if self.shared.borrow().details.has(Detail::Clock) {
+        if self.shared.borrow().optional_reads.has(OptionalState::Clock) {
             machine.set_field("now", &milliseconds(cx.now));
         }
-        let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
+        let watched = self.shared.borrow().recorder.watches(self.runtime.me, cx.now);
         let begun =
-            self.shared.borrow().recorder.begin(self.outbox.me, cx.now, name, argument.as_ref());
+            self.shared.borrow().recorder.begin(self.runtime.me, cx.now, name, argument.as_ref());
         let wants_lines = watched || begun.is_some() || self.shared.borrow().recorder.wants_lines;
         machine.lines = wants_lines.then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };
         self.has_run.set(true);
         let arguments = std::iter::once(Argument::Me).chain(argument).collect();
-        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        let mut host = NodeHost { runtime: &mut self.runtime, cx, shared: &self.shared };
         let result = machine.call(name, arguments, &mut host);
         let mut shared = self.shared.borrow_mut();
-        shared.last = Some(self.outbox.me);
+        shared.last = Some(self.runtime.me);
         if let Some(handler) = begun {
             shared.recorder.end(handler, &mut machine);
         } else if watched {
-            shared.recorder.saw(self.outbox.me, cx.now, &before, &mut machine);
+            shared.recorder.saw(self.runtime.me, cx.now, &before, &mut machine);
         }
         drop((shared, machine));
         self.end_call(result.map(drop), cx.now);
@@ -434,11 +434,11 @@ impl ProgramNode {
     fn end_call(&mut self, result: Result<(), Error>, now: Tick) {
         let Some(machine) = &self.machine else { return };
         let mut shared = self.shared.borrow_mut();
-        match result.and_then(|()| shared.publish(self.outbox.me, machine)) {
+        match result.and_then(|()| shared.publish(self.runtime.me, machine)) {
             Ok(()) => {}
             // A Byzantine node may as well stop.
             Err(_) if self.is_byzantine => self.machine = None,
-            Err(error) => shared.fail(self.outbox.me, now, error),
+            Err(error) => shared.fail(self.runtime.me, now, error),
         }
     }
 }

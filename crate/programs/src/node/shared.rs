@@ -5,7 +5,7 @@ use crate::commands::log::{Commands, NodeLog};
 use crate::config::ProgramConfig;
 use crate::node::output::{Output, Printed};
 use crate::node::recorder::Recorder;
-use crate::optional_state::Details;
+use crate::optional_state::OptionalStateReads;
 use crate::python_properties::calls::PythonProperties;
 use crate::python_properties::copies::SharedMachine;
 use crate::python_properties::module::PROGRAM_KEY;
@@ -45,7 +45,7 @@ pub(crate) struct Shared {
     pub(crate) python: Option<PythonProperties>,
     /// Whether something that properties read has changed since the monitor saw it.
     pub(crate) has_changed: bool,
-    pub(crate) details: Details,
+    pub(crate) optional_reads: OptionalStateReads,
 }
 
 impl Shared {
@@ -66,7 +66,7 @@ impl Shared {
         Rc::new(RefCell::new(shared))
     }
 
-    /// That of nodes which no property judges.
+    /// Shared state without properties or logs, as a twin needs. [`Self::of_run`] adds both.
     pub(crate) fn new(
         config: Rc<ProgramConfig>,
         values: Rc<RefCell<ValueTable>>,
@@ -86,7 +86,7 @@ impl Shared {
             history: History::default(),
             python: None,
             has_changed: false,
-            details: Details::default(),
+            optional_reads: OptionalStateReads::default(),
         }
     }
 

@@ -50,7 +50,8 @@ pub(crate) struct Judge {
     usual_time: Option<Tick>,
     /// The time of the first decision of any node.
     first_decision: Option<Tick>,
-    /// Since when all has happened that must happen eventually, if anything must.
+    /// The tick since which all liveness properties have held, with no recovery or client pending.
+    /// Always `None` without liveness properties.
     pub(crate) terminated: Option<Tick>,
     has_begun: bool,
     /// The measures in Python, once the run is over.
@@ -83,13 +84,13 @@ impl Judge {
         let config = shared.borrow().config.clone();
         let state = RunState::new(scenario, shared);
         let has_timers = config.program.defines("wake") && !config.has_rounds();
-        let may_be_endless = has_timers || config.has_client || config.workload.is_some();
+        let may_be_endless = has_timers || config.has_log_client || config.workload.is_some();
         let is_limited = scenario.until.is_some() || config.deadline.is_some();
         Self {
             monitor: Monitor::new(properties_of(scenario)),
             first_roles: state.decisions.roles.clone(),
             state,
-            client: config.has_client.then(|| LogClient::new(scenario)),
+            client: config.has_log_client.then(|| LogClient::new(scenario)),
             until: scenario.until.filter(|_| scenario.settings.has("until")),
             usual_time: (may_be_endless && !is_limited)
                 .then(|| USUAL_DELAYS * scenario.network.delay),
@@ -109,7 +110,7 @@ impl Judge {
     }
 
     /// Whether the search for a linearization has run out of steps.
-    pub(crate) fn is_undecided(&self) -> bool {
+    pub(crate) fn is_linearizability_unknown(&self) -> bool {
         self.state.linearizability == Linearizability::Unknown
     }
 
@@ -202,8 +203,8 @@ impl Judge {
         }
     }
 
-    /// When this much time has passed after the network has stabilised. Time-outs that doubled
-    /// until then need time in proportion.
+    /// The tick `STABILISATION_FACTOR * GST + ticks`. The factor allows for time-outs that have
+    /// grown by exponential backoff before GST.
     fn after(&self, ticks: Tick, engine: &Engine) -> Tick {
         // A faulty sender may begin its broadcast at any time.
         let is_free =

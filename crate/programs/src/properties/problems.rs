@@ -263,8 +263,8 @@ fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<RunState>> {
         Violation::new(ViolationReason::Uncommitted, lacking, Vec::new()).into()
     };
     let termination = Property::eventually("termination", "log-termination", all_commit);
-    let has_client = scenario.config::<ProgramConfig>().has_client;
-    [agreement, validity].into_iter().chain(has_client.then_some(termination))
+    let has_log_client = scenario.config::<ProgramConfig>().has_log_client;
+    [agreement, validity].into_iter().chain(has_log_client.then_some(termination))
 }
 
 fn linearizability() -> Property<RunState> {
@@ -313,9 +313,9 @@ fn in_python(index: usize, name: &str) -> Property<RunState> {
         if nodes.is_empty() {
             return Finding::Vacuous;
         }
-        let Shared { python, history, details, .. } = &mut *state.shared.borrow_mut();
+        let Shared { python, history, optional_reads, .. } = &mut *state.shared.borrow_mut();
         let python = python.as_mut().expect("the run has properties in Python");
-        python.judge(index, nodes, is_over, history, details)
+        python.judge(index, nodes, is_over, history, optional_reads)
     };
     if is_eventual {
         Property::eventually(name.to_owned(), "python", predicate)

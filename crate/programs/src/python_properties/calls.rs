@@ -3,7 +3,7 @@
 //! The reads of each call are recorded. Its result stands until one of them would give another value.
 
 use crate::commands::history::History;
-use crate::optional_state::{Detail, Details, MESSAGE};
+use crate::optional_state::{MESSAGE, OptionalState, OptionalStateReads};
 use crate::python_properties::copies::{FieldRead, NodeCopies, SharedMachine};
 use crate::python_properties::module::{
     APPLY, LoadingHost, OPERATION, PropertyModule, is_eventual,
@@ -80,7 +80,7 @@ struct PropertyHost<'a> {
     /// The nodes that the property gets, by ascending id.
     nodes: &'a [NodeStatus],
     copies: &'a mut NodeCopies,
-    details: &'a mut Details,
+    optional_reads: &'a mut OptionalStateReads,
     is_given: bool,
     reads: PropertyReads,
 }
@@ -110,7 +110,7 @@ impl Host for PropertyHost<'_> {
         }
         if name == SENT && (self.is_given || *self.own_field(node, name)? == FieldCopy::Absent) {
             self.reads.sent = true;
-            self.details.read(Detail::Sent);
+            self.optional_reads.read(OptionalState::Sent);
             return Ok(Rc::new(FieldCopy::Value(status.sent.into())));
         }
         let copy = self.own_field(node, name)?;
@@ -125,13 +125,13 @@ impl Host for PropertyHost<'_> {
 
     fn misses_field(&mut self, record: &str, field: &str) {
         if record == MESSAGE {
-            self.details.read_field(record, field);
+            self.optional_reads.read_field(record, field);
         }
     }
 
     fn lists_fields(&mut self, record: &str) {
         if record == MESSAGE {
-            self.details.read_all(record);
+            self.optional_reads.read_all(record);
         }
     }
 }
@@ -231,7 +231,7 @@ impl PythonProperties {
         nodes: Vec<NodeStatus>,
         is_over: bool,
         history: &History,
-        details: &mut Details,
+        optional_reads: &mut OptionalStateReads,
     ) -> Finding {
         if self.error.is_some() || !nodes.iter().all(|node| self.copies.has_started(node.id)) {
             return Finding::Open;
@@ -239,7 +239,7 @@ impl PythonProperties {
         let last = self.calls[index].take().filter(|last| self.would_repeat(last, &nodes, history));
         let call = match last {
             Some(last) => PropertyCall { nodes, ..last },
-            None => self.call(index, nodes, history, details),
+            None => self.call(index, nodes, history, optional_reads),
         };
         let may_wait = is_eventual(&self.module.names[index]) && !is_over && !self.is_exhausted();
         let finding = match call.result {
@@ -270,7 +270,7 @@ impl PythonProperties {
         index: usize,
         nodes: Vec<NodeStatus>,
         history: &History,
-        details: &mut Details,
+        optional_reads: &mut OptionalStateReads,
     ) -> PropertyCall {
         let machine = match &mut self.machine {
             Ok(machine) => machine,
@@ -287,7 +287,7 @@ impl PythonProperties {
         let mut host = PropertyHost {
             nodes: &nodes,
             copies: &mut self.copies,
-            details,
+            optional_reads,
             is_given: self.module.is_given(),
             reads: PropertyReads {
                 fields: Vec::with_capacity(USUAL_READS),
@@ -343,7 +343,7 @@ impl PythonProperties {
             let mut host = PropertyHost {
                 nodes,
                 copies: &mut self.copies,
-                details: &mut Details::default(),
+                optional_reads: &mut OptionalStateReads::default(),
                 is_given: module.is_given(),
                 reads: PropertyReads::default(),
             };

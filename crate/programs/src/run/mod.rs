@@ -68,8 +68,8 @@ impl ProtocolRun for ProgramRun {
         self.judge.borrow().terminated
     }
 
-    fn is_undecided(&self) -> bool {
-        self.judge.borrow().is_undecided()
+    fn is_linearizability_unknown(&self) -> bool {
+        self.judge.borrow().is_linearizability_unknown()
     }
 
     fn uses_chance(&self) -> bool {

@@ -9,7 +9,7 @@ use crate::messages::message::ProgramMessage;
 use crate::node::recorder::DISK;
 use crate::node::shared::Shared;
 use crate::node::{ProgramNode, program_nodes};
-use crate::optional_state::{Detail, Details};
+use crate::optional_state::{OptionalState, OptionalStateReads};
 use crate::properties::judge::GRACE_ROUNDS;
 use crate::properties::problems::{RunState, properties_of};
 use crate::python_properties::copies::{CopiedFields, SharedMachine};
@@ -41,15 +41,15 @@ const SAMPLE_MAX: usize = 2_000;
 const SUMMARY_BYTES: u64 = 80;
 const CACHED_BYTES: u64 = 1_000;
 const DATA_BYTES_PER_KEY_BYTE: u64 = 16;
-/// The details that the search does not model, as a program writes them.
-const REFUSED: [(Detail, &str); 3] = [
-    (Detail::WholeNode, "vars(me), str(me)"),
-    (Detail::Clock, "me.now"),
-    (Detail::Sent, "node.sent"),
+/// The optional parts that the search does not model, as a program writes them.
+const REFUSED: [(OptionalState, &str); 3] = [
+    (OptionalState::WholeNode, "vars(me), str(me)"),
+    (OptionalState::Clock, "me.now"),
+    (OptionalState::Sent, "node.sent"),
 ];
 
 /// The number of the state of a node. The first ones are the nodes before their start, by id.
-pub type Local = u32;
+pub type LocalStateId = u32;
 
 /// What makes a node take a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -78,8 +78,8 @@ pub enum Act {
     Set(Timer, Tick),
     /// It cancels a timer.
     Cancel(Timer),
-    /// A handler ends that has sent, decided, or changed what properties read. The number is that
-    /// of these fields.
+    /// A handler returns after sending, deciding, or changing a field that properties read. The
+    /// payload is the new [`NodeView::fields`].
     Return(u32),
     /// A handler fails.
     Fail,
@@ -87,7 +87,7 @@ pub enum Act {
 
 /// A message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Letter {
+pub struct InternedMessage {
     /// Its sender, round and phase. The phase is 1 if the program cannot read it.
     pub step: StepKey,
     /// Its value.
@@ -110,7 +110,7 @@ pub enum Refusal {
 /// nothing, and a search adds to it until nothing else is read.
 #[derive(Clone, Debug, Default)]
 pub struct KnownReads {
-    details: BTreeSet<Detail>,
+    optional_reads: BTreeSet<OptionalState>,
     /// The fields of `me` that properties read.
     fields: BTreeSet<Rc<str>>,
 }
@@ -118,15 +118,20 @@ pub struct KnownReads {
 impl KnownReads {
     /// All that keeps states apart without giving Byzantine nodes more lies.
     pub fn assumed() -> Self {
-        let details = [Detail::Input, Detail::Value, Detail::Identity, Detail::SetOrder];
-        Self { details: details.into(), fields: BTreeSet::new() }
+        let optional_reads = [
+            OptionalState::Input,
+            OptionalState::Value,
+            OptionalState::Identity,
+            OptionalState::SetOrder,
+        ];
+        Self { optional_reads: optional_reads.into(), fields: BTreeSet::new() }
     }
 }
 
 /// What properties see of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct NodeView {
-    /// The number of its fields; 0 before its start.
+    /// The interned id of the field values that properties read; 0 before the node starts.
     pub fields: u32,
     /// Its decision.
     pub decision: Option<Value>,
@@ -183,7 +188,7 @@ struct LocalSummary {
 /// The step that first led to a state.
 #[derive(Clone, Copy, Debug)]
 struct FirstStep {
-    from: Local,
+    from: LocalStateId,
     trigger: Trigger,
     /// The seed of its coins.
     seed: u32,
@@ -204,15 +209,15 @@ pub struct Steps {
     summaries: Vec<LocalSummary>,
     timers: InternTable<Timer>,
     /// The latest states, in order and with their sizes.
-    cache: FxHashMap<Local, LocalState>,
-    cached: VecDeque<(Local, u64)>,
+    cache: FxHashMap<LocalStateId, LocalState>,
+    cached: VecDeque<(LocalStateId, u64)>,
     /// How many bytes they take, and how many they may take.
     cache_bytes: u64,
     cache_bytes_max: u64,
     /// The result of the last step, if that state was known. Most steps change nothing.
-    spare: Option<(Local, LocalState)>,
-    letter_keys: InternTable<u8>,
-    letters: Vec<(Letter, Option<ProgramMessage>)>,
+    spare: Option<(LocalStateId, LocalState)>,
+    message_keys: InternTable<u8>,
+    messages: Vec<(InternedMessage, Option<ProgramMessage>)>,
     field_keys: InternTable<u8>,
     /// What properties read of a node, by number; `None` before its start.
     fields: Vec<Option<CopiedFields>>,
@@ -280,7 +285,7 @@ impl Steps {
         let field_count = reads.fields.len();
         let shared = Shared::of_run(scenario);
         shared.borrow_mut().recorder.wants_lines = true;
-        shared.borrow_mut().details = Details::only(reads.details);
+        shared.borrow_mut().optional_reads = OptionalStateReads::only(reads.optional_reads);
         if let Some(python) = &mut shared.borrow_mut().python {
             python.copies.names = reads.fields;
         }
@@ -314,8 +319,8 @@ impl Steps {
             cache_bytes: 0,
             cache_bytes_max,
             spare: None,
-            letter_keys: InternTable::default(),
-            letters: Vec::new(),
+            message_keys: InternTable::default(),
+            messages: Vec::new(),
             field_keys,
             fields: vec![None],
             lines: vec![false; config.text.lines().count() + 2],
@@ -328,7 +333,10 @@ impl Steps {
     pub fn reads(&self) -> KnownReads {
         let shared = self.shared.borrow();
         let fields = shared.python.as_ref().map(|python| python.copies.names.clone());
-        KnownReads { details: shared.details.wanted(), fields: fields.unwrap_or_default() }
+        KnownReads {
+            optional_reads: shared.optional_reads.wanted(),
+            fields: fields.unwrap_or_default(),
+        }
     }
 
     /// Checks the steps and the assessments so far. None of them counts after an error.
@@ -336,7 +344,7 @@ impl Steps {
     /// # Errors
     /// Code has read what the states leave out, or a property keeps a history, which they lack.
     pub fn check_reads(&self) -> Result<(), Refusal> {
-        let Shared { python, details, .. } = &mut *self.shared.borrow_mut();
+        let Shared { python, optional_reads, .. } = &mut *self.shared.borrow_mut();
         let mut has_new_fields = false;
         if let Some(python) = python {
             if python.keeps_history() {
@@ -345,21 +353,21 @@ impl Steps {
             has_new_fields = python.copies.names.len() > self.field_count;
             for name in python.copies.names.iter().filter(|_| has_new_fields) {
                 match &**name {
-                    FIELD_NAMES => details.read_all(NODE),
-                    name => details.read_field(NODE, name),
+                    FIELD_NAMES => optional_reads.read_all(NODE),
+                    name => optional_reads.read_field(NODE, name),
                 }
             }
         }
-        match REFUSED.iter().find(|(detail, _)| details.missed.contains(detail)) {
+        match REFUSED.iter().find(|(part, _)| optional_reads.missed.contains(part)) {
             Some((_, name)) => Err(Refusal::Uses(name)),
-            None if has_new_fields || !details.missed.is_empty() => Err(Refusal::Inexact),
+            None if has_new_fields || !optional_reads.missed.is_empty() => Err(Refusal::Inexact),
             None => Ok(()),
         }
     }
 
-    /// Whether the states have a detail.
-    fn has(&self, detail: Detail) -> bool {
-        self.shared.borrow().details.has(detail)
+    /// Whether the states have an optional part.
+    fn has(&self, part: OptionalState) -> bool {
+        self.shared.borrow().optional_reads.has(part)
     }
 
     /// Whether the program has properties of its own.
@@ -380,22 +388,24 @@ impl Steps {
 
     /// Whether the program reads the round or the phase of a message.
     pub fn reads_stamps(&self) -> bool {
-        [Detail::Round, Detail::Phase, Detail::Silence].into_iter().any(|it| self.has(it))
+        [OptionalState::Round, OptionalState::Phase, OptionalState::Silence]
+            .into_iter()
+            .any(|it| self.has(it))
     }
 
     /// Whether the phases of messages are kept.
     pub fn reads_phases(&self) -> bool {
-        self.has(Detail::Phase)
+        self.has(OptionalState::Phase)
     }
 
     /// The nodes to which a node can send.
     pub fn neighbours(&self, node: NodeId) -> &[NodeId] {
-        &self.nodes[node as usize].outbox.neighbours
+        &self.nodes[node as usize].runtime.neighbours
     }
 
     /// `me.values`.
     pub fn values(&self) -> Vec<Data> {
-        (0..self.scenario.values).map(|index| self.nodes[0].outbox.data(Value(index))).collect()
+        (0..self.scenario.values).map(|index| self.nodes[0].runtime.data(Value(index))).collect()
     }
 
     /// How many states of nodes there are.
@@ -405,41 +415,41 @@ impl Steps {
 
     /// About how much memory it takes.
     pub fn bytes(&self) -> u64 {
-        let data = self.letter_keys.bytes() + self.field_keys.bytes();
+        let data = self.message_keys.bytes() + self.field_keys.bytes();
         let summaries = SUMMARY_BYTES * self.summaries.len() as u64;
         self.keys.bytes() + summaries + DATA_BYTES_PER_KEY_BYTE * data + self.cache_bytes
     }
 
     /// The timers that are set in a state, ascending.
-    pub fn timers(&self, local: Local) -> &[Timer] {
+    pub fn timers(&self, local: LocalStateId) -> &[Timer] {
         &self.timers[self.summaries[local as usize].timers]
     }
 
     /// The name of a timer, as Python writes it.
     pub fn timer_name(&self, node: NodeId, timer: Timer) -> String {
-        self.nodes[node as usize].outbox.timers[timer as usize].to_string()
+        self.nodes[node as usize].runtime.timers[timer as usize].to_string()
     }
 
     /// Whether the next step from a state must be [`Trigger::Own`].
-    pub fn has_own_messages(&self, local: Local) -> bool {
+    pub fn has_own_messages(&self, local: LocalStateId) -> bool {
         self.summaries[local as usize].has_own
     }
 
     /// The message with a number.
-    pub fn letter(&self, number: u32) -> &Letter {
-        &self.letters[number as usize].0
+    pub fn message(&self, number: u32) -> &InternedMessage {
+        &self.messages[number as usize].0
     }
 
     /// The number of a message.
-    pub fn number(&mut self, letter: Letter) -> u32 {
-        let (number, is_new) = self.letter_number(letter.step, &letter.value, &letter.fields);
+    pub fn number(&mut self, interned: InternedMessage) -> u32 {
+        let (number, is_new) = self.message_id(interned.step, &interned.value, &interned.fields);
         if is_new {
-            self.letters.push((letter, None));
+            self.messages.push((interned, None));
         }
         number
     }
 
-    fn letter_number(
+    fn message_id(
         &mut self,
         step: StepKey,
         value: &Data,
@@ -450,7 +460,7 @@ impl Steps {
         self.key.push(step.phase);
         encode(value, &mut self.key);
         encode_fields(fields, &mut self.key);
-        self.letter_keys.insert(&self.key)
+        self.message_keys.insert(&self.key)
     }
 
     /// Each state that a step can lead to, with what the node does on the way. There are several if
@@ -460,18 +470,19 @@ impl Steps {
     /// The step does what the search cannot follow.
     pub fn step(
         &mut self,
-        local: Local,
+        local: LocalStateId,
         trigger: Trigger,
-    ) -> Result<Vec<(Local, Vec<Act>)>, Refusal> {
-        // Seeds are tried until the falls of the coins that they give have probability 1.
+    ) -> Result<Vec<(LocalStateId, Vec<Act>)>, Refusal> {
+        // Try seeds until every sequence of coin tosses has occurred. The probabilities of the
+        // distinct sequences then sum to 1.
         let mut outcomes = Vec::new();
-        let mut falls = Vec::new();
+        let mut seen_tosses = Vec::new();
         let mut weight = 0;
         for seed in 0..SEEDS_MAX as u32 {
             let mut state = self.state(local)?;
             let mut acts = Vec::new();
-            let (fall, fields) = self.run(local, &mut state, trigger, seed, &mut acts)?;
-            if falls.contains(&fall) {
+            let (toss_bits, fields) = self.run(local, &mut state, trigger, seed, &mut acts)?;
+            if seen_tosses.contains(&toss_bits) {
                 continue;
             }
             let after = if acts.last() == Some(&Act::Fail) {
@@ -480,17 +491,17 @@ impl Steps {
                 self.intern(state, fields, FirstStep { from: local, trigger, seed })?
             };
             outcomes.push((after, acts));
-            weight += 1 << (TOSSES_MAX - fall.ilog2());
+            weight += 1 << (TOSSES_MAX - toss_bits.ilog2());
             if weight == 1 << TOSSES_MAX {
                 return Ok(outcomes);
             }
-            falls.push(fall);
+            seen_tosses.push(toss_bits);
         }
         Err(Refusal::Uses("me.toss"))
     }
 
     /// A copy of a state.
-    fn state(&mut self, local: Local) -> Result<LocalState, Refusal> {
+    fn state(&mut self, local: LocalStateId) -> Result<LocalState, Refusal> {
         if let Some((_, state)) = self.spare.take_if(|(spare, _)| *spare == local) {
             return Ok(state);
         }
@@ -518,7 +529,7 @@ impl Steps {
         Ok(state)
     }
 
-    fn keep(&mut self, local: Local, state: LocalState) {
+    fn keep(&mut self, local: LocalStateId, state: LocalState) {
         let bytes = CACHED_BYTES + state.machine.as_ref().map_or(0, |it| it.borrow().bytes());
         self.cache.insert(local, state);
         self.cached.push_back((local, bytes));
@@ -536,11 +547,11 @@ impl Steps {
         state: LocalState,
         fields: u32,
         origin: FirstStep,
-    ) -> Result<Local, Refusal> {
+    ) -> Result<LocalStateId, Refusal> {
         let node = self.summaries[origin.from as usize].node;
         let distinctions = Distinctions {
-            identity: self.has(Detail::Identity),
-            set_order: self.has(Detail::SetOrder),
+            identity: self.has(OptionalState::Identity),
+            set_order: self.has(OptionalState::SetOrder),
         };
         let key = &mut self.key;
         let EngineState { round, decided, sent, heard, timers, own, waiting } = &state.rest;
@@ -580,7 +591,7 @@ impl Steps {
     /// leading 1, and the number of the fields that properties read.
     fn run(
         &mut self,
-        local: Local,
+        local: LocalStateId,
         state: &mut LocalState,
         trigger: Trigger,
         seed: u32,
@@ -595,10 +606,10 @@ impl Steps {
         self.shared.borrow_mut().budget = budget;
         self.context.set(0, Randomness::Seed(seed.into()));
         self.exchange(id, state);
-        self.nodes[id as usize].outbox.tosses = (0, 0);
-        self.nodes[id as usize].outbox.draws = 0;
+        self.nodes[id as usize].runtime.tosses = (0, 0);
+        self.nodes[id as usize].runtime.draws = 0;
         let rest = &mut state.rest;
-        let mut fall = 1;
+        let mut toss_bits = 1;
         let mut own_left = match trigger {
             Trigger::Own => rest.own.len(),
             Trigger::Start(_) | Trigger::EndRound(_) if self.has_properties() => 0,
@@ -611,7 +622,7 @@ impl Steps {
         }) {
             let before = acts.len();
             self.call(id, trigger, &mut rest.timers)?;
-            self.read_effects(id, rest, &mut fall, acts)?;
+            self.read_effects(id, rest, &mut toss_bits, acts)?;
             self.end_handler(id)?;
             let is_endless = rest.own.len() > HANDLERS_MAX;
             if self.shared.borrow_mut().take_error().is_some() || is_endless {
@@ -632,10 +643,10 @@ impl Steps {
         if !self.reads_phases() {
             state.rest.sent = Default::default();
         }
-        if !self.has(Detail::Silence) {
+        if !self.has(OptionalState::Silence) {
             state.rest.heard.clear();
         }
-        Ok((fall, fields))
+        Ok((toss_bits, fields))
     }
 
     /// The limits of a run do not apply to a search, so each step and each assessment has a budget.
@@ -649,11 +660,11 @@ impl Steps {
     fn exchange(&mut self, id: NodeId, LocalState { machine, rest }: &mut LocalState) {
         let node = &mut self.nodes[id as usize];
         std::mem::swap(&mut node.machine, machine);
-        std::mem::swap(&mut node.outbox.round, &mut rest.round);
-        std::mem::swap(&mut node.outbox.decided, &mut rest.decided);
-        std::mem::swap(&mut node.outbox.sent, &mut rest.sent);
-        std::mem::swap(&mut node.outbox.heard, &mut rest.heard);
-        std::mem::swap(&mut node.outbox.waiting, &mut rest.waiting);
+        std::mem::swap(&mut node.runtime.round, &mut rest.round);
+        std::mem::swap(&mut node.runtime.decided, &mut rest.decided);
+        std::mem::swap(&mut node.runtime.sent, &mut rest.sent);
+        std::mem::swap(&mut node.runtime.heard, &mut rest.heard);
+        std::mem::swap(&mut node.runtime.waiting, &mut rest.waiting);
     }
 
     /// Runs one handler.
@@ -667,18 +678,22 @@ impl Steps {
         let cx = &mut self.context;
         match trigger {
             Trigger::Start(input) => {
-                if node.outbox.input != NO_PROPOSAL {
-                    node.outbox.input = input;
+                if node.runtime.input != NO_PROPOSAL {
+                    node.runtime.input = input;
                 }
                 node.disk = self.shared.borrow().config.disks.get(&id).cloned();
                 node.start(cx);
             }
             Trigger::Receive(number) => {
-                let (letter, message) = &mut self.letters[number as usize];
+                let (interned, message) = &mut self.messages[number as usize];
                 if message.is_none() {
-                    *message = made_up(letter, node);
+                    *message = made_up(interned, node);
                 }
-                node.receive(letter.step.from, message.clone().ok_or(Refusal::Uses("value"))?, cx);
+                node.receive(
+                    interned.step.from,
+                    message.clone().ok_or(Refusal::Uses("value"))?,
+                    cx,
+                );
             }
             Trigger::Wake(timer) => {
                 timers.remove(timers.partition_point(|&other| other < timer));
@@ -694,7 +709,7 @@ impl Steps {
         &mut self,
         id: NodeId,
         rest: &mut EngineState,
-        fall: &mut u32,
+        toss_bits: &mut u32,
         acts: &mut Vec<Act>,
     ) -> Result<(), Refusal> {
         let mut effects = std::mem::take(&mut self.context.effects);
@@ -717,11 +732,11 @@ impl Steps {
                     acts.push(Act::Cancel(timer));
                 }
                 Effect::Decide(value, _) => acts.push(Act::Decide(value)),
-                Effect::Toss(..) if fall.ilog2() == TOSSES_MAX => {
+                Effect::Toss(..) if toss_bits.ilog2() == TOSSES_MAX => {
                     return Err(Refusal::Uses("me.toss"));
                 }
                 Effect::Toss(side, _) => {
-                    *fall = 2 * *fall + u32::from(side.0);
+                    *toss_bits = 2 * *toss_bits + u32::from(side.0);
                     self.has_tossed = true;
                 }
                 _ => {}
@@ -743,13 +758,15 @@ impl Steps {
             Some(((name, value), others)) if name == "value" => (value, others),
             _ => (&value, &fields.named[..]),
         };
-        let (number, is_new) = self.letter_number(step, value, fields);
+        let (number, is_new) = self.message_id(step, value, fields);
         if is_new {
-            self.letters
-                .push((Letter { step, value: value.clone(), fields: fields.to_vec() }, None));
+            self.messages.push((
+                InternedMessage { step, value: value.clone(), fields: fields.to_vec() },
+                None,
+            ));
         }
         if self.sent.insert(number) {
-            self.letters[number as usize].1 = Some(message);
+            self.messages[number as usize].1 = Some(message);
         }
         number
     }
@@ -758,7 +775,7 @@ impl Steps {
     /// that the states leave out.
     fn end_handler(&mut self, id: NodeId) -> Result<(), Refusal> {
         let node = &self.nodes[id as usize];
-        if node.outbox.draws > 0 {
+        if node.runtime.draws > 0 {
             return Err(Refusal::Uses("random"));
         }
         if let Some(machine) = &node.machine {
@@ -768,14 +785,14 @@ impl Steps {
                     *has_run = true;
                 }
             }
-            let details = &mut self.shared.borrow_mut().details;
+            let optional_reads = &mut self.shared.borrow_mut().optional_reads;
             if machine.revealed().identity {
-                details.read(Detail::Identity);
+                optional_reads.read(OptionalState::Identity);
             }
             if machine.revealed().set_order {
-                details.read(Detail::SetOrder);
+                optional_reads.read(OptionalState::SetOrder);
             }
-            details.hidden_fields(NODE).for_each(|name| machine.remove_field(name));
+            optional_reads.hidden_fields(NODE).for_each(|name| machine.remove_field(name));
         }
         self.check_reads()
     }
@@ -871,8 +888,8 @@ impl LocalState {
 }
 
 /// A message that no node has sent, as the engine would inject it.
-fn made_up(letter: &Letter, node: &ProgramNode) -> Option<ProgramMessage> {
-    let value = ("value".into(), letter.value.clone());
-    let fields = write_fields(letter.fields.iter().cloned().chain([value]).collect());
-    node.forge(MessageKey::Step(letter.step), NO_PROPOSAL, &fields)
+fn made_up(interned: &InternedMessage, node: &ProgramNode) -> Option<ProgramMessage> {
+    let value = ("value".into(), interned.value.clone());
+    let fields = write_fields(interned.fields.iter().cloned().chain([value]).collect());
+    node.forge(MessageKey::Step(interned.step), NO_PROPOSAL, &fields)
 }

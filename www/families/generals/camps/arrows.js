@@ -39,10 +39,11 @@ const LETTERS_MAX = 6;
 const WORDS_FROM = 0.68;
 /** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not
  * compete. */
-const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
+const LABEL_POSITIONS = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
 
 /**
- * Whether a general sends this report of its order, or another passes it on to the followed one.
+ * Whether `general` relays the commander's order in this message, or a second lieutenant forwards
+ * that relay to the followed general.
  * @param {Scene} scene
  * @param {number} id a message
  * @param {number} general
@@ -194,7 +195,7 @@ export function placeTags(arrows, scale, obstacles, hasLetters) {
       );
     const options = (hasLetters || scale < WORDS_FROM ? [false] : [true, false])
       .map((hasWords) => wordsOf(values, hasWords))
-      .flatMap((words) => SHARES.map((share) => ({ words, at: route.at(share) })))
+      .flatMap((words) => LABEL_POSITIONS.map((share) => ({ words, at: route.at(share) })))
       .map(({ words, at }) => ({ ...tagBox(at, words, size), words, at, size }));
     const offLines = placeLabel(options, [...taken, ...lines]);
     return placeLabel(offLines ? [offLines] : options, taken) ?? [];

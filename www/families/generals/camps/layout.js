@@ -36,8 +36,8 @@ export const CAMP = Object.freeze({
   half: 58,
   over: 98,
   under: 34,
-  tally: 38,
-  score: 80,
+  tallyWidth: 38,
+  tallyOffset: 80,
 });
 const CITY = Object.freeze({ half: 92, over: 92, under: 28 });
 const LARGEST = 1.2;
@@ -90,7 +90,7 @@ function fit(n, width, height) {
  * @returns {Ellipse}
  */
 function ringFor(scale, width, height) {
-  const across = Math.max((CAMP.half + CAMP.tally) * scale + 8, CAMP.score * scale + 30);
+  const across = Math.max((CAMP.half + CAMP.tallyWidth) * scale + 8, CAMP.tallyOffset * scale + 30);
   const over = Math.max(CAMP.over * scale, 20) + 19;
   const under = Math.max(CAMP.under * scale, 24) + 6;
   const rx = Math.max(20, width / 2 - across);

@@ -203,7 +203,8 @@ const tagsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
 });
 
 /**
- * Two generals count no votes, and the inbox of a followed general replaces the tallies.
+ * Whether camps show tallies. Only OM(m) with more than two generals has tallies. The inbox of a
+ * followed general replaces the tallies.
  * @param {Scene} scene
  */
 const hasTallies = (scene) =>

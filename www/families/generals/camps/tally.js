@@ -43,7 +43,7 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
   const decided = scene.index.decision(scene.now, id) !== null;
   const order = shownOrder(values);
   const step = (BRICK.width + 4) * layout.scale;
-  const middle = x + side * CAMP.score * layout.scale;
+  const middle = x + side * CAMP.tallyOffset * layout.scale;
   const left = middle - (step * (order.length - 1)) / 2;
   const foot = y + 2;
   pen
@@ -62,7 +62,7 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
     pen.paint(`dot.${values[value]}`);
   });
   const [first, second] = order.map((value) => counts[value]);
-  const width = 2 * (layout.gap - (CAMP.half + CAMP.score) * layout.scale);
+  const width = 2 * (layout.gap - (CAMP.half + CAMP.tallyOffset) * layout.scale);
   if (!hasNumbers(scene, layout, id, `${most} < ${most}`, width)) return;
   drawScore(pen, { x: middle, y: foot + 20 }, [first, second], decided);
 }
@@ -93,7 +93,7 @@ function hasNumbers(scene, { scale }, id, text, width) {
 export function nameWidth({ trace }, { scale, gap }) {
   if (scale < NUMBERS_FROM) return Math.max(128 * scale, 0.7 * gap);
   const half = 11 + textWidth(String(votesOf(trace).most), TEXT_MIN, 700);
-  return Math.min(128 * scale, 2 * (CAMP.score * scale - half));
+  return Math.min(128 * scale, 2 * (CAMP.tallyOffset * scale - half));
 }
 
 /**

@@ -24,7 +24,7 @@ const ORDERS = ['a', 'r'];
 /** The radius of the disc for a message on an arrow. */
 const DISC = 9;
 /** Where the discs may be on their arrow, the best first. */
-const SHARES = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
+const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
 /** How far beside an arrow the pointer may be, in px. */
 const REACH = 16;
 
@@ -141,7 +141,7 @@ function drawDiscs(pen, graph, bundle, taken) {
   const { angle } = at(0);
   const step = { x: 2 * DISC * Math.cos(angle), y: 2 * DISC * Math.sin(angle) };
   const half = (bundle.ids.length - 1) / 2;
-  const candidates = SHARES.map((share) =>
+  const candidates = LABEL_POSITIONS.map((share) =>
     boxAround(at(share), DISC + half * Math.abs(step.x), DISC + half * Math.abs(step.y)),
   );
   const box = placeLabel(candidates, taken) ?? candidates[0];

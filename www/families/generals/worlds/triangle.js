@@ -39,7 +39,8 @@ const SIDES = [
 ];
 
 /**
- * A program has the values a and b.
+ * Maps a value to an order: `a` is attack, and any other value, such as a program's `b`, is
+ * retreat.
  * @param {Run} run
  * @param {number | null} value
  */

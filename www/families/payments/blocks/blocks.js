@@ -18,7 +18,7 @@ import { shop } from './figures.js';
 
 /** The values whose colours miners and branches have. A and B are last, as payments have them. */
 const HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
-/** A lower block has only its name. */
+/** The least height in px at which a block has a second line below its name. */
 const TWO_LINES_FROM = 30;
 /** The distance between the signs of two payments. */
 const SIGN = 11;
@@ -108,7 +108,7 @@ export function drawTree(pen, tree) {
   for (const [position, at] of tree.blocks) {
     if (position === GENESIS) continue;
     const [earlier, from] = latestFirst.find(
-      ([other]) => other !== position && chain.within(other, position),
+      ([other]) => other !== position && chain.isAncestorOrSelf(other, position),
     ) ?? [null, { x: at.x - 1.5 * grid.pitch, y: at.y }];
     const hidden = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS) - 1;
     connect(pen, from, at, half).paint(hidden > 0 ? 'block-gap' : `link-${kindOf(tree, position)}`);

@@ -162,7 +162,7 @@ export function layOut(scene, size) {
  * @param {number} start where the part of the miners ends
  */
 function gridOf(scene, { width, height }, start) {
-  const { open, secret, byHeight } = lanesOf(scene.run);
+  const { publicLanes, secret, byHeight } = lanesOf(scene.run);
   const hasShop = readersOf(scene).ledger !== null;
   const margin = width >= RING_FROM ? 20 : 10;
   const length = width - 2 * margin - (width >= RING_FROM ? NOTE.long : NOTE.short);
@@ -170,7 +170,7 @@ function gridOf(scene, { width, height }, start) {
   const pitch = clamp(length / Math.min(byHeight.size + 1, 9), 45, 140);
   const top = start + (hasShop ? NOTE.merchant : 8);
   const free = Math.max(20, height - top - (secret > 0 ? NOTE.line : 0));
-  const row = free / (open + secret);
+  const row = free / (publicLanes + secret);
   /** The room between two lanes, for labels. */
   const between = Math.min(0.36 * row, 2 * NOTE.line);
   const side = Math.min(0.78 * pitch, 76);
@@ -178,7 +178,7 @@ function gridOf(scene, { width, height }, start) {
    * With secret lanes, the first public lane is next to them.
    * @param {number} lane
    */
-  const y = (lane) => top + row * (0.5 + (secret > 0 ? open - 1 - lane : lane));
+  const y = (lane) => top + row * (0.5 + (secret > 0 ? publicLanes - 1 - lane : lane));
   const block = { width: side, height: Math.min(row - between, Math.max(side, 46)) };
   return { margin, pitch, block, y, capacity: Math.max(2, (length + 1) / pitch) };
 }

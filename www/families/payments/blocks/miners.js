@@ -36,7 +36,7 @@ export function drawMiners(pen, tree) {
   const { scene, mined } = tree;
   const { nodes, form, r } = scene.layout;
   const since = Math.max(0, scene.now - WIN_MS * playbackSpeedAt(scene.trace, scene.now));
-  const winners = new Set(mined.slice(tree.chain.minedBy(since)).map(({ miner }) => miner));
+  const winners = new Set(mined.slice(tree.chain.countMinedUntil(since)).map(({ miner }) => miner));
   nodes.forEach((at, node) => {
     const isMiner = node < minersOf(scene.run).ids.length;
     const isOnline = !scene.index.faults.offline(scene.now, node);
@@ -67,7 +67,7 @@ function drawClient(pen, highlight) {
 }
 
 /**
- * A dot looks like the block on which it builds.
+ * Draws a miner's disc. In the form `dots`, the disc has the colour of the block being extended.
  * @param {Pen} pen
  * @param {Placed} tree
  * @param {number} node

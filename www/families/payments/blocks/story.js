@@ -124,7 +124,7 @@ function switchEntries(run, chain) {
   const { header } = run.trace;
   const violated = new Set(run.report.violations.map(tickOf));
   const changes = chain.reorganisations.filter(({ node }) => !header.faulty.includes(node));
-  const alike = groupBy(changes, ({ old, left, cause }) => `${old} ${left} ${cause}`);
+  const alike = groupBy(changes, ({ old, depth, cause }) => `${old} ${depth} ${cause}`);
   const switches = Array.from(alike.values(), (all) => {
     const told = all.find(({ tick }) => violated.has(tick)) ?? all[all.length - 1];
     const nodes = all.filter(({ tick }) => tick <= told.tick).map(({ node }) => node);
@@ -134,12 +134,12 @@ function switchEntries(run, chain) {
    * @param {(typeof switches)[number]} change
    * @returns {Entry}
    */
-  const entryOf = ({ tick, left, cause, nodes, old }) => ({
+  const entryOf = ({ tick, depth, cause, nodes, old }) => ({
     tick,
     text: t('story-switch', {
       nodes: nodesText(header, nodes),
       count: nodes.length,
-      left,
+      depth,
       cause,
       name: chain.nameOf(old),
     }),
@@ -221,7 +221,7 @@ export function chainsText(run) {
   const { same, nodeCount, height } = headsAt(run, chain, ticks);
   const isAgreed = run.report.verdict.same_chain === 'held';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
-  const best = chain.blocks.filter(({ position }) => chain.within(position, chain.best(ticks)));
+  const best = chain.blocks.filter(({ position }) => chain.isAncestorOrSelf(position, chain.best(ticks)));
   const count = best.filter(({ miner }) => everFaulty(miner)).length;
   const { ids, tip, isSecret } = minersOf(run);
   const secret = ids.map((node) => tip(ticks, node)).find((block) => isSecret(ticks, block));

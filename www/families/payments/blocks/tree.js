@@ -43,13 +43,13 @@ export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   /** @type {number[]} */
   const lanes = [];
   const byHeight = groupBy(blocks, ({ height }) => height);
-  const count = { open: 1, secret: 0 };
+  const count = { publicLanes: 1, secret: 0 };
   for (const { position, parent, height } of blocks) {
     const secret = secrets.has(position);
     const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
     const lane = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
     lanes[position] = lane;
-    count.open = Math.max(count.open, lane + 1);
+    count.publicLanes = Math.max(count.publicLanes, lane + 1);
     count.secret = Math.max(count.secret, -lane);
   }
   return { ...count, byHeight, of: (/** @type {number} */ position) => lanes[position] ?? 0 };
@@ -94,7 +94,7 @@ export function steadyTick({ run, now, paused, remarkedAt }) {
 export function treeOf(scene) {
   const chain = chainIn(scene);
   const lanes = lanesOf(scene.run);
-  const mined = chain.blocks.slice(0, chain.minedBy(scene.now));
+  const mined = chain.blocks.slice(0, chain.countMinedUntil(scene.now));
   const top = mined.reduce((most, { height }) => Math.max(most, height), 0);
   const teams = teamsOf(scene);
   const honest = teams.find(({ isPublic }) => isPublic)?.tip ?? chain.best(scene.now);
@@ -112,8 +112,8 @@ export function treeOf(scene) {
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
       chain.heightOf(position) <= chain.heightOf(honest) &&
-      !chain.within(position, honest) &&
-      !teams.some(({ tip }) => chain.within(position, tip)),
+      !chain.isAncestorOrSelf(position, honest) &&
+      !teams.some(({ tip }) => chain.isAncestorOrSelf(position, tip)),
     isAttacker: (/** @type {number} */ node) => faultOf(scene, node) === 'byzantine',
   };
 }
@@ -167,35 +167,35 @@ function purchaseOf(scene) {
  * @param {Scene} scene
  * @param {Team[]} teams
  * @param {Purchase | null} purchase
- * @param {boolean} isOpen no block of the run is secret
+ * @param {boolean} hasNoSecrets no block of the run is secret
  */
-function pinnedHeights(scene, teams, purchase, isOpen) {
-  const { blocks, heightOf, within, reorganisations, placements, minedBy } = chainIn(scene);
+function pinnedHeights(scene, teams, purchase, hasNoSecrets) {
+  const { blocks, heightOf, isAncestorOrSelf, reorganisations, placements, countMinedUntil } = chainIn(scene);
   const heights = teams.map(({ tip }) => heightOf(tip));
   let fork = teams[0]?.tip ?? GENESIS;
-  while (!teams.every(({ tip }) => within(fork, tip))) fork = blocks[fork].parent;
+  while (!teams.every(({ tip }) => isAncestorOrSelf(fork, tip))) fork = blocks[fork].parent;
   if (purchase && purchase.block !== null) {
     const first = heightOf(purchase.block);
     const rivals = placements(purchase.entry.payment.id).filter(
-      ({ block, value }) => value !== purchase.value && block < minedBy(scene.now),
+      ({ block, value }) => value !== purchase.value && block < countMinedUntil(scene.now),
     );
     const shipped = first + (readersOf(scene).ledger?.confirmations ?? 1) - 1;
     heights.push(first, ...rivals.slice(0, 1).map(({ block }) => heightOf(block)));
     if (purchase.entry.unpaid) heights.push(heightOf(purchase.end), heightOf(purchase.end) + 1);
-    heights.push(Math.min(shipped, heightOf(purchase.end)), isOpen ? first : first - 1);
+    heights.push(Math.min(shipped, heightOf(purchase.end)), hasNoSecrets ? first : first - 1);
   }
   heights.push(heightOf(fork) + 1, heightOf(fork));
   const deep =
-    isOpen && reorganisations.findLast(({ tick, left }) => tick <= scene.now && left >= DEEP);
+    hasNoSecrets && reorganisations.findLast(({ tick, depth }) => tick <= scene.now && depth >= DEEP);
   if (!deep) return heights;
   const last = heightOf(deep.old);
-  return [...heights, last - deep.left + 1, last - deep.left, last, last + 1];
+  return [...heights, last - deep.depth + 1, last - deep.depth, last, last + 1];
 }
 
 /**
  * Chooses the heights that fit into some columns: the important ones, then the latest. Where
  * heights are left out, a gap takes half a column. If there is space, no gap hides a single height.
- * @param {number[]} important the greatest first
+ * @param {number[]} important the top height, then other heights by descending priority
  * @param {number} capacity
  * @returns {Map<number, number>} the column of each height, in ascending order
  */

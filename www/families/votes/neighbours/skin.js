@@ -82,7 +82,7 @@ export const neighbours = {
     drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
     // The sentence above the stage tells whose turn it is, and what it hears.
-    else if (focus && (frame.selection || !isInTurn(frame))) drawCaption(pen, frame, focus);
+    else if (focus && (frame.selection || !areNodesTakingTurns(frame))) drawCaption(pen, frame, focus);
   },
   targetAt({ layout }, x, y) {
     const id = nodeInTable(layout.table, x, y);
@@ -96,7 +96,7 @@ export const neighbours = {
  * @param {number} node
  */
 export function describeTurn(scene, node) {
-  const turn = isExplained(scene) && isVoting(scene, node) && turnAt(scene.run, scene.now, node);
+  const turn = isNeighbourVote(scene) && isVoting(scene, node) && turnAt(scene.run, scene.now, node);
   return turn ? sentenceOf(scene, { node, turn }) : '';
 }
 
@@ -110,17 +110,17 @@ function layOut(scene, size) {
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
   // The caption also stands in for a bubble that finds no room.
-  const lines = !isExplained(scene) ? 0 : size.width < ONE_LINE_FROM ? 2 : 1;
+  const lines = !isNeighbourVote(scene) ? 0 : size.width < ONE_LINE_FROM ? 2 : 1;
   const top = LINE * lines + 4;
   // The table takes the place of the tally.
   const network = layOutDots(scene, rest, { top, hasTally: false });
   // Among neighbours, a flag for each message would hide what one node hears.
-  const figuresMax = isExplained(scene) ? FLAGS_MAX : network.figuresMax;
+  const figuresMax = isNeighbourVote(scene) ? FLAGS_MAX : network.figuresMax;
   return { ...network, figuresMax, size, table, lines, hasBubble };
 }
 
 const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
-  const focus = isExplained(frame) ? focusOf(frame) : null;
+  const focus = isNeighbourVote(frame) ? focusOf(frame) : null;
   return { focus, bubble: focus && frame.layout.hasBubble ? bubbleOf(frame, focus) : null };
 });
 
@@ -128,13 +128,13 @@ const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
  * Whether arrows show what a node hears. In a complete graph they would say nothing.
  * @param {Scene} scene
  */
-const isExplained = ({ trace }) => trace.header.algorithm === 'neighbours';
+const isNeighbourVote = ({ trace }) => trace.header.algorithm === 'neighbours';
 
 /**
  * Whether the nodes are taking turns now.
  * @param {Scene} scene
  */
-const isInTurn = ({ trace: { header }, now }) =>
+const areNodesTakingTurns = ({ trace: { header }, now }) =>
   header.settings.update === 'in_place' && now < header.ticks;
 
 /**
@@ -162,7 +162,7 @@ function focusOf(scene) {
   /** @param {number} node */
   const interest = (node) => {
     const last = lastTurn(run, now, node);
-    if (isInTurn(scene)) return last?.tick ?? -1;
+    if (areNodesTakingTurns(scene)) return last?.tick ?? -1;
     const others = trace.header.edges
       .filter((edge) => edge.includes(node))
       .filter(([a, b]) => held(now, a) !== held(now, b));

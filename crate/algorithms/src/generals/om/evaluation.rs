@@ -103,7 +103,7 @@ impl Evaluator {
     }
 
     /// Whether Lemma 1 holds for a loyal general who sends to the generals `to`.
-    fn settles(&self, to: u64) -> bool {
+    fn lemma_1_applies(&self, to: u64) -> bool {
         self.tolerates((to & self.traitors).count_ones())
     }
 
@@ -121,7 +121,8 @@ impl Evaluator {
         (1..=round).map(|hops| u64::from(self.n - hops)).product()
     }
 
-    /// What the decisions of the loyal take: the paths that are not pruned.
+    /// The cost of computing the loyal lieutenants' decisions: the number of paths that Lemma 1
+    /// does not prune.
     pub fn cost(&self) -> u128 {
         let traitors = (self.traitors & self.lieutenants()).count_ones();
         if !self.is_traitor(COMMANDER) && self.tolerates(traitors) {
@@ -222,7 +223,7 @@ impl<C: ReportCounter> Walk<'_, C> {
         let to = om.lieutenants();
         let order = om.sent(self.lies, None, COMMANDER, om.attack, to);
         self.counter.silence(1, order.silence);
-        if om.m == 0 || (C::PRUNES && !om.is_traitor(COMMANDER) && om.settles(to)) {
+        if om.m == 0 || (C::PRUNES && !om.is_traitor(COMMANDER) && om.lemma_1_applies(to)) {
             self.counter.attack(order.attack);
             return order.attack;
         }
@@ -253,7 +254,7 @@ impl<C: ReportCounter> Walk<'_, C> {
     ) -> u64 {
         let om = self.evaluator;
         // In the last round, or by Lemma 1, everybody gets the same vote from a loyal relay.
-        let settled = LAST || (C::PRUNES && om.settles(to));
+        let settled = LAST || (C::PRUNES && om.lemma_1_applies(to));
         let mut relays = if settled { to & om.traitors } else { to };
         let common = (heard & !relays).count_ones();
         let need = ((om.n - u32::from(path.round())) / 2 + 1).saturating_sub(common);
@@ -296,9 +297,9 @@ impl<C: ReportCounter> Walk<'_, C> {
     }
 }
 
-/// The loyal that get `need` votes for ATTACK from traitors that send the same if they hold the
-/// same. `holding` are the traitors that hold RETREAT and those that hold ATTACK, and `sent` the
-/// receivers to which each of these groups sends ATTACK.
+/// The loyal receivers that get at least `need` votes for ATTACK from traitors. Traitors that hold
+/// the same value must send the same messages. `holding` are the traitors that hold RETREAT and
+/// those that hold ATTACK, and `sent` the receivers to which each of these groups sends ATTACK.
 fn majority_of_groups(need: u32, holding: [u64; 2], sent: [u64; 2]) -> u64 {
     let [retreat, attack] = holding.map(u64::count_ones);
     let enough = |votes: u32, receivers: u64| if votes >= need { receivers } else { 0 };

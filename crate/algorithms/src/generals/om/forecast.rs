@@ -5,7 +5,7 @@ use super::COMMANDER;
 use super::evaluation::{self, Evaluator};
 use super::params::{OmConfig, Rule, Tie};
 use super::properties::{answer, judge_decisions};
-use super::report::Answer;
+use super::report::RuleOutcome;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Verdict, Verdicts};
 use bivouac_protocol::report::{Named, names};
@@ -91,9 +91,9 @@ pub struct Forecast {
     /// The reports that reach each node.
     pub heard: Vec<HeardCounts>,
     /// The decisions if every report counts as a vote.
-    pub flat: Answer,
+    pub flat: RuleOutcome,
     /// The decisions of OM(m).
-    pub recursive: Answer,
+    pub recursive: RuleOutcome,
 }
 
 /// The reports that reach a node.
@@ -192,7 +192,8 @@ fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<
     let truthful = arrangements(relays - liars, om.m)?;
     let (attack, retreat) = by_value(truthful, arrangements(relays, om.m)? - truthful);
     let flat = majority(attack, retreat, if om.tie == Tie::First { order } else { RETREAT });
-    // The last majority of a loyal path has the fewest votes for the order. All others follow it.
+    // On a path of loyal relays, the deepest majority has the fewest votes for the order. Each
+    // majority above has the same result, so only the deepest is computed.
     let loyal_left = (relays - liars).saturating_sub(om.m.saturating_sub(1).into());
     let votes = by_value(1 + loyal_left, liars);
     let recursive = majority(votes.0, votes.1, RETREAT);
@@ -210,7 +211,7 @@ fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
 /// What the loyal decide; `None` if too many paths would have to be evaluated.
 fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
     let paths = Evaluator::new(scenario)?.cost() as u64;
-    let Answer { decisions, agreement, validity } =
+    let RuleOutcome { decisions, agreement, validity } =
         answer(scenario, &evaluation::decisions(scenario, PATHS_MAX)?);
     Some(LoyalDecisions { decisions, agreement, validity, paths })
 }

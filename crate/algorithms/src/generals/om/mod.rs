@@ -26,7 +26,7 @@ mod tally;
 pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
 pub use general::{General, OralMessage, generals, rounds};
 pub use params::{OmConfig, Order, Rule, Tie};
-pub use report::{Answer, Generals};
+pub use report::{OmReport, RuleOutcome};
 pub use report_tree::{Level, ReportTree, report_tree};
 
 use bivouac_protocol::assumptions::{Assumption, FaultsBefore};

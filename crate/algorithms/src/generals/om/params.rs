@@ -107,7 +107,8 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
     })
 }
 
-/// What would be allowed in place of a path to a general that no report has.
+/// Validates the relay path `hops` of a message to `to`. Returns `None` for a valid path, and
+/// otherwise a description of the allowed paths.
 pub(super) fn path_error(hops: &[u16], to: NodeId, n: u32, m: u32) -> Option<Allowed> {
     let repeats = (1..hops.len()).any(|index| hops[..index].contains(&hops[index]));
     let known = hops.iter().all(|&hop| NodeId::from(hop) < n && NodeId::from(hop) != to);

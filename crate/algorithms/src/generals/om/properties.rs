@@ -1,7 +1,7 @@
 //! The properties of OM(m): the conditions IC1 and IC2 of the paper, and termination.
 
 use super::OmConfig;
-use super::report::Answer;
+use super::report::RuleOutcome;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Judgement, Property};
 use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
@@ -57,9 +57,9 @@ pub(super) fn judge_decisions(scenario: &Scenario, decisions: &[Option<Value>]) 
 }
 
 /// The decisions by name, with their verdicts on agreement and validity.
-pub(super) fn answer(scenario: &Scenario, decisions: &[Option<Value>]) -> Answer {
+pub(super) fn answer(scenario: &Scenario, decisions: &[Option<Value>]) -> RuleOutcome {
     let verdicts = judge_decisions(scenario, decisions).verdicts;
     let agreement = verdicts["agreement"];
     let validity = verdicts["validity"];
-    Answer { decisions: names(scenario, decisions), agreement, validity }
+    RuleOutcome { decisions: names(scenario, decisions), agreement, validity }
 }

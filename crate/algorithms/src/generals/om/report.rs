@@ -18,7 +18,7 @@ use serde::Serialize;
 /// What OM(m) adds to a report: the decisions by both rules.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Generals {
+pub struct OmReport {
     /// The depth of OM(m).
     pub m: u32,
     /// The commander's order before any lie.
@@ -26,15 +26,15 @@ pub struct Generals {
     /// The decision of all loyal lieutenants, if they agree.
     pub plan: Named,
     /// Every report counts as a vote.
-    pub flat: Answer,
+    pub flat: RuleOutcome,
     /// OM(m).
-    pub recursive: Answer,
+    pub recursive: RuleOutcome,
 }
 
 /// The decisions by one of two rules.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Answer {
+pub struct RuleOutcome {
     /// The decision of each node.
     pub decisions: Vec<Named>,
     /// Whether the loyal agree.
@@ -43,7 +43,7 @@ pub struct Answer {
     pub validity: Verdict,
 }
 
-impl Generals {
+impl OmReport {
     /// The part of a report, if it is one of OM(m).
     pub fn of(report: &Report) -> Option<&Self> {
         report.part.get()
@@ -65,7 +65,7 @@ fn measures(heard_attack: u64, heard_retreat: u64) -> Measures {
     Measures::from([("heard_attack".into(), heard_attack), ("heard_retreat".into(), heard_retreat)])
 }
 
-fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> Generals {
+fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> OmReport {
     let om: &OmConfig = scenario.config();
     let answers = answers(scenario, trace, trace.ticks());
     let name = |value| scenario.alphabet().name(value);
@@ -76,7 +76,7 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
         values[COMMANDER as usize] = None;
         answer(scenario, &values)
     };
-    Generals {
+    OmReport {
         m: om.m,
         order: name(om.order),
         plan: plan(scenario, decisions).map(name),

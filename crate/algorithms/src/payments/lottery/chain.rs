@@ -20,7 +20,7 @@ pub(crate) struct Chain {
     /// The ids of the chain that counts, from height 1 on.
     main: Vec<BlockId>,
     /// The payments in the chain that counts: their versions, and the heights of their blocks.
-    decided: BTreeMap<PaymentId, (Value, u32)>,
+    included_payments: BTreeMap<PaymentId, (Value, u32)>,
 }
 
 /// The effect of a block.
@@ -44,7 +44,7 @@ impl Chain {
             waiting: BTreeMap::new(),
             heard: BTreeSet::new(),
             main: Vec::new(),
-            decided: BTreeMap::new(),
+            included_payments: BTreeMap::new(),
         }
     }
 
@@ -69,7 +69,7 @@ impl Chain {
     }
 
     /// Whether `block` is in the chain that counts.
-    pub(crate) fn counts(&self, block: &Block) -> bool {
+    pub(crate) fn is_on_main_chain(&self, block: &Block) -> bool {
         self.main.get(block.height as usize - 1) == Some(&block.id)
     }
 
@@ -93,22 +93,22 @@ impl Chain {
 
     /// Whether a version of a payment is in the chain that counts.
     pub(crate) fn has(&self, payment: &Payment) -> bool {
-        self.decided.contains_key(&payment.id)
+        self.included_payments.contains_key(&payment.id)
     }
 
     /// The payments of the chain that counts, each with its version and its block's height.
-    pub(crate) fn decided(&self) -> impl Iterator<Item = (PaymentId, Value, u32)> + '_ {
-        self.decided.iter().map(|(&id, &(version, height))| (id, version, height))
+    pub(crate) fn included_payments(&self) -> impl Iterator<Item = (PaymentId, Value, u32)> + '_ {
+        self.included_payments.iter().map(|(&id, &(version, height))| (id, version, height))
     }
 
     /// The version of a payment in the chain that counts, if it is this many blocks deep.
     pub(crate) fn version(&self, id: PaymentId, deep: u32) -> Option<Value> {
-        let &(version, height) = self.decided.get(&id)?;
+        let &(version, height) = self.included_payments.get(&id)?;
         (self.height() + 1 >= height + deep).then_some(version)
     }
 
-    /// The blocks from `id` back to the first, without it.
-    pub(crate) fn back(&self, id: BlockId) -> impl Iterator<Item = &Rc<Block>> {
+    /// The block `id` and its ancestors, newest first, without the genesis block.
+    pub(crate) fn ancestors(&self, id: BlockId) -> impl Iterator<Item = &Rc<Block>> {
         std::iter::successors(self.block(id), |block| self.block(block.parent))
     }
 
@@ -137,26 +137,26 @@ impl Chain {
         if !grown {
             return Added::Nothing;
         }
-        Added::Grown((self.head() != old).then(|| self.left(old)))
+        Added::Grown((self.head() != old).then(|| self.reorg_depth(old)))
     }
 
     /// Changes to the chain that ends in `id`, which is as long as the present one.
     pub(crate) fn change_to(&mut self, id: BlockId) -> Added {
         let old = self.head();
-        self.recount(id);
-        Added::Grown(Some(self.left(old)))
+        self.set_head(id);
+        Added::Grown(Some(self.reorg_depth(old)))
     }
 
     /// Adds a block after its parent. Returns false if the block is invalid.
     fn attach(&mut self, block: &Rc<Block>) -> bool {
-        if !self.fits(block) {
+        if !self.is_valid(block) {
             return false;
         }
         self.keep(block);
         if block.parent == self.head() {
             self.enter(block);
         } else if block.height > self.height() {
-            self.recount(block.id);
+            self.set_head(block.id);
         }
         true
     }
@@ -169,7 +169,7 @@ impl Chain {
     }
 
     /// Whether no payment of the block is in its chain already.
-    fn fits(&self, block: &Block) -> bool {
+    fn is_valid(&self, block: &Block) -> bool {
         let same = |one: &Payment, two: &Payment| one.id == two.id;
         let payments = &block.payments;
         let twice = (1..payments.len())
@@ -178,7 +178,7 @@ impl Chain {
             if block.parent == self.head() {
                 return self.has(payment);
             }
-            let mut earlier = self.back(block.parent).flat_map(|block| &block.payments);
+            let mut earlier = self.ancestors(block.parent).flat_map(|block| &block.payments);
             earlier.any(|other| same(other, payment))
         };
         !twice && !payments.iter().any(before)
@@ -188,15 +188,15 @@ impl Chain {
     fn enter(&mut self, block: &Block) {
         self.main.push(block.id);
         for payment in &block.payments {
-            self.decided.insert(payment.id, (payment.version, block.height));
+            self.included_payments.insert(payment.id, (payment.version, block.height));
         }
     }
 
     /// Makes the chain that ends in `head` the one that counts.
-    fn recount(&mut self, head: BlockId) {
+    fn set_head(&mut self, head: BlockId) {
         self.main.clear();
-        self.decided.clear();
-        let mut chain: Vec<Rc<Block>> = self.back(head).cloned().collect();
+        self.included_payments.clear();
+        let mut chain: Vec<Rc<Block>> = self.ancestors(head).cloned().collect();
         chain.reverse();
         for block in &chain {
             self.enter(block);
@@ -204,8 +204,8 @@ impl Chain {
     }
 
     /// How many blocks up to `old` are not in the chain that counts.
-    pub(crate) fn left(&self, old: BlockId) -> u32 {
-        self.back(old).take_while(|block| !self.counts(block)).count() as u32
+    pub(crate) fn reorg_depth(&self, old: BlockId) -> u32 {
+        self.ancestors(old).take_while(|block| !self.is_on_main_chain(block)).count() as u32
     }
 }
 

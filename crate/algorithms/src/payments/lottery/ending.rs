@@ -207,7 +207,7 @@ impl<'a> Miners<'a> {
             let Some(public) = self.longest(&group).map(Miner::chain) else { continue };
             let is_contested = |block| {
                 let mut correct = self.correct(&group).filter_map(|node| self.get(node));
-                correct.any(|miner| !miner.chain().counts(block))
+                correct.any(|miner| !miner.chain().is_on_main_chain(block))
             };
             let public_power = self.effective_power(&group);
             let attackers = group.iter().filter_map(|&node| self.get(node)).filter(|miner| {
@@ -263,8 +263,9 @@ impl Race<'_> {
 
     /// Whether the attacker may still replace a block that is `confirmations` deep.
     pub(super) fn may_reverse(&self, confirmations: u32) -> bool {
-        let confirmed = self.public.back(self.public.head()).nth(confirmations as usize - 1);
-        let lacks_confirmed = confirmed.is_some_and(|block| !self.attacker.chain().counts(block));
+        let confirmed = self.public.ancestors(self.public.head()).nth(confirmations as usize - 1);
+        let lacks_confirmed =
+            confirmed.is_some_and(|block| !self.attacker.chain().is_on_main_chain(block));
         self.may_spend_twice() || (self.is_led_by_selfish_miner() && lacks_confirmed)
     }
 }

@@ -61,7 +61,7 @@ impl Merchant {
         old_head: BlockId,
         cx: &mut Context<GossipMessage>,
     ) {
-        if chain.left(old_head) > 0 {
+        if chain.reorg_depth(old_head) > 0 {
             self.remove_replaced(chain, cx);
         }
         for sale in self.shipped.values_mut() {
@@ -72,7 +72,7 @@ impl Merchant {
                 self.sales.push(*sale);
             }
         }
-        for (id, version, height) in chain.decided() {
+        for (id, version, height) in chain.included_payments() {
             self.kept.entry(id).or_insert((version, cx.now));
             let deep = chain.height() + 1 - height;
             if deep >= self.confirmations && self.confirmed.insert(id, version).is_none() {

@@ -9,7 +9,7 @@ mod selfish;
 use super::chain::{Added, Chain};
 use super::facts::{Cause, Tip};
 use super::merchant::Merchant;
-use super::params::{BLOCK_MAX, Mining};
+use super::params::{Mining, PAYMENTS_PER_BLOCK_MAX};
 use super::pool::Pool;
 use super::time;
 use crate::payments::gossip::{BlockProducer, Content, GossipMessage, Service, Store, WIN};
@@ -56,7 +56,7 @@ pub(crate) struct Miner {
     byzantine_policy: Policy,
     chain: Chain,
     merchant: Merchant,
-    /// With normal times, the block on top of which it puts its next one.
+    /// With `draw=normal`: the parent of the next block, chosen before the miner waits.
     picked: BlockId,
     /// The blocks of its private chain, and the public block before them.
     private: Vec<Rc<Block>>,
@@ -116,7 +116,7 @@ impl Miner {
     fn choose_policy(&mut self, now: Tick, byzantine: bool) {
         self.policy = match byzantine {
             false => Policy::Publish,
-            true if self.lottery.pool.borrow().mines_for(self.me) => Policy::Relay,
+            true if self.lottery.pool.borrow().is_relay(self.me) => Policy::Relay,
             true => self.byzantine_policy,
         };
         self.private.clear();
@@ -137,7 +137,7 @@ impl Miner {
         }
         let head = self.chain.head();
         let old_head = self.tips.last().map_or(GENESIS, |last| last.head);
-        let replaced = self.chain.left(old_head);
+        let replaced = self.chain.reorg_depth(old_head);
         let cause = if head == old_head {
             Cause::Unchanged
         } else if replaced == 0 {
@@ -270,14 +270,14 @@ impl Miner {
         }
         let elsewhere = parent != self.chain.head();
         let before = |payment: &Payment| {
-            let mut earlier = self.chain.back(parent).flat_map(|block| &block.payments);
+            let mut earlier = self.chain.ancestors(parent).flat_map(|block| &block.payments);
             earlier.any(|other| other.id == payment.id)
         };
         let stored =
             store.ids().iter().filter_map(|&id| store.get(id)).map(|stored| stored.payment);
         let included =
             |payment: &Payment| if elsewhere { before(payment) } else { self.chain.has(payment) };
-        stored.filter(|payment| !included(payment)).take(BLOCK_MAX).collect()
+        stored.filter(|payment| !included(payment)).take(PAYMENTS_PER_BLOCK_MAX).collect()
     }
 
     fn make(
@@ -302,12 +302,12 @@ impl Miner {
     /// Adds a block to the chain and reports what changes.
     fn add(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
         let old_head = self.chain.head();
-        if let Added::Grown(Some(left)) = self.add_or_follow(block, cx) {
-            let kind = if left > 0 { ledger::REORGANISE } else { ledger::HEAD };
-            let number = if left > 0 { left } else { self.chain.height() };
+        if let Added::Grown(Some(depth)) = self.add_or_follow(block, cx) {
+            let kind = if depth > 0 { ledger::REORGANISE } else { ledger::HEAD };
+            let number = if depth > 0 { depth } else { self.chain.height() };
             cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
             self.merchant.check(&self.chain, old_head, cx);
-            if self.double_spend.take_if(|block| !self.chain.counts(block)).is_some() {
+            if self.double_spend.take_if(|block| !self.chain.is_on_main_chain(block)).is_some() {
                 self.resume_attack(old_head);
             }
         }
@@ -316,7 +316,8 @@ impl Miner {
     /// The chain that it has published is overtaken. It goes on with that branch, which ends in
     /// `last`, and will publish all of it again.
     fn resume_attack(&mut self, last: BlockId) {
-        let branch = self.chain.back(last).take_while(|block| !self.chain.counts(block));
+        let branch =
+            self.chain.ancestors(last).take_while(|block| !self.chain.is_on_main_chain(block));
         self.private = branch.cloned().collect();
         self.private.reverse();
         self.policy = Policy::Private;
@@ -333,7 +334,7 @@ impl Miner {
         }
         let private = self.private_height();
         let public = self.chain.height();
-        let paid = self.chain.decided().map(|(_, _, height)| height).min();
+        let paid = self.chain.included_payments().map(|(_, _, height)| height).min();
         let shipped =
             paid.is_some_and(|height| public + 1 >= height + self.lottery.config.confirmations);
         if !shipped || private <= public {
@@ -460,8 +461,9 @@ impl PaymentNode {
             self.send_block(&receivers, block, cx);
         }
         if is_private {
-            let spends =
-                |block: &Rc<Block>| !block.payments.is_empty() && miner.chain.counts(block);
+            let spends = |block: &Rc<Block>| {
+                !block.payments.is_empty() && miner.chain.is_on_main_chain(block)
+            };
             miner.double_spend = blocks.into_iter().find(spends);
         }
     }
@@ -514,12 +516,13 @@ impl BlockProducer for Miner {
         self.choose_policy(now, byzantine);
     }
 
-    /// It reveals no secret block.
+    /// Answers a block request with `id` and its ancestors, stopping before a block in `locator`.
+    /// The answer is empty if `id` is in the private chain.
     fn missing(&self, id: BlockId, locator: &[BlockId]) -> Rc<[Rc<Block>]> {
         if self.private.iter().any(|block| block.id == id) {
             return Rc::default();
         }
-        self.chain.back(id).take_while(|block| !locator.contains(&block.id)).cloned().collect()
+        self.chain.ancestors(id).take_while(|block| !locator.contains(&block.id)).cloned().collect()
     }
 
     fn height(&self) -> u32 {

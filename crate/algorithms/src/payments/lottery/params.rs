@@ -11,7 +11,7 @@ use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{MILLION, NodeId, Tick};
 
 /// The most payments in a block.
-pub(super) const BLOCK_MAX: usize = 100;
+pub(super) const PAYMENTS_PER_BLOCK_MAX: usize = 100;
 /// The most blocks of a chain.
 pub(super) const BLOCKS_MAX: u64 = 60_000;
 

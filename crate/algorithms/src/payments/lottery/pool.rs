@@ -56,7 +56,7 @@ impl Pool {
     }
 
     /// Whether another member of the pool mines in place of the faulty miner `node`.
-    pub(super) fn mines_for(&self, node: NodeId) -> bool {
+    pub(super) fn is_relay(&self, node: NodeId) -> bool {
         self.members.first().is_some_and(|&first| first != node)
     }
 

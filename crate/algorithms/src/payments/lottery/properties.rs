@@ -38,7 +38,7 @@ struct Tree(Vec<(u32, Option<usize>)>);
 
 impl Tree {
     /// A block and those before it.
-    fn back(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
+    fn ancestors(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
         std::iter::successors(block, |&child| self.0[child].1)
     }
 
@@ -55,7 +55,7 @@ impl CommonPrefix {
     /// `node` confirms the chain that ends in `last`. Returns a miner that has confirmed another one.
     fn confirm(&mut self, tree: &Tree, last: Option<usize>, node: NodeId) -> Option<NodeId> {
         let mut new = Vec::new();
-        for block in tree.back(last) {
+        for block in tree.ancestors(last) {
             match self.0.get(tree.height(Some(block)) as usize - 1) {
                 None => new.push((block, node)),
                 Some(&(known, _)) if known == block => break,
@@ -113,7 +113,7 @@ fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> 
     if height == 0 {
         return if is_over { Finding::Vacuous } else { Finding::Open };
     }
-    let block = |head| tree.back(head).find(|&block| tree.0[block].0 <= height);
+    let block = |head| tree.ancestors(head).find(|&block| tree.0[block].0 <= height);
     let confirmed = block(longest);
     match heads().find(|&(_, head)| block(head) != confirmed) {
         Some((last, _)) => {
@@ -197,13 +197,14 @@ fn judge_chains(
         if node == lottery.merchant {
             let kept =
                 std::mem::replace(&mut height, blocks[block].height).saturating_sub(replaced);
-            let new = tree.back(Some(block)).map(|it| blocks[it]).take_while(|it| it.height > kept);
+            let new =
+                tree.ancestors(Some(block)).map(|it| blocks[it]).take_while(|it| it.height > kept);
             let mut payments = new.flat_map(|block| &block.payments);
             double_spend =
                 payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version));
         }
         let reverses = replaced >= lottery.confirmations;
-        let confirmed = tree.back(Some(block)).nth(lottery.confirmations as usize - 1);
+        let confirmed = tree.ancestors(Some(block)).nth(lottery.confirmations as usize - 1);
         // One conflict decides the verdict. Finding each later one would take quadratic time.
         let confirmed = confirmed.filter(|_| is_honest[node as usize] && !has_conflict);
         let conflicts_with = prefix.confirm(&tree, confirmed, node);

@@ -40,7 +40,7 @@ pub(super) struct VoteEvaluation {
     /// The nodes in the order in which they vote.
     order: Vec<NodeId>,
     voters: Vec<VoterState>,
-    /// The turns of the nodes that have to vote again.
+    /// The worklist: the nodes that must vote again, as indices into `order`.
     due: BitSet,
     /// The round that has begun last, and the tick of the latest event.
     round: Round,

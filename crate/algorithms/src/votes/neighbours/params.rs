@@ -22,8 +22,9 @@ pub struct VotingConfig {
     pub own_vote: bool,
     /// Who ends the run.
     pub stop: Stop,
-    /// For how many rounds a value must be stable before a node decides by itself; or for how many
-    /// the observer goes on after all correct nodes hold one value.
+    /// With `stop=decided`: how many rounds a node's value must stay unchanged before the node
+    /// decides. With `stop=agreed`: how many rounds the run continues after the correct nodes
+    /// agree.
     pub stable: Round,
     /// The most rounds.
     pub rounds: Round,
@@ -44,7 +45,7 @@ choice! {
 choice! {
     /// Which value wins if several have the most votes.
     NeighbourTie {
-        /// The value of the neighbour with the lowest id.
+        /// Among the tied values, the value whose sender has the lowest id.
         First = "first",
         /// The value the node holds.
         Own = "own",

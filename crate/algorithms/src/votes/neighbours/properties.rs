@@ -4,7 +4,7 @@
 use super::evaluation::VoteEvaluation;
 use super::params::{NeighbourTie, Stop, VotingConfig};
 use super::vote_counts::VoteCounts;
-use super::voter::repeats;
+use super::voter::can_detect_cycles;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, listed};
 use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
@@ -20,7 +20,7 @@ fn name(value: Value) -> String {
     Alphabet::Letters.name(value).into()
 }
 
-fn of_values(scenario: &Scenario) -> Vec<Property<Values>> {
+fn value_properties(scenario: &Scenario) -> Vec<Property<Values>> {
     let inputs = scenario.inputs.clone();
     vec![
         Property::eventually("convergence", "convergence", |nodes: &Values, is_over| {
@@ -52,7 +52,7 @@ fn validity(nodes: &Values, inputs: &[Value], is_over: bool) -> Finding {
     }
 }
 
-fn of_decisions(scenario: &Scenario) -> Option<Vec<Property<Values>>> {
+fn decision_properties(scenario: &Scenario) -> Option<Vec<Property<Values>>> {
     let agreement = |nodes: &Values, is_over| nodes.agreement(is_over, &name);
     let is_local = scenario.config::<VotingConfig>().stop == Stop::Decided;
     is_local.then(|| vec![Property::always("agreement", "agreement", agreement)])
@@ -60,7 +60,10 @@ fn of_decisions(scenario: &Scenario) -> Option<Vec<Property<Values>>> {
 
 pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
     listed(
-        of_values(scenario).into_iter().chain(of_decisions(scenario).unwrap_or_default()).collect(),
+        value_properties(scenario)
+            .into_iter()
+            .chain(decision_properties(scenario).unwrap_or_default())
+            .collect(),
     )
 }
 
@@ -72,7 +75,7 @@ fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
         None if seen.reached.is_some() => Some(RunEnd::Stop),
         None if seen.rounds < voting.rounds => None,
         None => {
-            let chance = !repeats(scenario) || voting.tie == NeighbourTie::Random;
+            let chance = !can_detect_cycles(scenario) || voting.tie == NeighbourTie::Random;
             Some(RunEnd::Rounds { rounds: seen.rounds, chance })
         }
     }
@@ -87,17 +90,17 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
 pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation) -> Judgement {
     let replay = Replay::new(scenario, trace, end(scenario, seen));
     let by = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
-    let decided = of_decisions(scenario).map(|list| by(list, EventKind::DECIDE));
-    decided.into_iter().fold(by(of_values(scenario), EventKind::HOLD), Judgement::and)
+    let decided = decision_properties(scenario).map(|list| by(list, EventKind::DECIDE));
+    decided.into_iter().fold(by(value_properties(scenario), EventKind::HOLD), Judgement::and)
 }
 
 /// The judgement on a vote that was evaluated without a trace.
 pub(super) fn judge_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> Judgement {
     let end = end(scenario, vote.observation());
     let held = Nodes::of(scenario).with(vote.held_by_nodes());
-    let decided = of_decisions(scenario).map(|list| {
+    let decided = decision_properties(scenario).map(|list| {
         let decisions = vote.decided.iter().map(|decided| decided.map(|(value, _)| value));
         judge_last(list, &Nodes::of(scenario).with(decisions), end)
     });
-    decided.into_iter().fold(judge_last(of_values(scenario), &held, end), Judgement::and)
+    decided.into_iter().fold(judge_last(value_properties(scenario), &held, end), Judgement::and)
 }

@@ -137,7 +137,7 @@ fn constant_lies(scenario: &Scenario) -> bool {
 
 /// Whether a round without a random tie is determined by the one before. Then a repeated state is a
 /// cycle.
-pub(super) fn repeats(scenario: &Scenario) -> bool {
+pub(super) fn can_detect_cycles(scenario: &Scenario) -> bool {
     let constant = constant_lies(scenario) || scenario.faulty.is_empty();
     let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
     constant && is_steady
@@ -158,7 +158,7 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
         first,
         until_decided: voting.stop == Stop::Decided,
         after: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
-        repeats: repeats(scenario),
+        repeats: can_detect_cycles(scenario),
         constant_lies: constant_lies(scenario),
         ..scenario.observer(every, voting.rounds)
     }

@@ -4,7 +4,7 @@
 //! in `me.values`. Within a kind, the contents of the fields are combined in all ways.
 
 use bivouac_interpreter::Data;
-use bivouac_programs::steps::{Letter, Steps};
+use bivouac_programs::steps::{InternedMessage, Steps};
 use bivouac_programs::write_fields;
 use bivouac_sim::message_key::StepKey;
 use bivouac_sim::{NodeId, Round};
@@ -39,7 +39,9 @@ impl Alphabet {
             |it: &Data| matches!(it, Data::Text(_) | Data::Name(_)) && !values.contains(it);
         // For each kind and field, its contents by their text.
         let mut kinds: BTreeMap<Kind, Vec<BTreeMap<String, &Data>>> = BTreeMap::new();
-        for Letter { step, value, fields } in steps.sent.iter().map(|&it| steps.letter(it)) {
+        for InternedMessage { step, value, fields } in
+            steps.sent.iter().map(|&it| steps.message(it))
+        {
             let named = fields.iter().map(|(name, data)| (name.as_str(), data));
             let all: Vec<_> = [("value", value)].into_iter().chain(named).collect();
             let tag = |data: &Data| if is_tag(data) { data.to_string() } else { String::new() };
@@ -74,16 +76,16 @@ impl Alphabet {
     }
 
     /// What a Byzantine node may send in a round.
-    pub(super) fn letters(&self, from: NodeId, round: Round) -> Vec<Letter> {
+    pub(super) fn messages(&self, from: NodeId, round: Round) -> Vec<InternedMessage> {
         let (rounds, phases) = (&self.rounds | &[round].into(), &self.phases | &[1].into());
         let step = |round| phases.iter().map(move |&phase| StepKey { round, phase, from });
-        let letter = |step, contents: &Contents| Letter {
+        let message = |step, contents: &Contents| InternedMessage {
             step,
             value: contents[0].1.clone(),
             fields: contents[1..].to_vec(),
         };
         let steps = rounds.into_iter().flat_map(step);
-        steps.flat_map(|step| self.contents.iter().map(move |it| letter(step, it))).collect()
+        steps.flat_map(|step| self.contents.iter().map(move |it| message(step, it))).collect()
     }
 
     /// Each message as the arguments of `me.send`, without its round and phase.

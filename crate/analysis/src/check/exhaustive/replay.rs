@@ -9,7 +9,7 @@ use super::sets::{Configuration, Sets};
 use super::system::{Change, Path, last_messages};
 use super::transitions::{Transitions, is_seen};
 use bivouac_interpreter::Data;
-use bivouac_programs::steps::{Act, Letter, Steps, Trigger};
+use bivouac_programs::steps::{Act, InternedMessage, Steps, Trigger};
 use bivouac_programs::write_fields;
 use bivouac_protocol::scenario::{SourceFactory, scenario};
 use bivouac_scenario::ParamValue;
@@ -199,7 +199,7 @@ impl FaultSource for Silence {
 #[derive(Debug)]
 struct Sent {
     id: MessageId,
-    letter: u32,
+    interned: u32,
     arrives: Tick,
     has_arrived: bool,
     /// Whether its sender crashes at it or just before it. Then it gets out only if it is needed.
@@ -274,7 +274,7 @@ impl<'a> Planner<'a> {
                     self.case.schedule.push(ScheduleEntry::At(tick, Action::Crash(node)));
                     tick
                 }
-                Some(Trigger::Receive(letter)) => self.receive(node, letter, earliest),
+                Some(Trigger::Receive(interned)) => self.receive(node, interned, earliest),
                 Some(Trigger::Wake(timer)) => self.wake(node, timer, earliest),
                 Some(Trigger::EndRound(round)) if round > self.round => {
                     self.end_round(round, needs_times);
@@ -311,8 +311,8 @@ impl<'a> Planner<'a> {
         }
         let cut = event.cut.unwrap_or(seen.len());
         for index in (0..cut).chain(last_messages(&seen, cut)) {
-            let Act::Send(to, letter) = seen[index] else { continue };
-            let step = self.steps.letter(letter).step;
+            let Act::Send(to, interned) = seen[index] else { continue };
+            let step = self.steps.message(interned).step;
             let LinkState { count, round, phase } = self.links.entry((node, to)).or_default();
             *phase = if *round == step.round { phase.checked_add(1).unwrap_or(1) } else { 1 };
             *count += 1;
@@ -320,7 +320,13 @@ impl<'a> Planner<'a> {
             let (id, step) =
                 (MessageId { from: node, to, count: *count }, StepKey { phase: *phase, ..step });
             let arrives = now + self.travel(step, to);
-            self.sent.push(Sent { id, letter, arrives, has_arrived: false, is_last: index >= cut });
+            self.sent.push(Sent {
+                id,
+                interned,
+                arrives,
+                has_arrived: false,
+                is_last: index >= cut,
+            });
         }
     }
 
@@ -336,11 +342,11 @@ impl<'a> Planner<'a> {
         earliest
     }
 
-    fn receive(&mut self, to: NodeId, letter: u32, earliest: Tick) -> Tick {
-        if self.case.byzantine.contains(&self.steps.letter(letter).step.from) {
-            return self.inject(to, self.steps.letter(letter), earliest);
+    fn receive(&mut self, to: NodeId, interned: u32, earliest: Tick) -> Tick {
+        if self.case.byzantine.contains(&self.steps.message(interned).step.from) {
+            return self.inject(to, self.steps.message(interned), earliest);
         }
-        let copies = self.sent.iter_mut().filter(|it| (it.id.to, it.letter) == (to, letter));
+        let copies = self.sent.iter_mut().filter(|it| (it.id.to, it.interned) == (to, interned));
         let Some(sent) = copies.min_by_key(|it| it.has_arrived) else { return earliest };
         let late = earliest.saturating_sub(sent.arrives);
         if std::mem::replace(&mut sent.has_arrived, true) {
@@ -355,8 +361,8 @@ impl<'a> Planner<'a> {
         sent.arrives
     }
 
-    fn inject(&mut self, to: NodeId, letter: &Letter, earliest: Tick) -> Tick {
-        let Letter { mut step, value, mut fields } = letter.clone();
+    fn inject(&mut self, to: NodeId, interned: &InternedMessage, earliest: Tick) -> Tick {
+        let InternedMessage { mut step, value, mut fields } = interned.clone();
         if !self.steps.reads_phases() {
             let fastest =
                 (1..=PHASES).min_by_key(|&phase| self.travel(StepKey { phase, ..step }, to));

@@ -8,7 +8,7 @@
 use super::transitions::{Label, SILENT, Transitions};
 use super::{Halt, SLICE};
 use bivouac_programs::InternTable;
-use bivouac_programs::steps::{Local, Trigger};
+use bivouac_programs::steps::{LocalStateId, Trigger};
 use rustc_hash::FxHashMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -105,7 +105,7 @@ impl Sets {
         self.inboxes.number(&items)
     }
 
-    fn configuration(&mut self, local: Local, inbox: Inbox) -> Configuration {
+    fn configuration(&mut self, local: LocalStateId, inbox: Inbox) -> Configuration {
         let (number, is_new) = self.configurations.insert(&[local, inbox]);
         if is_new {
             self.nodes.push((None, 0));
@@ -113,11 +113,11 @@ impl Sets {
         number
     }
 
-    fn parts(&self, configuration: Configuration) -> (Local, Inbox) {
+    fn parts(&self, configuration: Configuration) -> (LocalStateId, Inbox) {
         (self.configurations[configuration][0], self.configurations[configuration][1])
     }
 
-    pub(super) fn local(&self, configuration: Configuration) -> Local {
+    pub(super) fn local(&self, configuration: Configuration) -> LocalStateId {
         self.parts(configuration).0
     }
 
@@ -132,7 +132,7 @@ impl Sets {
     }
 
     /// The set of one state with an empty inbox.
-    pub(super) fn single(&mut self, local: Local) -> Set {
+    pub(super) fn single(&mut self, local: LocalStateId) -> Set {
         let only = self.configuration(local, EMPTY);
         self.set(vec![only])
     }

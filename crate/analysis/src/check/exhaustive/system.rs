@@ -539,9 +539,10 @@ impl System {
         let (mut items, steps) = (Vec::new(), &mut transitions.steps);
         for liar in self.faults.byzantine.clone() {
             if steps.neighbours(liar).contains(&to) {
-                let letters = self.alphabet.letters(liar, round).into_iter();
-                items
-                    .extend(self.repeated(&letters.map(|it| steps.number(it)).collect::<Vec<_>>()));
+                let messages = self.alphabet.messages(liar, round).into_iter();
+                items.extend(
+                    self.repeated(&messages.map(|it| steps.number(it)).collect::<Vec<_>>()),
+                );
             }
         }
         let inbox = self.sets.inbox(items);

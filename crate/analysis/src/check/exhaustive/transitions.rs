@@ -2,7 +2,7 @@
 
 use super::{Halt, Reason};
 use bivouac_programs::InternTable;
-use bivouac_programs::steps::{Act, Local, Steps, Trigger};
+use bivouac_programs::steps::{Act, LocalStateId, Steps, Trigger};
 use bivouac_sim::{NodeId, Value};
 use rustc_hash::FxHashMap;
 use std::collections::BTreeSet;
@@ -22,8 +22,8 @@ const COPIES_MAX: usize = 12;
 pub(super) struct Transitions {
     pub(super) steps: Steps,
     /// Where the outcomes of each step are.
-    known: FxHashMap<(Local, Trigger), Range<u32>>,
-    outcomes: Vec<(Local, Label)>,
+    known: FxHashMap<(LocalStateId, Trigger), Range<u32>>,
+    outcomes: Vec<(LocalStateId, Label)>,
     pub(super) labels: InternTable<Act>,
     /// Timers fire in any order only if timing is asynchronous.
     allows_timers: bool,
@@ -39,8 +39,8 @@ pub(super) fn is_seen(act: &Act) -> bool {
 /// A node receives `message` in the state `from`.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Edge {
-    from: Local,
-    to: Local,
+    from: LocalStateId,
+    to: LocalStateId,
     message: u32,
     label: Label,
 }
@@ -58,7 +58,7 @@ impl Transitions {
     }
 
     /// The indices of the outcomes of a step.
-    pub(super) fn of(&mut self, local: Local, trigger: Trigger) -> Result<Range<u32>, Halt> {
+    pub(super) fn of(&mut self, local: LocalStateId, trigger: Trigger) -> Result<Range<u32>, Halt> {
         if let Some(known) = self.known.get(&(local, trigger)) {
             return Ok(known.clone());
         }
@@ -76,7 +76,7 @@ impl Transitions {
         Ok(range)
     }
 
-    pub(super) fn outcome(&self, index: u32) -> (Local, Label) {
+    pub(super) fn outcome(&self, index: u32) -> (LocalStateId, Label) {
         self.outcomes[index as usize]
     }
 
@@ -96,7 +96,11 @@ impl Transitions {
     }
 
     /// Fails if each further copy of a message seems to lead to a new state.
-    pub(super) fn check_copies(&mut self, mut local: Local, trigger: Trigger) -> Result<(), Halt> {
+    pub(super) fn check_copies(
+        &mut self,
+        mut local: LocalStateId,
+        trigger: Trigger,
+    ) -> Result<(), Halt> {
         let mut seen = [local; COPIES_MAX];
         for count in 1..COPIES_MAX {
             let first = self.of(local, trigger)?.start;

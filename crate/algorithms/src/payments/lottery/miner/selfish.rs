@@ -12,10 +12,12 @@ use bivouac_sim::rng::below;
 use std::rc::Rc;
 
 impl Miner {
-    /// The blocks that a selfish miner publishes now. It has one more than the others: it waits. It
-    /// had two more and the others found one: it publishes all and wins. It had one more: it
-    /// publishes it, and the next block decides. It is further ahead: it publishes as many as the
-    /// others have.
+    /// The blocks that a selfish miner publishes now. The choice depends on the miner's lead over
+    /// the public chain.
+    /// - Lead 0: publish all blocks. A race between two equally long chains begins.
+    /// - Lead 1: publish all blocks if the lead was 2, or if the miner has just won a race.
+    ///   Otherwise wait.
+    /// - Lead 2 or more: publish the blocks up to the public height.
     pub(super) fn release_selfish(&mut self) -> Vec<Rc<Block>> {
         let height = self.chain.height();
         if self.private.last().is_none_or(|last| last.id != self.chain.head()) {
