@@ -1,7 +1,7 @@
 //! The checker accuses nobody outside the stated model, and claims only what it has tried. A comment
 //! in each program of `tests/data/fairness` says why it is right or wrong.
 
-use bivouac::check::{CheckReport, Checker};
+use bivouac::check::{CheckReport, Checker, Origin};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Run};
 use rayon::prelude::*;
@@ -77,6 +77,20 @@ fn a_run_that_the_checker_has_stretched_to_a_limit_is_not_judged() {
     assert_eq!(report.scenario, None);
     assert!(report.unjudged > 0);
     assert_says("open-verdict", &["clients=8", "--runs=1"], &["No run was judged."]);
+}
+
+/// Each timer sets two, so no schedule of the checker is to blame.
+#[test]
+fn a_storm_of_timers_is_an_error_of_the_program() {
+    let program = "\
+def start(me):
+    me.wake_in(1)
+def wake(me, name):
+    me.wake_in(1)
+    me.wake_in(1)
+";
+    let checker = checker(program, &format!("{ASYNCHRONOUS}&problem=consensus"));
+    assert!(checker.case(&Origin::fresh(0)).1.is_some_and(|it| it.error.is_some()));
 }
 
 #[test]

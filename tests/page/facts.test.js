@@ -331,7 +331,7 @@ function checkMiner(moment, chain, node) {
   });
   const stated = chain.reorganisations.filter((one) => one.node === node && one.tick <= now);
   assert.deepEqual(
-    stated.map(({ left, cause }) => [left, cause]),
+    stated.map(({ depth, cause }) => [depth, cause]),
     switches,
     where,
   );

@@ -203,7 +203,7 @@ test('every split of the four miners forks the chain, and healing leaves two sta
   }
   const { scenario, goal } = lessonOf('lottery').steps[3];
   const healed = load(withParams(scenario, paramsOf(goal?.solution ?? '')));
-  const moves = readersOf(healed).chain?.reorganisations.map(({ node, left }) => [node, left]);
+  const moves = readersOf(healed).chain?.reorganisations.map(({ node, depth }) => [node, depth]);
   assert.deepEqual(moves?.map(String).sort(), ['0,2', '1,2']);
 });
 

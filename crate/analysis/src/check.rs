@@ -280,8 +280,16 @@ impl Checker {
         let is_random = source.is_some();
         let (mut run, scenario) = self.start(case, source);
         let events = if self.is_program() { 1 } else { u32::MAX };
-        let has_ended = (0..unjudged::EVENTS_MAX)
-            .any(|_| run.has_failed() || run.advance(events) || !goes_on(&*run));
+        let mut count = 0;
+        let has_ended = loop {
+            if run.has_failed() || run.advance(events) || !goes_on(&*run) {
+                break true;
+            }
+            count += 1;
+            if count >= unjudged::EVENTS_MAX && !self.is_storm(&*run, count) {
+                break false;
+            }
+        };
         let violation = run.judge(&scenario).failure().cloned();
         let is_judged = has_ended && self.judges(&scenario, &*run, violation.as_ref());
         let violation = violation.filter(|it| is_judged && !holds_up_client(it, case));

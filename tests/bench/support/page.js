@@ -80,7 +80,8 @@ const page = `# Speed
 
 ![How many times faster or slower Bivouac is than each tool of the table below](speed.svg)
 
-The scale is logarithmic. Each tool has one thread, and they take turns.
+Builds of CPython differ much in speed. The bench takes the \`python3\` that is first on the path when it first runs, so put
+the fastest one there. The scale is logarithmic. Each tool has one thread, and they take turns.
 
 | work | against | Bivouac | the other | Bivouac is |
 |---|---|--:|--:|--:|

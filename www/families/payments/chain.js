@@ -174,7 +174,7 @@ function namesOf(blocks) {
  * block.
  * @param {Block[]} blocks
  * @param {number[]} roots
- * @returns {Chain['within']}
+ * @returns {Chain['isAncestorOrSelf']}
  */
 function ancestry(blocks, roots) {
   const enter = new Uint32Array(blocks.length);

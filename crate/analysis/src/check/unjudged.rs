@@ -18,6 +18,9 @@ pub(super) const EVENTS_MAX: u32 = 150_000;
 /// storm of messages. Any program that never rests uses it up if the checker lets it run for longer.
 const OWN_LENGTH: Tick = 12;
 
+/// With fewer steps for each event, the events are those of clients that wait for a program.
+const STORM_STEPS_PER_EVENT: u64 = 20;
+
 /// Whether a run has used up its steps or its memory.
 pub(super) fn is_out_of_budget(violation: &Violation) -> bool {
     violation.error.as_ref().is_some_and(|error| {
@@ -30,6 +33,13 @@ pub(super) fn is_out_of_budget(violation: &Violation) -> bool {
 }
 
 impl Checker {
+    /// Whether the program itself has caused these `events` within [`OWN_LENGTH`]. The run then goes on
+    /// until the step budget ends it.
+    pub(super) fn is_storm(&self, run: &dyn ProtocolRun, events: u32) -> bool {
+        run.engine().now() <= OWN_LENGTH * self.scale.usual
+            && run.steps() >= STORM_STEPS_PER_EVENT * u64::from(events)
+    }
+
     /// Whether the result of `run` counts. `violation` is what its monitor has found.
     pub(super) fn judges(
         &self,

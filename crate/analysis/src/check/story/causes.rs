@@ -6,6 +6,7 @@
 //! it has a rare [`Mark`], and moves away if many others are like it.
 
 use super::faults_on_messages;
+use crate::check::unjudged::is_out_of_budget;
 use bivouac_interpreter::Data;
 use bivouac_programs::{CallHistory, HandlerCall, history};
 use bivouac_protocol::run::Run;
@@ -93,6 +94,10 @@ impl Step {
 
 /// The steps that are worth telling, each with its distance. There are none without a program.
 pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
+    // No single handler has used up a budget, and the record of all would take hundreds of MB.
+    if is_out_of_budget(violation) {
+        return Vec::new();
+    }
     let Some(history) = history(run.scenario(), &violation.property) else { return Vec::new() };
     let CallHistory { handlers, writers, read } = history;
     let (mut steps, indices) = linked(run, handlers);
