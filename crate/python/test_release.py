@@ -56,8 +56,10 @@ def notebook_of(*cells):
 
 def see_the_end(page, verdict):
     """Plays a run to its end, and waits for this verdict on agreement."""
-    page.get_by_role("button", name="To the end").click(timeout=60_000)
-    page.locator(f"[data-verdict-name=agreement][data-verdict={verdict}]").first.wait_for()
+    page.locator("#timeline [role=slider][aria-disabled=false]").press("End", timeout=60_000)
+    # A narrow bar has the single verdicts in a closed list.
+    badge = page.locator(f"[data-verdict-name=agreement][data-verdict={verdict}]").first
+    badge.wait_for(state="attached")
 
 
 class WithoutRustAndNode(unittest.TestCase):
@@ -123,7 +125,7 @@ class WithoutRustAndNode(unittest.TestCase):
     def test_a_run_that_is_the_last_value_of_a_cell_plays(self):
         cell = self.run_cell("run.ipynb", "bivouac.run(alg='om', n=7, t=2)")
         frame = cell.frame_locator("iframe")
-        expect(frame.get_by_role("heading", level=1)).to_contain_text("7 generals", timeout=60_000)
+        expect(frame.locator("#stage [role=option]")).to_have_count(7, timeout=60_000)
         see_the_end(frame, "held")
         expect(cell.get_by_alt_text("Agreement held")).to_have_css("display", "none")
 

@@ -20,10 +20,7 @@ const SIZES = [
 /** A short test leaves out larger networks, which take long to compute. */
 const NODES_MAX = LONG ? Infinity : 16;
 
-/**
- * In the block tree the miners follow their chain, so a lottery is shown as its network.
- * @param {Run} run
- */
+/** @param {Run} run */
 function positionsIn(run) {
   const scene = sceneAt(run, { stage: { layout: 'network' } });
   return SIZES.map((size) => layOut(scene, size).layout.nodes);

@@ -56,7 +56,7 @@ impl Count {
 }
 
 /// The turns of one voter in the engine.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct TurnLog {
     turns: Vec<Turn>,
     /// For each turn and neighbour, the counted message as an index into all messages that the voter
@@ -68,8 +68,14 @@ pub(super) struct TurnLog {
 }
 
 impl TurnLog {
-    pub(super) fn new(neighbours: usize) -> Self {
-        Self { latest: vec![NONE; neighbours], ..Self::default() }
+    /// Reserves memory for `rounds`. Thousands of logs that grow would fragment the page's heap.
+    pub(super) fn new(neighbours: usize, rounds: usize) -> Self {
+        Self {
+            turns: Vec::with_capacity(rounds),
+            ballots: Vec::with_capacity(rounds * neighbours),
+            latest: vec![NONE; neighbours],
+            received: 0,
+        }
     }
 
     /// A message arrives: from the neighbour with this index, or else from another node.

@@ -100,6 +100,9 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
         turns[node as usize] = turn;
     }
     let neighbours = scenario.neighbours();
+    let messages_per_round = neighbours.iter().map(Vec::len).sum::<usize>().max(1);
+    let rounds_to_limit = (scenario.message_limit as usize).div_ceil(messages_per_round);
+    let rounds_max = rounds_to_limit.min(voting.rounds.into());
     let voter = |(me, neighbours): (usize, Vec<NodeId>)| Voter {
         me: me as NodeId,
         config: VoterConfig {
@@ -109,7 +112,7 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
             turns: Tick::from(scenario.n),
         },
         log: (record == Record::Everything && !neighbours.is_empty())
-            .then(|| TurnLog::new(neighbours.len())),
+            .then(|| TurnLog::new(neighbours.len(), rounds_max)),
         heard: vec![None; neighbours.len()],
         neighbours,
         value: scenario.inputs[me],
