@@ -4,7 +4,7 @@
 //! Three generals are too few for one traitor:
 //!
 //! ```
-//! use bivouac_algorithms::generals::om::{Generals, OralMessages};
+//! use bivouac_algorithms::generals::om::{OmReport, OralMessages};
 //! use bivouac_protocol::monitor::Verdict;
 //! use bivouac_protocol::{Registry, run::Run};
 //! use std::sync::LazyLock;
@@ -13,7 +13,7 @@
 //!
 //! let report = Run::begin(&REGISTRY, "alg=om&n=3&t=1").unwrap().finish().report();
 //! assert_eq!(report.verdict["validity"], Verdict::Violated);
-//! assert_eq!(Generals::of(&report).unwrap().plan, Some("r"));
+//! assert_eq!(OmReport::of(&report).unwrap().plan, Some("r"));
 //! ```
 
 pub mod generals;

@@ -25,7 +25,7 @@ pub fn declarations() -> String {
 }
 
 /// The parts that protocols add to the shared types, and these types with all parts that the page
-/// may find in them. It asks for [`om::Generals`] by itself.
+/// may find in them. It asks for [`om::OmReport`] by itself.
 fn parts(text: &mut Vec<String>) {
     declare!(text, om::GeneralsPreview, om::ResultWithoutRun);
     declare!(text, payments::PaymentsPart, payments::PaymentsHeader);
