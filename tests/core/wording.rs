@@ -1,8 +1,9 @@
 //! Nothing is taken from the text of a program but its first line. So other names, comments and
-//! docstrings change no run, no property and no result of either search.
+//! docstrings change no run, no property, no grade and no result of the exhaustive search. Forks of the
+//! random search are not compared: the choice of their parents depends on hashes of line numbers.
 
 use bivouac::check::exhaustive::Options;
-use bivouac::check::{CheckReport, CheckResult, Checker};
+use bivouac::check::{CheckReport, CheckResult, Checker, Origin};
 use bivouac::scenario::Pairs;
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Run, Source, preview};
@@ -61,7 +62,8 @@ fn results(program: &str) -> Value {
     let run = json!([run.digest, run.verdict, run.error.is_some(), run.property_error.is_some()]);
     let Ok(checker) = Checker::new(&REGISTRY, &text) else { return run };
     let runs = long::cases(long::cases(RUNS));
-    let found = search::best(&checker, runs).map(|origin| checker.case(&origin).0);
+    let mut cases = (0..runs).map(|run| checker.case(&Origin::fresh(run)));
+    let found = cases.find_map(|(case, violation)| violation.map(|_| case));
     let random = checker.report(runs, found.as_ref()).ok();
     let options = Options { megabytes: long::cases(long::cases(MEGABYTES)), ..Options::DEFAULT };
     let all = search::exhaustive(&checker, options).ok().map(|report| {
