@@ -39,7 +39,8 @@ function headline({ result, violation, runs, unjudged, model, exhaustive }) {
   const property = violation && titleOfProperty(violation.property);
   const judged = runs - unjudged;
   const system = t('core-check.system', { ...fieldsOf(model), n: model.n, t: model.t });
-  if (!exhaustive || result === 'not_found') return t(`core-check.${result}`, { property, runs, judged });
+  if (!exhaustive || result === 'not_found')
+    return t(`core-check.${result}`, { property, runs, judged });
   return t(`core-exhaustive.${result}`, { ...fieldsOf(exhaustive), property, system });
 }
 

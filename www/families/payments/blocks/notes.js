@@ -112,7 +112,12 @@ function attackerTexts({ scene, teams, chain, best, mined, purchase, isSecret })
 function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) {
   const needed = readersOf(scene).ledger?.confirmations ?? 0;
   return [...blocks].flatMap(([position, { x, y }]) => {
-    if (block === null || !chain.isAncestorOrSelf(block, position) || !chain.isAncestorOrSelf(position, end)) return [];
+    if (
+      block === null ||
+      !chain.isAncestorOrSelf(block, position) ||
+      !chain.isAncestorOrSelf(position, end)
+    )
+      return [];
     const count = chain.heightOf(position) - chain.heightOf(block) + 1;
     if (count > needed || grid.block.height < 2 * CONFIRMATION) return [];
     const at = { x: x + grid.block.width / 2, y: y - grid.block.height / 2 };
@@ -170,7 +175,13 @@ function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block, va
   const rival = chain
     .placements(entry.payment.id)
     .find((one) => one.value !== value && lanes.of(one.block) === -1);
-  if (!rival || block === null || lanes.of(block) !== 0 || chain.isAncestorOrSelf(block, rival.block)) return;
+  if (
+    !rival ||
+    block === null ||
+    lanes.of(block) !== 0 ||
+    chain.isAncestorOrSelf(block, rival.block)
+  )
+    return;
   const from = blocks.get(block);
   const to = blocks.get(rival.block);
   if (!from || !to) return;

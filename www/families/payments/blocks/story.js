@@ -221,7 +221,9 @@ export function chainsText(run) {
   const { same, nodeCount, height } = headsAt(run, chain, ticks);
   const isAgreed = run.report.verdict.same_chain === 'held';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
-  const best = chain.blocks.filter(({ position }) => chain.isAncestorOrSelf(position, chain.best(ticks)));
+  const best = chain.blocks.filter(({ position }) =>
+    chain.isAncestorOrSelf(position, chain.best(ticks)),
+  );
   const count = best.filter(({ miner }) => everFaulty(miner)).length;
   const { ids, tip, isSecret } = minersOf(run);
   const secret = ids.map((node) => tip(ticks, node)).find((block) => isSecret(ticks, block));

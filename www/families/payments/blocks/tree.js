@@ -170,7 +170,8 @@ function purchaseOf(scene) {
  * @param {boolean} hasNoSecrets no block of the run is secret
  */
 function pinnedHeights(scene, teams, purchase, hasNoSecrets) {
-  const { blocks, heightOf, isAncestorOrSelf, reorganisations, placements, countMinedUntil } = chainIn(scene);
+  const { blocks, heightOf, isAncestorOrSelf, reorganisations, placements, countMinedUntil } =
+    chainIn(scene);
   const heights = teams.map(({ tip }) => heightOf(tip));
   let fork = teams[0]?.tip ?? GENESIS;
   while (!teams.every(({ tip }) => isAncestorOrSelf(fork, tip))) fork = blocks[fork].parent;
@@ -186,7 +187,8 @@ function pinnedHeights(scene, teams, purchase, hasNoSecrets) {
   }
   heights.push(heightOf(fork) + 1, heightOf(fork));
   const deep =
-    hasNoSecrets && reorganisations.findLast(({ tick, depth }) => tick <= scene.now && depth >= DEEP);
+    hasNoSecrets &&
+    reorganisations.findLast(({ tick, depth }) => tick <= scene.now && depth >= DEEP);
   if (!deep) return heights;
   const last = heightOf(deep.old);
   return [...heights, last - deep.depth + 1, last - deep.depth, last, last + 1];

@@ -82,7 +82,8 @@ export const neighbours = {
     drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
     // The sentence above the stage tells whose turn it is, and what it hears.
-    else if (focus && (frame.selection || !areNodesTakingTurns(frame))) drawCaption(pen, frame, focus);
+    else if (focus && (frame.selection || !areNodesTakingTurns(frame)))
+      drawCaption(pen, frame, focus);
   },
   targetAt({ layout }, x, y) {
     const id = nodeInTable(layout.table, x, y);
@@ -96,7 +97,8 @@ export const neighbours = {
  * @param {number} node
  */
 export function describeTurn(scene, node) {
-  const turn = isNeighbourVote(scene) && isVoting(scene, node) && turnAt(scene.run, scene.now, node);
+  const turn =
+    isNeighbourVote(scene) && isVoting(scene, node) && turnAt(scene.run, scene.now, node);
   return turn ? sentenceOf(scene, { node, turn }) : '';
 }
 
