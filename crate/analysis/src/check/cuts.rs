@@ -21,7 +21,7 @@ const CUTS: u32 = 6;
 /// Such a program can count the retries of clients, so its timers do not show its time-outs.
 const SERVING_DELAYS: Tick = 3_000;
 
-/// What happens beside the cut.
+/// When the cut begins, and which requests and crashes come with it.
 #[derive(Clone, Copy)]
 struct Variant {
     /// The cut begins while the nodes work, and not at the start.

@@ -48,7 +48,7 @@ pub struct Series {
     runs: Range<u32>,
     /// How many it has tried.
     pub tried: u32,
-    /// How many of those were not judged.
+    /// How many of the tried runs were not judged.
     pub unjudged: u32,
     /// The work of those runs, in steps of a program. It is the same on every machine.
     #[cfg_attr(feature = "types", ts(type = "number"))]

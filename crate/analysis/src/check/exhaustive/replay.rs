@@ -375,7 +375,8 @@ impl<'a> Planner<'a> {
         }
         let value = index.map_or(NO_PROPOSAL, |index| Value(index as u8));
         // An entry for the tick at which a round ends would come before that end.
-        let (travel, begin) = (self.travel(step, to), self.round_end + Tick::from(self.round > 0));
+        let travel = self.travel(step, to);
+        let begin = self.round_end + Tick::from(self.round > 0);
         let tick = earliest.saturating_sub(travel).max(begin);
         let inject = Action::Inject(MessageKey::Step(step), to, value, write_fields(fields));
         self.case.schedule.push(ScheduleEntry::At(tick, inject));

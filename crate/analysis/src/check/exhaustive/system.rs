@@ -271,7 +271,8 @@ impl System {
             if transitions.work >= SLICE {
                 return Err(Halt::Pause);
             }
-            let (number, state) = (self.current, self.state(self.current));
+            let number = self.current;
+            let state = self.state(number);
             let steps = self.steps(transitions, &state)?;
             while let Some(&step) = steps.get(self.steps_done) {
                 let after = self.apply(transitions, state, step)?;
