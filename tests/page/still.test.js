@@ -22,7 +22,7 @@ const NODES_MAX = LONG ? Infinity : 16;
 
 /** @param {Run} run */
 function positionsIn(run) {
-  const scene = sceneAt(run, { stage: { layout: 'network' } });
+  const scene = sceneAt(run);
   return SIZES.map((size) => layOut(scene, size).layout.nodes);
 }
 
