@@ -131,9 +131,11 @@ await inBrowser(async (browser) => {
   const { url, line, close } = await host({ folder: FOLDERS[0], isSlow: true });
   const page = await newPage(browser);
   await page.goto(`${url.replace('127.0.0.1', 'localhost')}notes`);
-  await page.setContent(eightFrames(url), { waitUntil: 'networkidle' });
+  await page.setContent(eightFrames(url));
   for (const frame of page.mainFrame().childFrames())
     await frame.locator('[data-digest]').first().waitFor({ state: 'attached' });
+  // Fonts and further sentences load after the first picture.
+  await line.idle();
   console.log(`Eight frames load ${Math.round(line.bytes / 1000)} KB together.`);
   await close();
 });

@@ -8,6 +8,7 @@ const BYTES_PER_MS = 200;
 const LATENCY_MS = 150;
 /** Responses take turns in parts of this size. */
 const PART_BYTES = 4000;
+const IDLE_MS = 2000;
 
 /** @param {Map<string, Buffer>} files by their path */
 export function slowLine(files) {
@@ -17,6 +18,11 @@ export function slowLine(files) {
   return {
     /** How many bytes it has sent. */
     bytes: 0,
+    /** Resolves when it has sent nothing for `IDLE_MS`. */
+    async idle() {
+      do await sleep(IDLE_MS);
+      while (performance.now() < freeAt + IDLE_MS);
+    },
     /**
      * @param {string} path
      * @param {import('node:http').ServerResponse} response
