@@ -60,6 +60,12 @@ class Check(unittest.TestCase):
         with self.assertRaisesRegex(bivouac.BivouacError, "first line"):
             bivouac.check(scenario)
 
+    def test_the_first_line_counts_after_a_byte_order_mark_and_with_a_tab(self):
+        rest = "bivouac: n=3 faults=crash timing=sync problem=consensus\ndef start(me): pass"
+        for start in ["\ufeff# ", "#\t"]:
+            with self.subTest(start=start):
+                self.assertIn("&n=3&", bivouac.run(bivouac.program(start + rest)).scenario)
+
     def test_a_counterexample_that_ends_with_an_error_can_be_shown(self):
         text = "# bivouac: n=3 faults=crash timing=sync problem=consensus\ndef start(me): 1 // 0"
         found = bivouac.check(bivouac.program(text))

@@ -20,6 +20,6 @@ def program(*parts, **settings) -> str:
         textwrap.dedent(part if isinstance(part, str) else inspect.getsource(part))
         for part in parts
     ]
-    stated = re.match(r"\s*# *bivouac:.*\bn=(\d+)", sources[0])
+    stated = re.match(r"\ufeff?\s*#[ \t]*bivouac:.*\bn=(\d+)", sources[0])
     defaults = {"v": 2, "alg": "program", "n": stated[1] if stated else 4}
     return ScenarioText("&".join(pairs({**defaults, **settings, "py": "\n".join(sources)})))
