@@ -47,7 +47,11 @@ const version = (program) =>
 
 /** A bar for each peer on a logarithmic scale: to the right where Bivouac is faster. */
 function picture() {
-  const [WIDTH, ROW, LABEL, NUMBER] = [800, 32, 400, 105];
+  const WIDTH = 880;
+  const ROW = 32;
+  // The widths of the texts to the left and to the right of the bars.
+  const LABEL = 490;
+  const NUMBER = 105;
   const decades = peers.map(({ ours, theirs }) => Math.log10(theirs / ours));
   const [least, most] = [Math.min(0, ...decades), Math.max(0, ...decades)];
   /** @param {number} decade */
