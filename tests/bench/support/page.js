@@ -79,6 +79,7 @@ ${bars.join('\n')}
 const page = `# Speed
 
 \`cargo xtask bench\` measures all of this and writes this page. Times are medians; p95 marks the 95th percentile.
+On a virtual machine that shares its processor, times have differed by a factor of two between two runs of the bench.
 
 ## Against other tools
 
