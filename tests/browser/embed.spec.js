@@ -317,3 +317,18 @@ for (const [target, tag] of [
     await expect(page.locator('.node-choice')).toContainText('javascript:alert(1)');
   });
 }
+
+test('from a disk, no link leads to a missing guide, and Share says whom its link serves', async ({
+  page,
+}) => {
+  await page.goto(`${fileOf('embed.html')}?view=code#v=2&alg=floodset&n=3`);
+  await page.locator('.program-help').first().waitFor();
+  const guides = page.locator('a[href*="docs/"]');
+  for (const dialog of ['lessons', 'share']) {
+    await page.locator(`#header [data-action=${dialog}]`).click();
+    await page.locator(`.dialog-${dialog}`).waitFor();
+    await expect(guides).toHaveCount(0);
+    if (dialog === 'lessons') await page.keyboard.press('Escape');
+  }
+  await expect(page.getByText('This link works only on this computer')).toBeVisible();
+});

@@ -2,7 +2,7 @@
 
 use bivouac::payments::PaymentReport;
 use bivouac::scenario::params::Role;
-use bivouac::scenario::{Allowed, ParamType};
+use bivouac::scenario::{Allowed, ParamType, checksum, escape};
 use bivouac::{InputError, Notice, REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeSet;
 
@@ -59,6 +59,37 @@ fn a_link_that_ends_with_an_entrys_parenthesis_can_be_repaired() {
     let link = "v=2&alg=raft&n=3&schedule=request-0-at-1s('x')";
     for tail in [".", ")", ")."] {
         assert_eq!(canonical(&format!("{link}{tail}")), link);
+    }
+}
+
+/// A link to a program, with the checksum that Share gives it.
+fn shared_program(program: &str) -> String {
+    let pairs = format!("alg=program&n=3&py={}", escape(program));
+    format!("v=2&c={}&{pairs}", checksum(&pairs))
+}
+
+#[test]
+fn a_link_that_a_mail_filter_escaped_twice_is_repaired() {
+    let link = shared_program("def start(me):\n    me.decide(me.id % 2)\n");
+    let spaces = link.replace("%20", "%2520");
+    for damaged in [link.replace('%', "%25"), format!("{spaces}."), spaces, escape(&link)] {
+        let reading = Scenario::read(&REGISTRY, &damaged, Source::Link);
+        assert_eq!(
+            (reading.errors, reading.notices),
+            (vec![], vec![Notice::Repaired]),
+            "{damaged}"
+        );
+        assert_eq!(reading.scenario.map(|it| it.text()), Some(canonical(&link)), "{damaged}");
+    }
+}
+
+/// Without its `%20` this program would be valid, but it would not be the one that was shared.
+#[test]
+fn a_program_that_contains_an_escape_is_not_taken_for_a_damaged_link() {
+    let program = "def start(me):\n    me.decide(%20 1)\n";
+    for link in [shared_program(program), format!("v=2&alg=program&n=3&py={}", escape(program))] {
+        let reading = Scenario::read(&REGISTRY, &link, Source::Link);
+        assert_eq!((reading.errors.len(), reading.notices), (1, vec![]), "{link}");
     }
 }
 

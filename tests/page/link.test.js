@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LINK_MAX, linkText, linkTo, readLink } from '../../www/store/link.js';
+import { isLocal, LINK_MAX, linkText, linkTo, readLink } from '../../www/store/link.js';
 import { encodeValue, listOf, paramsOf, sameRun, withParams } from '../../www/trace/scenario.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 
@@ -71,4 +71,15 @@ test('an entry of a schedule keeps its parentheses, and the commas in them', () 
 test('title and moment do not change which run an address means', () => {
   assert.ok(sameRun('v=2&alg=om&n=4&t=1&title=x', 'v=2&alg=om&t=1&n=4&at=0.003ms'));
   assert.ok(!sameRun('v=2&alg=om&n=4', 'v=2&alg=om&n=5'));
+});
+
+test('a link to a file or to a loopback address works only on this machine', () => {
+  const local = [
+    'file:///embed.html',
+    'http://localhost:5173/',
+    'http://127.0.0.1/',
+    'http://[::1]/',
+  ];
+  const others = ['https://example.org/localhost', 'https://127.example.org/', 'http://10.0.0.2/'];
+  assert.deepEqual([...local, ...others].filter(isLocal), local);
 });

@@ -8,6 +8,7 @@ import { EXAMPLES } from '../store/examples.js';
 import { linkTo } from '../store/link.js';
 import { groupBy } from '../trace/binary-search.js';
 import { options } from '../ui/fields.js';
+import { guideLink } from '../ui/guide-link.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
 import { titleOf } from '../ui/names.js';
@@ -141,7 +142,7 @@ function tools(state, store, { commands, languageMenu, href }) {
       @click=${() => store.dispatch({ type: 'dialog', dialog })}>${t(`header-open.${dialog}`)}</button>`;
   const rest = html`${wholePageLink(state, href(), t('header-frame-open'))}
     ${opener('glossary')}${opener('help')}
-    <a href="./docs/index.html" target="_blank" rel="noopener">${t('header-open.guides')}</a>
+    ${guideLink('index', t('header-open.guides'))}
     ${opener('drafts')}${fileInput(store, commands)}${preferences(store, languageMenu)}`;
   return html`<div class="header-tools">${opener('lessons', 'ghost', state.lesson !== null)}
     <button class="ghost" data-action="own-program"

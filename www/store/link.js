@@ -79,6 +79,18 @@ export function addressOf(href, text, options = {}) {
 }
 
 /**
+ * Whether a link works only on this machine, because it names a file or a loopback address.
+ * @param {string} link
+ */
+export function isLocal(link) {
+  const { protocol, hostname } = new URL(link);
+  return (
+    protocol === 'file:' ||
+    /(^|\.)localhost$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/.test(hostname)
+  );
+}
+
+/**
  * @typedef {{ name: string, packed: string, step: number }} LessonAddress one of `name` and
  *   `packed` is empty
  */

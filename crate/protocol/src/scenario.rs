@@ -12,7 +12,7 @@ use bivouac_interpreter::Problem;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
     ATTACK, Allowed, Alphabet, InputError, Notice, ParamReader, ParamValue, RETREAT, Settings,
-    Source, TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
+    Source, TEXT_MAX, ValueName, ValueTable, choice, escaped_once, random_ids, repaired,
 };
 use bivouac_sim::adversary::{Adversary, Behaviour};
 use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
@@ -113,7 +113,11 @@ pub struct Reading {
 impl Reading {
     /// How many errors there are. A wrong checksum counts as one.
     fn error_count(&self) -> usize {
-        self.errors.len() + self.notices.iter().filter(|notice| **notice == Notice::Cut).count()
+        self.errors.len() + usize::from(self.has_wrong_checksum())
+    }
+
+    fn has_wrong_checksum(&self) -> bool {
+        self.notices.contains(&Notice::Cut)
     }
 
     /// Whether the only error is an invisible character in a program. That is a mistake of the
@@ -131,7 +135,7 @@ impl Reading {
 
 impl Scenario {
     /// Reads a text. Never panics and never allocates more than a small multiple of its length. If
-    /// a chat program has damaged the end of a link, it is repaired, with a notice.
+    /// a chat program or a mail filter has damaged a link, it is repaired, with a notice.
     pub fn read(registry: &'static Registry, text: &str, source: Source) -> Reading {
         let text = text.trim_ascii();
         let reading = Self::read_as_it_is(registry, text, source);
@@ -139,8 +143,14 @@ impl Scenario {
         if is_undamaged || text.len() > TEXT_MAX {
             return reading;
         }
-        let Some(repaired) = repaired(text) else { return reading };
-        let mut again = Self::read_as_it_is(registry, &repaired, source);
+        let read = |text: &str| Self::read_as_it_is(registry, text, source);
+        let repaired = repaired(text);
+        let mut again = repaired.as_deref().map_or_else(|| reading.clone(), read);
+        if again.has_wrong_checksum() {
+            let texts = escaped_once(repaired.as_deref().unwrap_or(text));
+            let confirmed = texts.iter().map(|text| read(text)).find(|it| !it.has_wrong_checksum());
+            again = confirmed.unwrap_or(again);
+        }
         if again.error_count() >= reading.error_count() {
             return reading;
         }

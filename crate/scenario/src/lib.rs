@@ -48,6 +48,6 @@ pub use param_reader::{ParamReader, random_ids};
 pub use param_types::{ParamType, ParamValue};
 pub use schedule::text as entry_text;
 pub use settings::Settings;
-pub use text::{Source, TEXT_MAX, checksum, escape, repaired, unescape};
+pub use text::{Source, TEXT_MAX, checksum, escape, escaped_once, repaired, unescape};
 pub use value_table::{SHUFFLED, ValueName, ValueTable};
 pub use values::{ATTACK, Alphabet, RETREAT};

@@ -194,6 +194,13 @@ pub fn repaired(text: &str) -> Option<String> {
     (whole.len() < text.len()).then(|| whole.into())
 }
 
+/// What a text may have been before a mail filter escaped it a second time: the filter has changed
+/// either all escapes or only those of spaces. A program may contain `%20` itself, so only the
+/// checksum can confirm one of these texts.
+pub fn escaped_once(text: &str) -> [String; 2] {
+    [text.replace("%25", "%"), text.replace("%2520", "%20")]
+}
+
 /// The checksum of a text's pairs without `v` and `c`, in their order. It is the hash of the pairs
 /// without their escapes, because browsers and other programs add some.
 pub fn checksum(pairs: &str) -> String {

@@ -5,6 +5,7 @@ import { escapeXml } from '../../draw/svg.js';
 import { t } from '../../i18n/index.js';
 import { isOneFile } from '../../platform/browser.js';
 import { options } from '../../ui/fields.js';
+import { guideLink } from '../../ui/guide-link.js';
 import { titleOf } from '../../ui/names.js';
 import { inputValue } from '../../ui/view.js';
 import { viewTitle } from '../../views/index.js';
@@ -68,7 +69,7 @@ export function embedPart(store, redraw, copyField) {
         ${choice('view', (name) => viewTitle(state, name))}${choice('autoplay')}
         ${isOneFile() ? nothing : choice('kind')}</div>
       ${copyField(code, t('embed-code'), 'embed-code')}
-      <p class="small"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a> ·
-        <a href="./docs/embedding.html" target="_blank" rel="noopener">${t('embed-guide')}</a></p>`;
+      <p class="small"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a></p>
+      <p class="small">${guideLink('embedding', t('embed-guide'))}</p>`;
   };
 }

@@ -8,6 +8,7 @@ import { draftsDialog } from '../../ui/drafts.js';
 import * as icons from '../../ui/icons.js';
 import { help } from '../keyboard.js';
 import { glossary } from '../../ui/glossary.js';
+import { guideLink } from '../../ui/guide-link.js';
 import { settingsDialog } from './settings.js';
 import { shareDialog } from './share.js';
 import { translated } from '../../store/assignment.js';
@@ -21,9 +22,6 @@ import { scrollToPanel } from '../panel.js';
 
 /** Parts of the state that dialogs show. If one changes, the dialog is drawn again. */
 const READS = /** @type {const} */ (['phase', 'scenario', 'description']);
-
-const tutorialLink = () => html`<p><a href="./docs/tutorial.html" target="_blank"
-  rel="noopener">${t('lesson-tutorial')}</a></p>`;
 
 /**
  * The assignments that come with Bivouac.
@@ -76,7 +74,8 @@ export function mount(el, store, services) {
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
     lessons: {
       title: t('lesson-title'),
-      body: () => html`<div class="dialog-parts" @click=${closeAfterChoice}>${tutorialLink()}
+      body: () => html`<div class="dialog-parts" @click=${closeAfterChoice}>
+        <p>${guideLink('tutorial', t('lesson-tutorial'))}</p>
         ${until(services.lessonList(), nothing)}
         ${until(assignmentList(commands), nothing)}</div>`,
     },

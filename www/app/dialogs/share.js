@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
-import { addressOf, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
+import { addressOf, isLocal, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
 import { shareText } from '../../store/share-link.js';
 import { scenarioToShare } from '../../store/commands/edit-program.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
@@ -75,6 +75,7 @@ export function shareDialog(store, { href }, redraw) {
   ) => html`<p role="status" data-share=${copied === link ? 'copied' : 'field'}
       >${t(copied === link ? 'share-copied' : 'share-not-copied')}</p>
     ${copyField(link, t('share-link'), 'share-link')}
+    ${isLocal(link) ? html`<p data-share-local>${t('share-local')}</p>` : nothing}
     ${link.length > MAIL_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : nothing}
     ${section('qr', link.length > QR_MAX ? html`<p>${t('share-no-code')}</p>` : qrPicture(link, t('share-code')))}`;
 

@@ -9,6 +9,8 @@ share-copy = Kopieren
 share-copied = Der Link ist kopiert. Er öffnet diesen Lauf zu diesem Zeitpunkt.
 share-not-copied = Kopiere diesen Link. Er öffnet diesen Lauf zu diesem Zeitpunkt.
 share-link = Link
+share-local = Dieser Link funktioniert nur auf diesem Computer. Um mit anderen zu teilen, veröffentliche
+    die Seite auf einem Webserver, oder schicke ihnen den Lauf als Datei.
 share-long = Dieser Link hat { $count } Zeichen. Manche Mail- und Chatprogramme schneiden solche
     Links ab.
 share-code = Der Link als QR-Code

@@ -9,6 +9,8 @@ share-copy = Copy
 share-copied = The link is copied. It opens this run at this moment.
 share-not-copied = Copy this link. It opens this run at this moment.
 share-link = Link
+share-local = This link works only on this computer. To share with others, publish the page on a web
+    host, or send them the run as a file.
 share-long = This link has { $count } characters. Some mail and chat programs cut such links.
 share-code = The link as a QR code
 share-no-code = This link is too long for a QR code. Use the link or the file.

@@ -2,6 +2,7 @@
 
 import { html } from 'lit';
 import { suffixesOf, t } from '../../i18n/index.js';
+import { guideLink } from '../../ui/guide-link.js';
 import { API, membersOf } from './api.js';
 
 /** @import { Group } from './api.js' */
@@ -30,19 +31,12 @@ const meanings = (key) =>
     ]),
   );
 
-/**
- * @param {string} name
- * @param {string} title
- */
-const guide = (name, title) =>
-  html`<p><a href="./docs/${name}.html" target="_blank" rel="noopener">${title}</a></p>`;
-
 export const help = () => html`<details class="program-help">
   <summary>${t('editor-help.title')}</summary><p>${t('editor-keys')}</p>
   ${/** @type {Group[]} */ (Object.keys(API)).map(members)}<p>${t('editor-help.own')}</p>
   <p><a href="#lesson=own-rule">${t('editor-help.lesson')}</a></p>
-  ${guide('programs', t('editor-help.guide'))}</details>
+  <p>${guideLink('programs', t('editor-help.guide'))}</p></details>
   <details class="program-help"><summary>${t('check-meaning')}</summary>
   <p>${t('check-meaning.counts')}</p>
   ${['faults', 'timing', 'channels', 'problem', 'signatures'].map(meanings)}
-  ${guide('check', t('check-meaning.guide'))}</details>`;
+  <p>${guideLink('check', t('check-meaning.guide'))}</p></details>`;
