@@ -11,6 +11,7 @@ import { answerTo, isAnswer } from '../../www/lessons/tasks.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from './support/authors.js';
 import { ask, parse } from './support/core.js';
+import { goal, lessonText, prose, question } from './support/lesson-texts.js';
 
 const core = { preview: parse, ask };
 
@@ -191,4 +192,23 @@ test('an unknown property lists those of the run', () => {
   );
   refuses('finality', 'v=2&alg=om&n=4', /“finality”.*Allowed: .*termination/);
   assert.equal(ask('invariant_election_safety', 'v=2&alg=raft&n=3').answer, 'held');
+});
+
+test('a misspelt key is refused with its line, wherever it stands in a lesson', async () => {
+  const run = '::run{scenario="v=2&alg=om&n=3&t=1"}';
+  for (const [step, marker] of [
+    [prose('v=2&alg=lottery&n=4&t=1&powr=0.3'), '::run'],
+    [`## Step\n\n${run}\n\n::world[A world]{with="stratgy=flip"}\n`, '::world'],
+    [`## Step\n\n${run}\n\n::remark[A remark.]{with="stratgy=flip"}\n`, '::remark'],
+    [question().replace('of 1"', 'of 1 with stratgy=flip"'), ':::question'],
+    [question().replace('decision of 1', 'smallest sed where validity is held'), ':::question'],
+    [goal().replace('Generals\n', 'Generals\n- `sed=1..3` Seed\n'), ':::goal'],
+  ]) {
+    const text = lessonText(step);
+    const { lesson, problems } = await readLesson(text, core);
+    const [found] = lesson ? await problemsOfAnswers(lesson, core) : problems;
+    const line = text.split('\n').findIndex((one) => one.startsWith(marker)) + 1;
+    assert.equal(found?.line, line, text);
+    assert.match(found.problem, /powr.*power|stratgy.*strategy|sed.*seed/s, text);
+  }
 });

@@ -4,10 +4,10 @@
 import { t } from '../i18n/index.js';
 import { typeset } from '../markdown/parse.js';
 import { isEditable, withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
-import { errorText } from '../i18n/core.js';
+import { errorText, noticeText } from '../i18n/core.js';
 import { LessonError, parseLesson } from './parse.js';
 import { worldScenario } from './show.js';
-import { answerTo, isWithinReach, numberIn, withSettings } from './tasks.js';
+import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from './tasks.js';
 
 /** @import { InputError, Preview, QuestionAnswer } from '../pkg/types.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
@@ -23,6 +23,19 @@ import { answerTo, isWithinReach, numberIn, withSettings } from './tasks.js';
 /** Runs that the page computes without asking the reader first. */
 const QUICK = ['draw', 'run'];
 
+/** A link opens in spite of these notices, but a lesson would teach from another run than meant. */
+const MISTAKES = ['UNKNOWN', 'MISSPELT', 'E_CUT'];
+
+/** @param {Preview} preview */
+const mistakenKeys = ({ notices }) =>
+  notices.filter(({ code }) => MISTAKES.includes(code)).map(noticeText);
+
+/**
+ * @param {Preview} preview
+ * @returns {string[]} what keeps its text from being used in a lesson
+ */
+const mistakesIn = (preview) => [...preview.errors.map(errorText), ...mistakenKeys(preview)];
+
 /**
  * @param {Lesson} lesson
  * @param {Core} core
@@ -34,8 +47,9 @@ export async function problemsOfRuns({ steps }, { preview }) {
   /** @type {Problem[]} */
   const problems = [];
   for (const [line, scenario] of runs) {
-    const { errors, valid } = await preview(withoutMoment(scenario).plain);
-    for (const error of errors) problems.push({ line, problem: errorText(error) });
+    const found = await preview(withoutMoment(scenario).plain);
+    const { errors, valid } = found;
+    for (const problem of mistakesIn(found)) problems.push({ line, problem });
     // To choose lies, each message of a traitor is a button.
     const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
     const isLarge = valid !== null && !(hasLies ? ['draw'] : QUICK).includes(valid.cost.band);
@@ -45,6 +59,7 @@ export async function problemsOfRuns({ steps }, { preview }) {
   for (const step of steps) {
     if (problems.length === 0) problems.push(...(await problemsOfShow(step, preview)));
     if (problems.length === 0) problems.push(...(await problemsOfRemarks(step, preview)));
+    if (problems.length === 0) problems.push(...(await problemsOfSettings(step, preview)));
   }
   return problems;
 }
@@ -71,8 +86,9 @@ async function problemsOfRemarks({ scenario, remarks, show }, preview) {
     const found = await Promise.all(
       [plain, ...runs].map((text) => preview(worldScenario(text, { changes }))),
     );
-    const { errors, valid } = found.find((one) => one.errors.length === 0) ?? found[0];
-    for (const error of errors) problems.push({ line, problem: errorText(error) });
+    const best = found.find((one) => one.errors.length === 0) ?? found[0];
+    const { valid } = best;
+    for (const problem of mistakesIn(best)) problems.push({ line, problem });
     const n = Math.max(...found.map((one) => nodesIn(one.valid)));
     if (valid && node !== null && node >= n) {
       const wrong = { name: 'node', got: String(node), allowed: `0 … ${n - 1}` };
@@ -104,7 +120,8 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
   for (const world of worlds) {
     const texts = choices.map((settings) => worldScenario(plain, world, settings));
     const found = (await Promise.all(texts.map((text) => preview(text)))).flatMap((one) => {
-      if (one.errors.length > 0 || !one.valid) return one.errors.map(errorText);
+      const mistakes = mistakesIn(one);
+      if (mistakes.length > 0 || !one.valid) return mistakes;
       if (one.valid.cost.band !== 'draw') return t('lesson-problem-large-run');
       const fits = world.groupSize === 1 || one.valid.n === 3 * world.groupSize;
       return fits ? [] : t('lesson-problem-groups', { size: world.groupSize });
@@ -112,6 +129,24 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
     for (const problem of new Set(found)) problems.push({ line: world.line, problem });
   }
   return problems;
+}
+
+/**
+ * Whether the keys that a goal lets the student change, and those of its solution, exist.
+ * @param {Step} step
+ * @param {Core['preview']} preview
+ * @returns {Promise<Problem[]>}
+ */
+async function problemsOfSettings({ scenario, goal }, preview) {
+  if (!goal) return [];
+  const keys = [...goal.settings.map(({ key }) => key), ...Object.keys(paramsOf(goal.solution))];
+  // The core reports an unknown key whatever its value is.
+  const changes = Object.fromEntries(
+    keys.filter((key) => key !== MISSING_LINE).map((key) => [key, 0]),
+  );
+  const { plain } = withoutMoment(await unpacked(scenario, { preview }));
+  const found = await preview(withParams(plain, changes));
+  return mistakenKeys(found).map((problem) => ({ line: goal.line, problem }));
 }
 
 /** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} Reading */

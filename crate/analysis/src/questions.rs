@@ -35,7 +35,7 @@ use bivouac_protocol::Scenario;
 use bivouac_protocol::run::Run;
 use bivouac_scenario::Pairs;
 use bivouac_scenario::params::Role;
-use bivouac_scenario::{Allowed, InputError, ParamType};
+use bivouac_scenario::{Allowed, InputError, Notice, ParamType, Source};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::Outcome;
 use expected::{Answers, Expected, number};
@@ -178,6 +178,7 @@ fn evaluate(
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let (subject, changes) = question.split_once(" with ").unwrap_or((question, ""));
     let text = changed(registry, scenario, changes);
+    refuse_unknown_keys(registry, &text, changes)?;
     if let Some(node) = subject.strip_prefix("same messages to ") {
         let runs =
             [Run::begin(registry, scenario)?.finish(), Run::begin(registry, &text)?.finish()];
@@ -281,6 +282,33 @@ fn changed(registry: &'static Registry, scenario: &str, changes: &str) -> String
         .to_string()
 }
 
+/// A scenario ignores a key that it does not know, so a question that changes such a key would be
+/// answered for the unchanged run. `text` is the scenario with the `changes`.
+fn refuse_unknown_keys(
+    registry: &'static Registry,
+    text: &str,
+    changes: &str,
+) -> Result<(), Vec<InputError>> {
+    if changes.is_empty() {
+        return Ok(());
+    }
+    let reading = Scenario::read(registry, text, Source::File);
+    for notice in reading.notices {
+        let (key, values) = match notice {
+            Notice::Misspelt { key, nearest } => (key, vec![nearest.into()]),
+            Notice::Unknown { key } => {
+                let params = reading.scenario.iter().flat_map(|it| it.settings.params());
+                (key, params.map(|it| it.key.into()).collect())
+            }
+            _ => continue,
+        };
+        if Pairs::of(changes).has(&key) {
+            return Err(vec![InputError::value("question", &key, Allowed::OneOf { values })]);
+        }
+    }
+    Ok(())
+}
+
 /// Whether a pair gives the number of the faulty nodes, or their ids. One replaces the other.
 fn sets_faulty(registry: &'static Registry, key: &str, value: &str) -> bool {
     let mut params =
@@ -326,7 +354,9 @@ fn smallest(
     let mut found = Err(no_question(condition));
     let mut failing = None;
     for value in VALUES {
-        let scenario = changed(registry, scenario, &format!("{key}={value}"));
+        let change = format!("{key}={value}");
+        let scenario = changed(registry, scenario, &change);
+        refuse_unknown_keys(registry, &scenario, &change)?;
         match evaluate(registry, checks, condition, &scenario) {
             Ok(reply) if reply.answer == "yes" => {
                 let scenario = failing.or(reply.scenario);
