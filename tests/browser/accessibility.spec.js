@@ -154,3 +154,16 @@ test('while a run plays, its events are read aloud', async ({ page }) => {
   await page.keyboard.press(' ');
   await expect(spoken).not.toContainText('9 generals');
 });
+
+test('after a lesson or the last notice is closed, the headline has the focus', async ({
+  page,
+}) => {
+  for (const [link, button] of [
+    ['lesson=three-generals', '[data-action=close-lesson]'],
+    ['v=2&alg=om&n=4&colour=red', '.notice button'],
+  ]) {
+    await page.goto(`./#${link}`);
+    await page.locator(button).press('Enter');
+    await expect(page.locator('#narration')).toBeFocused();
+  }
+});

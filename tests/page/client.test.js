@@ -65,7 +65,7 @@ test('a worker that cannot be made, or reports an error first, did not start', a
       throw new Error('no');
     },
   });
-  assert.equal(await codeOf(blocked.parse('a')), 'NO_START');
+  assert.equal(await codeOf(blocked.parse('a')), 'NO_WORKER');
   const { client, workers } = stage();
   const code = codeOf(client.parse('a'));
   await settle();

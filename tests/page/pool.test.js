@@ -168,8 +168,8 @@ test('if no worker can be made, the job fails at once', async () => {
     },
     2,
   );
-  await assert.rejects(pool.run(TASKS), { code: 'NO_START', message: /blocked by a policy/ });
-  await assert.rejects(pool.run(TASKS), { code: 'NO_START' });
+  await assert.rejects(pool.run(TASKS), { code: 'NO_WORKER', message: /blocked by a policy/ });
+  await assert.rejects(pool.run(TASKS), { code: 'NO_WORKER' });
 });
 
 test('there is a worker for each core, at least one and not too many', () => {

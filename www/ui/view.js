@@ -79,7 +79,9 @@ export function defineView(create) {
       render(view.render(state), el);
       // If the element with the focus is gone, the keyboard goes on from its group. If that is gone
       // too, as while a slow run is computed, it goes on from the group around the view.
-      const group = groups.find((one) => one?.isConnected);
+      // A view that is left empty, such as a closed lesson, hands the focus to the run's headline.
+      const headline = el.firstElementChild ? null : el.ownerDocument.getElementById('narration');
+      const group = groups.find((one) => one?.isConnected) ?? headline;
       if (focused?.isConnected === false && group instanceof HTMLElement)
         group.focus({ preventScroll: true });
       view.updated?.(state, previous);

@@ -15,7 +15,7 @@ import { defineView } from '../ui/view.js';
 /** @import { Mount } from '../ui/view.js' */
 
 /** Codes of errors of the engine. For these there is a report. */
-const FAILURES = ['NO_CORE', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
+const FAILURES = ['NO_CORE', 'NO_WASM', 'NO_WORKER', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
 
 /**
  * The text of an error report. It says nothing about the reader.

@@ -3,9 +3,10 @@
 
 import { SMALL, WHOLE } from '../pkg/cores.js';
 import { addressOfPage, setTimer } from '../platform/browser.js';
-import { showProgress, withRetry } from '../platform/loading.js';
+import { MissingFile, showProgress, withRetry } from '../platform/loading.js';
 import { Client } from './client.js';
 import { fitsSmallCore } from './small-core.js';
+import { EngineError } from './supervised-worker.js';
 
 /** @typedef {typeof WHOLE} Core its address, its size, and the script of its worker */
 
@@ -24,6 +25,7 @@ function unpacked(packed) {
 /**
  * @param {Response} response
  * @param {number} bytes its length without compression
+ * @returns {Promise<number>} how many bytes have arrived
  */
 async function followProgress({ body }, bytes) {
   const reader = /** @type {ReadableStream<Uint8Array>} */ (body).getReader();
@@ -32,29 +34,54 @@ async function followProgress({ body }, bytes) {
     received += part.value.length;
     showProgress(received / bytes);
   }
+  return received;
 }
 
 /**
  * @param {Core} core
+ * @param {RequestCache} cache
  * @returns {Promise<WebAssembly.Module>}
- * @throws {TypeError} if the download fails
+ * @throws {TypeError} if the download fails; a `MissingFile` if the host sends something else
  */
-async function compile({ url, bytes }) {
-  // embed.html holds the core, gzipped and as base64.
-  const packed = Array.from(document.querySelectorAll('script.core'), (part) => part.textContent);
-  if (packed.length > 0) return WebAssembly.compileStreaming(unpacked(packed.join('')));
-  const response = await fetch(url);
-  if (!response.ok) throw new TypeError(`${response.status} ${response.statusText}: ${url}`);
+async function download({ url, bytes }, cache) {
+  const response = await fetch(url, { cache });
+  if (!response.ok) throw new MissingFile(url);
   const downloading = followProgress(response.clone(), bytes);
   // Some servers send the file with another type, which compileStreaming refuses.
   const compiling =
     response.headers.get('Content-Type') === 'application/wasm'
       ? WebAssembly.compileStreaming(response)
       : response.arrayBuffer().then(WebAssembly.compile);
-  const [download] = await Promise.allSettled([downloading, compiling]);
+  const [received, compiled] = await Promise.allSettled([downloading, compiling]);
   showProgress(null);
-  if (download.status === 'rejected') throw new TypeError(`${download.reason}: ${url}`);
+  if (received.status === 'rejected') throw new TypeError(`${received.reason}: ${url}`);
+  // Many hosts answer a request for a missing file with index.html.
+  if (compiled.status === 'rejected' && received.value !== bytes) throw new MissingFile(url);
   return compiling;
+}
+
+/** The shortest module. Only a policy or a setting of the browser can keep it from compiling. */
+const EMPTY_MODULE = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
+
+/**
+ * @param {Core} core
+ * @returns {Promise<WebAssembly.Module>}
+ * @throws {TypeError | EngineError} if the download fails, or WebAssembly is forbidden
+ */
+async function compile(core) {
+  // embed.html holds the core, gzipped and as base64.
+  const packed = Array.from(document.querySelectorAll('script.core'), (part) => part.textContent);
+  try {
+    if (packed.length > 0) return await WebAssembly.compileStreaming(unpacked(packed.join('')));
+    return await download(core, 'default');
+  } catch (cause) {
+    await WebAssembly.compile(EMPTY_MODULE).catch((refusal) => {
+      throw new EngineError({ code: 'NO_WASM', message: String(refusal) });
+    });
+    // The wrong answer may have come from the browser's cache.
+    if (cause instanceof MissingFile) return download(core, 'reload');
+    throw cause;
+  }
 }
 
 /**

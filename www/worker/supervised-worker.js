@@ -120,7 +120,8 @@ export class SupervisedWorker {
       for (const { message } of this.#pending.values()) worker.postMessage(message);
     } catch (cause) {
       if (worker !== this.#worker) return;
-      this.#fail(new EngineError({ code: 'NO_CORE', message: String(cause) }));
+      const failure = { code: 'NO_CORE', message: String(cause) };
+      this.#fail(cause instanceof EngineError ? cause : new EngineError(failure));
     }
   }
 
@@ -129,7 +130,7 @@ export class SupervisedWorker {
     try {
       this.#worker = this.#environment.spawn();
     } catch (cause) {
-      this.#fail(new EngineError({ code: 'NO_START', message: String(cause) }));
+      this.#fail(new EngineError({ code: 'NO_WORKER', message: String(cause) }));
       return null;
     }
     const worker = this.#worker;
@@ -139,7 +140,8 @@ export class SupervisedWorker {
     };
     worker.onerror = (event) => {
       if (worker !== this.#worker) return;
-      const code = this.#hasStarted ? 'CRASH' : 'NO_START';
+      // A worker that a policy blocks has run no script, so its error has no message.
+      const code = this.#hasStarted ? 'CRASH' : event?.message ? 'NO_START' : 'NO_WORKER';
       this.#fail(new EngineError({ code, message: String(event?.message ?? event) }));
     };
     return worker;

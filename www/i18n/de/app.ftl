@@ -62,6 +62,8 @@ notice-other-digest =
 notice-changed-run = Version 3.0 hat Läufe dieser Art geändert. Ist der Link älter, kann dieser Lauf
     vom geteilten abweichen.
 notice-not-shared = Das ist nicht der Lauf, der geteilt wurde.
+notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil die Änderung davor entfernt
+    hat, worauf sie sich bezog.
 notice-report-copied = Der Bericht ist kopiert.
 notice-report = Fehlerbericht
 notice-copy-report = Bericht kopieren
@@ -72,9 +74,13 @@ notice-dismiss = Schließen
 notice-program-failed = { $node } brach bei { $time } mit einem Fehler ab.
 notice-failure =
     .NO_CORE = Dieser Browser konnte die Simulation nicht übersetzen. Dein Szenario bleibt erhalten.
-    .NO_START =
-        Die Simulation ist nicht innerhalb von 20 Sekunden gestartet. Vielleicht darf diese Seite
-        keinen Web Worker starten.
+    .NO_WASM =
+        Diese Seite darf kein WebAssembly ausführen. Entweder ist es im Browser ausgeschaltet, oder
+        in der Content Security Policy des Servers fehlt 'wasm-unsafe-eval' in script-src.
+    .NO_WORKER =
+        Diese Seite darf keinen Web Worker starten. Die Content Security Policy des Servers muss
+        blob: in worker-src erlauben.
+    .NO_START = Die Simulation ist nicht gestartet. Dein Szenario bleibt erhalten.
     .SILENT =
         Die Simulation hat 20 Sekunden lang nicht geantwortet. Die Seite hat sie neu gestartet. Dein
         Szenario bleibt erhalten.

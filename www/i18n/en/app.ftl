@@ -68,6 +68,8 @@ notice-other-digest =
 notice-changed-run = Version 3.0 has changed runs of this kind. If the link is older, this run may
     differ from the one that was shared.
 notice-not-shared = This is not the run that was shared.
+notice-outdated-edit = Your last action was not applied, because the change before it removed what
+    the action was about.
 notice-report-copied = The report is copied.
 notice-report = Error report
 notice-copy-report = Copy the report
@@ -78,9 +80,13 @@ notice-dismiss = Close
 notice-program-failed = { $node } stopped with an error at { $time }.
 notice-failure =
     .NO_CORE = This browser could not compile the simulation. Your scenario is kept.
-    .NO_START =
-        The simulation did not start within 20 seconds. Perhaps this page may not start a web
-        worker.
+    .NO_WASM =
+        This page is not allowed to run WebAssembly. Either the browser has it switched off, or the
+        host's content security policy lacks 'wasm-unsafe-eval' in script-src.
+    .NO_WORKER =
+        This page is not allowed to start a web worker. The host's content security policy must allow
+        blob: in worker-src.
+    .NO_START = The simulation did not start. Your scenario is kept.
     .SILENT =
         The simulation did not answer for 20 seconds. The page started it again. Your scenario is
         kept.

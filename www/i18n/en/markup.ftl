@@ -10,4 +10,6 @@ markup-lesson = Lesson
 markup-needs = Bivouac needs JavaScript, WebAssembly and web workers to compute its runs.
 markup-loading = Loading…
 markup-load-failed = A download failed. Your work is kept. If trying again does not help, reload the page.
+markup-load-missing = Your work is kept, but the host did not send a file of the page. If the site was updated, reload the page. Otherwise its owner must upload this file again:
+markup-load-forbidden = The host's content security policy blocks a download. Its owner must allow 'self' in this directive:
 markup-retry = Try again
