@@ -3,23 +3,16 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { loadFamily } from '../../www/app/families.js';
 import { exhaustiveTexts, modelText, storyText, violationText } from '../../www/i18n/core.js';
 import { LIBRARY, scenarioOf } from '../../www/store/library.js';
-import { createCheck } from '../../www/store/commands/check.js';
-import { createEditProgram } from '../../www/store/commands/edit-program.js';
-import { createOpenRun } from '../../www/store/commands/open-run.js';
-import { createDocuments } from '../../www/platform/documents.js';
 import { checkText, isChecked, showsCounterexample } from '../../www/store/fault-model.js';
 import { EXAMPLES } from '../../www/store/examples.js';
-import { reduce } from '../../www/store/reducer.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
-import { createStore } from '../../www/store/store.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
 import { buttonText, result } from '../../www/views/check.js';
 import { shownEntry, storyOf } from '../../www/views/story/shown.js';
 import { runCheck } from '../../www/worker/checker.js';
-import { ask, call, describe, memoryBytes, parse, run } from './support/core.js';
+import { pageWith } from './support/commands.js';
+import { ask, call, memoryBytes, parse } from './support/core.js';
 import { markupOf } from './support/template.js';
 
 const RUN =
@@ -116,18 +109,8 @@ test('each example of a built-in algorithm can be checked', () => {
  * @param {any} [workers]
  */
 async function visit(scenario, workers = pool) {
-  /** @type {any} */
-  const engine = {
-    describe: async () => describe(),
-    parse: async (/** @type {string} */ text) => parse(text),
-    run: async (/** @type {string} */ text) => run(text),
-  };
-  const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
-  const { openRun } = createOpenRun(store, engine, loadFamily);
-  const program = createEditProgram(store, engine, openRun, createDocuments(null).programs);
-  const checks = createCheck(store, workers, openRun, program.runProgram);
-  await openRun(scenario, { from: 'link' });
-  return { ...store, ...program, ...checks, openRun };
+  const page = await pageWith(scenario, { pool: workers });
+  return { ...page.store, ...page };
 }
 
 /** @param {import('../../www/pkg/types.js').Series} series */

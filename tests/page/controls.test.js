@@ -3,28 +3,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { loadFamily } from '../../www/app/families.js';
-import { createChangeControl } from '../../www/store/commands/controls.js';
-import { createHistoryCommands } from '../../www/store/commands/history.js';
-import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { nextSeed } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { call, describe, run } from './support/core.js';
+import { pageWith as opened } from './support/commands.js';
+import { describe } from './support/core.js';
 import { LONG } from './support/long.js';
 
 /** @import { Valid } from '../../www/pkg/types.js' */
-
-const client = /** @type {any} */ ({
-  describe: async () => describe(),
-  parse: async (/** @type {string} */ text) => call({ parse: { text, file: true } }),
-  run: async (/** @type {string} */ text) => run(text),
-});
-
-/** No run is slow here, however busy the machine is. */
-const never = () => new Promise(() => {});
 
 /**
  * A page that shows a scenario.
@@ -32,9 +20,7 @@ const never = () => new Promise(() => {});
  */
 async function pageWith(text) {
   const store = createStore(reduce, INITIAL_STATE, (notify) => notify());
-  const { openRun } = createOpenRun(store, client, loadFamily, never);
-  const changeControl = createChangeControl(store, client, openRun);
-  await openRun(text, { from: 'link' });
+  const { changeControl, undo } = await opened(text, { store });
   const valid = () => /** @type {Valid} */ (store.state().preview?.valid);
   const controls = (of = valid()) => store.state().family?.controls(of) ?? [];
   /**
@@ -46,7 +32,7 @@ async function pageWith(text) {
     store,
     valid,
     controls,
-    ...createHistoryCommands(store, client, openRun),
+    undo,
     /**
      * @param {string} name
      * @param {string} position
@@ -171,7 +157,7 @@ test('quick changes build on each other, and the stage is never empty', async ()
 test('a change can be undone', async () => {
   const page = await pageWith('v=2&alg=om&n=7&t=2');
   await page.move('n', '6');
-  page.undo();
+  await page.undo();
   assert.equal(page.store.state().opened?.text, 'v=2&alg=om&n=7&t=2');
 });
 

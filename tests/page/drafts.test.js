@@ -3,40 +3,29 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { programOf, INITIAL_STATE } from '../../www/store/state.js';
-import { reduce } from '../../www/store/reducer.js';
-import { createStore } from '../../www/store/store.js';
-import { createAssignments } from '../../www/store/commands/assignment.js';
+import { programOf } from '../../www/store/state.js';
 import { shareText } from '../../www/store/share-link.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { createEditProgram, scenarioToShare } from '../../www/store/commands/edit-program.js';
-import { loadFamily } from '../../www/app/families.js';
-import { createOpenRun } from '../../www/store/commands/open-run.js';
+import { scenarioToShare } from '../../www/store/commands/edit-program.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { readFile } from '../../www/ui/open-file.js';
-import { call, describe, parse, run } from './support/core.js';
+import { pageWith } from './support/commands.js';
 import { createStorage, tabWith } from './support/storage.js';
 
 const RUN = 'v=2&alg=program&n=5&faulty=0';
 const [ONE, OTHER] = ['a', 'b'].map((value) => `def start(me):\n    me.decide('${value}')\n`);
 
-const engine = /** @type {any} */ ({
-  request: async (/** @type {any} */ request) => call(request),
-  describe: async () => describe(),
-  parse: async (/** @type {string} */ text) => parse(text),
-  run: async (/** @type {string} */ text) => run(text),
-});
-
 /** @param {ReturnType<typeof tabWith>} tab */
 async function visit(tab, link = RUN) {
-  const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
-  const { openRun } = createOpenRun(store, engine, loadFamily);
-  const programDrafts = createDocuments(tab).programs;
-  const program = createEditProgram(store, engine, openRun, programDrafts);
-  const assignments = createAssignments(store, { client: engine, openRun, programDrafts, program });
-  const commands = { ...program, ...assignments, subscribe: store.subscribe };
-  await openRun(link, { from: 'link' });
-  return { ...commands, openRun, state: store.state, text: () => store.state().program.text };
+  const { store, ...commands } = await pageWith(link, {
+    programDrafts: createDocuments(tab).programs,
+  });
+  return {
+    ...commands,
+    subscribe: store.subscribe,
+    state: store.state,
+    text: () => store.state().program.text,
+  };
 }
 
 /** @param {Storage} storage */

@@ -204,8 +204,11 @@ test('removing a fault keeps the others', () => {
   const now = at(SEVEN, 25000);
   const once = opened(now, toggleFaulty(now, 3));
   const twice = opened(once, addFault(once, { kind: 'crash', node: 1 }));
-  assert.equal(at(removeFault(twice, 1).text, 0).scenario, once.scenario);
-  assert.equal(paramsOf(removeFault(twice, 0).text).schedule, 'crash-1-at-25ms');
+  assert.equal(at(removeFault(twice, 'crash-1-at-25ms')?.text ?? '', 0).scenario, once.scenario);
+  assert.equal(
+    paramsOf(removeFault(twice, twice.run.report.schedule?.[0].text ?? '')?.text ?? '').schedule,
+    'crash-1-at-25ms',
+  );
 });
 
 test('a crash lasts until the restart, and a partition until it heals', () => {

@@ -3,16 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { redoStep, undoStep, current, withStep, NO_HISTORY } from '../../www/store/history.js';
-import { paramsOf, withParams } from '../../www/trace/scenario.js';
-import { reduce } from '../../www/store/reducer.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
-import { createStore } from '../../www/store/store.js';
-import { createHistoryCommands } from '../../www/store/commands/history.js';
-import { call } from './support/core.js';
-import { parseTime } from '../../www/trace/time.js';
+import { sameRun, withParams } from '../../www/trace/scenario.js';
+import { pageWith } from './support/commands.js';
 
 /** @import { FaultEdit } from '../../www/store/fault-schedule.js' */
-/** @import { OpenRun } from '../../www/store/commands/open-run.js' */
 
 /** @type {FaultEdit} */
 const CRASH = { kind: 'crash', node: 1, tick: 5 };
@@ -38,90 +32,55 @@ test('a history has a limit, and the oldest steps are dropped', () => {
   assert.equal(history.steps[0].text, '140');
 });
 
-/** A page whose runs are there at once: the reducer and the commands, without an engine. */
-function page() {
-  const store = createStore(reduce, INITIAL_STATE, () => {});
-  /** @type {OpenRun} */
-  async function openRun(text, how = {}) {
-    store.dispatch({ type: 'open', from: 'example', ...how, text });
-    const scenario = withParams(text, { at: null });
-    const preview = /** @type {any} */ ({
-      ok: true,
-      errors: [],
-      valid: { algorithm: 'om', scenario, names: [] },
-    });
-    store.dispatch({ type: 'parsed', preview, scenario, notices: [] });
-    store.dispatch({
-      type: 'ready',
-      n: 4,
+const FOUR = 'v=2&alg=om&n=4';
+const CRASHED = `${FOUR}&schedule=crash-1-at-0.009ms`;
 
-      ticks: 100,
-      messages: 9,
-      at: parseTime(paramsOf(text).at) ?? 0,
-    });
-    return true;
-  }
-  const client = /** @type {any} */ ({
-    parse: async (/** @type {string} */ text) => call({ parse: { text, file: true } }),
-  });
-  return { store, openRun, ...createHistoryCommands(store, client, openRun) };
-}
-
-test('an edit of the faults keeps the playhead, and so do its undo and redo', async () => {
-  const { store, openRun, openEdited, undo, redo } = page();
-  openRun('alg=om&n=4');
+test('an edit of the faults keeps the playhead, and undo returns to where the user left', async () => {
+  const { store, editRun, undo, redo } = await pageWith(FOUR);
   store.dispatch({ type: 'seek', now: 40 });
   store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
-  await openEdited({
-    text: 'alg=om&n=4&schedule=crash-1-at-0.009ms&d=12345678',
-    edit: { ...CRASH, tick: 40 },
-  });
+  await editRun(() => ({ text: `${CRASHED}&d=12345678`, edit: { ...CRASH, tick: 40 } }));
   const edited = store.state();
+  assert.ok(sameRun(edited.scenario, CRASHED) && !edited.scenario.includes('&d='));
   assert.deepEqual(
-    [edited.scenario, edited.now, edited.selection, edited.playing],
-    ['alg=om&n=4&schedule=crash-1-at-0.009ms', 40, { kind: 'node', id: 1 }, false],
+    [edited.now, edited.selection, edited.playing],
+    [40, { kind: 'node', id: 1 }, false],
   );
   store.dispatch({ type: 'seek', now: 60 });
-  undo();
-  assert.deepEqual([store.state().scenario, store.state().now], ['alg=om&n=4', 60]);
+  await undo();
+  assert.deepEqual([store.state().scenario, store.state().now], [FOUR, 40]);
   assert.equal(store.state().history.steps.length, 2);
-  redo();
-  assert.deepEqual(
-    [store.state().scenario, store.state().now],
-    ['alg=om&n=4&schedule=crash-1-at-0.009ms', 60],
-  );
+  await redo();
+  assert.deepEqual([store.state().scenario, store.state().now], [edited.scenario, 60]);
   const { opened } = store.state();
-  redo();
+  await redo();
   assert.equal(store.state().opened, opened, 'nothing is ahead');
 });
 
-test('an edited scenario is a step of the same history and has its own playhead', () => {
-  const { store, openRun, undo, redo } = page();
-  openRun('alg=om&n=4');
+test('an edited scenario is a step of the same history and has its own playhead', async () => {
+  const { store, openRun, undo, redo } = await pageWith(FOUR);
   store.dispatch({ type: 'seek', now: 30 });
-  openRun('alg=om&n=5', { from: 'settings' });
+  await openRun('v=2&alg=om&n=5', { from: 'settings' });
   store.dispatch({ type: 'seek', now: 70 });
-  undo();
-  assert.deepEqual([store.state().scenario, store.state().now], ['alg=om&n=4', 30]);
-  redo();
-  assert.deepEqual([store.state().scenario, store.state().now], ['alg=om&n=5', 70]);
+  await undo();
+  assert.deepEqual([store.state().scenario, store.state().now], [FOUR, 30]);
+  await redo();
+  assert.deepEqual([store.state().scenario, store.state().now], ['v=2&alg=om&n=5', 70]);
 });
 
 test('a changed run loses its title, unless the reader wrote it', async () => {
-  const { store, openRun, openEdited } = page();
-  openRun('alg=om&n=4&title=Four');
-  await openEdited({ text: 'alg=om&n=4&title=Four&schedule=crash-1-at-0.009ms', edit: CRASH });
-  assert.equal(store.state().scenario, 'alg=om&n=4&schedule=crash-1-at-0.009ms');
-  openRun('alg=om&n=4&schedule=crash-1-at-0.009ms&title=Mine', { from: 'settings' });
-  await openEdited({ text: 'alg=om&n=4&title=Mine&schedule=crash-2-at-0.009ms', edit: CRASH });
-  assert.equal(store.state().scenario, 'alg=om&n=4&title=Mine&schedule=crash-2-at-0.009ms');
+  const { store, openRun, editRun } = await pageWith(`${FOUR}&title=Four`);
+  await editRun(() => ({ text: `${CRASHED}&title=Four`, edit: CRASH }));
+  assert.doesNotMatch(store.state().scenario, /title/);
+  await openRun(`${CRASHED}&title=Mine`, { from: 'settings' });
+  await editRun(() => ({ text: `${FOUR}&title=Mine&schedule=crash-2-at-1ms`, edit: CRASH }));
+  assert.match(store.state().scenario, /crash-2.*title=Mine|title=Mine.*crash-2/);
 });
 
 test('a fault schedule that the core refuses leaves the run as it is, and says why', async () => {
-  const { store, openRun, openEdited } = page();
-  openRun('alg=om&n=4');
+  const { store, editRun } = await pageWith(FOUR);
   const crashes = Array.from({ length: 20_001 }, (_, tick) => `crash-1-at-${tick}us`);
-  await openEdited({ text: withParams('alg=om&n=4', { schedule: crashes }), edit: CRASH });
-  assert.equal(store.state().scenario, 'alg=om&n=4');
+  await editRun(() => ({ text: withParams(FOUR, { schedule: crashes }), edit: CRASH }));
+  assert.equal(store.state().scenario, FOUR);
   assert.match(store.state().notices[0].message, /^schedule: .*20,?000/);
 });

@@ -9,12 +9,9 @@ import { createStore } from '../../www/store/store.js';
 import { createControl, createOpener } from '../../www/lessons/control.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
-import { loadFamily, familyOfWorld } from '../../www/app/families.js';
-import { createHistoryCommands } from '../../www/store/commands/history.js';
-import { createOpenRun } from '../../www/store/commands/open-run.js';
-import { createComputeRuns } from '../../www/store/commands/worlds.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { ask, describe, parse, run } from './support/core.js';
+import { ask } from './support/core.js';
+import { emptyPage } from './support/commands.js';
 import { lessonOf, lessonText } from './support/lessons.js';
 import { createDocuments } from '../../www/platform/documents.js';
 
@@ -152,16 +149,8 @@ test('only a step without a task plays by itself, and not if the reader wants le
 function lessonPage() {
   let notify = () => {};
   const store = createStore(reduce, INITIAL_STATE, (next) => (notify = next));
-  const client = /** @type {any} */ ({
-    describe: async () => describe(),
-    parse: async (/** @type {string} */ text) => parse(text),
-    run: async (/** @type {string} */ text) => run(text),
-  });
-  const runs = createOpenRun(store, client, loadFamily);
   const commands = /** @type {any} */ ({
-    ...runs,
-    ...createHistoryCommands(store, client, runs.openRun),
-    computeRuns: createComputeRuns(client, familyOfWorld),
+    ...emptyPage({ store }),
     ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
   });
   const progress = createProgress(createDocuments(null));
@@ -221,10 +210,10 @@ for (const { name, step, wrong, right } of [
     await control.open(name, step);
     /** @param {import('../../www/trace/scenario.js').Changes} changes */
     async function phaseAfter(changes) {
-      await commands.openEdited({
+      await commands.editRun(() => ({
         text: withParams(store.state().scenario, changes),
         edit: { kind: 'crash', tick: store.state().now },
-      });
+      }));
       await settle();
       store.dispatch({ type: 'seek', now: Infinity });
       await settle();

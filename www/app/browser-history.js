@@ -2,6 +2,7 @@
 // Back goes to the scenario that was open before.
 
 import { lessonIn, addressOf, linkText, readLink } from '../store/link.js';
+import { SOURCES } from '../store/sources.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
@@ -26,8 +27,6 @@ const WRITE_MS = 500;
  * stands still, but not longer than three seconds.
  */
 const WAITS_MAX = 5;
-/** Where a scenario comes from that changes the run on the page. */
-const EDIT_SOURCES = ['controls', 'settings', 'faults', 'history'];
 
 /**
  * What an entry is about: a lesson of the page, or a text, however often somebody changes it.
@@ -128,7 +127,7 @@ export function syncHistory(store, { href, write, setTimer }) {
    */
   function onParsed(state, before) {
     const from = state.opened?.from ?? 'link';
-    const changes = EDIT_SOURCES.includes(from);
+    const changes = SOURCES[from].isEdit ?? false;
     const isNew = from !== 'link' && !state.lesson && !(changes && isChanged);
     ({ opened } = state);
     isChanged = changes;

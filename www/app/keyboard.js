@@ -7,6 +7,7 @@ import { TABS } from '../views/index.js';
 import { stepFrom } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
 
+/** @import { Action } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 
@@ -51,12 +52,14 @@ function actionsOf(store, commands) {
   const state = store.state();
   const changeSpeed = (/** @type {number} */ by) =>
     dispatch({ type: 'speed', speed: SPEEDS[SPEEDS.indexOf(state.speed) + by] ?? state.speed });
+  /** @param {() => Action} actionOf moves time in the run that has all edits so far */
+  const inTime = (actionOf) => () => commands.afterRun(() => dispatch(actionOf()));
   return {
-    play: () => dispatch({ type: 'play', on: !state.playing }),
-    next: () => dispatch(stepFrom(store, 1)),
-    previous: () => dispatch(stepFrom(store, -1)),
-    start: () => dispatch({ type: 'seek', now: 0 }),
-    end: () => dispatch({ type: 'seek', now: state.ticks }),
+    play: inTime(() => ({ type: 'play', on: !store.state().playing })),
+    next: inTime(() => stepFrom(store, 1)),
+    previous: inTime(() => stepFrom(store, -1)),
+    start: inTime(() => ({ type: 'seek', now: 0 })),
+    end: inTime(() => ({ type: 'seek', now: Infinity })),
     slower: () => changeSpeed(-1),
     faster: () => changeSpeed(1),
     tab: (key) => dispatch({ type: 'view', view: TABS[Number(key) - 1] }),

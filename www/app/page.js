@@ -89,7 +89,7 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
   drop.mount(byId('file-drop'), store, { commands, announce });
   verdicts.mount(byId('verdicts'), store);
   check.mount(byId('find-failure'), store, commands);
-  timeline.mount(byId('timeline'), store);
+  timeline.mount(byId('timeline'), store, commands);
   timeline.speed(byId('speed'), store);
   header.frameLink(byId('frame-link'), store, href);
   undo.mount(byId('undo'), store, { commands });
@@ -114,6 +114,10 @@ export function createPage(options) {
   const { client, whole, small } = options.engine;
   const scheduler = createScheduler((callback) => requestAnimationFrame(callback));
   const store = createStore(reduce, { ...INITIAL_STATE, ...options.initialState }, scheduler.paint);
+  // On a busy machine several inputs arrive within one frame. Each must meet the buttons and handlers
+  // of the state that the input before it has made.
+  for (const type of ['keydown', 'pointerdown'])
+    window.addEventListener(type, scheduler.flush, { capture: true });
   const notice = { code: 'QUIET', key: null, message: t('notice-stalled') };
   client.onStall = (stalled) => store.dispatch({ type: stalled ? 'notice' : 'dismiss', notice });
   applyTheme(store);

@@ -3,7 +3,6 @@
 
 import { listOf, paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
-import { current } from '../store/history.js';
 import { typeset } from '../markdown/parse.js';
 import { fnv1a } from '../store/share-link.js';
 import { showNotice } from '../store/state.js';
@@ -375,11 +374,10 @@ export function createControl(store, { commands, progress, opener, names, firstR
      */
     watch: (scenario) => showRun(scenario, true),
     /** Plays the step's run again, without the faults that the reader has added. */
-    playAgain: () =>
-      current(store.state().history)?.edit ? showRun(step().scenario, true) : replay(store, step()),
+    playAgain: () => (store.state().edit ? showRun(step().scenario, true) : replay(store, step())),
     attempt: (/** @type {Choice} */ choice) => attempt(store, commands, step(), choice),
     showSolution,
-    openEdited: commands.openEdited,
+    editRun: commands.editRun,
     next: () => nextLesson(store.state(), names),
     close: () => close(store, commands, firstRun),
   };

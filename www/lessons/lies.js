@@ -30,29 +30,29 @@ export function createLies(store, control) {
   let lastRun = null;
 
   /**
+   * The run may not have the newest lies yet, so those come from the lesson's settings.
    * @param {Run} run
-   * @param {string[]} lies
    * @param {PendingMessage} message
    */
-  function flip({ trace: { header } }, lies, { target, says, isChosen }) {
-    const opposite = header.values.find((value) => value !== says) ?? says;
+  function flip({ trace: { header } }, { target, says, isChosen }) {
+    const lies = listOf(store.state().lesson?.settings.schedule);
     const others = lies.filter((lie) => lieIn(lie)?.target !== target);
-    const next = isChosen ? others : [...others, lieEntry(target, opposite)];
+    const untrue = isChosen ? says : (header.values.find((value) => value !== says) ?? says);
+    const next = others.length < lies.length ? others : [...others, lieEntry(target, untrue)];
     control.change({ schedule: next.join(',') });
   }
 
   /**
    * @param {Run} run
-   * @param {string[]} lies
    * @param {MessageGroup} group
    */
-  function messages(run, lies, group) {
+  function messages(run, group) {
     const name = (/** @type {number} */ node) => fullName(store.state(), node);
     const { header } = run.trace;
     const buttons = group.lines.map((line) => {
       const label = html`<span>${name(line.to)}</span> ${valueLabel(header, header.values.indexOf(line.says))}`;
       return answerButton(label, { value: line.target, isChosen: line.isChosen }, () =>
-        flip(run, lies, line),
+        flip(run, line),
       );
     });
     return html`<fieldset class="lie-form">
@@ -69,7 +69,7 @@ export function createLies(store, control) {
     const groups = run.trace.header.faulty
       .flatMap((node) => pendingMessages(run, node, 0))
       .filter(({ tick }) => tick <= until);
-    return html`<div class="lies">${groups.map((group) => messages(run, lies, group))}</div>
+    return html`<div class="lies">${groups.map((group) => messages(run, group))}</div>
       <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}</p>`;
   };
 }

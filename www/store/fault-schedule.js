@@ -47,7 +47,7 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  * @param {Run} run
  * @param {number} message
  */
-function messageName({ trace, index }, message) {
+export function scheduleNameOf({ trace, index }, message) {
   const { from, to } = trace.messages;
   let count = 0;
   for (let id = 0; id <= message; id++) {
@@ -64,7 +64,7 @@ function messageName({ trace, index }, message) {
  */
 function entryOf({ run, now }, fault) {
   if ('message' in fault) {
-    const entry = `${fault.kind}-${messageName(run, fault.message)}`;
+    const entry = `${fault.kind}-${scheduleNameOf(run, fault.message)}`;
     if (fault.kind === 'alter') {
       const name = String(fault.value);
       if (literalOf(name)) return `${entry}(value=${literalOf(name)})`;
@@ -145,14 +145,32 @@ export function addFault(moment, fault) {
 }
 
 /**
+ * Crashes a node that is up, and restarts one that has crashed.
  * @param {RunMoment} moment
- * @param {number} index in the fault schedule
- * @returns {EditedRun}
+ * @param {number} node
  */
-export function removeFault({ run, scenario, now }, index) {
+export function toggleCrashed(moment, node) {
+  const kind = moment.run.index.faults.crashed(moment.now, node) ? 'restart' : 'crash';
+  return addFault(moment, { kind, node });
+}
+
+/**
+ * @param {RunMoment} moment
+ * @returns {EditedRun | null} null if the network is not partitioned
+ */
+export const heal = (moment) =>
+  moment.run.index.faults.partitioned(moment.now) ? addFault(moment, { kind: 'heal' }) : null;
+
+/**
+ * @param {RunMoment} moment
+ * @param {string} entry as the run's report writes it
+ * @returns {EditedRun | null} null if the schedule does not have the entry
+ */
+export function removeFault({ run, scenario, now }, entry) {
   const entries = (run.report.schedule ?? []).map(({ text }) => text);
-  entries.splice(index, 1);
-  return { text: withParams(scenario, { schedule: entries }), edit: { kind: 'remove', tick: now } };
+  if (!entries.includes(entry)) return null;
+  const schedule = entries.toSpliced(entries.lastIndexOf(entry), 1);
+  return { text: withParams(scenario, { schedule }), edit: { kind: 'remove', tick: now } };
 }
 
 /**

@@ -8,7 +8,8 @@ import { paramsOf, withoutParams } from '../trace/scenario.js';
 /**
  * @typedef {object} Step
  * @property {string} text the scenario, without a playhead
- * @property {number} tick the playhead when it was left
+ * @property {number} tick the playhead when it was left, or the start of its run if that was
+ *   never shown
  * @property {FaultEdit | null} edit of the faults that made it; null for any other change
  * @property {boolean} madeHere the reader made it on this page, and did not open it
  */
@@ -24,6 +25,12 @@ const STEPS_MAX = 60;
  * @returns {Step | null}
  */
 export const current = ({ steps, at }) => steps[at] ?? null;
+
+/**
+ * @param {{ history: History }} state
+ * @returns {string} the scenario with all edits so far. The stage may still show an earlier one
+ */
+export const newestScenario = ({ history }) => current(history)?.text ?? '';
 
 /**
  * @param {History} history

@@ -1,6 +1,7 @@
 // How each action changes the state. Pure: it touches no document, no clock and no worker.
 
-import { withPlayhead, withStep } from './history.js';
+import { current, withPlayhead, withStep } from './history.js';
+import { SOURCES } from './sources.js';
 import { clampTick, NO_RUN, sameTarget } from './state.js';
 import {
   changedLesson,
@@ -12,27 +13,13 @@ import {
 /** @import { Action, Target, State } from './state.js' */
 
 /**
- * What stays selected when a run changes. Only an edit of the faults keeps the messages.
+ * What stays selected and picked when a new run replaces the old one.
  * @param {State} state
+ * @param {import('../pkg/types.js').Preview} next
  */
-function selectionAfterEdit({ opened, selection }) {
-  if (['controls', 'settings'].includes(opened?.from ?? ''))
-    return selection?.kind === 'node' ? selection : null;
-  return ['faults', 'history'].includes(opened?.from ?? '') ? selection : null;
-}
-
-/**
- * @param {State} state
- * @param {string} text the scenario that was opened
- */
-function historyWith({ history, opened }, text) {
-  if (!text || !opened) return history;
-  const { from, edit } = opened;
-  return withStep(history, {
-    text,
-    edit,
-    madeHere: ['controls', 'settings', 'faults', 'payment'].includes(from),
-  });
+function keptSelection({ opened, selection, picked, preview }, next) {
+  if (!opened || !selection || !SOURCES[opened.from].keeps?.includes(selection.kind)) return {};
+  return { selection, picked: next.valid?.algorithm === preview?.valid?.algorithm ? picked : null };
 }
 
 /**
@@ -59,15 +46,23 @@ const opensDetails = ({ lesson, view, preview }) =>
  *   (state: State, action: Extract<Action, { type: K }>) => Partial<State> }}
  */
 const CHANGES = {
-  open: (state, { text, from, play = false, edit = null, step }) => {
+  open: (state, request) => {
+    const { text, from, play = false, edit = null, step } = request;
     const staysInLesson = from === 'lesson' || (from === 'faults' && invitesActions(state));
-    const history = withPlayhead(state.history, state.now);
+    const history = state.isOpening ? state.history : withPlayhead(state.history, state.now);
+    const start = SOURCES[from].start?.(request, state) ?? { at: null, play };
     return {
       ...(staysInLesson ? {} : { lesson: null }),
-      opened: { text, from, play, edit },
+      opened: { text, from, edit, ...start },
+      isOpening: true,
       playing: false,
       history: step === undefined ? history : { ...history, at: step },
     };
+  },
+  record: ({ history, opened }, { scenario: text, at }) => {
+    if (!text || !opened) return {};
+    const step = { text, edit: opened.edit, madeHere: SOURCES[opened.from].isMadeHere };
+    return { history: withPlayhead(withStep(history, step), at) };
   },
   parsed: (state, { preview, family = null, scenario, notices }) => ({
     ...NO_RUN,
@@ -75,8 +70,8 @@ const CHANGES = {
     preview,
     scenario,
     notices,
-    selection: selectionAfterEdit(state),
-    history: historyWith(state, scenario),
+    ...keptSelection(state, preview),
+    edit: current(state.history)?.edit ?? null,
     // What the stage follows belongs to one run. The first is that of the link.
     stage: state.preview ? { layout: state.stage.layout } : state.stage,
   }),
@@ -89,11 +84,14 @@ const CHANGES = {
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
   ready: (state, { ticks, n, at, messages = 0 }) => {
     const play = state.opened?.play === true;
+    const selection = ifInRun(state.selection, n, messages);
     return {
       phase: 'ready',
+      isOpening: false,
       ticks,
       progress: null,
-      selection: ifInRun(state.selection, n, messages),
+      selection,
+      picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,
       now: Math.min(at, ticks),
       playing: play,
     };
@@ -130,6 +128,7 @@ const CHANGES = {
     view: target && isOnStage && opensDetails(state) ? 'details' : state.view,
   }),
   pick: ({ picked }, { node }) => {
+    if (node === null) return { picked: null };
     const [first = node, ...others] = picked ?? [];
     const toggled = others.includes(node) ? others.filter((id) => id !== node) : [...others, node];
     return { picked: [...new Set([first, ...toggled])], playing: false };

@@ -33,13 +33,17 @@ import { clamp } from '../trace/clamp.js';
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
 /**
- * The scenario that was opened last.
+ * The scenario that was opened last. Its run may not be shown yet.
  * @typedef {object} Opened
  * @property {string} text as it was written
- * @property {'link' | 'example' | 'controls' | 'settings' | 'faults' | 'payment' | 'history'
- *   | 'file' | 'lesson'} from
+ * @property {import('./sources.js').SourceName} from
+ * @property {number | null} at the tick at which its run starts; null: the moment in the text
  * @property {boolean} play start playing as soon as the run is ready
  * @property {FaultEdit | null} edit of the faults that made it
+ */
+/**
+ * @typedef {Partial<Pick<Opened, 'play' | 'edit'>> & { step?: number }} OpenRequest `step` is the
+ *   position in the history to which undo or redo goes
  */
 
 /**
@@ -71,7 +75,9 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} State
  * @property {Phase} phase
  * @property {Opened | null} opened
+ * @property {boolean} isOpening the playhead is not yet that of the run of `opened`
  * @property {string} scenario canonical text of what is shown, without the playhead
+ * @property {FaultEdit | null} edit of the faults that made that scenario
  * @property {Preview | null} preview the result of parsing it
  * @property {import('./family.js').Family | null} family of its algorithm
  * @property {number} now the playhead, a tick
@@ -98,8 +104,8 @@ import { clamp } from '../trace/clamp.js';
  */
 
 /**
- * @typedef {({ type: 'open', text: string, from: Opened['from'], step?: number }
- *     & Partial<Opened>)
+ * @typedef {({ type: 'open', text: string, from: Opened['from'] } & OpenRequest)
+ *   | { type: 'record', scenario: string, at: number }
  *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
  *       family?: State['family'] }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
@@ -113,7 +119,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'seek', now: number, entry?: number, isStep?: boolean }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null, isOnStage?: boolean }
- *   | { type: 'pick', node: number }
+ *   | { type: 'pick', node: number | null }
  *   | { type: 'hover', target: Target | null }
  *   | { type: 'stage', options: StageOptions }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
@@ -155,7 +161,9 @@ export const INITIAL_STATE = Object.freeze({
   ...NO_RUN,
   phase: 'starting',
   opened: null,
+  isOpening: false,
   scenario: '',
+  edit: null,
   preview: null,
   family: null,
   speed: 1,

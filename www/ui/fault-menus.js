@@ -13,8 +13,10 @@ import {
   isOver,
   pendingMessages,
   removeFault,
+  scheduleNameOf,
   setLies,
 } from '../store/fault-schedule.js';
+import { momentOf, outdatedEdit } from '../store/commands/edits.js';
 import { invitesActions, stepShows } from '../store/lesson-state.js';
 import { isClient, withoutClients } from '../trace/clients.js';
 import { hasValues, kindOf, programKindOf } from '../trace/fields.js';
@@ -29,14 +31,13 @@ import { MS, tickOf } from '../trace/time.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Fault, FaultEdit, MessageGroup } from '../store/fault-schedule.js' */
 /** @import { PendingMessage, RunMoment } from '../store/fault-schedule.js' */
-/** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Mount } from './view.js' */
 
 /**
- * What all parts of a menu need.
- * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openEdited'> & { name: (node:
+ * What all parts of a menu need. Its moment is for drawing: an edit gets a newer one from `editRun`.
+ * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'editRun'> & { name: (node:
  *   number) => string }} Menu
  */
 
@@ -45,18 +46,31 @@ const IN_TRANSIT_MAX = 8;
 const PENDING_MAX = 24;
 
 /**
- * @param {State} state
  * @param {Store} store
- * @param {Run} run
- * @param {Pick<Commands, 'openEdited'>} commands
+ * @param {Pick<Commands, 'editRun'>} commands
  * @returns {Menu | null}
  */
-export function menuOf({ preview, scenario, now }, { dispatch }, run, { openEdited }) {
-  const valid = preview?.valid;
-  if (!valid) return null;
-  const { name } = nodeNamesOf(run.trace.header);
-  return { run, scenario, valid, now, dispatch, openEdited, name };
+export function menuOf(store, { editRun }) {
+  const moment = momentOf(store);
+  if (!moment) return null;
+  const { name } = nodeNamesOf(moment.run.trace.header);
+  return { ...moment, dispatch: store.dispatch, editRun, name };
 }
+
+/**
+ * Adds a fault to the newest run.
+ * @param {Menu} menu
+ * @param {Fault} fault
+ */
+export const applyFault = ({ run, editRun, dispatch }, fault) =>
+  editRun((moment) => {
+    // After an earlier edit, the id of a message may belong to another message, or to none.
+    const nameIn = (/** @type {Run} */ one) =>
+      'message' in fault && scheduleNameOf(one, fault.message);
+    if (nameIn(run) === nameIn(moment.run)) return addFault(moment, fault);
+    dispatch(outdatedEdit());
+    return null;
+  });
 
 /** @param {unknown} text */
 const note = (text) => html`<p class="small quiet">${text}</p>`;
@@ -71,11 +85,17 @@ const section = (name, title, body) => html`<section class="part faults" data-fa
   role="group" aria-label=${title} tabindex="-1"><h3>${title}</h3>${body}</section>`;
 
 /**
+ * @param {Fault['kind']} kind
+ * @param {() => unknown} apply
+ */
+export const actionButton = (kind, apply) => html`<button data-fault=${kind}
+  title=${t(`fault-help.${kind}`)} @click=${apply}>${t(`fault-action.${kind}`)}</button>`;
+
+/**
  * @param {Menu} menu
  * @param {Fault} fault
  */
-export const faultButton = (menu, fault) => html`<button data-fault=${fault.kind}
-  title=${t(`fault-help.${fault.kind}`)} @click=${() => menu.openEdited(addFault(menu, fault))}>${t(`fault-action.${fault.kind}`)}</button>`;
+export const faultButton = (menu, fault) => actionButton(fault.kind, () => applyFault(menu, fault));
 
 /**
  * A form for a fault that needs a value.
@@ -88,7 +108,7 @@ function faultForm(menu, kind, field, faultWith) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const value = new FormData(/** @type {HTMLFormElement} */ (event.target)).get('value');
-    menu.openEdited(addFault(menu, faultWith(String(value))));
+    applyFault(menu, faultWith(String(value)));
   };
   return html`<form class="fault-form" @submit=${submit}>
     ${field}<button data-fault=${kind}>${t(`fault-add.${kind}`)}</button></form>`;
@@ -151,6 +171,13 @@ export function subjectOf({ trace: { header, hops }, index }, { path, round, pha
 }
 
 /**
+ * At the end of a run, lies are chosen from its start.
+ * @template {RunMoment} M
+ * @param {M} moment
+ */
+const rewoundIfOver = (moment) => (isOver(moment) ? { ...moment, now: 0 } : moment);
+
+/**
  * Chooses what a node says in one message, or in all of a group.
  * @param {Menu} menu
  * @param {number} node
@@ -163,8 +190,10 @@ function lieSelect(menu, node, id, lines) {
   const chosen = lines.every((line) => line.isChosen && line.says === says) ? says : '';
   const isMixed = isAll && !chosen;
   const targets = lines.map(({ target }) => target);
-  const choose = (/** @type {Event} */ event) =>
-    menu.openEdited(setLies(menu, node, targets, inputValue(event) || null));
+  function choose(/** @type {Event} */ event) {
+    const value = inputValue(event) || null;
+    menu.editRun((moment) => setLies(rewoundIfOver(moment), node, targets, value));
+  }
   const option = (/** @type {string} */ value, text = capitalize(choiceText(menu.run, value))) =>
     html`<option value=${value} .selected=${live(!isMixed && value === chosen)}>${text}</option>`;
   const automatic =
@@ -297,7 +326,7 @@ export function canTimeOut(menu, node) {
 function timeoutButtons(menu) {
   const button = (/** @type {number} */ node) => html`<button data-timeout=${node}
     ?disabled=${isOver(menu) || !canTimeOut(menu, node)}
-    @click=${() => menu.openEdited(addFault(menu, { kind: 'timeout', node }))}
+    @click=${() => applyFault(menu, { kind: 'timeout', node })}
     >${capitalize(menu.name(node))}</button>`;
   const buttons = [...Array(menu.valid.n).keys()].map(button);
   return section('timeouts', t('fault-timeouts'), html`<div class="fault-row">${buttons}</div>`);
@@ -305,14 +334,13 @@ function timeoutButtons(menu) {
 
 /**
  * The rarer faults of a node.
- * @param {State} state
  * @param {Store} store
  * @param {Run} run
  * @param {number} node
  * @param {Commands} commands
  */
-export function nodeFaultMenu(state, store, run, node, commands) {
-  const menu = menuOf(state, store, run, commands);
+export function nodeFaultMenu(store, run, node, commands) {
+  const menu = menuOf(store, commands);
   const { header } = run.trace;
   if (!menu || !header.has_messages || run.index.faults.crashed(menu.now, node)) return nothing;
   // The clients of a program never fail. Only their messages can.
@@ -323,19 +351,18 @@ export function nodeFaultMenu(state, store, run, node, commands) {
   const body = html`<div class="fault-row"
       >${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}</div>
     ${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
-    ${canLie ? lieForms(isOver(menu) ? { ...menu, now: 0 } : menu, node) : nothing}`;
+    ${canLie ? lieForms(rewoundIfOver(menu), node) : nothing}`;
   return section('node', t('fault-title'), body);
 }
 
 /**
  * The buttons of a step in which the reader fires timers.
- * @type {Mount<Pick<Commands, 'openEdited'>>}
+ * @type {Mount<Pick<Commands, 'editRun'>>}
  */
 export const lessonTimers = defineView(({ store }, commands) => ({
   reads: ['lesson', 'now', store.run],
   render(state) {
-    const run = store.run();
-    const menu = run && invitesActions(state) && menuOf(state, store, run, commands);
+    const menu = invitesActions(state) && menuOf(store, commands);
     return menu && stepShows(state, 'timeouts') ? timeoutButtons(menu) : nothing;
   },
 }));
@@ -393,14 +420,13 @@ function messageActions(menu, message) {
 
 /**
  * The faults that a message has, and those that it can get at the playhead.
- * @param {State} state
  * @param {Store} store
  * @param {Run} run
  * @param {number} message
  * @param {Commands} commands
  */
-export function messageFaultMenu(state, store, run, message, commands) {
-  const menu = menuOf(state, store, run, commands);
+export function messageFaultMenu(store, run, message, commands) {
+  const menu = menuOf(store, commands);
   if (!menu) return nothing;
   const kinds = new Set(run.index.faults.to(message).map(({ kind }) => kind));
   const applied = [...kinds].map(
@@ -412,14 +438,13 @@ export function messageFaultMenu(state, store, run, message, commands) {
 
 /**
  * The fault schedule. Each entry can be removed. For one without effect, the list says why.
- * @param {State} state
  * @param {Store} store
  * @param {Run} run
  * @param {Commands} commands
  */
-export function faultList(state, store, run, commands) {
+export function faultList(store, run, commands) {
   const entries = run.report.schedule ?? [];
-  const menu = entries.length > 0 && menuOf(state, store, run, commands);
+  const menu = entries.length > 0 && menuOf(store, commands);
   if (!menu) return nothing;
   /** @param {typeof entries[number]} entry */
   function effectOf(entry) {
@@ -439,7 +464,7 @@ export function faultList(state, store, run, commands) {
   const items = byEvent.map(
     ([index, entry]) => html`<li data-entry=${entry.text}>${effectOf(entry)}
       <button class="small" data-remove-fault=${index}
-        @click=${() => menu.openEdited(removeFault(menu, index))}>${t('fault-remove')}</button>
+        @click=${() => menu.editRun((moment) => removeFault(moment, entry.text))}>${t('fault-remove')}</button>
     </li>`,
   );
   return section('list', t('fault-list'), html`<ol class="fault-list">${items}</ol>`);

@@ -5,6 +5,7 @@ import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { t } from '../i18n/index.js';
+import { outdatedEdit } from '../store/commands/edits.js';
 import { nextSeed } from '../store/controls.js';
 import { exampleOf, EXAMPLES } from '../store/examples.js';
 import { showNotice, usableSettings } from '../store/state.js';
@@ -15,34 +16,38 @@ import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
 import { defineView, inputValue } from '../ui/view.js';
 
-/** @import { Valid } from '../pkg/types.js' */
-/** @import { Changes } from '../trace/scenario.js' */
+/** @import { ChangesOf } from '../store/commands/controls.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Control } from '../store/controls.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @typedef {(control: Control, move: (position: string, notice?: string) => void) => unknown} Form */
+/** @typedef {(control: Control) => string | undefined} Choice of a position, given the control */
+/** @typedef {(control: Control, move: (choice: Choice, notice?: string) => void) => unknown} Form */
+
+/** @type {Record<'less' | 'more', Choice>} */
+const STEPS = {
+  less: ({ positions, value }) => positions.findLast((position) => +position < +value),
+  more: ({ positions, value }) => positions.find((position) => +position > +value),
+};
 
 /**
  * The buttons go to the next position. A typed number may be between two positions; if it is out
  * of range, it becomes the nearest one within it, and a notice says so.
  * @type {Form}
  */
-function stepper({ name, label, value, positions }, move) {
+function stepper(control, move) {
+  const { name, label, value, positions } = control;
   const least = Number(positions[0]);
   const most = Number(positions.at(-1));
   const within = (/** @type {number} */ number) => String(clamp(number, least, most));
-  const less = positions.findLast((position) => +position < +value);
-  const more = positions.find((position) => +position > +value);
   /**
    * A disabled button would lose the focus.
    * @param {'less' | 'more'} way
-   * @param {string} [next]
    */
-  const button = (way, next) => html`<button class="ghost" data-step=${way} tabindex="-1"
-    aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${!next}
-    @click=${() => next && move(next)}
+  const button = (way) => html`<button class="ghost" data-step=${way} tabindex="-1"
+    aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${!STEPS[way](control)}
+    @click=${() => move(STEPS[way])}
     >${way === 'less' ? icons.minus : icons.plus}</button>`;
   const typed = (/** @type {Event} */ event) => {
     const field = /** @type {HTMLInputElement} */ (event.target);
@@ -50,20 +55,23 @@ function stepper({ name, label, value, positions }, move) {
     const used = field.value === '' ? value : within(got);
     field.value = used;
     if (got < least || got > most)
-      move(used, t('control-clamped', { label, got, used, least, most }));
-    else if (used !== value) move(used);
+      move(() => used, t('control-clamped', { label, got, used, least, most }));
+    else if (used !== value) move(() => used);
   };
-  return html`<span class="field counter">${button('less', less)}
+  return html`<span class="field counter">${button('less')}
     <input id="control-${name}" type="number" min=${least} max=${most} .value=${value}
       data-digits=${value.length} title=${t('control-range', { least, most })} @change=${typed}>
-    ${button('more', more)}</span>`;
+    ${button('more')}</span>`;
 }
 
 /** @type {Form} */
 function select({ name, value, positions, textOf = String }, move) {
   const all = positions.includes(value) ? positions : [...positions, value];
-  return html`<select id="control-${name}" class="field"
-    @change=${(/** @type {Event} */ event) => move(inputValue(event))}
+  function choose(/** @type {Event} */ event) {
+    const position = inputValue(event);
+    move(() => position);
+  }
+  return html`<select id="control-${name}" class="field" @change=${choose}
     >${options(all, value, textOf)}</select>`;
 }
 
@@ -73,10 +81,13 @@ function select({ name, value, positions, textOf = String }, move) {
  */
 function slider({ name, value, positions, textOf = String }, move) {
   const index = positions.findLastIndex((position) => amountOf(position) <= amountOf(value));
+  function choose(/** @type {Event} */ event) {
+    const position = positions[Number(inputValue(event))];
+    move(() => position);
+  }
   return html`<span class="slider"><input id="control-${name}" type="range"
       max=${positions.length - 1} .value=${live(String(Math.max(index, 0)))}
-      aria-valuetext=${textOf(value)}
-      @input=${(/** @type {Event} */ event) => move(positions[Number(inputValue(event))])}>
+      aria-valuetext=${textOf(value)} @input=${choose}>
     <b aria-hidden="true">${textOf(value)}</b></span>`;
 }
 
@@ -109,7 +120,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
   /** How many changes have no run yet. */
   let pending = 0;
 
-  /** @param {(valid: Valid) => Changes} changesOf */
+  /** @param {ChangesOf} changesOf */
   async function change(changesOf) {
     pending += 1;
     update();
@@ -120,17 +131,21 @@ export const mount = defineView(({ store, update }, { commands }) => {
   }
 
   /**
-   * The change is computed later, from the scenario that the changes before it have made.
-   * @param {Control} control
-   * @param {string} position
+   * The choice is shown at once. It is made again when its turn comes, from the scenario that the
+   * edits before it have made.
+   * @param {Control} shown
+   * @param {Choice} choice
    * @param {string} [notice] shown with the new run
    */
-  async function move({ name }, position, notice) {
-    const { family } = store.state();
-    chosen.set(name, position);
+  async function move(shown, choice, notice) {
+    const { family, preview } = store.state();
+    chosen.set(shown.name, choice(shown) ?? shown.value);
     await change((valid) => {
-      const control = family?.controls(valid).find((one) => one.name === name);
-      return control?.change(position) ?? {};
+      const controls = valid.algorithm === preview?.valid?.algorithm ? family?.controls(valid) : [];
+      const control = controls?.find(({ name }) => name === shown.name);
+      if (!control) store.dispatch(outdatedEdit());
+      const position = control && choice(control);
+      return control && position ? control.change(position) : null;
     });
     if (notice) store.dispatch(showNotice('REPAIRED', notice));
   }
@@ -141,7 +156,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     const shown = { ...control, value: chosen.get(name) ?? control.value };
     return html`<div class="control" data-control=${name}>
       <label for="control-${name}">${label}</label>
-      ${FORMS[form](shown, (position, notice) => move(control, position, notice))}</div>`;
+      ${FORMS[form](shown, (choice, notice) => move(shown, choice, notice))}</div>`;
   }
 
   /** @param {string} seed */

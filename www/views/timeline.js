@@ -13,7 +13,10 @@ import { listedEntries, storyOf } from './story/shown.js';
 import { stepFrom } from './story/step.js';
 
 /** @import { Store } from '../store/store.js' */
-/** @import { State } from '../store/state.js' */
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Action, State } from '../store/state.js' */
+
+/** @typedef {(actionOf: () => Action) => void} Move dispatches once the newest run is shown */
 
 const PAGE_STEP = 0.1;
 
@@ -35,26 +38,31 @@ function timeText({ now, ticks: end }) {
 
 /**
  * @param {Store} store
+ * @param {Move} move
  * @param {PointerEvent} event
  */
-function seekTo(store, event) {
+function seekTo(store, move, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
   const along = clamp((event.clientX - left) / Math.max(width, 1), 0, 1);
-  store.dispatch({ type: 'seek', now: scaleOf(store).moment(along) });
+  move(() => ({ type: 'seek', now: scaleOf(store).moment(along) }));
 }
 
 /**
  * @param {State} state
  * @param {Store} store
+ * @param {Move} move
  */
-function slider(state, store) {
+function slider(state, store, move) {
   const run = store.run();
   const ready = state.phase === 'ready' && run;
-  const { height: share, moment } = scaleOf(store);
+  const { height: share } = scaleOf(store);
   const percent = (/** @type {number} */ tick) => `${(100 * share(tick)).toFixed(3)}%`;
   const page = (/** @type {number} */ sign) =>
-    store.dispatch({ type: 'seek', now: moment(share(state.now) + sign * PAGE_STEP) });
+    move(() => {
+      const { height, moment } = scaleOf(store);
+      return { type: 'seek', now: moment(height(store.state().now) + sign * PAGE_STEP) };
+    });
   const x = percent(state.now);
   const story = listedEntries(storyOf(state, run));
   const lines = story.map(
@@ -66,10 +74,10 @@ function slider(state, store) {
       aria-valuetext=${timeText(state)} aria-disabled=${ready ? 'false' : 'true'}
       @pointerdown=${(/** @type {PointerEvent} */ event) => {
         /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
-        seekTo(store, event);
+        seekTo(store, move, event);
       }}
       @pointermove=${(/** @type {PointerEvent} */ event) => {
-        if (event.buttons & 1) seekTo(store, event);
+        if (event.buttons & 1) seekTo(store, move, event);
       }}
       @keydown=${(/** @type {KeyboardEvent} */ event) => {
         if (event.key === 'PageUp') page(1);
@@ -97,17 +105,18 @@ function button(label, icon, onClick, off, extra = '') {
 /**
  * @param {State} state
  * @param {Store} store
+ * @param {Move} move
  */
-function controls(state, store) {
+function controls(state, store, move) {
   const off = state.phase !== 'ready';
-  const step = (/** @type {1 | -1} */ by) => () => store.dispatch(stepFrom(store, by));
+  const step = (/** @type {1 | -1} */ by) => () => move(() => stepFrom(store, by));
   const { playing } = state;
   return html`<div class="tools">
     ${button(t('timeline-previous'), icons.stepBack, step(-1), off)}
     ${button(
       playing ? t('timeline-pause') : t('timeline-play'),
       playing ? icons.pause : icons.play,
-      () => store.dispatch({ type: 'play', on: !playing }),
+      () => move(() => ({ type: 'play', on: !store.state().playing })),
       off,
       'tool-play',
     )}
@@ -115,10 +124,15 @@ function controls(state, store) {
   </div>`;
 }
 
-export const mount = defineView(({ store }) => ({
-  reads: ['now', 'phase', 'playing', 'ticks', (state) => storyOf(state, store.run())],
-  render: (state) => html`${controls(state, store)}${slider(state, store)}`,
-}));
+/** @type {import('../ui/view.js').Mount<Pick<Commands, 'afterRun'>>} */
+export const mount = defineView(({ store }, { afterRun }) => {
+  /** @type {Move} */
+  const move = (actionOf) => afterRun(() => store.dispatch(actionOf()));
+  return {
+    reads: ['now', 'phase', 'playing', 'ticks', (state) => storyOf(state, store.run())],
+    render: (state) => html`${controls(state, store, move)}${slider(state, store, move)}`,
+  };
+});
 
 export const speed = defineView(({ store }) => ({
   reads: ['speed'],

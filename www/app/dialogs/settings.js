@@ -6,7 +6,7 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { errorText, helpOf, noticeText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { withoutStaleLabels } from '../../store/history.js';
+import { newestScenario, withoutStaleLabels } from '../../store/history.js';
 import { LINK_MAX } from '../../store/link.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { decodeValue, isEditable, paramsOf, sameRun, withParams } from '../../trace/scenario.js';
@@ -170,12 +170,29 @@ export function settingsDialog(store, { commands }, redraw) {
     const submitted = text;
     await edit(submitted);
     if (text !== submitted || preview?.ok === false) return;
-    const { history, scenario } = store.state();
-    const next = sameRun(text, scenario) ? text : withoutStaleLabels(history, text);
     original = '';
     store.dispatch({ type: 'dialog', dialog: null });
-    commands.openRun(next.trim(), { from: 'settings', confirmed: wasAsked, play: true });
+    commands.afterEdits((open) => {
+      const state = store.state();
+      const isSame = sameRun(submitted, newestScenario(state));
+      const next = isSame ? submitted : withoutStaleLabels(state.history, submitted);
+      return open(next.trim(), { from: 'settings', confirmed: wasAsked, play: true });
+    });
   }
+
+  /** Starts a new draft if the scenario on the page has changed since the last one. */
+  function followScenario() {
+    const state = store.state();
+    if (textOf(state) === original) return;
+    original = text = textOf(state);
+    [preview, valid] = [state.preview, state.preview?.valid ?? null];
+  }
+
+  // An edit may arrive after the dialog has opened. What the user has typed by then stays.
+  store.subscribe((state, before) => {
+    if (state.dialog === 'settings' && state.preview !== before.preview && text === original)
+      followScenario();
+  });
 
   async function drawSeed() {
     const before = text;
@@ -194,11 +211,8 @@ export function settingsDialog(store, { commands }, redraw) {
 
   return {
     open() {
-      const state = store.state();
       commands.describe();
-      if (textOf(state) === original) return;
-      original = text = textOf(state);
-      [preview, valid] = [state.preview, state.preview?.valid ?? null];
+      followScenario();
     },
     body: () => html`<form class="settings-form" @submit=${run}>${fields()}
       <div class="setting"><label for="draft-text">${t('settings-text')}</label>

@@ -24,18 +24,22 @@ const EDGES = {
 export function valueChoice({ trace }, label, chosen, choose) {
   const buttons = valueNames(trace.header).map(
     (name, value) => html`<button class="layout-choice" data-input=${name}
-      aria-pressed=${value === chosen} @click=${() => value === chosen || choose(value)}
+      aria-pressed=${value === chosen} @click=${() => choose(value)}
       >${letterLabel(name)}</button>`,
   );
   return html`<span>${label}</span><div class="layouts" role="group" aria-label=${label}>${buttons}</div>`;
 }
 
 /** @type {import('../../store/family.js').Family['actions']} */
-export const actions = ({ run, scenario, openEdited, pickButton }, node) => {
+export const actions = ({ run, editRun, pickButton }, node) => {
   const { algorithm, inputs, values } = run.trace.header;
   if (algorithm !== 'neighbours') return null;
   const choose = (/** @type {number} */ value) =>
-    openEdited(setInputs(run, scenario, [node], values[value]));
+    editRun((newest) =>
+      newest.run.trace.header.inputs[node] === value
+        ? null
+        : setInputs(newest.run, newest.scenario, [node], values[value]),
+    );
   return html`${valueChoice(run, t('neighbours-input'), inputs[node], choose)}
     ${hasRoundTable(run) ? pickButton(EDGES, node) : nothing}`;
 };

@@ -20,7 +20,7 @@ import { latest } from './task.js';
 /** @import { Pool } from '../../worker/pool.js' */
 /** @import { Check, OpenAssignment } from '../state.js' */
 /** @import { Store } from '../store.js' */
-/** @import { OpenRun } from './open-run.js' */
+/** @import { EditQueue } from './edit-queue.js' */
 
 /**
  * @typedef {object} Work
@@ -96,10 +96,15 @@ function failureText({ code, message, errors = /** @type {InputError[]} */ ([]) 
 /**
  * @param {Store} store
  * @param {Pool} pool
- * @param {OpenRun} openRun
+ * @param {EditQueue} queue
  * @param {() => Promise<void>} runProgram
  */
-export function createCheck({ state, dispatch, subscribe }, pool, openRun, runProgram) {
+export function createCheck(
+  { state, dispatch, subscribe },
+  pool,
+  { openRun, afterRun },
+  runProgram,
+) {
   /** @param {Partial<Check>} change */
   const set = (change) => dispatch({ type: 'check', change });
 
@@ -124,6 +129,8 @@ export function createCheck({ state, dispatch, subscribe }, pool, openRun, runPr
   /** @type {Series[]} */
   let series = [];
   const check = latest(async (signal) => {
+    // The check is about the scenario with all edits that were made before it.
+    await afterRun(() => {});
     const from = nextRun(state());
     if (from === 0) series = [];
     set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });

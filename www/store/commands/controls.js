@@ -6,14 +6,16 @@ import { t } from '../../i18n/index.js';
 import { listOf, paramsOf, withoutLies, withParams } from '../../trace/scenario.js';
 import { nextSeed, wholeNumbers } from '../controls.js';
 import { baseScenario } from '../fault-model.js';
-import { withoutStaleLabels } from '../history.js';
+import { newestScenario, withoutStaleLabels } from '../history.js';
 
 /** @import { Preview, Valid } from '../../pkg/types.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Notice } from '../state.js' */
 /** @import { Store } from '../store.js' */
-/** @import { OpenRun } from './open-run.js' */
+/** @import { EditQueue } from './edit-queue.js' */
+
+/** @typedef {(valid: Valid) => Changes | null} ChangesOf gets the newest settings */
 
 /** Lies that were chosen one by one fit only these settings. */
 const LIARS = ['n', 't', 'faulty', 'strategy'];
@@ -103,24 +105,22 @@ function repairOf(text, { errors, notices, valid }, wanted, tries) {
 /**
  * @param {Store} store
  * @param {Pick<Client, 'parse'>} client
- * @param {OpenRun} openRun
+ * @param {EditQueue} queue
  */
-export function createChangeControl(store, client, openRun) {
-  /**
-   * Each change builds on the one before it, also if that has no run yet.
-   * @type {Promise<unknown>}
-   */
-  let queue = Promise.resolve();
+export function createChangeControl(store, client, { afterEdits }) {
+  /** The scenario before the changes whose runs the user has not seen. */
+  let lastSeen = '';
 
   /**
    * @param {string} base
-   * @param {(valid: Valid) => Changes} changesOf
+   * @param {ChangesOf} changesOf
+   * @returns {Promise<string | null>} null if nothing is to change
    */
   async function changed(base, changesOf) {
     const { scenario, preview, history } = store.state();
     const { valid } = preview && base === scenario ? preview : await client.parse(base, true);
-    if (!valid) return base;
-    const wanted = changesOf(valid);
+    const wanted = valid && changesOf(valid);
+    if (!wanted) return null;
     const lies = LIARS.some((key) => key in wanted) ? withoutLies(valid.scenario) : {};
     const changes = { ...lies, ...resizedLists(valid, Number(wanted.n ?? valid.n)), ...wanted };
     let text = withoutStaleLabels(history, withParams(valid.scenario, changes));
@@ -132,26 +132,22 @@ export function createChangeControl(store, client, openRun) {
     return text;
   }
 
-  /** @param {(valid: Valid) => Changes} changesOf */
-  async function begin(changesOf) {
-    const state = store.state();
-    const { opened } = state;
-    const base = opened?.from === 'controls' ? opened.text : baseScenario(state);
-    // If the worker is broken, the run says so.
-    const text = await changed(base, changesOf).catch(() => base);
-    const isWanted = store.state().opened === opened;
-    const notice = removalNotice(baseScenario(state), text);
-    return { shown: isWanted && openRun(text, { from: 'controls', confirmed: true, notice }) };
-  }
-
   /**
-   * Ends when the run is shown, or another one has taken its place.
-   * @param {(valid: Valid) => Changes} changesOf
+   * Resolves when the run is shown, or another one has taken its place.
+   * @param {ChangesOf} changesOf
    */
-  return async function changeControl(changesOf) {
-    const begun = queue.then(() => begin(changesOf));
-    queue = begun;
-    const { shown } = await begun;
-    await shown;
-  };
+  return (changesOf) =>
+    afterEdits(async (open) => {
+      const state = store.state();
+      const base = baseScenario({ ...state, scenario: newestScenario(state) });
+      if (!state.isOpening || state.opened?.from !== 'controls') lastSeen = base;
+      // If the worker is broken, the run says so.
+      const text = await changed(base, changesOf).catch(() => base);
+      if (text === null) return;
+      await open(text, {
+        from: 'controls',
+        confirmed: true,
+        notice: removalNotice(lastSeen, text),
+      });
+    });
 }

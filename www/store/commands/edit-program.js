@@ -3,6 +3,7 @@
 
 import { unpack } from '../../platform/packed-text.js';
 import { baseScenario, firstLineOf } from '../fault-model.js';
+import { newestScenario } from '../history.js';
 import { stepShows } from '../lesson-state.js';
 import { LINK_MAX } from '../link.js';
 import { programOf } from '../state.js';
@@ -15,7 +16,7 @@ import { DEFAULT_SCENARIO, programIn } from '../library.js';
 /** @import { Store } from '../store.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Draft, DraftEditor } from '../../platform/documents.js' */
-/** @import { OpenRun } from './open-run.js' */
+/** @import { EditQueue } from './edit-queue.js' */
 
 /** What a reader without a draft begins with. */
 export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
@@ -79,9 +80,8 @@ function withSizeOf(scenario, text) {
 /**
  * @param {Store} store
  * @param {DraftEditor} drafts
- * @param {OpenRun} openRun
  */
-function followRuns(store, drafts, openRun) {
+function followRuns(store, drafts) {
   /** The last run with a program. */
   let scenario = '';
   let program = '';
@@ -135,12 +135,11 @@ function followRuns(store, drafts, openRun) {
     scenario: () => scenario || DEFAULT_SCENARIO,
     /**
      * Opens a run, and leaves the text as it is.
-     * @param {string} text
-     * @param {Opened['from']} from
+     * @param {() => Promise<boolean>} openRun
      */
-    async open(text, from, play = false) {
+    async open(openRun) {
       follow();
-      const isNewest = openRun(text, { from, play });
+      const isNewest = openRun();
       openedByEditor = store.state().opened;
       return isNewest.finally(follow);
     },
@@ -150,11 +149,11 @@ function followRuns(store, drafts, openRun) {
 /**
  * @param {Store} store
  * @param {Client} client
- * @param {OpenRun} openRun
+ * @param {EditQueue} queue
  * @param {DraftEditor} drafts
  */
-export function createEditProgram(store, client, openRun, drafts) {
-  const runs = followRuns(store, drafts, openRun);
+export function createEditProgram(store, client, { openRun, afterEdits }, drafts) {
+  const runs = followRuns(store, drafts);
   /** @param {Partial<EditedProgram>} change */
   const update = (change) => store.dispatch({ type: 'editProgram', change });
   /**
@@ -178,7 +177,7 @@ export function createEditProgram(store, client, openRun, drafts) {
    */
   async function openProgramDraft(draft, from = 'example') {
     runs.show(draft);
-    await runs.open(draft.base, from);
+    await runs.open(() => openRun(draft.base, { from }));
     showEditor();
   }
 
@@ -193,7 +192,7 @@ export function createEditProgram(store, client, openRun, drafts) {
     const error = await errorIn(withProgram);
     runs.show(null, text);
     update({ error });
-    await runs.open(withProgram, from);
+    await runs.open(() => openRun(withProgram, { from }));
   }
 
   return {
@@ -241,15 +240,18 @@ export function createEditProgram(store, client, openRun, drafts) {
       return error;
     },
     /** Runs the text of the editor. It keeps the size of the run if its own does not fit. */
-    async runProgram({ play = false } = {}) {
-      const base = baseScenario(store.state());
+    runProgram({ play = false } = {}) {
       const { text } = store.state().program;
-      const sized = withProgramText(withSizeOf(base, text), text);
-      const fits = (await client.parse(sized, true).catch(() => null))?.ok;
-      const withProgram = fits ? sized : withProgramText(base, text);
-      const error = fits ? null : await errorIn(withProgram);
-      update({ error, isRestored: false });
-      if (!error) await runs.open(withProgram, 'settings', play);
+      return afterEdits(async (open) => {
+        const state = store.state();
+        const base = baseScenario({ ...state, scenario: newestScenario(state) });
+        const sized = withProgramText(withSizeOf(base, text), text);
+        const fits = (await client.parse(sized, true).catch(() => null))?.ok;
+        const withProgram = fits ? sized : withProgramText(base, text);
+        const error = fits ? null : await errorIn(withProgram);
+        update({ error, isRestored: false });
+        if (!error) await runs.open(() => open(withProgram, { from: 'settings', play }));
+      });
     },
   };
 }

@@ -1,60 +1,66 @@
-// Goes back and forth in the history of what was opened and made here, and opens edited runs.
+// Edits of the run on the stage, undo and redo. All of them take their turn in the edit queue.
 
-import { atTick } from '../../trace/scenario.js';
 import { withoutStaleLabels } from '../history.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { showNotice } from '../state.js';
 
-/** @import { EditedRun } from '../fault-schedule.js' */
+/** @import { EditedRun, RunMoment } from '../fault-schedule.js' */
 /** @import { Store } from '../store.js' */
-/** @import { OpenRun } from './open-run.js' */
+/** @import { EditQueue } from './edit-queue.js' */
 /** @import { Client } from '../../worker/client.js' */
+
+/**
+ * @param {Pick<Store, 'state' | 'run'>} store
+ * @returns {RunMoment | null} the run on the page at the playhead; null if there is no run
+ */
+export function momentOf(store) {
+  const { scenario, preview, now } = store.state();
+  const run = store.run();
+  return run && preview?.valid ? { run, scenario, valid: preview.valid, now } : null;
+}
+
+/** Tells the user that an earlier edit has removed what a later one was about. */
+export const outdatedEdit = () => showNotice('OUTDATED', t('notice-outdated-edit'));
 
 /**
  * @param {Store} store
  * @param {Client} client
- * @param {OpenRun} openRun
+ * @param {EditQueue} queue
  */
-export function createHistoryCommands(store, client, openRun) {
+export function createEdits(store, client, { afterEdits, afterRun }) {
+  /** @param {1 | -1} direction */
+  const move = (direction) =>
+    afterEdits((open) => {
+      const { steps, at } = store.state().history;
+      const step = at + direction;
+      return steps[step] && open(steps[step].text, { from: 'history', step, confirmed: true });
+    });
+
   /**
-   * The playhead stays where it is if only an edit of the faults is undone or redone.
-   * @param {1 | -1} direction
+   * Edits the newest run. If the core refuses the result, for example because the schedule has too
+   * many entries, the run stays and a notice gives the reason.
+   * @param {(moment: RunMoment) => EditedRun | null} editOf returns null if nothing is to change
    */
-  function move(direction) {
-    const { history, now } = store.state();
-    const step = history.at + direction;
-    const target = history.steps[step];
-    if (!target) return;
-    const isEdit = history.steps[Math.max(step, history.at)].edit !== null;
-    openRun(atTick(target.text, isEdit ? now : target.tick), {
-      from: 'history',
-      step,
-      confirmed: true,
+  function editRun(editOf) {
+    const algorithm = store.state().preview?.valid?.algorithm;
+    return afterRun(async (open) => {
+      const moment = momentOf(store);
+      if (!moment || moment.valid.algorithm !== algorithm) return store.dispatch(outdatedEdit());
+      const edited = editOf(moment);
+      if (!edited) return;
+      const { text, edit, dropped = 0, plays } = edited;
+      const { history, lesson } = store.state();
+      const scenario = withoutStaleLabels(history, text);
+      // If the worker is broken, the run says so.
+      const preview = await client.parse(scenario, true).catch(() => null);
+      const error = preview?.errors.find(({ code }) => code !== 'E_COST');
+      if (error) return store.dispatch(showNotice(error.code, errorText(error)));
+      const message = t('fault-dropped', { count: dropped });
+      const notice = dropped > 0 && !lesson ? { code: 'REMOVED', key: null, message } : null;
+      await open(scenario, { from: 'faults', edit, play: plays, notice, confirmed: true });
     });
   }
 
-  return {
-    undo: () => move(-1),
-    redo: () => move(1),
-    /**
-     * Opens the run with an edited fault schedule. If the core refuses it, for example because it
-     * has too many entries, the run on the page stays. A run that plays goes on playing. In a
-     * lesson it starts to play, because small screens have no timeline there.
-     * @param {EditedRun} edited
-     */
-    async openEdited({ text, edit, dropped = 0, plays = false }) {
-      const { history, opened, playing, lesson } = store.state();
-      const scenario = atTick(withoutStaleLabels(history, text), edit.tick);
-      // If the worker is broken, the run says so.
-      const preview = await client.parse(scenario, true).catch(() => null);
-      if (store.state().opened !== opened) return;
-      const error = preview?.errors.find(({ code }) => code !== 'E_COST');
-      const play = plays || playing || lesson !== null;
-      const message = t('fault-dropped', { count: dropped });
-      const notice = dropped > 0 && !lesson ? { code: 'REMOVED', key: null, message } : null;
-      if (error) store.dispatch(showNotice(error.code, errorText(error)));
-      else await openRun(scenario, { from: 'faults', edit, play, notice, confirmed: true });
-    },
-  };
+  return { undo: () => move(-1), redo: () => move(1), editRun };
 }

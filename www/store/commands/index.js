@@ -5,7 +5,8 @@ import { createAssignments } from './assignment.js';
 import { createCheck } from './check.js';
 import { createChangeControl } from './controls.js';
 import { createEditProgram } from './edit-program.js';
-import { createHistoryCommands } from './history.js';
+import { createEditQueue } from './edit-queue.js';
+import { createEdits } from './edits.js';
 import { createOpenRun } from './open-run.js';
 import { createQueries } from './queries.js';
 import { createComputeRuns } from './worlds.js';
@@ -32,14 +33,17 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {DraftEditor} parts.programDrafts
  * @param {import('./open-run.js').LoadFamily} parts.loadFamily
  * @param {import('./worlds.js').FamilyOfWorld} parts.familyOfWorld
+ * @param {(ms: number) => Promise<unknown>} [parts.wait] decides which runs are slow
  */
 export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, programDrafts, loadFamily } = parts;
-  const { openRun, stopRun, closeRun, describe } = createOpenRun(store, client, loadFamily);
-  const program = createEditProgram(store, client, openRun, programDrafts);
+  const runs = createOpenRun(store, client, loadFamily, parts.wait);
+  const queue = createEditQueue(runs);
+  const { openRun } = queue;
+  const program = createEditProgram(store, client, queue, programDrafts);
   const assignments = createAssignments(store, { client, openRun, programDrafts, program });
   return {
-    openRun,
+    ...queue,
     /** @param {OpenedFile} file */
     openFile: (file) =>
       ({
@@ -48,16 +52,15 @@ export function createCommands(parts) {
         lesson: () => openLesson(file.text),
         assignment: () => assignments.openAssignmentFile(file),
       })[file.kind](),
-    stopRun,
-    closeRun,
-    describe,
-    changeControl: createChangeControl(store, client, openRun),
-    ...createHistoryCommands(store, client, openRun),
+    stopRun: runs.stopRun,
+    describe: runs.describe,
+    changeControl: createChangeControl(store, client, queue),
+    ...createEdits(store, client, queue),
     ...createQueries(store, client, sleep),
     ...program,
     ...assignments,
     computeRuns: createComputeRuns(otherClient, parts.familyOfWorld),
-    ...createCheck(store, pool, openRun, program.runProgram),
+    ...createCheck(store, pool, queue, program.runProgram),
     sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
     /**

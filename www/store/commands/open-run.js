@@ -8,14 +8,15 @@ import { indexInSlices } from '../../trace/trace-index.js';
 import { decode } from '../../trace/decode.js';
 import { mayBeOld, mayHaveChanged } from '../changed-runs.js';
 import { EXAMPLES } from '../examples.js';
+import { SOURCES } from '../sources.js';
 import { showNotice } from '../state.js';
-import { latest, unlessAborted } from './task.js';
+import { unlessAborted } from './task.js';
 import { has, loadLaterSentences, t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 import { sleep } from '../../platform/browser.js';
 
 /** @import { Store } from '../store.js' */
-/** @import { Action, Notice, Opened } from '../state.js' */
+/** @import { Action, Notice, Opened, OpenRequest } from '../state.js' */
 /** @import { Preview, Progress } from '../../pkg/types.js' */
 /** @import { Client, WorkOptions } from '../../worker/client.js' */
 /** @import { RunAnswer } from '../../pkg/bivouac_wasm.js' */
@@ -26,17 +27,12 @@ import { sleep } from '../../platform/browser.js';
  * @property {boolean} [confirmed] the reader has seen the cost
  * @property {Notice | null} [notice] what was wrong with the text before the worker read it
  * @property {string | null} [moment] the name of the moment to show
- * @property {number} [step] where the scenario stands in the history, if it was shown before
  */
 /** @typedef {Opened & Options} Request */
 /** @typedef {(name: string) => Promise<import('../family.js').Family>} LoadFamily */
 /** @typedef {ReturnType<typeof createOpenRun>['openRun']} OpenRun */
 
-/** Where a scenario comes from that another person may have written. */
-const EXTERNAL = ['link', 'file'];
-/** A run that comes from here replaces the one on the page without an empty stage between them. */
-const SEAMLESS = ['controls', 'example', 'faults', 'history'];
-/** If it takes longer than this, the old run goes, and the progress is shown after all. */
+/** If a seamless change takes longer than this, the old run is removed and the progress is shown. */
 const SEAMLESS_MS = 300;
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 const HARMLESS = [
@@ -93,7 +89,7 @@ function noticesOf({ errors, notices, valid }) {
  * A reader who changed a scenario does not expect the digest that it came with.
  * @param {Request} request
  */
-const isEdited = ({ from, confirmed }) => !EXTERNAL.includes(from) && !confirmed;
+const isEdited = ({ from, confirmed }) => !SOURCES[from].isExternal && !confirmed;
 
 /**
  * @param {Request} request
@@ -104,7 +100,7 @@ function parsedAction(request, preview) {
   const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
   // A program with an error has no run that could differ.
   const isIntact = notices.every(({ code, key }) => HARMLESS.includes(code) || key === 'py');
-  const matchesLink = isIntact || (!EXTERNAL.includes(request.from) && !request.notice);
+  const matchesLink = isIntact || (!SOURCES[request.from].isExternal && !request.notice);
   const scenario = withParams(preview.valid?.scenario ?? '', {
     at: null,
     ...(isEdited(request) ? { d: null } : {}),
@@ -174,11 +170,9 @@ function noticesAfterRun(request, { valid }, report) {
  * @param {Preview} preview
  * @param {Request} request
  */
-function firstTick(store, preview, { from, moment }) {
-  // The reader of a control wants to know what it changes.
-  if (from === 'controls') return Infinity;
+function firstTick(store, preview, { at, moment }) {
   const run = store.run();
-  if (!run || !moment) return preview.valid?.at ?? 0;
+  if (!run || !moment) return at ?? preview.valid?.at ?? 0;
   const story = run.family.story(run);
   const found = story.find(({ names }) => names?.includes(moment));
   if (found) return found.tick;
@@ -235,14 +229,28 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
   }
 
   /**
+   * Parses a text, loads its family, and adds the scenario to the history.
    * @param {Request} request
-   * @param {Preview} preview
+   * @param {string} text without a named moment
    * @param {AbortSignal} signal
    */
-  async function run(request, preview, signal) {
+  async function record(request, text, signal) {
+    const preview = await unlessAborted(client.parse(text, request.from !== 'link'), signal);
     const family = preview.valid && (await unlessAborted(loadFamily(preview.valid.family), signal));
     signal.throwIfAborted();
     const parsed = { ...parsedAction(request, preview), family };
+    const at = request.at ?? preview.valid?.at ?? 0;
+    dispatch({ type: 'record', scenario: parsed.scenario, at });
+    return parsed;
+  }
+
+  /**
+   * @param {Request} request
+   * @param {Awaited<ReturnType<typeof record>>} parsed
+   * @param {AbortSignal} signal
+   */
+  async function run(request, parsed, signal) {
+    const { preview, family } = parsed;
     const phase = phaseOf(request, preview);
     const waits = phase !== 'running';
     let replaces = true;
@@ -252,7 +260,7 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
       dispatch(parsed);
       dispatch({ type: phase });
     };
-    if (waits || !SEAMLESS.includes(request.from) || store.state().phase !== 'ready') begin();
+    if (waits || !SOURCES[request.from].isSeamless || store.state().phase !== 'ready') begin();
     if (waits) return;
     const computing = computeRun(client, parsed.scenario, {
       signal,
@@ -261,6 +269,7 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
     const isSlow = replaces && !(await Promise.race([computing, wait(SEAMLESS_MS)]));
     if (isSlow && !signal.aborted) begin();
     const result = await computing;
+    signal.throwIfAborted();
     const { trace, report } = result;
     store.setRun(family && { ...result, family });
     if (replaces) dispatch(parsed);
@@ -273,43 +282,70 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
     dispatch({ type: 'ready', n, ticks: end, messages: trace.messages.length, at });
   }
 
-  const open = latest(async (signal, /** @type {Request} */ request) => {
-    try {
-      const { plain, moment } = withoutMoment(request.text);
-      const preview = await unlessAborted(client.parse(plain, request.from !== 'link'), signal);
-      await run({ ...request, moment }, preview, signal).finally(prefetchDescription);
-    } catch (cause) {
-      if (signal.aborted) return;
-      const action = failureOf(cause);
-      // If a run failed, the one before is not shown any longer.
-      if (action.type === 'failed') store.setRun(null);
-      dispatch(action);
-    }
-  });
+  /** The work on the scenario that was opened last. */
+  let newest = {
+    controller: new AbortController(),
+    recorded: Promise.resolve(false),
+    timeouts: /** @type {Promise<boolean>[]} */ ([]),
+    shown: Promise.resolve(),
+  };
+
+  /** @param {unknown} cause */
+  function fail(cause) {
+    const action = failureOf(cause);
+    // If a run failed, the one before is not shown any longer.
+    if (action.type === 'failed') store.setRun(null);
+    dispatch(action);
+  }
 
   /**
    * @param {string} text
-   * @param {Partial<Opened> & Options} [options]
+   * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & Options} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
   async function openRun(text, { confirmed, notice, ...options } = {}) {
+    newest.controller.abort();
     preloadFamily(text);
     dispatch({ type: 'open', from: 'example', ...options, text });
     const opened = /** @type {Opened} */ (store.state().opened);
-    await open({ ...opened, confirmed, notice });
+    const { plain, moment } = withoutMoment(text);
+    const request = { ...opened, confirmed, notice, moment };
+    const controller = new AbortController();
+    const { signal } = controller;
+    const recording = record(request, plain, signal);
+    const shown = recording
+      .then((parsed) => run(request, parsed, signal).finally(prefetchDescription))
+      .catch((cause) => void (signal.aborted || fail(cause)));
+    const recorded = recording.then(Boolean, () => false);
+    const timeouts = SOURCES[opened.from].isEdit ? [] : [wait(SEAMLESS_MS).then(() => false)];
+    newest = { controller, recorded, timeouts, shown };
+    await shown;
     return store.state().opened === opened;
+  }
+
+  /**
+   * Waits until the history has the scenario that was opened last. An unrelated scenario may need a
+   * long download, during which the old run must stay usable. So only an edit is awaited for longer
+   * than `SEAMLESS_MS`.
+   * @returns {Promise<boolean>} whether the history has the scenario
+   */
+  const whenRecorded = () => Promise.race([newest.recorded, ...newest.timeouts]);
+
+  /** Waits until the run of that scenario is shown, has failed or was stopped. */
+  async function whenShown() {
+    if (await whenRecorded()) await newest.shown;
   }
 
   function stopRun() {
     dispatch({ type: 'stop' });
-    open.abort();
+    newest.controller.abort();
   }
 
   /** Takes the run off the page, because another one is about to be opened. */
   function closeRun() {
-    open.abort();
+    newest.controller.abort();
     store.setRun(null);
     dispatch({ type: 'starting' });
   }
-  return { openRun, stopRun, closeRun, describe };
+  return { openRun, stopRun, closeRun, describe, whenRecorded, whenShown };
 }

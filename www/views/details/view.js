@@ -103,13 +103,13 @@ function reason({ state: { now }, run: { trace, index } }, node, text) {
  * @param {unknown} familyView
  */
 function nodeCard(context, node, familyView) {
-  const { state, store, run, commands } = context;
+  const { store, run, commands } = context;
   const own = run.family.details.node(context, node);
   return html`<header data-node=${node}>${nodeChoice(context, node)}
       <p class="role">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
     ${reason(context, node, own.reason)}${familyView}
     ${facts([...(own.facts ?? []), neighbours(context, node)])}
-    ${own.sections} ${nodeFaultMenu(state, store, run, node, commands)}
+    ${own.sections} ${nodeFaultMenu(store, run, node, commands)}
     ${nodeState(context, node)}`;
 }
 
@@ -172,7 +172,7 @@ function nodeState({ state, run: { trace } }, node) {
  * @param {unknown} familyView
  */
 function messageCard(context, id, familyView) {
-  const { state, store, run, commands } = context;
+  const { store, run, commands } = context;
   const { trace } = run;
   const own = run.family.details.message(context, id);
   const kind = kindOf(trace, id);
@@ -186,7 +186,7 @@ function messageCard(context, id, familyView) {
     ${messageValue(context, id)} ${facts([...(own.facts ?? []), ...fields])}
     ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('details-message.truncated'))}
     ${note(signersText(run, id))} ${own.sections}
-    ${messageFaultMenu(state, store, run, id, commands)} ${messageTimes(context, id)}`;
+    ${messageFaultMenu(store, run, id, commands)} ${messageTimes(context, id)}`;
 }
 
 /**
@@ -254,7 +254,7 @@ export function card(state, store, commands, familyView = nothing) {
     kind === 'message'
       ? messageCard(context, id, familyView)
       : nodeCard(context, shownNode(state, run), familyView)
-  }${faultList(state, store, run, commands)}`;
+  }${faultList(store, run, commands)}`;
 }
 
 /** @type {FamilyView} */

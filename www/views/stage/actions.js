@@ -3,11 +3,21 @@
 
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { addFault, isOver, nextCommand, toggleFaulty } from '../../store/fault-schedule.js';
+import { momentOf } from '../../store/commands/edits.js';
+import {
+  addFault,
+  heal,
+  isOver,
+  nextCommand,
+  toggleCrashed,
+  toggleFaulty,
+} from '../../store/fault-schedule.js';
 import { invitesActions, stepShows } from '../../store/lesson-state.js';
 import { isClient } from '../../trace/clients.js';
 import { valueName } from '../../trace/votes.js';
 import {
+  actionButton,
+  applyFault,
   canTimeOut,
   faultButton,
   isChangeable,
@@ -20,7 +30,8 @@ import { messageName, nodesText } from '../../ui/names.js';
 import { letterLabel } from '../../ui/values.js';
 import { defineView } from '../../ui/view.js';
 
-/** @import { EditedRun } from '../../store/fault-schedule.js' */
+/** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Target } from '../../store/state.js' */
 /** @import { Menu } from '../../ui/fault-menus.js' */
 
@@ -28,7 +39,8 @@ import { defineView } from '../../ui/view.js';
  * An action for several nodes. Its sentences are `pick-<name>`.
  * @typedef {object} GroupAction
  * @property {string} name
- * @property {(menu: Menu, nodes: number[]) => EditedRun | null} edit null if it would change nothing
+ * @property {(moment: RunMoment, nodes: number[]) => EditedRun | null} edit null if it would
+ *   change nothing
  */
 /** @typedef {Menu & { pickButton: (action: GroupAction, node: number) => unknown }} ActionMenu */
 
@@ -38,13 +50,15 @@ const VALUES_MAX = 8;
 /** @type {GroupAction} */
 const SPLIT = {
   name: 'split',
-  edit(menu, picked) {
-    const groups = menu.run.index.faults.groups(menu.now);
+  edit(moment, picked) {
+    const groups = moment.run.index.faults.groups(moment.now);
     // A client that reaches all nodes is in no group.
     const nodes = picked.filter((id) => groups.some((group) => group.includes(id)));
     const isPicked = (/** @type {number} */ id) => nodes.includes(id);
     const divides = groups.some((group) => group.some(isPicked) && !group.every(isPicked));
-    return divides ? addFault(menu, { kind: 'isolate', nodes: nodes.sort((a, b) => a - b) }) : null;
+    return divides
+      ? addFault(moment, { kind: 'isolate', nodes: nodes.sort((a, b) => a - b) })
+      : null;
   },
 };
 
@@ -55,7 +69,8 @@ const SPLIT = {
 function roleButton(menu, node) {
   const when = menu.now === 0 || isOver(menu) ? 'start' : 'now';
   const role = menu.run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
-  return html`<button data-fault="turn" @click=${() => menu.openEdited(toggleFaulty(menu, node))}
+  return html`<button data-fault="turn"
+    @click=${() => menu.editRun((moment) => toggleFaulty(moment, node))}
     >${tFor(menu.valid, `fault-make-${when}.${role}`)}</button>`;
 }
 
@@ -73,17 +88,19 @@ function nodeButtons(menu, node, isInLesson) {
   const canFail = header.has_messages && !(header.program && isClient(header, node));
   if (!canFail || (own && isInLesson)) return [own];
   const isUp = !run.index.faults.crashed(now, node);
+  const request = (/** @type {RunMoment} */ moment) =>
+    addFault(moment, { kind: 'request', node, value: nextCommand(moment) });
   return [
     own,
-    faultButton(menu, { kind: isUp ? 'crash' : 'restart', node }),
+    actionButton(isUp ? 'crash' : 'restart', () =>
+      menu.editRun((moment) => toggleCrashed(moment, node)),
+    ),
     isUp &&
       header.program &&
       canTimeOut(menu, node) &&
       faultButton(menu, { kind: 'timeout', node }),
     menu.pickButton(SPLIT, node),
-    isUp &&
-      takesRequests(run) &&
-      faultButton(menu, { kind: 'request', node, value: nextCommand(menu) }),
+    isUp && takesRequests(run) && actionButton('request', () => menu.editRun(request)),
     isUp && !isInLesson && !isClient(header, node) && roleButton(menu, node),
   ];
 }
@@ -98,7 +115,7 @@ function messageButtons(menu, message) {
   const says = valueName(header, messages.value[message]);
   const others = says === null ? [] : valuesOf(menu).filter((value) => value !== says);
   const alter = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
-    @click=${() => menu.openEdited(addFault(menu, { kind: 'alter', message, value }))}
+    @click=${() => applyFault(menu, { kind: 'alter', message, value })}
     >${t('fault-label.alter')} ${letterLabel(value)}</button>`;
   return [faultButton(menu, { kind: 'drop', message }), ...others.slice(0, VALUES_MAX).map(alter)];
 }
@@ -117,21 +134,24 @@ function selectionRow(menu, { kind, id }, isInLesson) {
 }
 
 /**
+ * @param {Store} store
  * @param {Menu} menu
  * @param {GroupAction} action
  * @param {number[]} picked
  */
-function pickingRow(menu, { name, edit }, picked) {
-  const edited = edit(menu, picked);
+function pickingRow(store, menu, { name, edit }, picked) {
   function finish() {
-    if (!edited) return;
+    const nodes = store.state().picked;
+    const moment = momentOf(store);
+    if (!nodes || !moment || !edit(moment, nodes)) return;
+    store.dispatch({ type: 'pick', node: null });
     // The keyboard has moved the selection while it picked.
-    menu.dispatch({ type: 'select', target: { kind: 'node', id: picked[0] } });
-    menu.openEdited(edited);
+    store.dispatch({ type: 'select', target: { kind: 'node', id: nodes[0] } });
+    menu.editRun((newest) => edit(newest, nodes));
   }
   const nodes = nodesText(menu.run.trace.header, picked);
   return html`<span role="status">${t(`pick-${name}.hint`, { nodes })}</span>
-    <button class="primary" data-action="picked" aria-disabled=${!edited}
+    <button class="primary" data-action="picked" aria-disabled=${!edit(menu, picked)}
       @click=${finish}>${t(`pick-${name}.done`)}</button>`;
 }
 
@@ -162,16 +182,15 @@ export const mount = defineView(({ el, store }, { commands }) => {
     reads: ['selection', 'picked', 'now', 'lesson', 'preview', store.run],
     render(state) {
       const { selection, picked, lesson, now } = state;
-      const run = store.run();
       const mayAct = !lesson || (invitesActions(state) && stepShows(state, 'actions'));
-      const menu = run && mayAct && menuOf(state, store, run, commands);
+      const menu = mayAct && menuOf(store, commands);
       if (!menu) return nothing;
       const row = picked
-        ? pickingRow(menu, pending, picked)
+        ? pickingRow(store, menu, pending, picked)
         : selection && selectionRow({ ...menu, pickButton }, selection, lesson !== null);
-      const canHeal = !picked && run.index.faults.partitioned(now);
+      const canHeal = !picked && menu.run.index.faults.partitioned(now);
       return html`${row && html`<div class="action-row">${row}</div>`}
-        ${canHeal ? faultButton(menu, { kind: 'heal' }) : nothing}
+        ${canHeal ? actionButton('heal', () => menu.editRun(heal)) : nothing}
         ${
           row &&
           html`<button class="ghost icon-only" data-action="deselect"

@@ -199,8 +199,8 @@ export function spacetimeFigure(store) {
  * The toolbar beside the legend is the family's.
  * @type {import('../../store/family.js').FamilyView}
  */
-export const toolbar = switchView((state, store) =>
+export const toolbar = switchView((state) =>
   stepShows(state, 'tools') && state.lesson?.show.view !== 'spacetime'
-    ? store.run()?.family.toolbar
+    ? state.family?.toolbar
     : null,
 );

@@ -3,7 +3,6 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { current } from '../../store/history.js';
 import { coloredText, plainText } from '../../ui/values.js';
 import { messageCount, refusalOf } from '../../ui/cost.js';
 import { eventText, sentences } from '../../ui/events.js';
@@ -44,8 +43,7 @@ export function sentenceOf(state, run) {
  * @param {State} state
  * @param {Run} run
  */
-function newEditText({ history, now, playing, entry }, run) {
-  const edit = current(history)?.edit;
+function newEditText({ edit, now, playing, entry }, run) {
   const isMissed = run.report.schedule?.some(({ missed }) => missed !== null);
   if (edit?.tick !== now || playing || entry !== null || isMissed) return null;
   return `${editText(edit, run)}.`;

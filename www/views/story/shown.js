@@ -5,7 +5,6 @@ import { storyText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { exampleOf } from '../../store/examples.js';
 import { showsCounterexample } from '../../store/fault-model.js';
-import { current } from '../../store/history.js';
 import { followedNode, isFiltered } from '../../store/lesson-state.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { decodeValue } from '../../trace/scenario.js';
@@ -32,11 +31,11 @@ const OF_ALL_NODES = ['inputs', 'byzantines', 'no_faults'];
  */
 export function storyOf(state, run) {
   if (!run || state.phase !== 'ready') return NO_STORY;
-  const { lesson, scenario, check, history } = state;
+  const { lesson, scenario, check, edit } = state;
   const report = showsCounterexample(state) ? check.report : null;
   const followed = followedNode(state, run);
   // Remarks are about the run of their step, and would answer an open question.
-  const hasRemarks = lesson?.phase !== 'asking' && !current(history)?.edit;
+  const hasRemarks = lesson?.phase !== 'asking' && !edit;
   return compose(
     run,
     scenario,

@@ -14,7 +14,6 @@ import { isField } from '../form.js';
 import { field } from './skin.js';
 
 /** @import { Point } from '../../../draw/pen.js' */
-/** @import { Run } from '../../../trace/run.js' */
 
 /** A pointer that moves less than this many px clicks. */
 const DRAG_MIN = 5;
@@ -37,55 +36,55 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
   /** The number of the value that is painted. */
   let chosen = 0;
   /**
-   * From the press of a pointer until the click that follows its release.
-   * @type {{ layout: ReturnType<typeof field.layOut>, last: Point, nodes: Set<number> } | null}
+   * From the press of a pointer until the click that follows its release. A stroke goes on while
+   * the run of the stroke before it is computed.
+   * @type {{ layout: ReturnType<typeof field.layOut>, last: Point, nodes: Set<number>,
+   *   value: string } | null}
    */
   let drag = null;
-  const valueOf = (/** @type {Run} */ { trace }) => valueNames(trace.header)[chosen] ?? 'a';
 
-  /** @param {number[]} nodes */
-  function paint(nodes) {
-    const run = store.run();
-    const { scenario, now } = store.state();
-    if (run) commands.openEdited(setInputs(run, scenario, nodes, valueOf(run), now));
+  function paint() {
+    if (!drag?.nodes.size) return;
+    const { nodes, value } = drag;
+    commands.editRun(({ run, scenario, now }) => setInputs(run, scenario, [...nodes], value, now));
   }
 
   /** @param {import('../../../store/state.js').StageOptions['stroke']} stroke */
   const show = (stroke) =>
     store.dispatch({ type: 'stage', options: { ...store.state().stage, stroke } });
 
-  /** @type {Record<string, (event: PointerEvent, run: Run) => void>} */
+  /** @type {Record<string, (event: PointerEvent) => void>} */
   const listeners = {
-    pointerdown({ target, pointerId, button, offsetX: x, offsetY: y }, run) {
+    pointerdown({ target, pointerId, button, offsetX: x, offsetY: y }) {
       drag = null;
-      if (!(target instanceof HTMLCanvasElement) || button !== 0) return;
+      const run = store.run();
+      if (!run || !(target instanceof HTMLCanvasElement)) return;
+      if (!el.querySelector('.brush') || button !== 0) return;
       const size = { width: target.clientWidth, height: target.clientHeight };
       const layout = field.layOut(sceneOf(run, store.state()), size);
-      drag = { layout, last: { x, y }, nodes: new Set() };
+      const value = valueNames(run.trace.header)[chosen] ?? 'a';
+      drag = { layout, last: { x, y }, nodes: new Set(), value };
       target.setPointerCapture(pointerId);
     },
-    pointermove({ buttons, offsetX: x, offsetY: y }, run) {
+    pointermove({ buttons, offsetX: x, offsetY: y }) {
       if (!drag || buttons !== 1) return;
-      const { layout, last, nodes } = drag;
+      const { layout, last, nodes, value } = drag;
       if (nodes.size === 0 && Math.hypot(x - last.x, y - last.y) < DRAG_MIN) return;
       for (const node of nodesUnder(layout, last, { x, y })) nodes.add(node);
       drag.last = { x, y };
       if (nodes.size === 0) return;
       store.dispatch({ type: 'play', on: false });
-      show({ nodes: [...nodes], value: valueOf(run) });
+      show({ nodes: [...nodes], value });
     },
-    pointerup: () => drag?.nodes.size && paint([...drag.nodes]),
+    pointerup: paint,
     pointercancel: () => show(undefined),
     // The end of a stroke selects no node.
     click: (event) => drag?.nodes.size && event.stopPropagation(),
   };
   for (const [type, listener] of Object.entries(listeners)) {
     const handle = (/** @type {Event} */ event) => {
-      const run = store.run();
-      const isOnField =
-        /** @type {Element} */ (event.target).matches('.stage-canvas') &&
-        el.querySelector('.brush');
-      if (run && isOnField) listener(/** @type {PointerEvent} */ (event), run);
+      if (/** @type {Element} */ (event.target).matches('.stage-canvas'))
+        listener(/** @type {PointerEvent} */ (event));
     };
     el.closest('.stage')?.addEventListener(type, handle, { signal, capture: true });
   }

@@ -1,0 +1,58 @@
+// Where a scenario can come from, and how the page treats each source. This is also the one place
+// that decides where a run starts after an edit, and whether it plays.
+
+/** @import { OpenRequest, Opened, State, Target } from './state.js' */
+
+/**
+ * @typedef {object} Source
+ * @property {boolean} [isExternal] another person may have written the text, so the page compares
+ *   the run with the digest in it and warns of differences
+ * @property {boolean} [isEdit] it changes the run on the page. Consecutive edits share one entry
+ *   of the browser's history
+ * @property {boolean} [isMadeHere] the user made the scenario, so Undo is offered
+ * @property {boolean} [isSeamless] the old run stays on the stage while the new one is computed,
+ *   unless that takes long
+ * @property {Target['kind'][]} [keeps] the kinds of selection that carry over to the new run
+ * @property {(request: OpenRequest, state: State) => Pick<Opened, 'at' | 'play'>} [start] where
+ *   the run starts. The default is the moment in its text, and it plays if the request says so
+ */
+
+/**
+ * @typedef {'link' | 'file' | 'example' | 'lesson' | 'payment' | 'controls' | 'settings' | 'faults'
+ *   | 'history'} SourceName
+ */
+
+/** @type {Record<SourceName, Source>} */
+export const SOURCES = {
+  link: { isExternal: true },
+  file: { isExternal: true },
+  example: { isSeamless: true },
+  lesson: {},
+  payment: { isMadeHere: true },
+  controls: {
+    isEdit: true,
+    isMadeHere: true,
+    isSeamless: true,
+    keeps: ['node'],
+    // The end of the run shows what the control has changed.
+    start: () => ({ at: Infinity, play: false }),
+  },
+  settings: { isEdit: true, isMadeHere: true, keeps: ['node'] },
+  faults: {
+    isEdit: true,
+    isMadeHere: true,
+    isSeamless: true,
+    keeps: ['node', 'message'],
+    // In a lesson the run always plays, because small screens have no timeline there.
+    start: ({ edit, play }, { playing, lesson }) => ({
+      at: edit?.tick ?? 0,
+      play: play || playing || lesson !== null,
+    }),
+  },
+  history: {
+    isEdit: true,
+    isSeamless: true,
+    keeps: ['node', 'message'],
+    start: ({ step = 0 }, { history }) => ({ at: history.steps[step].tick, play: false }),
+  },
+};
