@@ -1,9 +1,11 @@
 """The functions of the package. Its tables must be those of the command."""
 
+import functools
 import io
 import json
 import os
 import re
+import runpy
 import signal
 import subprocess
 import sys
@@ -14,7 +16,7 @@ import urllib.request
 from concurrent.futures import ProcessPoolExecutor
 from datetime import timedelta
 from pathlib import Path
-from types import SimpleNamespace
+from types import MappingProxyType, SimpleNamespace
 from unittest.mock import patch
 from xml.etree import ElementTree
 
@@ -22,6 +24,8 @@ import bivouac
 import numpy
 import pandas
 from bivouac._command import call, executable
+from IPython.core.interactiveshell import InteractiveShell
+from traitlets.config import Config
 
 README = Path(__file__).parent / "README.md"
 ELECTION = Path(__file__).parents[2] / "tests/data/program/ordinary/raft-election.py"
@@ -158,6 +162,19 @@ class Settings(unittest.TestCase):
         for edges in [[], graph_of([0], [])]:
             with self.assertRaisesRegex(ValueError, "no edges"):
                 bivouac.run("neighbours", n=1, edges=edges)
+
+    def test_edges_may_be_any_iterable_of_pairs(self):
+        path = [(0, 1), (1, 2)]
+        # `graph.edges` of networkx is such a mapping from pairs to their attributes.
+        view = MappingProxyType(dict.fromkeys(path, {}))
+        for edges in [view, view.keys(), set(path), iter(path), map(frozenset, path)]:
+            with self.subTest(type(edges).__name__):
+                self.assertIn("edges=0-1,1-2", bivouac.run("neighbours", n=3, edges=edges).scenario)
+        vary = {"edges": [view, dict.fromkeys([(0, 2), (1, 2)], {})]}
+        table = bivouac.sweep("neighbours", n=3, vary=vary, seeds=1)
+        self.assertEqual(table.edges.tolist(), ["0-1,1-2", "0-2,1-2"])
+        with self.assertRaisesRegex(TypeError, "edges: got"):
+            bivouac.run("neighbours", n=3, edges={0: [1], 1: [2]})
 
     def test_a_directed_graph_is_refused(self):
         graph = graph_of([0, 1], [(0, 1)], is_directed=True)
@@ -498,6 +515,124 @@ def replay_in_cpython(source, inputs, events, states):
         except ChangedDecision:
             return nodes, me.id
     return nodes, None
+
+
+def decision_of(*parts):
+    """What the only node decides in a program of these parts."""
+    return bivouac.run(bivouac.program(*parts, n=1, problem="agreement")).decisions[0]
+
+
+def names_of_cell(cell):
+    """The variables of a new notebook after this cell has run."""
+    config = Config({"HistoryManager": {"enabled": False}})
+    with tempfile.TemporaryDirectory() as folder, patch.dict(sys.modules):
+        shell = InteractiveShell(ipython_dir=folder, config=config)
+        shell.run_cell(cell).raise_error()
+    return SimpleNamespace(**shell.user_ns)
+
+
+class ProgramOfFunctions(unittest.TestCase):
+    """`program` sends the code that Python would run, or refuses it."""
+
+    def assert_refused(self, pattern, *parts):
+        with self.assertRaisesRegex(bivouac.BivouacError, pattern):
+            bivouac.program(*parts)
+
+    def test_a_wrapper_is_refused(self):
+        def start(me):
+            me.decide("a")
+
+        @functools.wraps(start)
+        def wrapper(me):
+            me.decide("b")
+
+        def plain_wrapper(me):
+            start(me)
+
+        plain_wrapper.__name__ = "start"
+        for part in [wrapper, functools.cache(start), plain_wrapper]:
+            self.assert_refused("start .*wrapper.*as a text", part)
+
+    def test_only_a_def_is_a_function(self):
+        class Node:
+            def start(self, me):
+                me.decide("a")
+
+        for part in [lambda me: None, Node, Node().start, functools.partial(Node.start, 0), max]:
+            self.assert_refused("def.*as a text", part)
+
+    def test_a_variable_that_hides_a_built_in_is_refused(self):
+        cell = names_of_cell(
+            "max = min\ndef start(me):\n    me.decide([max(x) for x in ['ab']][0])"
+        )
+        self.assert_refused("start uses max.*as a part", cell.start)
+        self.assertEqual(decision_of("max = min", cell.start), "a")
+
+        def closure(max):
+            def start(me):
+                me.decide(max("ab"))
+
+            return start
+
+        def default(max):
+            def start(me, choose=max):
+                me.decide(choose("ab"))
+
+            return start
+
+        for make in (closure, default):
+            self.assert_refused("start uses max", make(min))
+            self.assertEqual(decision_of(make(max)), "b")
+
+    def test_a_name_must_be_defined_by_a_part(self):
+        def choose():
+            return json.loads('"b"')
+
+        def start(me: bivouac.Node):
+            me.decide(choose())
+
+        self.assert_refused("start uses choose", start)
+        self.assert_refused("choose uses json.*import json", start, choose)
+        self.assertEqual(decision_of("import json", start, choose), "b")
+        other = names_of_cell("def choose(): return 'a'").choose
+        self.assert_refused("start uses choose", start, other)
+
+    def test_a_global_variable_may_not_have_a_value_outside_the_program(self):
+        cell = "def start(me):\n    global seen\n    seen = 'b'\n    me.decide(seen)\n"
+        self.assertEqual(decision_of(names_of_cell(cell).start), "b")
+        self.assert_refused("start uses seen", names_of_cell(cell + "seen = 'a'").start)
+
+    def test_a_function_whose_file_has_changed_is_refused(self):
+        source = "import math\ndef start(me):\n    me.decide('ab'[math.floor(1 - 1)])\n"
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder) / "algorithm.py"
+            path.write_text(source)
+            start = runpy.run_path(str(path))["start"]
+            self.assertEqual(decision_of("import math", start), "a")
+            path.write_text(source.replace("1 - 1", "1"))
+            self.assert_refused("start .*Reload", "import math", start)
+        self.assert_refused("start .*as a text", "import math", start)
+
+    def test_a_cell_may_import_what_its_functions_use(self):
+        cell = names_of_cell("import math\ndef start(me):\n    me.decide('ab'[math.floor(1.5)])")
+        self.assertEqual(decision_of("import math", cell.start), "b")
+
+    def test_a_string_of_several_lines_keeps_its_spaces(self):
+        def start(me):
+            text = """a
+            b
+"""
+            me.decide("b" if text == "a\n" + 12 * " " + "b\n" else "a")
+
+        def indented(me):
+            text = f"""{me.id}
+            b"""
+            me.decide("b" if text == "0\n" + 12 * " " + "b" else "a")
+
+        self.assertEqual(decision_of(indented, "start = indented"), "b")
+        self.assertEqual(decision_of(start), "b")
+        blank = "def start(me):\n  me.decide('b' if '''\n  \n''' == '\\n  \\n' else 'a')"
+        self.assertEqual(decision_of(blank), "b")
 
 
 class OrdinaryProgram(unittest.TestCase):

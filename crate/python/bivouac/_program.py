@@ -1,25 +1,29 @@
 """Makes a scenario of an algorithm that is written in Python."""
 
-import inspect
 import re
-import textwrap
 
 from ._settings import ScenarioText, pairs
+from ._source import source_of
 
 
 def program(*parts, **settings) -> str:
     """The scenario in which every node runs a program, for `run`, `sweep` and `check`.
 
-    Each part is a text, or a function such as `start` or `receive`. Only the source of a function
-    is used: what it calls must be a part, too. By default there are four nodes, or as many as the
-    program's first line states.
+    Each part is a text, or a function that was defined with `def`, such as `start` or `receive`.
+    The program is the source code of the parts, in their order. So the helper functions, imports
+    and constants that a function uses must be parts, too:
+
+        program("import random", "TIMEOUT = 200", start, wake, n=5)
+
+    By default there are four nodes, or as many as the program's first line states.
+
+    Raises `BivouacError` if the source of a function would behave differently from the function:
+    if it is a wrapper, uses a name that no part defines, or its file has changed since it was
+    loaded. Classes and lambdas are refused, too. A text can contain all of these.
     """
     if not parts:
         raise TypeError("a program needs a text or at least one function")
-    sources = [
-        textwrap.dedent(part if isinstance(part, str) else inspect.getsource(part))
-        for part in parts
-    ]
-    stated = re.match(r"\ufeff?\s*#[ \t]*bivouac:.*\bn=(\d+)", sources[0])
+    source = source_of(parts)
+    stated = re.match(r"\ufeff?\s*#[ \t]*bivouac:.*\bn=(\d+)", source)
     defaults = {"v": 2, "alg": "program", "n": stated[1] if stated else 4}
-    return ScenarioText("&".join(pairs({**defaults, **settings, "py": "\n".join(sources)})))
+    return ScenarioText("&".join(pairs({**defaults, **settings, "py": source})))

@@ -29,6 +29,11 @@ def is_list(value):
     return isinstance(value, Iterable) and not isinstance(value, str | Mapping)
 
 
+def is_edge_map(key, value):
+    """Whether this is a mapping from edges to their attributes, as `graph.edges` of networkx is."""
+    return "edges" in _types(key) and isinstance(value, Mapping) and all(map(is_list, value))
+
+
 def _plain(value):
     """The same without the types of numpy, whose reprs are no literals."""
     if isinstance(value, numpy.generic | numpy.ndarray):
@@ -120,6 +125,8 @@ def text(key, value):
     is_path = isinstance(value, os.PathLike) or re.fullmatch(r".*\.py", str(value))
     if "program" in types and is_path:
         value = Path(value).read_text(encoding="utf-8")
+    if is_edge_map(key, value):
+        value = list(value)
     value = _plain(_edges(value) if is_graph(key, value) else value)
     if "edges" in types and is_list(value) and not value:
         raise ValueError(f"{key}: this graph has no edges; write graph='random', p=0")

@@ -12,7 +12,7 @@ import pandas
 import pyarrow.json
 
 from ._command import call, describe, progress_bar, warn
-from ._settings import is_graph, is_list, options, text, words
+from ._settings import is_edge_map, is_graph, is_list, options, text, words
 
 
 def sweep(
@@ -52,7 +52,9 @@ def sweep(
     columns = {key: values for axis in axes for key, values in axis.items()}
     for key, values in columns.items():
         # Shares and paths are shown as they were given; as texts, if they have no common type.
-        plain = [value for value in values if not is_list(value) and not is_graph(key, value)]
+        plain = [
+            it for it in values if not (is_list(it) or is_graph(key, it) or is_edge_map(key, it))
+        ]
         labels = {text(key, value): value for value in plain}
         if key in table and not all(label.isdecimal() for label in labels):
             column = table[key].astype(object).map(lambda it, by=labels: by.get(it, it))
