@@ -32,6 +32,7 @@ mod model;
 mod mutants;
 mod network;
 mod old_links;
+mod overwriting;
 mod program_mistakes;
 mod program_values;
 mod programs;

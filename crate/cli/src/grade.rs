@@ -44,7 +44,7 @@ pub(crate) struct GradeArguments {
     /// What to print.
     #[arg(long, value_enum, default_value_t = GradeFormat::Table)]
     format: GradeFormat,
-    /// Write to this file.
+    /// Write to this file. It must not be a program or an assignment.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     #[command(flatten)]
@@ -97,7 +97,11 @@ pub(crate) fn grade(arguments: &GradeArguments) -> Result<u8> {
         let error = format!("--format gradescope takes one submission, not {count}.");
         return Err(Error::Usage(error));
     }
-    let mut out = Output::open(arguments.out.as_deref())?;
+    let mut inputs: Vec<&Path> = arguments.submissions.iter().map(PathBuf::as_path).collect();
+    if !is_shipped(&arguments.assignment) {
+        inputs.push(Path::new(&arguments.assignment));
+    }
+    let mut out = Output::open(arguments.out.as_deref(), &inputs)?;
     arguments.threads.start()?;
     interrupt::catch()?;
     let submissions = grade_all(&arguments.submissions, &cases);
@@ -132,9 +136,14 @@ pub(crate) fn grade(arguments: &GradeArguments) -> Result<u8> {
     Ok(if submissions.iter().any(|it| it.failed().next().is_some()) { EXIT_VIOLATED } else { 0 })
 }
 
+/// Whether `name` is one of the assignments that the CLI contains, and so does not name a file.
+fn is_shipped(name: &str) -> bool {
+    SHIPPED.iter().any(|(shipped, _)| *shipped == name)
+}
+
 fn read_assignment(name: &str) -> Result<Assignment> {
     let names = SHIPPED.map(|(name, _)| name);
-    let source = if names.contains(&name) { Ok(name.into()) } else { read_text(Path::new(name)) };
+    let source = if is_shipped(name) { Ok(name.into()) } else { read_text(Path::new(name)) };
     let source = source.map_err(|error| {
         Error::Usage(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
     })?;

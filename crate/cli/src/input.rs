@@ -44,6 +44,11 @@ impl InputArguments {
         text_of(self.words.iter().map(String::as_str))
     }
 
+    /// The files of programs that the arguments name.
+    pub(crate) fn files(&self) -> Vec<&Path> {
+        self.words.iter().filter(|word| is_program(word)).map(Path::new).collect()
+    }
+
     /// The same settings with each program in turn, and its file. Without a program, only this.
     pub(crate) fn each_program(&self) -> Vec<(Option<&str>, Self)> {
         let (files, settings): (Vec<_>, Vec<_>) = self.words.iter().partition(|it| is_program(it));

@@ -1,11 +1,22 @@
 //! The output of a subcommand: standard output, or a file that gets its name when it is complete.
+//! All files are written through [`Output`], which refuses to overwrite the user's own work.
 
+use crate::error::{Error, Result};
 use anstream::{AutoStream, ColorChoice, StripStream};
+use same_file::Handle;
 use std::ffi::OsString;
 use std::fs::{self, File};
-use std::io::{self, BufWriter, ErrorKind, Write};
+use std::io::{self, BufWriter, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process;
+
+/// The extensions of programs, assignments and scenarios.
+const SOURCE_EXTENSIONS: [&str; 3] = ["py", "toml", "bivouac"];
+/// A program or an assignment with another extension is recognised by a line that begins with one
+/// of these. A result has such a line only if a program has printed it after a line break.
+const SOURCE_LINES: [&str; 3] = ["def ", "# bivouac:", "[[case]]"];
+/// How many bytes of an existing file are searched for such a line. A table of runs can be huge.
+const SEARCHED_BYTES: u64 = 1 << 20;
 
 /// The error with the name of its file.
 pub(crate) fn file_error(path: &Path, error: &io::Error) -> io::Error {
@@ -27,16 +38,25 @@ struct TempFile {
 }
 
 impl Output {
-    /// Begins to write to a file, or to standard output.
+    /// Begins to write to a file, or to standard output. `inputs` are the files that the subcommand
+    /// reads. Call this before the work starts, so that a refusal costs the user no time.
     ///
     /// # Errors
-    /// The file cannot be written; the message names it.
-    pub(crate) fn open(path: Option<&Path>) -> io::Result<Self> {
+    /// The file cannot be written, or is an input, a program, an assignment or a scenario. The
+    /// message names the file.
+    pub(crate) fn open(path: Option<&Path>, inputs: &[&Path]) -> Result<Self> {
         let Some(path) = path else {
             let has_colours = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
             let sink = BufWriter::new(Box::new(io::stdout().lock()) as Box<dyn Write>);
             return Ok(Self { sink, temp: None, has_colours });
         };
+        if let Some(reason) = reason_to_keep(path, inputs) {
+            return Err(Error::Usage(format!(
+                "--out: {} {reason}, so the result is not written to it. Name another file after \
+                 --out, such as results.csv.",
+                path.display()
+            )));
+        }
         let named = |error| file_error(path, &error);
         // A device or a pipe must not be replaced by a file, nor a symbolic link by its target.
         let (file, temp) = match fs::metadata(path) {
@@ -72,6 +92,42 @@ impl Output {
             None => Ok(()),
         }
     }
+}
+
+/// Why a result must not be written to `path`, as the predicate of a sentence; `None` if it may be.
+///
+/// Comparing with the inputs is not enough: the shell expands `--out *.py` to `--out a.py b.py`,
+/// and then `a.py` is not an input.
+fn reason_to_keep(path: &Path, inputs: &[&Path]) -> Option<&'static str> {
+    if is_input(path, inputs) {
+        return Some("is an input of this command");
+    }
+    let target = fs::canonicalize(path).unwrap_or(path.into());
+    (has_source_extension(path) || has_source_extension(&target) || has_source_line(path))
+        .then_some("looks like a program, an assignment or a scenario")
+}
+
+/// Whether `path` is the same file as one of `inputs` or as standard input, also through a link.
+fn is_input(path: &Path, inputs: &[&Path]) -> bool {
+    // Only regular files are opened, because opening a named pipe would wait for its writer.
+    let handle = |path: &Path| path.is_file().then(|| Handle::from_path(path).ok()).flatten();
+    let Some(output) = handle(path) else { return false };
+    let inputs = inputs.iter().filter_map(|input| handle(input));
+    inputs.chain(Handle::stdin()).any(|input| input == output)
+}
+
+fn has_source_extension(path: &Path) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    SOURCE_EXTENSIONS.iter().any(|source| extension.eq_ignore_ascii_case(source))
+}
+
+fn has_source_line(path: &Path) -> bool {
+    let mut bytes = Vec::new();
+    let read = |file: File| file.take(SEARCHED_BYTES).read_to_end(&mut bytes);
+    let is_source = |line: &str| SOURCE_LINES.iter().any(|start| line.starts_with(start));
+    path.is_file()
+        && File::open(path).and_then(read).is_ok()
+        && String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines().any(is_source)
 }
 
 /// Creates a new file beside the path. No other process uses it.

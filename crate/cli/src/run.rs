@@ -22,7 +22,7 @@ pub(crate) struct RunArguments {
     /// that the run can be repeated.
     #[arg(long)]
     random_seed: bool,
-    /// Write to this file instead of standard output.
+    /// Write to this file instead of standard output. It must not be an input or a program.
     #[arg(long)]
     out: Option<PathBuf>,
 }
@@ -51,7 +51,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
              `bivouac open`, and then Share."
         )));
     }
-    let mut out = Output::open(arguments.out.as_deref())?;
+    let mut out = Output::open(arguments.out.as_deref(), &arguments.input.files())?;
     let mut worst = 0;
     if arguments.input.is_list() {
         let mut input = io::stdin().lock();

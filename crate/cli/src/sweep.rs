@@ -99,8 +99,9 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
         return Err(Error::Usage(sentences::filled("sweep", "unknown_measure", &given)));
     }
     let shard = arguments.shard.unwrap_or(Shard::WHOLE);
+    let inputs = arguments.input.files();
     let mut table =
-        TableWriter::open(&grid, arguments.each, &arguments.destination, shard.part == 1)?;
+        TableWriter::open(&grid, arguments.each, &arguments.destination, &inputs, shard.part == 1)?;
     compute(arguments, &grid, shard.blocks(&grid), &mut table)?;
     // The runs that are possible may all be in other shards.
     let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();

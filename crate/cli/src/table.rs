@@ -9,7 +9,7 @@ use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, csv, rows};
 use bivouac::{REGISTRY, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, IsTerminal, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Where a table goes, and in which format.
 #[derive(clap::Args)]
@@ -18,7 +18,8 @@ pub(crate) struct Destination {
     /// file that ends in .json is json, and everything else is csv.
     #[arg(long, value_enum)]
     format: Option<TableFormat>,
-    /// Write to this file instead of standard output. It appears when it is complete.
+    /// Write to this file instead of standard output. It appears when it is complete, and must not
+    /// be a program.
     #[arg(long)]
     out: Option<PathBuf>,
 }
@@ -57,11 +58,13 @@ pub(crate) struct TableWriter<'a> {
 }
 
 impl<'a> TableWriter<'a> {
-    /// Begins a table. Without `has_header` its rows continue those of another shard.
+    /// Begins a table. Without `has_header` its rows continue those of another shard. The table
+    /// will not overwrite one of `inputs`.
     pub(crate) fn open(
         grid: &'a Grid,
         each: Each,
         to: &Destination,
+        inputs: &[&Path],
         has_header: bool,
     ) -> Result<Self> {
         let for_people = each == Each::Cell && to.out.is_none() && io::stdout().is_terminal();
@@ -77,7 +80,7 @@ impl<'a> TableWriter<'a> {
             _ if for_people => TableFormat::Table,
             _ => TableFormat::Csv,
         };
-        let mut out = Output::open(to.out.as_deref())?;
+        let mut out = Output::open(to.out.as_deref(), inputs)?;
         match (each, format) {
             (Each::Run, TableFormat::Table) => {
                 return Err(Error::Usage(text("sweep", "table_of_runs").into()));
