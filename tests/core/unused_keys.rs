@@ -118,6 +118,48 @@ fn each_key_of_the_lottery_changes_a_run_or_has_a_notice() {
     );
 }
 
+/// `leader` and `gamma` apply to the miners that are faulty at the start, and not to corrupted ones.
+#[test]
+fn keys_about_faulty_miners_have_a_notice_if_there_are_none() {
+    let base = "alg=lottery&n=4&strategy=selfish&blocks=20&delay=300ms";
+    for setting in ["leader=honest", "gamma=1"] {
+        for (faults, is_unused) in [
+            ("", true),
+            ("&t=0", true),
+            ("&schedule=corrupt-3-at-0ms", true),
+            ("&t=1", false),
+            ("&faulty=2", false),
+            ("&t=random", false),
+        ] {
+            let mut changes = false;
+            for text in (1..=20).map(|seed| format!("{base}{faults}&seed={seed}")) {
+                let with_key = with(&text, setting);
+                assert_eq!(has_notice(&with_key, key_of(setting)), is_unused, "{with_key}");
+                changes |= result(&with_key) != result(&text);
+            }
+            assert_ne!(changes, is_unused, "{base}{faults}&{setting}");
+        }
+    }
+}
+
+/// In the network of p2psimpy, checking a signature takes time, so the key always matters there.
+#[test]
+fn the_command_notices_signatures_in_gossip_that_nobody_forges() {
+    for (settings, is_unused) in [
+        ("", true),
+        ("&client=conflicting&payments=40", true),
+        ("&t=2", false),
+        ("&schedule=corrupt-1-at-0ms", false),
+        ("&network=p2psimpy", false),
+    ] {
+        let text =
+            |signatures| format!("alg=gossip&n=6&gossip=flood{settings}&signatures={signatures}");
+        let notices = call(&["run", &text("off")], "").err;
+        assert_eq!(notices.contains("signatures: this setting"), is_unused, "{settings}");
+        assert_eq!(result(&text("off")) == result(&text("on")), is_unused, "{settings}");
+    }
+}
+
 /// Each key is valid by itself. Together they run or are refused, but never panic.
 #[test]
 fn random_combinations_of_keys_do_not_panic() {

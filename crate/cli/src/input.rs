@@ -216,19 +216,24 @@ pub(crate) fn check(preview: &Preview, label: &str) -> bool {
     !preview.notices.iter().any(is_error)
 }
 
-/// A strategy in a scenario that asks for no faulty nodes. The page needs no such notice: it
-/// shows who is faulty, and a click changes that.
-fn without_faulty(preview: &Preview) -> Option<Notice> {
-    let valid = preview.valid.as_ref().filter(|_| preview.ok)?;
+/// The notices about keys that only matter with faulty nodes, in a scenario that asks for none. The
+/// page needs no such notice: it shows who is faulty, and a click changes that.
+fn without_faulty(preview: &Preview) -> Vec<Notice> {
+    let Some(valid) = preview.valid.as_ref().filter(|_| preview.ok) else { return Vec::new() };
     let is_given = |key: &&str| valid.given.contains(key);
     let makes_faulty = |it: &&Param| {
         (it.role == Role::Faulty && it.key != "strategy") || it.kind == ParamType::Schedule
     };
-    let key = "strategy";
     let needs: Vec<_> =
         REGISTRY.params.all().iter().filter(makes_faulty).map(|it| it.key).collect();
-    (is_given(&key) && !needs.iter().any(is_given))
-        .then(|| Notice::Unused { key, needs: needs.into_iter().map(String::from).collect() })
+    if needs.iter().any(is_given) {
+        return Vec::new();
+    }
+    // Programs use signatures themselves, and in the other network checking one takes time.
+    let only_stops_forgeries = valid.algorithm == "gossip" && valid.values["network"] == "ideal";
+    let keys = ["strategy"].into_iter().chain(only_stops_forgeries.then_some("signatures"));
+    let notice = |key| Notice::Unused { key, needs: needs.iter().map(|&it| it.into()).collect() };
+    keys.filter(is_given).map(notice).collect()
 }
 
 /// The scenario of an argument or a line. In a share link it is the part after `#` or, for tools

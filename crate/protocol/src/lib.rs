@@ -59,7 +59,7 @@ use crate::cost::Cost;
 use crate::monitor::PropertyInfo;
 use crate::run_result::RunResult;
 use bivouac_scenario::params::Param;
-use bivouac_scenario::{Allowed, ParamReader};
+use bivouac_scenario::{Allowed, Notice, ParamReader};
 use bivouac_sim::NodeId;
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
@@ -121,6 +121,12 @@ pub trait Protocol: Sync {
 
     /// The conditions under which a theorem guarantees its properties.
     fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
+        Vec::new()
+    }
+
+    /// The notices about a valid scenario that follow from the rules of this algorithm. The preview
+    /// shows them after those that follow from the table of parameters.
+    fn notices(&self, _scenario: &Scenario) -> Vec<Notice> {
         Vec::new()
     }
 

@@ -169,7 +169,8 @@ fn cost(scenario: &Scenario) -> CostPreview {
 
 /// The notices about a run.
 fn about_run(scenario: &Scenario) -> Vec<Notice> {
-    separate(scenario).into_iter().chain(unused(scenario)).chain(overridden(scenario)).collect()
+    let shared = separate(scenario).into_iter().chain(unused(scenario)).chain(overridden(scenario));
+    shared.chain(scenario.protocol.notices(scenario)).collect()
 }
 
 /// The settings that were given, but have no effect without another one.

@@ -27,7 +27,7 @@ use bivouac_protocol::{
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
-use bivouac_scenario::{ParamReader, units};
+use bivouac_scenario::{Notice, ParamReader, units};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use config::PaymentsConfig;
@@ -93,6 +93,13 @@ impl Protocol for PaymentProtocol {
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
         match &scenario.config::<PaymentsConfig>().lottery {
             Some(lottery) => lottery::conditions(scenario, lottery),
+            None => Vec::new(),
+        }
+    }
+
+    fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
+        match &scenario.config::<PaymentsConfig>().lottery {
+            Some(_) => lottery::notices(scenario),
             None => Vec::new(),
         }
     }

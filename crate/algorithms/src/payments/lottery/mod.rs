@@ -11,6 +11,7 @@ mod ending;
 pub(super) mod facts;
 mod merchant;
 mod miner;
+mod notices;
 mod params;
 mod pool;
 pub(crate) mod properties;
@@ -19,6 +20,7 @@ mod time;
 pub(super) use conditions::{broken_assumptions, conditions};
 pub(super) use ending::{Ending, leading_secret_chain};
 pub(super) use miner::{Miner, PaymentNode, SharedLottery};
+pub(super) use notices::notices;
 pub use params::{Leader, LotteryConfig, Mining};
 
 use super::{MESSAGE_STEPS, PaymentProtocol, ledger, measures};
