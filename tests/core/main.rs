@@ -28,6 +28,7 @@ mod linearizability;
 mod links;
 mod lottery;
 mod lottery_ending;
+mod lottery_obstacles;
 mod model;
 mod mutants;
 mod network;

@@ -146,10 +146,17 @@ fn compute(
 fn check(text: &str, grid: &Grid) -> bool {
     let previews = || grid.cells().iter().map(|cell| preview(&REGISTRY, cell.text(), Source::File));
     let Some(mut first) = previews().find(|it| it.valid.is_some()) else { return true };
+    let has_random_faulty = || {
+        let is_random = |value: Option<&String>| value.is_some_and(|value| value == "random");
+        let mut cells = previews().filter_map(|preview| preview.valid);
+        cells.any(|cell| is_random(cell.values.get("t")) || is_random(cell.values.get("faulty")))
+    };
     first.notices.retain(|notice| match notice {
         // Other seeds have other graphs.
         Notice::Groups { .. } => false,
-        Notice::Unused { .. } | Notice::Overridden { .. } => {
+        // Other seeds have other attackers.
+        Notice::AttackObstacle { .. } if has_random_faulty() => false,
+        Notice::Unused { .. } | Notice::Overridden { .. } | Notice::AttackObstacle { .. } => {
             previews().all(|other| other.notices.contains(notice))
         }
         _ => true,

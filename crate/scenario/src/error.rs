@@ -167,4 +167,11 @@ pub enum Notice {
         /// The other setting.
         by: &'static str,
     },
+    /// The settings keep the attack of the faulty nodes from working. This notice names no key,
+    /// because it follows from several settings and none of them is wrong.
+    AttackObstacle {
+        /// The reason, which selects the explanation: `no_power`, `no_honest_power`, `merchant`,
+        /// `one_miner` or `late_fork`.
+        obstacle: &'static str,
+    },
 }

@@ -35,6 +35,22 @@ core-notices =
         graph_seed.
     .UNUSED = { $key }: Diese Einstellung ändert hier nichts. Sie braucht eines davon: { $needs }.
     .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
+    .ATTACK_OBSTACLE = { $obstacle ->
+        [no_power] Der Angreifer hat keine Rechenleistung, deshalb kann sein Angriff nicht gelingen.
+            Prüfe power und leader.
+        [no_honest_power] Kein ehrlicher Miner hat Rechenleistung. Deshalb wird die Zahlung nie
+            bestätigt, und der Angreifer kann das Geld nicht doppelt ausgeben. Prüfe power, t und
+            faulty.
+        [merchant] Der einzige Angreifer ist der Händler selbst, also kann er niemanden betrügen.
+            Mache einen anderen Miner zum Angreifer.
+        [one_miner] Der Angreifer kann das Geld nicht doppelt ausgeben: Die Zahlung erreicht nur
+            einen Miner, aber sowohl der Angreifer als auch ein ehrlicher Miner brauchen sie. Mit
+            gossip=flood werden Zahlungen weitergegeben.
+       *[late_fork] Der Angriff beginnt erst nach der letzten Zahlung, und die geheime Kette zweigt
+            vom neuesten Block ab, den der Angreifer dann hat. Eine Zahlung, die schon in seiner
+            Kette steht, kann er auch mit viel Rechenleistung nicht ersetzen. Mit t oder faulty
+            ist er von Anfang an ein Angreifer.
+    }
 
 # Why an intervention had no effect.
 core-missed =

@@ -31,6 +31,19 @@ core-notices =
         they may not agree. Choose another graph or another graph_seed.
     .UNUSED = { $key }: this setting changes nothing here. It needs one of these: { $needs }.
     .OVERRIDDEN = { $key }: this setting changes nothing with this value of { $by }.
+    .ATTACK_OBSTACLE = { $obstacle ->
+        [no_power] The attacker has no mining power, so its attack cannot work. Check power and
+            leader.
+        [no_honest_power] No honest miner has mining power, so the payment is never confirmed and
+            the attacker cannot spend it twice. Check power, t and faulty.
+        [merchant] The only attacker is the merchant, so there is nobody to cheat. Corrupt another
+            miner.
+        [one_miner] The attacker cannot spend twice: the payment reaches only one miner, but both
+            the attacker and an honest miner need it. Use gossip=flood, which passes payments on.
+       *[late_fork] The attacker is corrupted only after the last payment, and its secret chain
+            begins at the newest block that it has then. Whatever its power, it cannot replace a
+            payment that is already in its chain. Use t or faulty to let it attack from the start.
+    }
 
 # Why an entry of the schedule had no effect.
 core-missed =

@@ -45,6 +45,7 @@ const HARMLESS = [
   'MOSTLY_CHECKS',
   'UNUSED',
   'OVERRIDDEN',
+  'ATTACK_OBSTACLE',
   'REMOVED',
 ];
 

@@ -98,8 +98,9 @@ impl Protocol for PaymentProtocol {
     }
 
     fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
-        match &scenario.config::<PaymentsConfig>().lottery {
-            Some(_) => lottery::notices(scenario),
+        let config: &PaymentsConfig = scenario.config();
+        match &config.lottery {
+            Some(lottery) => lottery::notices(scenario, lottery, &config.gossip),
             None => Vec::new(),
         }
     }
