@@ -172,3 +172,12 @@ test('nodes that were picked while a run was computed stay picked', async () => 
   await edit;
   assert.deepEqual(store.state().picked, [0, 3]);
 });
+
+test('if the run of an edit fails, the page keeps the edited scenario', async () => {
+  const client = { ...quickClient };
+  const page = await pageWith('v=2&alg=om&n=4', { client });
+  client.run = () => Promise.reject(new Error('broken'));
+  await stepControl(page, 'n', 1);
+  const { phase, scenario } = page.store.state();
+  assert.deepEqual([phase, scenario], ['failed', 'v=2&alg=om&n=5']);
+});

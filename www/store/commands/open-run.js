@@ -267,8 +267,9 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
       signal,
       onProgress: (progress) => dispatch({ type: 'progress', progress }),
     });
-    const isSlow = replaces && !(await Promise.race([computing, wait(SEAMLESS_MS)]));
-    if (isSlow && !signal.aborted) begin();
+    // A run that fails replaces the old one, too, so that Run again and the controls refer to it.
+    const isDone = () => Promise.race([computing.catch(() => null), wait(SEAMLESS_MS)]);
+    if (replaces && !(await isDone()) && !signal.aborted) begin();
     const result = await computing;
     signal.throwIfAborted();
     const { trace, report } = result;
