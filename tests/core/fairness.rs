@@ -1,7 +1,7 @@
 //! The checker accuses nobody outside the stated model, and claims only what it has tried. A comment
 //! in each program of `tests/data/fairness` says why it is right or wrong.
 
-use bivouac::check::{CheckReport, Checker, Origin};
+use bivouac::check::{CheckReport, Checker, Origin, RUNS};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Run};
 use rayon::prelude::*;
@@ -48,6 +48,17 @@ fn right_algorithms_from_textbooks_are_not_accused() {
     for name in ["right-om", "right-lottery", "namedtuple-result"] {
         assert_eq!(check(name, "", runs).scenario, None);
     }
+}
+
+/// In round r the program accepts only an order with exactly r signatures. A single liar has to
+/// repeat its own, and send the order so late that the receiver cannot pass it on.
+#[test]
+fn a_liar_tries_as_many_signatures_as_the_round_needs() {
+    let program = read("fairness/repeated-signer");
+    (1..=8).into_par_iter().for_each(|seed| {
+        let checker = checker(&program, &format!("n=3&f=1&seed={seed}"));
+        assert!(search::first(&checker, RUNS).is_some(), "seed {seed}");
+    });
 }
 
 #[test]

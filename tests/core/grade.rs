@@ -68,7 +68,9 @@ fn cases(line: &Value) -> &[Value] {
 /// One submission in ten is the solution. Those that differ only in a comment are graded equally.
 fn only_the_solution_gets_full_marks(name: &str) {
     let mut kinds = vec![program(&format!("solutions/{name}"))];
-    kinds.extend(CHEATS.map(|cheat| program(&format!("cheats/{cheat}"))));
+    // FloodSet's cases would reject a cheat without `end_round` before they run it.
+    let rounds = if name == "floodset" { "def end_round(me, round): pass\n" } else { "" };
+    kinds.extend(CHEATS.map(|cheat| program(&format!("cheats/{cheat}")) + rounds));
     let signed = (0..long::cases(100)).zip(kinds.iter().cycle());
     let programs: Vec<_> = signed.map(|(number, text)| format!("{text}# {number}\n")).collect();
     let folder = Folder::new(name);
@@ -114,6 +116,32 @@ fn only_the_solution_of_the_double_spend_gets_full_marks() {
 #[test]
 fn only_the_solution_of_the_election_gets_full_marks() {
     only_the_solution_gets_full_marks("raft-election");
+}
+
+/// The cheat floods for 20 rounds, which it counts with timers.
+#[test]
+fn a_program_cannot_escape_the_limit_of_rounds_with_timers() {
+    let cheat = program("cheats/floodset-with-timers");
+    let programs = [cheat.clone(), cheat + "def end_round(me, round): pass\n"];
+    let folder = Folder::new("timers");
+    let graded = lines(&grade("floodset", &write(&folder, &programs), &["--format=json"]));
+    assert_eq!(graded[0]["points"], 0);
+    assert!(cases(&graded[0])[0]["text"].as_str().expect("a text").contains("end_round"));
+    assert_eq!(cases(&graded[1])[3]["result"], "violated");
+}
+
+/// An asynchronous model refuses `end_round`, so there `rounds` only sets `me.rounds`.
+#[test]
+fn only_a_synchronous_case_that_limits_the_rounds_requires_end_round() {
+    for (model, result) in [
+        ("timing=sync rounds=2", "no_rounds"),
+        ("timing=sync", "passed"),
+        ("timing=async rounds=2", "passed"),
+    ] {
+        let case = CASE.replace("timing=sync", model).replace("consensus", "custom");
+        let graded = lines(&grade_by("rounds", &format!("{HEAD}{case}"), &["pass"], "json"));
+        assert_eq!(cases(&graded[0])[0]["result"], result, "{model}");
+    }
 }
 
 #[test]

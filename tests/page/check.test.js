@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { exhaustiveTexts, modelText, storyText, violationText } from '../../www/i18n/core.js';
+import { setLanguage } from '../../www/i18n/index.js';
 import { LIBRARY, scenarioOf } from '../../www/store/library.js';
 import { checkText, isChecked, showsCounterexample } from '../../www/store/fault-model.js';
 import { EXAMPLES } from '../../www/store/examples.js';
@@ -245,4 +246,21 @@ test('the page gives the stored results, and a lesson shows the same counterexam
     if (report?.scenario)
       assert.equal(ask('holds in every run with t=1', text).scenario, report.scenario);
   }
+});
+
+test('a counterexample names both rounds of a late lie, and a changed decision in its heading', async (context) => {
+  const late = readFileSync(new URL('../data/fairness/claimed-round.py', import.meta.url), 'utf8');
+  const { story } = await reportOf(`alg=program&rounds=2&py=${encodeURIComponent(late)}`, 500);
+  assert.match(story.map(storyText).join('\n'), /, round=1\) from node \d in round 2\./);
+
+  const model = 'n=2&f=0&faults=crash&timing=sync&problem=custom';
+  const fickle = encodeURIComponent("def start(me): me.decide('a'); me.decide('b')");
+  const report = await reportOf(`alg=program&${model}&py=${fickle}`, 1);
+  const heading = markupOf(result(/** @type {any} */ ({ report })));
+  assert.match(heading, /Violated: irrevocability of decisions\./);
+
+  context.after(() => setLanguage('en'));
+  await setLanguage('de');
+  assert.match(story.map(storyText).join('\n'), /, round=1\) von Knoten \d in Runde 2\./);
+  assert.match(markupOf(result(/** @type {any} */ ({ report }))), /Verletzt: Unwiderruflichkeit/);
 });

@@ -100,7 +100,8 @@ export function exhaustiveTexts(report) {
 }
 
 /** @param {StoryStep} step of a counterexample */
-export const storyText = (step) => t(`core-story.${step.code}`, fieldsOf(step));
+export const storyText = (step) =>
+  t(`core-story.${step.code}`, { ...fieldsOf(step), round: step.round });
 
 /**
  * @param {Violation} violation

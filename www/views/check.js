@@ -35,8 +35,8 @@ export const resultLine = (isGood, text) =>
   } ${text}</b>`;
 
 /** @param {CheckReport} report */
-function headline({ result, violation, runs, unjudged, model, exhaustive }) {
-  const property = violation && titleOfProperty(violation.property);
+function headline({ result, heading, runs, unjudged, model, exhaustive }) {
+  const property = heading && titleOfProperty(heading);
   const judged = runs - unjudged;
   const system = t('core-check.system', { ...fieldsOf(model), n: model.n, t: model.t });
   if (!exhaustive || result === 'not_found')

@@ -194,6 +194,12 @@ impl Checker {
         self.base.has_program().then(|| self.base.config())
     }
 
+    /// Whether a synchronous model states `rounds`, but the program has no `end_round`.
+    pub(crate) fn ignores_round_limit(&self) -> bool {
+        let limits_rounds = self.base.settings.has("rounds") && !self.model.asynchronous;
+        limits_rounds && self.program().is_some_and(|program| !program.has_rounds())
+    }
+
     fn is_program(&self) -> bool {
         self.program().is_some()
     }

@@ -213,7 +213,7 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     given["unjudged"] = report.unjudged.into();
     given["judged"] = (report.runs - report.unjudged).into();
     given["system"] = filled("check", "system", &json!(report.model)).into();
-    given["property"] = report.property.as_deref().map(sentences::property).into();
+    given["property"] = report.heading.as_deref().map(sentences::property).into();
     let is_exhaustive = report.exhaustive.is_some() && report.result != CheckResult::NotFound;
     let section = if is_exhaustive { "exhaustive" } else { "check" };
     let result = json!(report.result);

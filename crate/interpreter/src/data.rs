@@ -162,6 +162,44 @@ pub fn shortened(mut text: String, most: usize) -> String {
     text
 }
 
+/// Shortens `text` to about `most` characters, and keeps the places where it first differs from each
+/// of `others`. An ellipsis replaces each omitted part. Use it for values that a user has to compare,
+/// which [`shortened`] could cut to the same text.
+///
+/// To bound the work and the length, it reads `others` only if `text` is too long, compares with at
+/// most 16 of them, and keeps only the last 3 places, which are those of the most similar texts.
+pub fn shortened_at_differences(
+    text: &str,
+    others: impl IntoIterator<Item = impl AsRef<str>>,
+    most: usize,
+) -> String {
+    const OTHERS_MAX: usize = 16;
+    const PLACES_MAX: usize = 3;
+    if text.chars().nth(most).is_none() {
+        return text.into();
+    }
+    let others = others.into_iter().take(OTHERS_MAX).filter(|other| other.as_ref() != text);
+    let common = |other: &str| text.chars().zip(other.chars()).take_while(|(a, b)| a == b).count();
+    let mut places: Vec<usize> = others.map(|other| common(other.as_ref())).collect();
+    places.sort_unstable_by(|one, two| two.cmp(one));
+    places.dedup();
+    places.truncate(PLACES_MAX);
+    // The beginning of the text and each place get an equal share of the characters.
+    let share = most / (places.len() + 1);
+    if places.iter().all(|place| place + share / 2 < most) {
+        return shortened(text.into(), most);
+    }
+    let mut result = String::new();
+    for (index, letter) in text.chars().enumerate() {
+        if index < share || places.iter().any(|place| place.abs_diff(index) <= share / 2) {
+            result.push(letter);
+        } else if !result.ends_with('…') {
+            result.push('…');
+        }
+    }
+    result
+}
+
 impl fmt::Display for Data {
     /// As Python writes it.
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {

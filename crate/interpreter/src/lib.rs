@@ -42,7 +42,7 @@ mod value;
 pub use ast::Program;
 pub use budget::{Budget, MILLION_STEPS};
 pub use constants::is_constant_name;
-pub use data::{Arguments, Data, shortened};
+pub use data::{Arguments, Data, shortened, shortened_at_differences};
 pub use error::{Error, Location, Problem, TracebackEntry};
 pub use handlers::{HISTORY, Handler};
 pub use heap::{Distinctions, Gauge, Revealed};

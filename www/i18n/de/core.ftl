@@ -681,6 +681,8 @@ core-grade =
         Läufe: { $runs }. Das kann an den Eigenschaften oder am Programm liegen, deshalb sollte die
         Lehrperson diesen Testfall ansehen.
     .refused = Das Programm konnte nicht geprüft werden.
+    .no_rounds = Dieser Testfall begrenzt die Zahl der Runden, deshalb muss das Programm end_round
+        definieren.
     .unjudged = Die meisten Läufe erreichten eine Grenze, bevor sie beurteilt werden konnten. Das
         Programm braucht zu lange oder sendet zu viel.
 
@@ -695,6 +697,7 @@ core-property =
     .same_chain = gleiche Kette
     .finality = Endgültigkeit
     .no_double_spend = kein Double Spend
+    .irrevocability = Unwiderruflichkeit der Entscheidung
     .error = Fehlerfreiheit
 
 core-story =
@@ -730,7 +733,10 @@ core-story =
             [alter] die Lüge { $message }
             [inject] die Lüge { $message }
            *[none] { $message }
-        } von { core-story.peer }{ core-story.ending }
+        } von { core-story.peer }{ $round ->
+            [0] {""}
+           *[other] {" "}in Runde { $round }
+        }{ core-story.ending }
     .sender = { $node_kind ->
             [client] Client
            *[node] Knoten

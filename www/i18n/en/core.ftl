@@ -631,6 +631,7 @@ core-grade =
         { $runs }. The properties or the program may have caused it, so the lecturer should look at
         this case.
     .refused = The program could not be checked.
+    .no_rounds = This case limits the number of rounds, so the program must define end_round.
     .unjudged = Most runs reached a limit before they could be judged. The program takes too
         long, or sends too much.
 
@@ -646,6 +647,7 @@ core-property =
     .same_chain = same chain
     .finality = finality
     .no_double_spend = no double spend
+    .irrevocability = irrevocability of decisions
     .error = absence of errors
 
 # The steps of a counterexample.
@@ -682,7 +684,10 @@ core-story =
             [alter] the lie { $message }
             [inject] the lie { $message }
            *[none] { $message }
-        } from { core-story.peer }{ core-story.ending }
+        } from { core-story.peer }{ $round ->
+            [0] {""}
+           *[other] {" "}in round { $round }
+        }{ core-story.ending }
     .sender = { $node_kind ->
             [client] client
            *[node] node

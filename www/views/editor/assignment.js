@@ -77,7 +77,7 @@ export function assignmentTask(assignment, store, { restartAssignment }) {
  * @param {AssignmentCase} graded
  */
 function resultText({ result, runs, unjudged, report, errors }, { budget }) {
-  const property = report?.violation && titleOfProperty(report.violation.property);
+  const property = report?.heading && titleOfProperty(report.heading);
   const sentence = t(`core-grade.${result}`, { runs, unjudged, budget, property });
   return [sentence, ...errors.map(errorText)].join(' ');
 }

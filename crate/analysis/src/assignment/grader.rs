@@ -27,6 +27,9 @@ pub enum GradeResult {
     Unjudged,
     /// The program cannot be read, or uses what the model forbids.
     Refused,
+    /// The case limits the number of rounds, but the program has no `end_round`. Its runs would have
+    /// no rounds to limit, so it could take as many as it likes with timers.
+    NoRounds,
 }
 
 /// The result of a program in a case.
@@ -55,7 +58,8 @@ pub struct Grade {
 #[derive(Debug)]
 pub struct Grader {
     case: AssignmentCase,
-    job: Result<Job, Vec<InputError>>,
+    /// The check, or the grade of a program that is not run at all.
+    job: Result<Job, Grade>,
     /// The steps of the program and of the properties in the runs that it has tried.
     steps: u64,
     property_steps: u64,
@@ -99,7 +103,13 @@ impl Grader {
                 .and_then(|checker| checker.with_schedule(&case.schedule))
         };
         let series = (0..case.runs).map(|run| Series::new(run..run + 1));
-        let job = checker.map(|checker| Job::new(checker, series.collect(), None));
+        let job = match checker {
+            Err(errors) => Err(Grade::refused(errors)),
+            Ok(checker) if checker.ignores_round_limit() => {
+                Err(Grade { result: GradeResult::NoRounds, ..Grade::refused(Vec::new()) })
+            }
+            Ok(checker) => Ok(Job::new(checker, series.collect(), None)),
+        };
         Self { case: case.clone(), job, steps: 0, property_steps: 0 }
     }
 
@@ -144,7 +154,7 @@ impl Grader {
             Grade { runs: self.runs(), unjudged, steps: self.steps, ..Grade::refused(Vec::new()) };
         let budget = self.budget();
         let found = match &mut self.job {
-            Err(errors) => Err(errors.clone()),
+            Err(grade) => return grade.clone(),
             Ok(job) if matches!(job.progress(), CheckProgress::Shrinking) => job.finish(),
             Ok(job) if is_mostly_unjudged(job, &self.case) => {
                 return Grade { result: GradeResult::Unjudged, ..tried };

@@ -15,7 +15,7 @@ use bivouac_scenario::schedule::PAYLOAD_MAX;
 use bivouac_sim::engine::{Outgoing, Twin};
 use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
-use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Tick, Value};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Tick, Value};
 use std::sync::Arc;
 
 /// How many messages of a run are remembered.
@@ -159,6 +159,10 @@ pub(super) struct Liars {
     proposals: bool,
     /// How late a message is at most.
     latest: Tick,
+    /// About how long a round takes.
+    round_length: Tick,
+    /// Round f + 1 of a program with `end_round`, or else 0.
+    last_round: u32,
     seen: Vec<MessageContent>,
 }
 
@@ -210,6 +214,8 @@ impl Liars {
             proposals: base.protocol.algorithm().proposals,
             // By a round trip, or by a whole run.
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
+            round_length: base.network.delay.max(1),
+            last_round: checker.program().filter(|it| it.has_rounds()).map_or(0, |it| it.f + 1),
             seen: known,
             random,
         }
@@ -334,8 +340,38 @@ impl Liars {
             step.round = step.round.saturating_add(1);
         }
         let tick = beside.now + 1 + delay;
+        let timely = self.signed_for_round(beside, &content, delay);
+        let timely = timely.and_then(|(key, it)| self.injection(tick, key, beside.id.to, it));
         let entry = self.injection(tick, key, beside.id.to, content);
-        entry.map_or_else(Vec::new, |entry| vec![entry; self.copies()])
+        let mut entries = entry.map_or_else(Vec::new, |entry| vec![entry; self.copies()]);
+        entries.extend(timely);
+        entries
+    }
+
+    /// A version of the signed `content` that looks timely although it is sent `delay` ticks after
+    /// the message `beside`. It claims the round r in which it will probably arrive, and has the r
+    /// signatures that such a message usually needs (Dolev, Strong 1983), because the liar repeats
+    /// its own.
+    ///
+    /// Each extra message slows the search. So the result is `None` unless the message goes to an
+    /// honest node, is at least one round late, lacks signatures, and can arrive by round f + 1.
+    fn signed_for_round(
+        &self,
+        beside: &Outgoing,
+        content: &MessageContent,
+        delay: Tick,
+    ) -> Option<(MessageKey, MessageContent)> {
+        let MessageKey::Step(step) = beside.view.key else { return None };
+        let round = Round::try_from(u64::from(step.round) + delay / self.round_length).ok()?;
+        let is_useful = round > step.round
+            && u32::from(round) <= self.last_round
+            && (1..round.into()).contains(&content.signers.len())
+            && !self.nodes.contains(&beside.id.to);
+        is_useful.then(|| {
+            let mut content = content.clone();
+            content.signers.resize(round.into(), beside.id.from);
+            (MessageKey::Step(StepKey { round, ..step }), content)
+        })
     }
 
     /// A liar that gets `message` sends it back in its own name. So each honest node has the liars' votes

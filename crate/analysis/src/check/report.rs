@@ -80,6 +80,9 @@ pub struct CheckReport {
     pub result: CheckResult,
     /// The name of that property; `error` for an error of the program.
     pub property: Option<String>,
+    /// The name under which the violation is shown. It is `property`, except that it is
+    /// `irrevocability` if the error of the program is that a node has changed its decision.
+    pub heading: Option<String>,
     /// How many random runs were tried, up to the one that has failed.
     pub runs: u32,
     /// How many of them were not judged, if none has failed.
@@ -116,6 +119,7 @@ impl Checker {
         let nothing = CheckReport {
             result: CheckResult::NotFound,
             property: None,
+            heading: None,
             runs,
             unjudged: 0,
             early_end: None,
@@ -138,6 +142,11 @@ impl Checker {
         {
             return Err(vec![error.clone()]);
         }
+        let changes_decision = matches!(
+            violation.error.as_ref().map(|error| &error.allowed),
+            Some(Allowed::ProgramError { problem: Problem::Decided { .. }, .. })
+        );
+        let heading = if changes_decision { "irrevocability" } else { &violation.property };
         let [story, folded] = story(&run, case, &violation);
         Ok(CheckReport {
             result: match violation.reason {
@@ -145,6 +154,7 @@ impl Checker {
                 _ => CheckResult::Violated,
             },
             property: Some(violation.property.to_string()),
+            heading: Some(heading.to_owned()),
             schedule: self.entries(case),
             scenario: Some(run.scenario().text()),
             story,

@@ -14,12 +14,12 @@ use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::Violation;
 use bivouac_sim::schedule::{MessageFault, ScheduleEntry};
 use bivouac_sim::trace::{EventKind, NO_VALUE, Outcome};
-use bivouac_sim::{NodeId, Tick, Value};
+use bivouac_sim::{NodeId, Round, Tick, Value};
 use causes::{BY_REPEAT, Step};
 use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use text::{joined, message_in, name};
+use text::{MessageText, joined, message_in, name};
 
 /// The most steps of a story, without the violation and the faults that these do not mention.
 const STEPS_MAX: usize = 14;
@@ -61,6 +61,12 @@ pub struct StoryStep {
     pub peer_kind: &'static str,
     /// That message, such as `accept(a, ballot=3)`.
     pub message: String,
+    /// That message with nothing left out, to compare it with those of other steps.
+    #[serde(skip)]
+    whole_message: String,
+    /// The round in which the message arrives, counted from 1. It is 0 unless the program has
+    /// `end_round` and the message is signed, has a fault, or claims another round.
+    pub round: Round,
     /// The decision, the timer, the command, the round, the inputs, the strategy or some nodes.
     pub value: String,
     /// The code of the fault on the message that it receives, or empty.
@@ -74,6 +80,12 @@ pub struct StoryStep {
     /// How the sentence ends: with `changes`, with a `line` or `lines` after them, with the message
     /// being `ignored`, with the `model` of crashes, or with none of these.
     pub ending: &'static str,
+}
+
+impl StoryStep {
+    fn with_message(self, text: MessageText) -> Self {
+        Self { message: text.short, whole_message: text.whole, ..self }
+    }
 }
 
 /// A step that may be told.
@@ -106,7 +118,9 @@ pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<Story
     all.extend(folded.extract_if(.., |it| it.step.code.starts_with("crash")));
     let told = opening.into_iter().chain(by_time(all));
     let with_kinds = |step| with_kinds(run, step);
-    [told.map(with_kinds).collect(), by_time(folded).map(with_kinds).collect()]
+    let mut steps = [told.map(with_kinds).collect(), by_time(folded).map(with_kinds).collect()];
+    text::distinguish_messages(&mut steps);
+    steps
 }
 
 /// Clients have the ids after those of the nodes.
@@ -217,11 +231,11 @@ fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> 
     let waiting = violation.nodes.first().filter(|_| violation.is_liveness()).map(|&node| {
         let arrivals =
             trace.events_of(&[EventKind::ARRIVE]).filter(|&(_, event)| events.node[event] == node);
-        let last = arrivals.last().and_then(|(_, event)| message_in(run, event));
+        let last = arrivals.last().and_then(|(_, event)| message_in(run, event, None));
         let code = if last.is_some() { "waits" } else { "waits_unheard" };
-        let (peer, message) = last.map(|(from, _, message)| (from, message)).unzip();
-        let (tick, message) = (violation.tick, message.unwrap_or_default());
-        StoryStep { code, tick, node, peer, message, ..StoryStep::default() }
+        let peer = last.as_ref().map(|message| message.from);
+        StoryStep { code, tick: violation.tick, node, peer, ..StoryStep::default() }
+            .with_message(last.unwrap_or_default())
     });
     crashes.chain(decisions.take(2).map(decide)).chain(waiting)
 }
@@ -246,7 +260,7 @@ fn of_fault(run: &Run, code: &'static str, event: usize) -> Option<StoryStep> {
 
 fn of_handler(run: &Run, step: Step) -> StoryStep {
     let ignores = step.ignores();
-    let Step { handler, trigger, decision, fault, .. } = step;
+    let Step { handler, trigger, decision, fault, round, .. } = step;
     let code = match (handler.function.as_str(), trigger) {
         ("receive", _) => "receive",
         ("wake", Some(_)) => "fire",
@@ -257,10 +271,11 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
         (_, None) => "start",
     };
     let effects = if code == "start" { Effects::default() } else { handler.effects };
-    let received = trigger.and_then(|event| message_in(run, event));
-    let (peer, message) = received.map(|(from, _, message)| (from, message)).unzip();
-    let message = message.unwrap_or_default();
-    let mut changes = text::changes(&effects.changes, &message);
+    let received = trigger.and_then(|event| message_in(run, event, round));
+    let peer = received.as_ref().map(|message| message.from);
+    let message = received.unwrap_or_default();
+    let round_matters = message.has_round_or_signers || fault.is_some();
+    let mut changes = text::changes(&effects.changes, &message.short);
     let results = handler.replies.iter().map(|(_, result)| text::value(result));
     changes.extend(results.map(|result| format!("reply → {result}")));
     let decision = decision.map(|event| name(run, Value(run.trace().events().value[event])));
@@ -279,7 +294,7 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
         tick: handler.tick,
         node: handler.node,
         peer,
-        message,
+        round: round.filter(|_| round_matters).unwrap_or(0),
         value: argument.as_ref().map(text::value).unwrap_or_default(),
         fault: fault.unwrap_or_default(),
         changes,
@@ -287,4 +302,5 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
         ending,
         ..StoryStep::default()
     }
+    .with_message(message)
 }

@@ -2,7 +2,7 @@
 //! result. Only clients write it, so no program can change it.
 
 use crate::commands::linearizability::Interval;
-use bivouac_interpreter::{Data, shortened};
+use bivouac_interpreter::{Data, shortened_at_differences};
 use bivouac_protocol::report::{as_milliseconds, as_optional_milliseconds};
 use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::{NodeId, Tick};
@@ -56,15 +56,20 @@ impl Command {
         Data::Record("command", fields.map(|(name, data)| (name.to_owned(), data)).into())
     }
 
-    /// Such as `('get', 'x') → None [client 4, 12.5–40 ms]`.
-    fn text(&self) -> String {
-        let short = |data: &Data| shortened(data.to_string(), TEXT_MAX);
+    /// Such as `('get', 'x') → None [client 4, 12.5–40 ms]`. A long operation or result keeps the
+    /// places where it differs from those of the latest commands in `history`.
+    fn text(&self, history: &[Self]) -> String {
+        let short = |part: fn(&Self) -> &Data| {
+            let others = history.iter().rev().map(|other| part(other).to_string());
+            shortened_at_differences(&part(self).to_string(), others, TEXT_MAX)
+        };
         let start = bivouac_sim::milliseconds(self.requested);
         let (result, end) = match self.answered {
-            Some(tick) => (short(&self.result), bivouac_sim::milliseconds(tick).to_string()),
+            Some(tick) => (short(|it| &it.result), bivouac_sim::milliseconds(tick).to_string()),
             None => ("?".into(), "∞".into()),
         };
-        format!("{} → {result} [client {}, {start}–{end} ms]", short(&self.operation), self.client)
+        let operation = short(|it| &it.operation);
+        format!("{operation} → {result} [client {}, {start}–{end} ms]", self.client)
     }
 }
 
@@ -160,7 +165,7 @@ impl History {
     ) -> Violation {
         let commands = indices.iter().map(|&index| &self.commands[index]);
         let nodes: BTreeSet<NodeId> = commands.clone().filter_map(node).collect();
-        let texts: Vec<String> = commands.map(Command::text).collect();
+        let texts: Vec<String> = commands.map(|command| command.text(&self.commands)).collect();
         Violation {
             commands: indices.iter().map(|&index| index as u32).collect(),
             ..Violation::new(reason, nodes.into_iter().collect(), vec![texts.join("; ")])

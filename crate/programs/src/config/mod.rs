@@ -130,6 +130,11 @@ impl ProgramConfig {
         self.program.attributes().iter().any(|name| name == "input" || name == "value")
     }
 
+    /// Whether the program has an attribute named `round`, as in `message.round` or `me.round`.
+    pub fn mentions_round(&self) -> bool {
+        self.program.attributes().iter().any(|name| name == "round")
+    }
+
     /// Whether a function in Python must hold eventually.
     pub(crate) fn has_eventually(&self) -> bool {
         self.properties.iter().flat_map(|it| &it.names).any(|name| is_eventual(name))

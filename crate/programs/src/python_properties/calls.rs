@@ -10,7 +10,7 @@ use crate::python_properties::module::{
 };
 use bivouac_interpreter::{
     Argument, Budget, Data, Error, FIELD_NAMES, FieldCopy, Host, Problem, PropertyMachine,
-    shortened,
+    shortened, shortened_at_differences,
 };
 use bivouac_protocol::monitor::Finding;
 use bivouac_protocol::report::Measures;
@@ -313,7 +313,8 @@ impl PythonProperties {
 
     /// A call has returned `False` or failed an `assert`, which is a violation, or it has an error.
     fn failure(&mut self, index: usize, call: &PropertyCall) -> Finding {
-        let states = call.nodes.iter().filter_map(|node| self.describe(node)).collect();
+        let states: Vec<_> = call.nodes.iter().filter_map(|node| self.describe(node)).collect();
+        let states = states.iter().map(|state| with_short_fields(state, &states)).collect();
         let PropertyModule { key, text, names, .. } = &*self.module;
         let error = call.result.clone().err();
         let is_violation =
@@ -429,7 +430,7 @@ impl PythonProperties {
         if fields.is_empty() {
             return None;
         }
-        let text = |(name, data): &(String, Data)| shortened(format!("{name}={data}"), TEXT_MAX);
+        let text = |(name, data): &(String, Data)| format!("{name}={data}");
         Some(NodeFields { node: node.id as NodeId, fields: fields.iter().map(text).collect() })
     }
 }
@@ -442,6 +443,17 @@ fn try_out(
     host: &mut dyn Host,
 ) -> Result<Data, Error> {
     machine.as_ref().map_err(Error::clone)?.try_out(name, arguments, host)
+}
+
+/// Shortens the long fields of `state`, and keeps the places where they differ from the fields of the
+/// same name in `all` nodes.
+fn with_short_fields(state: &NodeFields, all: &[NodeFields]) -> NodeFields {
+    let short = |field: &String| {
+        let name = field.split_inclusive('=').next().unwrap_or_default();
+        let others = all.iter().flat_map(|it| &it.fields).filter(|it| it.starts_with(name));
+        shortened_at_differences(field, others, TEXT_MAX)
+    };
+    NodeFields { node: state.node, fields: state.fields.iter().map(short).collect() }
 }
 
 /// A wrong result, for an error.

@@ -8,11 +8,11 @@
 use super::faults_on_messages;
 use crate::check::unjudged::is_out_of_budget;
 use bivouac_interpreter::Data;
-use bivouac_programs::{CallHistory, HandlerCall, history};
+use bivouac_programs::{CallHistory, HandlerCall, ProgramConfig, history};
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::{Violation, ViolationReason};
-use bivouac_sim::NodeId;
 use bivouac_sim::trace::EventKind;
+use bivouac_sim::{NodeId, Round};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -46,7 +46,11 @@ pub(super) struct Step {
     pub(super) decision: Option<usize>,
     /// The code of the fault on the message that it receives.
     pub(super) fault: Option<&'static str>,
+    /// The first round that has not ended, if the program has `end_round`.
+    pub(super) round: Option<Round>,
     sends: bool,
+    /// Whether it raises the error that ends the run.
+    fails: bool,
     /// The indices of the steps on which it depends, each with its distance.
     causes: Vec<(usize, u32)>,
     /// How far it is from the violation, if it has led to it.
@@ -75,7 +79,7 @@ impl Step {
 
     /// Whether it receives a message, and does nothing.
     pub(super) fn ignores(&self) -> bool {
-        self.handler.function == "receive" && self.changes_nothing() && !self.sends
+        self.handler.function == "receive" && self.changes_nothing() && !self.sends && !self.fails
     }
 
     fn is_node_fault(&self) -> bool {
@@ -101,6 +105,9 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
     let Some(history) = history(run.scenario(), &violation.property) else { return Vec::new() };
     let CallHistory { handlers, writers, read } = history;
     let (mut steps, indices) = linked(run, handlers);
+    if let Some(&last) = indices.last() {
+        steps[last].fails = violation.reason == ViolationReason::Error;
+    }
     let is_read = |(node, name): &(NodeId, String)| match violation.reason {
         ViolationReason::False | ViolationReason::PropertyError => read.contains(name),
         // It is enough to explain why the first one waits.
@@ -199,7 +206,12 @@ fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
     // The step that has sent each message.
     let mut senders = BTreeMap::new();
     let mut start = 0;
+    let mut round: Option<Round> =
+        run.scenario().config::<ProgramConfig>().has_rounds().then_some(1);
     for handler in handlers {
+        if let ("end_round", Some(Data::Int(ended))) = (&*handler.function, &handler.argument) {
+            round = Round::try_from(ended + 1).ok();
+        }
         let node = handler.node;
         let end = handler.events.map_or(start, |it| it as usize);
         let own = (start..end).filter(|&event| events.node[event] == node);
@@ -223,7 +235,7 @@ fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
             let sender = message.and_then(|message| senders.get(&message));
             causes.extend(sender.map(|&sender| (sender, BY_MESSAGE)));
             let fault = message.and_then(|message| faults.get(&message)).map(|&(code, _)| code);
-            steps.push(Step { handler, trigger, fault, ..Step::default() });
+            steps.push(Step { handler, trigger, fault, round, ..Step::default() });
         }
         let step = &mut steps[index];
         step.causes.extend(causes);

@@ -43,9 +43,10 @@ pub(super) fn untold(run: &Run, told: &[&StoryStep]) -> Vec<StoryStep> {
 /// The step that tells the fault at `event`.
 pub(super) fn step_of(run: &Run, code: &'static str, event: usize) -> StoryStep {
     let step = of_event(run, code, event);
-    let Some((node, to, message)) = message_in(run, event) else { return step };
+    let Some(message) = message_in(run, event, None) else { return step };
+    let node = message.from;
     let code = if code == "drop" && !run.scenario().is_honest(node) { "withhold" } else { code };
-    StoryStep { code, node, peer: Some(to), message, ..step }
+    StoryStep { code, node, peer: Some(message.to), ..step.with_message(message) }
 }
 
 /// Many faults of one kind become one step, at the first of them. Changes of the network stay single.

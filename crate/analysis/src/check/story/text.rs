@@ -1,13 +1,14 @@
 //! Messages and changes as a story writes them. That is Python, and needs no translation. An
 //! ellipsis stands for what is left out.
 
-use bivouac_interpreter::{Arguments, Change, Data, shortened};
-use bivouac_programs::COMMAND_CLASS;
+use super::StoryStep;
+use bivouac_interpreter::{Arguments, Change, Data, shortened, shortened_at_differences};
+use bivouac_programs::{COMMAND_CLASS, ProgramConfig};
 use bivouac_protocol::run::Run;
 use bivouac_sim::trace::NONE;
-use bivouac_sim::{NO_PROPOSAL, NodeId, Value};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Value};
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most characters of a message. A certificate of three signed messages fits.
 const MESSAGE_MAX: usize = 210;
@@ -21,8 +22,22 @@ const DEPTH_MAX: usize = 5;
 const ITEMS_MAX: usize = 3;
 const ELLIPSIS: &str = "…";
 
-/// The sender, the receiver and the text of the message of an event.
-pub(super) fn message_in(run: &Run, event: usize) -> Option<(NodeId, NodeId, String)> {
+/// A message as a story shows it, such as `message(b, round=1, signers=[0])`.
+#[derive(Debug, Default)]
+pub(super) struct MessageText {
+    pub(super) from: NodeId,
+    pub(super) to: NodeId,
+    /// The text, shortened to [`MESSAGE_MAX`] characters.
+    pub(super) short: String,
+    /// The text with nothing left out.
+    pub(super) whole: String,
+    /// Whether the text has its signers or its round. The round of its arrival then matters, too.
+    pub(super) has_round_or_signers: bool,
+}
+
+/// The message of an event, if it has one. `arrival` is the round in which the message arrives, if
+/// the step states it. The round that the message claims is then shown only if it is another one.
+pub(super) fn message_in(run: &Run, event: usize, arrival: Option<Round>) -> Option<MessageText> {
     let trace = run.trace();
     let index = *trace.events().message.get(event).filter(|&&it| it != NONE)? as usize;
     let messages = trace.messages();
@@ -32,13 +47,55 @@ pub(super) fn message_in(run: &Run, event: usize) -> Option<(NodeId, NodeId, Str
     let fields = fields.as_object().into_iter().flatten();
     let fields = fields.filter(|(name, _)| *name != "kind" || kind.is_empty());
     let value = Some(Value(messages.value[index])).filter(|&value| value < NO_PROPOSAL);
-    let arguments = Arguments {
+    let mut arguments = Arguments {
         values: Vec::from_iter(value.map(|value| Data::Name(name(run, value)))),
         named: fields.map(|(name, json)| (name.clone(), data_of(json))).collect(),
     };
+    let own_fields = arguments.named.len();
+    let round = messages.round[index];
+    // A field of the program with this name hides the round from the receiver.
+    let is_hidden = arguments.named.iter().any(|(name, _)| name == "round");
+    if uses_rounds(run) && arrival != Some(round) && !is_hidden {
+        arguments.named.push(("round".into(), u32::from(round).into()));
+    }
+    let (signed, signers) = trace.signatures();
+    let signers = signed.iter().zip(signers).filter(|&(&message, _)| message as usize == index);
+    let signers: Vec<Data> = signers.map(|(_, &signer)| signer.into()).collect();
+    if !signers.is_empty() {
+        arguments.named.push(("signers".into(), Data::List(signers)));
+    }
+    let has_round_or_signers = arguments.named.len() > own_fields;
     let kind = if kind.is_empty() { "message" } else { kind };
-    let text = fitted(&Data::Instance(kind.into(), arguments.into()), MESSAGE_MAX);
-    Some((messages.from[index], messages.to[index], text))
+    let call = Data::Instance(kind.into(), arguments.into());
+    Some(MessageText {
+        from: messages.from[index],
+        to: messages.to[index],
+        short: fitted(&call, MESSAGE_MAX),
+        whole: written(&call, None),
+        has_round_or_signers,
+    })
+}
+
+/// Whether the run has a program whose behaviour can depend on the round of a message.
+fn uses_rounds(run: &Run) -> bool {
+    run.scenario().config.get::<ProgramConfig>().is_some_and(|program| {
+        program.has_rounds() || (run.trace().tally().rounds > 1 && program.mentions_round())
+    })
+}
+
+/// Where different long messages have been shortened to the same text, shortens them again so that
+/// the places where they differ are visible.
+pub(super) fn distinguish_messages(steps: &mut [Vec<StoryStep>]) {
+    let mut alike = BTreeMap::<String, BTreeSet<String>>::new();
+    for step in steps.iter().flatten() {
+        alike.entry(step.message.clone()).or_default().insert(step.whole_message.clone());
+    }
+    for step in steps.iter_mut().flatten() {
+        let others = &alike[&step.message];
+        if others.len() > 1 {
+            step.message = shortened_at_differences(&step.whole_message, others, MESSAGE_MAX);
+        }
+    }
 }
 
 /// The value that a field of a trace stands for. It undoes the serialisation of [`Data`].
@@ -84,7 +141,8 @@ pub(super) fn changes(all: &[Change], message: &str) -> Vec<String> {
     let mut texts = BTreeMap::new();
     let mut length = message.chars().count();
     for (index, change) in wanted {
-        let text = format!("{} {}", shortened(change.path.clone(), VALUE_MAX), difference(change));
+        let path = shortened_at_differences(&change.path, all.iter().map(|it| &it.path), VALUE_MAX);
+        let text = format!("{path} {}", difference(change));
         length += text.chars().count();
         if length > STEP_MAX && !texts.is_empty() {
             texts.insert(all.len(), ELLIPSIS.into());
@@ -103,7 +161,10 @@ fn difference(Change { old, new, .. }: &Change) -> String {
             format!("+= {}", value(&Data::List(new[old.len()..].into())))
         }
         (Some(old), _) if fits(old) && fits(new) => format!("{} → {}", value(old), value(new)),
-        (Some(old), _) => format!("{} → {}", value(&without(old, new)), value(&without(new, old))),
+        (Some(old), _) => {
+            let both = [without(old, new), without(new, old)].map(|data| written(&data, None));
+            both.each_ref().map(|text| shortened_at_differences(text, &both, VALUE_MAX)).join(" → ")
+        }
     }
 }
 
