@@ -8,8 +8,8 @@ import { paramsOf, withoutParams } from '../trace/scenario.js';
 /**
  * @typedef {object} Step
  * @property {string} text the scenario, without a playhead
- * @property {number} tick the playhead when it was left, or the start of its run if that was
- *   never shown
+ * @property {number} tick the playhead when the user left this step. If the step's run was never
+ *   shown, this is the tick at which the run would have started
  * @property {FaultEdit | null} edit of the faults that made it; null for any other change
  * @property {boolean} madeHere the reader made it on this page, and did not open it
  */

@@ -14,7 +14,8 @@
  *   unless that takes long
  * @property {Target['kind'][]} [keeps] the kinds of selection that carry over to the new run
  * @property {(request: OpenRequest, state: State) => Pick<Opened, 'at' | 'play'>} [start] where
- *   the run starts. The default is the moment in its text, and it plays if the request says so
+ *   the run starts. By default, the run starts at the scenario's `at`, and plays if `request.play`
+ *   is set
  */
 
 /**

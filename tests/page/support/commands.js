@@ -25,7 +25,7 @@ export const quickClient = /** @type {any} */ ({
 export const never = () => new Promise(() => {});
 
 /**
- * @param {Partial<Parameters<typeof createCommands>[0]>} [parts] those that differ from the usual
+ * @param {Partial<Parameters<typeof createCommands>[0]>} [parts] replace the test's defaults
  * @returns {Page}
  */
 export function emptyPage(parts = {}) {
