@@ -492,7 +492,7 @@ fn csv_marks_the_sets_and_dictionaries_in_fields() {
 #[test]
 fn the_trace_comes_as_csv_and_as_its_buffer() {
     let csv = call(&["run", "alg=om&n=4&t=1", "--format", "csv"], "").out;
-    let heading = "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields";
+    let heading = "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields,held,path,subject,parent";
     assert!(csv.starts_with(&format!("{heading}\n0,0,send,0,1,")));
     assert_eq!(csv.lines().filter(|line| line.contains(",arrive,")).count(), 9);
     let one = call(&["run", "alg=om&n=2&jitter=0&delay=1500us", "--format", "csv"], "").out;

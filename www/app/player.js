@@ -5,7 +5,7 @@
 import { playedFor, startOf } from '../trace/playback-speed.js';
 import { sentences } from '../ui/events.js';
 import { plainText } from '../ui/values.js';
-import { currentEntry, shownEntry, storyOf } from '../views/story/shown.js';
+import { currentEntry, storyOf } from '../views/story/shown.js';
 
 /** @import { Entry } from '../views/story/entries.js' */
 /** @import { State } from '../store/state.js' */
@@ -42,8 +42,8 @@ export function startPlayer(store, scheduler, reducedMotion) {
   let last = 0;
   /** The playhead, not rounded to a tick. */
   let exact = 0;
-  /** The entry that is shown, and the time that is left to read it, in ms at 1x. */
-  let reading = { entry: /** @type {Entry | undefined} */ (undefined), left: 0 };
+  /** The index of the shown entry, and the time that is left to read it, in ms at 1x. */
+  let reading = { index: -1, left: 0 };
 
   /**
    * @param {State} state
@@ -56,9 +56,9 @@ export function startPlayer(store, scheduler, reducedMotion) {
     const entry = story[index];
     const next = story[index + 1];
     // A new entry is painted only now, so the time that has passed does not count for it.
-    const left = entry === reading.entry ? reading.left : readingTime(entry) + ms;
-    reading = { entry, left: left - ms };
-    if (reading.left > 0 && entry.isRemark && next) return;
+    const left = index === reading.index ? reading.left : readingTime(entry) + ms;
+    reading = { index, left: left - ms };
+    if (reading.left > 0 && entry?.isRemark && next) return;
     const played = playedFor(run, Math.max(exact, startOf(run.trace)), ms);
     const wanted = reducedMotion() ? (run.index.nextTick(played - 1) ?? state.ticks) : played;
     if (next && reading.left <= 0 && wanted > next.tick - 1) {
@@ -71,7 +71,9 @@ export function startPlayer(store, scheduler, reducedMotion) {
     if (reducedMotion() && wanted > exact + distance) return;
     const share = reading.left > 0 && !reducedMotion() ? ms / left : 1;
     exact = Math.min(wanted, exact + distance * share);
-    store.dispatch({ type: 'tick', now: exact, entry: next ? index : undefined });
+    // Once the entry has been read, the headline may move on to the state of the run.
+    const isShown = next && (reading.left > 0 || exact < entry?.tick + 1);
+    store.dispatch({ type: 'tick', now: exact, entry: isShown ? index : undefined });
   }
 
   /** @param {number} now */
@@ -97,7 +99,7 @@ export function startPlayer(store, scheduler, reducedMotion) {
     if (!state.playing || before.playing) return;
     // The reader has had time for the entry that stood there while the run was paused.
     const isRead = before.scenario === state.scenario && before.lesson === state.lesson;
-    reading = { entry: isRead ? shownEntry(before, store.run()) : undefined, left: 0 };
+    reading = { index: isRead ? currentEntry(before, storyOf(before, store.run())) : -1, left: 0 };
     scheduler.update(update);
   });
 }

@@ -30,6 +30,10 @@
  * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for
  *   screen readers
  * @property {(run: Run) => Entry[]} story the main events, by time; the same list for the same run
+ * @property {(run: Run, tick: number) => string} [status] the state of the run in one sentence, such
+ *   as how many nodes have decided. It replaces the headline once it has changed since the last entry
+ * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
+ *   belongs, if the rounds of the run overlap
  * @property {Details} details of a node and of a message
  * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
  * @property {Record<string, string[]>} sources the papers about each built-in algorithm

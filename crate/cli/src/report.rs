@@ -5,9 +5,9 @@ use crate::sentences::{self, visible};
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
 use bivouac::Family;
 use bivouac::generals::om::{GeneralsPreview, OmReport, RuleOutcome};
-use bivouac::payments::PaymentReport;
+use bivouac::payments::{PaymentReport, ledger};
 use bivouac::programs::{Command, Output, Printed};
-use bivouac::trace::{CHANGE_NAMES, Changes, NO_VALUE, NONE};
+use bivouac::trace::{CHANGE_NAMES, Changes, EventKind, NO_VALUE, NONE};
 use bivouac::{
     FaultReport, NodeReport, Preview, REGISTRY, Report, Run, Value, Verdict, milliseconds,
 };
@@ -320,29 +320,52 @@ fn order_name(value: Option<&str>) -> &'static str {
 }
 
 /// Writes the header and every event, with names instead of numbers. Missing values are empty.
+/// `docs/scenarios.md` explains the last four columns.
 pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields")?;
+    writeln!(
+        out,
+        "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields,held,path,subject,parent"
+    )?;
     let trace = run.trace();
     let names = run.value_names();
     let events = trace.events();
+    let silences: BTreeMap<_, _> = trace.silences().iter().copied().collect();
+    let parents: BTreeMap<_, _> =
+        ledger::blocks(trace).into_iter().map(|(_, block)| (block.id, block.parent)).collect();
+    let value_name = |&value: &u8| {
+        (value != NO_VALUE).then(|| cell(&run.scenario().value_name(&names, Value(value))))
+    };
+    let subject_name = |&id: &u32| (id < ledger::GENESIS).then(|| ledger::name_of(id));
     let number = |number: u32| if number == NONE { String::new() } else { number.to_string() };
     for event in 0..events.time.len() {
-        let value = events.value[event];
-        let known =
-            (value != NO_VALUE).then(|| cell(&run.scenario().value_name(&names, Value(value))));
+        let message = events.message[event];
+        let held = trace.messages().held.get(message as usize);
+        let path = match silences.get(&(event as u32)) {
+            Some(path) => path.hops(),
+            None if message == NONE || trace.hops().is_empty() => &[],
+            None => trace.path(message),
+        };
+        let subject = events.subject_id.get(event);
+        let is_about_block = [ledger::MINE, ledger::HEAD, ledger::REORGANISE]
+            .contains(&EventKind(events.kind[event]));
+        let parent = subject.filter(|_| is_about_block).and_then(|block| parents.get(block));
         writeln!(
             out,
-            "{event},{},{},{},{},{},{},{},{},{},{}",
+            "{event},{},{},{},{},{},{},{},{},{},{},{},{},{},{}",
             milliseconds(events.time.at(event)),
             REGISTRY.event_names[usize::from(events.kind[event])],
             number(events.node[event]),
             number(events.peer[event]),
-            number(events.message[event]),
+            number(message),
             number(events.cause[event]),
-            known.unwrap_or_default(),
+            value_name(&events.value[event]).unwrap_or_default(),
             events.round[event],
-            cell(trace.descriptions().kind(events.message[event] as usize)),
-            cell(trace.descriptions().fields.at(events.message[event] as usize)),
+            cell(trace.descriptions().kind(message as usize)),
+            cell(trace.descriptions().fields.at(message as usize)),
+            held.and_then(value_name).unwrap_or_default(),
+            path.iter().map(u16::to_string).collect::<Vec<_>>().join("-"),
+            subject.and_then(subject_name).unwrap_or_default(),
+            parent.and_then(subject_name).unwrap_or_default(),
         )?;
     }
     Ok(())

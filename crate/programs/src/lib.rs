@@ -61,7 +61,7 @@ pub use properties::judge::{GRACE_ROUNDS, USUAL_DELAYS, grace};
 pub use run::handler_calls::{CallHistory, history, last_call};
 pub use steps::intern_table::InternTable;
 
-use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
+use bivouac_protocol::assumptions::{Assumption, RunFaults};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
@@ -244,12 +244,12 @@ impl Protocol for InPython {
         &self,
         scenario: &Scenario,
         _: &Trace,
-        faults: &FaultsBefore,
+        faults: &RunFaults,
     ) -> Vec<Assumption> {
         let config: &ProgramConfig = scenario.config();
-        let is_broken =
-            faults.count() > config.f as usize && config.program.attributes().contains("f");
-        Vec::from_iter(is_broken.then_some(Assumption::FewFaulty))
+        let (f, faulty) = (config.f, faults.count());
+        let is_broken = faulty > f && config.program.attributes().contains("f");
+        Vec::from_iter(is_broken.then_some(Assumption::FewFaulty { f, faulty }))
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

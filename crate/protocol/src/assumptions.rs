@@ -1,29 +1,35 @@
-//! The assumptions of an algorithm that a run has broken before a violation. They say why no theorem
-//! applies to the run. They do not prove what has caused the violation.
+//! The assumptions of an algorithm that a run does not meet. They explain why no theorem applies to a
+//! run with a violation. They do not say what has caused the violation.
 
 use crate::Scenario;
-use crate::monitor::Judgement;
-use bivouac_sim::NodeId;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 
-/// What an algorithm assumes.
+/// What an algorithm assumes. The fields are the numbers that the page needs to describe it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
+#[serde(tag = "name", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[expect(missing_docs, reason = "the description of each variant explains its fields")]
 pub enum Assumption {
     /// The generals decide by the recursive majorities of OM(m).
     RecursiveRule,
-    /// There are at most m traitors among more than 3m generals. A crashed general counts as one.
-    FewTraitors,
-    /// At most f nodes are Byzantine or crashed.
-    FewFaulty,
-    /// The honest miners have more power than the attacker.
+    /// OM(m) tolerates at most `m` traitors. With `has_crash`, crashed generals are among the
+    /// `traitors` of the run.
+    FewTraitors { m: u32, traitors: u32, has_crash: bool },
+    /// The `traitors` of the run need `needed` generals, whatever the algorithm.
+    GeneralsForTraitors { traitors: u32, needed: u32, has_crash: bool },
+    /// OM(`m`) needs `needed` generals.
+    GeneralsForDepth { m: u32, needed: u32 },
+    /// At most `f` nodes are Byzantine or crashed. The run has `faulty` such nodes.
+    FewFaulty { f: u32, faulty: u32 },
+    /// The algorithm needs `needed` nodes to tolerate `f` faulty ones.
+    EnoughNodes { f: u32, needed: u32 },
+    /// Faulty nodes only crash.
+    NoLiars,
+    /// The honest miners have more power than the attackers.
     HonestMajority,
     /// A block usually reaches all miners before the next one is mined.
     RareForks,
-    /// No node is Byzantine.
-    NoLiars,
     /// The graph is connected, and no link is cut.
     Connected,
     /// No honest node is offline for a while.
@@ -36,25 +42,19 @@ pub enum Assumption {
     Timely,
 }
 
-/// The faults of a run up to its last violation.
+/// The faults of a whole run.
 #[derive(Debug)]
-pub struct FaultsBefore {
-    /// By node, whether it has been Byzantine.
+pub struct RunFaults {
+    /// By node, whether it is Byzantine at any time.
     pub byzantine: Vec<bool>,
-    /// By node, whether it is crashed.
+    /// By node, whether it is crashed at the end.
     pub crashed: Vec<bool>,
     /// The broken assumptions about the network, the earliest first.
     network: Vec<Assumption>,
 }
 
-impl FaultsBefore {
-    /// `None` without a violation.
-    pub(crate) fn violation(
-        scenario: &Scenario,
-        trace: &Trace,
-        judgement: &Judgement,
-    ) -> Option<Self> {
-        let tick = judgement.violations().last()?.tick;
+impl RunFaults {
+    pub(crate) fn new(scenario: &Scenario, trace: &Trace) -> Self {
         let is_split = scenario.groups().is_some_and(|groups| groups.len() > 1);
         let mut faults = Self {
             byzantine: (0..scenario.nodes()).map(|node| !scenario.is_honest(node)).collect(),
@@ -62,14 +62,13 @@ impl FaultsBefore {
             network: is_split.then_some(Assumption::Connected).into_iter().collect(),
         };
         let events = trace.events();
-        for event in 0..events.time.partition_point(|time| time <= tick) {
-            faults.add(scenario, EventKind(events.kind[event]), events.node[event]);
+        for (&kind, &node) in events.kind.iter().zip(&events.node) {
+            faults.add(scenario, EventKind(kind), node as usize);
         }
-        Some(faults)
+        faults
     }
 
-    fn add(&mut self, scenario: &Scenario, kind: EventKind, node: NodeId) {
-        let node = node as usize;
+    fn add(&mut self, scenario: &Scenario, kind: EventKind, node: usize) {
         match kind {
             EventKind::CORRUPT => self.byzantine[node] = true,
             EventKind::CRASH | EventKind::RESTART => self.crashed[node] = kind == EventKind::CRASH,
@@ -90,9 +89,9 @@ impl FaultsBefore {
     }
 
     /// How many nodes are Byzantine or crashed.
-    pub fn count(&self) -> usize {
+    pub fn count(&self) -> u32 {
         let nodes = self.byzantine.iter().zip(&self.crashed);
-        nodes.filter(|&(&is_byzantine, &is_crashed)| is_byzantine || is_crashed).count()
+        nodes.map(|(&is_byzantine, &is_crashed)| u32::from(is_byzantine || is_crashed)).sum()
     }
 
     /// The broken assumptions. `own` has those of the algorithm, each with whether it holds.

@@ -5,7 +5,7 @@
 //! there and are multiples of eight, too. A number whose bits are all 1 stands for no value. Ticks
 //! are u32, or f64 (exact up to 2^53) if the run is too long for that.
 
-use crate::assumptions::{Assumption, FaultsBefore};
+use crate::assumptions::{Assumption, RunFaults};
 use crate::monitor::{PropertyInfo, VerdictEvent};
 use crate::run::Run;
 use crate::{Family, Part, Scenario};
@@ -75,7 +75,7 @@ pub struct Header {
     pub properties: Vec<PropertyInfo>,
     /// Each change of a verdict, by time.
     pub verdicts: Vec<VerdictEvent>,
-    /// The assumptions of the algorithm that were broken up to the last violation.
+    /// The assumptions of the algorithm that the run does not meet; empty without a violation.
     pub broken_assumptions: Vec<Assumption>,
     /// The names of the values, by number: letters, or literals of Python.
     pub values: Vec<ValueName>,
@@ -211,7 +211,7 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
     let trace = run.trace();
     let regions = scenario.network.regions.as_ref();
     let judgement = run.judgement();
-    let faults = FaultsBefore::violation(scenario, trace, &judgement);
+    let faults = judgement.violations().last().map(|_| RunFaults::new(scenario, trace));
     let broken = faults.map(|it| scenario.protocol.broken_assumptions(scenario, trace, &it));
     Header {
         version: VERSION,

@@ -53,7 +53,7 @@ pub use report::ProtocolReport;
 pub use run::{EngineRun, ProtocolRun, TracedRun};
 pub use scenario::Scenario;
 
-use crate::assumptions::{Assumption, FaultsBefore};
+use crate::assumptions::{Assumption, RunFaults};
 use crate::conditions::Condition;
 use crate::cost::Cost;
 use crate::monitor::PropertyInfo;
@@ -130,8 +130,9 @@ pub trait Protocol: Sync {
         Vec::new()
     }
 
-    /// Which of its assumptions a run with a violation has broken.
-    fn broken_assumptions(&self, _: &Scenario, _: &Trace, _: &FaultsBefore) -> Vec<Assumption> {
+    /// Every assumption of the algorithm that a run does not meet. An algorithm without a theorem has
+    /// none.
+    fn broken_assumptions(&self, _: &Scenario, _: &Trace, _: &RunFaults) -> Vec<Assumption> {
         Vec::new()
     }
 

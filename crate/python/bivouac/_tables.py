@@ -13,7 +13,8 @@ def trace(scenario):
     """The events of a run."""
     ids = dict.fromkeys(["node", "peer", "message", "cause"], "Int64")
     texts = dict.fromkeys(["message_kind", "value", "fields"], "string")
-    events = _read(scenario, "csv", ids | texts)
+    # Messages often have fields with the names of the last columns, and the fields keep these names.
+    events = _read(scenario, "csv", ids | texts).loc[:, :"fields"].copy()
     events["value"] = _column([value_of(name) for name in events.value])
     fields = [json.loads(text) for text in events.pop("fields").fillna("{}")]
     return _with_fields(events, fields, "message_")

@@ -30,33 +30,32 @@ story-moment =
     }
 story-followed = Du siehst nur die Nachrichten an { INFLECT($node, "den") }.
 story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $value } statt { $held }.
-story-last-decision = Auch { $node } entschied sich.
-story-assumption =
-    { $count ->
-        [one] Der Lauf verletzte die Annahme
-       *[other] Der Lauf verletzte die Annahmen
-    } „{ $list }“.
-    .recursive_rule = die Generäle entscheiden nach der Regel von OM
+story-assumption = Der Lauf erfüllt die Annahmen des Algorithmus nicht.
+    .recursive_rule = Die Generäle müssen nach der Regel von OM entscheiden, statt jede Nachricht zu zählen.
     .few_traitors =
-        { $m ->
-            [0] kein Verräter
-           *[other] höchstens { $m } Verräter unter mindestens { $n } Generälen
-        }{ $hasChanged ->
-            [true] {" "}(auch wer ausfällt oder überläuft, zählt)
-           *[false] {""}
-        }
-    .few_faulty = höchstens f = { $f } Knoten sind fehlerhaft
-    .honest_majority = der Angreifer hat weniger als die Hälfte der Rechenleistung
-    .rare_forks = ein Block erreicht meist alle, bevor der nächste entsteht
-    .no_liars = es gibt keinen Lügner
-    .connected = keine Verbindung fehlt oder ist getrennt
-    .online = niemand ist offline
-    .no_loss = keine Nachricht geht verloren
-    .authentic = keine Nachricht wird unterwegs geändert oder gefälscht
-    .timely = alle Nachrichten kommen rechtzeitig an
+        OM({ $m }) verträgt { $m ->
+            [0] keinen Verräter
+           *[other] { $m } Verräter
+        }, aber dieser Lauf hat { $traitors }.
+    .generals_for_traitors =
+        { $traitors ->
+            [one] 1 Verräter erfordert
+           *[other] { $traitors } Verräter erfordern
+        } mindestens { $needed } Generäle.
+    .generals_for_depth = OM({ $m }) braucht mindestens { $needed } Generäle.
+    .crash = Ein ausgefallener General zählt als Verräter.
+    .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber dieser Lauf hat { $faulty }.
+    .enough_nodes = f = { $f } braucht mindestens { $needed } Knoten.
+    .no_liars = Diese Variante verträgt nur Abstürze.
+    .honest_majority = Ehrliche Miner müssen mehr als die Hälfte der Rechenleistung haben.
+    .rare_forks = Zwischen zwei Blöcken müssen im Mittel mindestens zehn Nachrichtenlaufzeiten liegen.
+    .connected = Keine Verbindung darf fehlen oder getrennt sein.
+    .online = Niemand darf zeitweise offline sein.
+    .no_loss = Keine Nachricht darf verloren gehen.
+    .authentic = Keine Nachricht darf unterwegs geändert oder gefälscht werden.
+    .timely = Alle Nachrichten müssen vor dem Zeitlimit ankommen.
 story-decided = Die ehrlichen Knoten haben sich entschieden: { $counts }.
 story-over = Der Lauf ist zu Ende.
-story-open = Noch offen: { $properties }.
 story-rounds =
     { $rounds ->
         [one] 1 Runde

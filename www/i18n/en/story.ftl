@@ -36,34 +36,33 @@ story-moment =
     }
 story-followed = Only the messages to { $node } are shown.
 story-lie = { CAPITALIZE($node) } lied: it told { $peer } { $value } instead of { $held }.
-story-last-decision = { CAPITALIZE($node) } decided, too.
-story-assumption =
-    { $count ->
-        [one] The run broke the assumption
-       *[other] The run broke the assumptions
-    } “{ $list }”.
-    .recursive_rule = the generals decide by the rule of OM
+story-assumption = The run does not meet the algorithm’s assumptions.
+    .recursive_rule = The generals must decide by the rule of OM, not count every message.
     .few_traitors =
-        { $m ->
+        OM({ $m }) tolerates { $m ->
             [0] no traitor
-            [one] at most 1 traitor among at least 4 generals
-           *[other] at most { $m } traitors among at least { $n } generals
-        }{ $hasChanged ->
-            [true] {" "}(a crash or a change of sides counts, too)
-           *[false] {""}
-        }
-    .few_faulty = at most f = { $f } nodes are faulty
-    .honest_majority = the attacker has less than half of the power
-    .rare_forks = a block usually reaches all before the next is mined
-    .no_liars = there is no liar
-    .connected = no connection is missing or cut
-    .online = nobody is offline
-    .no_loss = no message is lost
-    .authentic = no message is changed or forged on its way
-    .timely = all messages arrive in time
+            [one] 1 traitor
+           *[other] { $m } traitors
+        }, but this run has { $traitors }.
+    .generals_for_traitors =
+        { $traitors ->
+            [one] 1 traitor needs
+           *[other] { $traitors } traitors need
+        } at least { $needed } generals.
+    .generals_for_depth = OM({ $m }) needs at least { $needed } generals.
+    .crash = A crashed general counts as a traitor.
+    .few_faulty = At most f = { $f } nodes may be faulty, but this run has { $faulty }.
+    .enough_nodes = f = { $f } needs at least { $needed } nodes.
+    .no_liars = This variant tolerates only crashes.
+    .honest_majority = Honest miners must have more than half of the computing power.
+    .rare_forks = Blocks must be at least ten message delays apart, on average.
+    .connected = No connection may be missing or cut.
+    .online = Nobody may be offline for a while.
+    .no_loss = No message may be lost.
+    .authentic = No message may be changed or forged on its way.
+    .timely = All messages must arrive before the time limit.
 story-decided = The honest nodes have decided: { $counts }.
 story-over = The run is over.
-story-open = Still open: { $properties }.
 story-rounds =
     { $rounds ->
         [one] 1 round

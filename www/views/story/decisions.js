@@ -7,7 +7,7 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { eventText, sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
-import { firstEvent, participantsText } from './entries.js';
+import { eventEntry, firstEvent, participantsText } from './entries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './entries.js' */
@@ -85,21 +85,12 @@ export function decisionEntries(run, decisions, textOf = (event) => eventText(ru
   const byValue = groupBy(decisions, (event) => value[event]);
   const firsts = Array.from(byValue.values(), ([first]) => first);
   const last = decisions[decisions.length - 1];
-  /**
-   * @param {number} event
-   * @returns {Entry}
-   */
-  function entryOf(event) {
-    const isLast = time[event] === time[last];
-    const names = isLast ? ['first-decision', 'last-decision'] : ['first-decision'];
-    return { tick: time[event], text: textOf(event), names };
-  }
-  const entries = firsts.slice(0, VALUES_MAX).map(entryOf);
-  // The last entry of a story tells of a decision that ends the run.
-  if (decisions.length === firsts.length || time[last] === run.trace.header.ticks) return entries;
-  const node = nodeNamesOf(run.trace.header).name(run.trace.events.node[last]);
-  const text = t('story-last-decision', { node });
-  return [...entries, { tick: time[last], text, names: ['last-decision'] }];
+  // The last entry of a story reports a decision that ends the run.
+  const isLastReported = decisions.length > firsts.length && time[last] < run.trace.header.ticks;
+  return [...firsts.slice(0, VALUES_MAX), ...(isLastReported ? [last] : [])].map((event) => ({
+    ...eventEntry(run, event, textOf(event)),
+    names: time[event] === time[last] ? ['first-decision', 'last-decision'] : ['first-decision'],
+  }));
 }
 
 /**

@@ -1,7 +1,7 @@
 // The story of a run: a short list of its main events. A family gives those that it knows. The
 // faults, the violations and the end are added here, in the same way for all families.
 
-import { errorText, limitText, titleOfProperty, violationText } from '../../i18n/core.js';
+import { errorText, limitText, violationText } from '../../i18n/core.js';
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { withoutClients } from '../../trace/clients.js';
@@ -19,6 +19,7 @@ import { labelOf, reasonText } from '../verdicts.js';
  * @typedef {object} Entry
  * @property {number} tick
  * @property {string} text
+ * @property {number} [round] of its event, where rounds overlap and a tick has no round
  * @property {string} [wrong] what is violated at this moment; it follows the text, in red
  * @property {string} [wrongBefore] what earlier entries have told as violated. Only the sentence
  *   above the stage repeats it
@@ -71,6 +72,7 @@ export function tell(run, { start, events, end }) {
 }
 
 /**
+ * Merges short entries of one moment, and removes those that only repeat the entry before them.
  * @param {Entry[]} entries
  * @returns {Entry[]} by time
  */
@@ -79,7 +81,9 @@ function joined(entries) {
   const result = [];
   for (const entry of entries.toSorted(earlierFirst)) {
     const last = result.at(-1);
-    if (last?.tick === entry.tick && last.text.length + entry.text.length <= JOINED_MAX) {
+    const isSameMoment = last?.tick === entry.tick && last.round === entry.round;
+    if (last && last.text.endsWith(entry.text)) continue;
+    if (isSameMoment && last.text.length + entry.text.length <= JOINED_MAX) {
       last.text = sentences(last.text, entry.text);
       last.names = [...(last.names ?? []), ...(entry.names ?? [])];
     } else result.push(entry);
@@ -136,34 +140,26 @@ function lastEntry(run, end, violations) {
   const wrong = violations.find((one) => one.tick === ticks)?.wrong;
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
   if (error) return { tick: ticks, text: '', wrongBefore, wrong: sentences(wrong, error) };
-  const open = Object.keys(report.verdict).filter((name) => report.verdict[name] === 'open');
   // The reason of such a violation names the limit already.
   const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
   const text = sentences(
     end,
     assumptionsText(run.trace.header),
     report.limit && !isLimitTold && limitText(report.limit),
-    open.length > 0 && t('story-open', { properties: open.map(titleOfProperty).join(', ') }),
   );
   return { tick: ticks, text: text || t('story-over'), wrongBefore, wrong };
 }
 
 /**
- * The assumptions of the algorithm that the run has broken.
+ * Lists every assumption of the algorithm that the run does not meet. It names no cause.
  * @param {Header} header
  */
-function assumptionsText({ broken_assumptions: broken, settings, faulty, byzantine }) {
-  if (broken.length === 0) return '';
-  const m = Number(settings.m);
-  const args = {
-    m,
-    n: 3 * m + 1,
-    f: Number(settings.f),
-    hasChanged: faulty.length > byzantine.length,
-  };
-  const list = broken.map((name) => t(`story-assumption.${name}`, args)).join('; ');
-  return t('story-assumption', { count: broken.length, list });
-}
+const assumptionsText = ({ broken_assumptions: broken }) =>
+  sentences(
+    broken.length > 0 && t('story-assumption'),
+    ...broken.map((one) => t(`story-assumption.${one.name}`, one)),
+    broken.some((one) => 'has_crash' in one && one.has_crash) && t('story-assumption.crash'),
+  );
 
 /**
  * The requests that a scenario makes by itself are no faults.
@@ -208,9 +204,10 @@ function lossEntries(run) {
  * @param {number} event
  * @returns {Entry}
  */
-const eventEntry = (run, event) => ({
+export const eventEntry = (run, event, text = eventText(run, event)) => ({
   tick: run.trace.events.time[event],
-  text: eventText(run, event),
+  round: run.family.roundOf?.(run, event),
+  text,
 });
 
 /**

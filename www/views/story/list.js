@@ -15,11 +15,12 @@ export const entryText = ({ text, wrong }) =>
   html`${coloredText(text)} ${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing}`;
 
 /**
- * The round at a tick, or its time in a run without rounds.
+ * The round of an entry, or its time if it has no round.
  * @param {import('../../trace/run.js').Run | null} run
- * @param {number} tick
+ * @param {Entry} entry
  */
-function momentText(run, tick) {
+function momentText(run, { tick, round }) {
+  if (round !== undefined) return t('story-moment', { round });
   if (!run?.index.votes.hasRounds) return timeText(tick);
   const { roundAt, rounds } = run.index.votes;
   // The tick at which a round ends still belongs to it.
@@ -49,7 +50,7 @@ export function storyList(store, story, gapBefore = () => 0) {
       <button aria-current=${index === current ? 'step' : 'false'} @click=${show}>
         <b class="story-number" ?data-wrong=${wrong}>${position + 1}</b>
         <span class="story-text">${entryText(entry)}</span>
-        <span class="story-time">${momentText(store.run(), tick)}</span></button></li>`;
+        <span class="story-time">${momentText(store.run(), entry)}</span></button></li>`;
   }
   return html`<ol class="story" aria-label=${t('view-story')}>${listedEntries(story).map(item)}</ol>`;
 }

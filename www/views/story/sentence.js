@@ -1,5 +1,6 @@
 // The sentence above the stage, which screen readers get too. It is the latest entry of the story,
-// as far as that fits. While there is no run, the sentence says why.
+// as far as that fits, or the state of the run once the picture has moved on from that entry. While
+// there is no run, the sentence says why.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -32,9 +33,9 @@ const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}“„])(?![^{]*\})/u;
  */
 export function sentenceOf(state, run) {
   if (!run || state.phase !== 'ready') return { text: whyNoRun(state) };
-  const text = newEditText(state, run) ?? stepText(state, run);
-  if (text) return { text };
   const entry = shownEntry(state, run);
+  const text = newEditText(state, run) ?? stepText(state, run) ?? statusText(state, run, entry);
+  if (text) return { text };
   return { text: entry?.text ?? '', wrong: sentences(entry?.wrongBefore, entry?.wrong) };
 }
 
@@ -57,6 +58,20 @@ function newEditText({ edit, now, playing, entry }, run) {
 function stepText({ isStep, now, lesson }, run) {
   const event = isStep && !lesson?.runs.length ? eventAt(run, now) : undefined;
   return event === undefined ? null : eventText(run, event);
+}
+
+/**
+ * The state of the run, if it has changed since an entry. While the run plays, the player names the
+ * entry in `state.entry` until there has been time to read it.
+ * @param {State} state
+ * @param {Run} run
+ * @param {Entry} [entry]
+ */
+function statusText(state, run, entry) {
+  const isBeingRead = state.playing && state.entry !== null;
+  if (!entry || entry.isRemark || isBeingRead || state.lesson?.runs.length) return null;
+  const [then, now] = [entry.tick, state.now].map((tick) => run.family.status?.(run, tick));
+  return then === now ? null : now;
 }
 
 /** @param {State} state */

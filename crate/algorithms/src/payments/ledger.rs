@@ -42,8 +42,8 @@ pub(crate) fn sequence_of(subject_id: SubjectId) -> u32 {
     subject_id & NTH_MAX
 }
 
-/// Its name for readers: its creator and its number, such as `12_1`.
-pub(crate) fn name_of(subject_id: SubjectId) -> String {
+/// The name of a payment or a block: its creator and its number, such as `12_1`.
+pub fn name_of(subject_id: SubjectId) -> String {
     format!("{}_{}", creator(subject_id), sequence_of(subject_id))
 }
 

@@ -18,7 +18,7 @@ mod run;
 pub use report::{PaymentReport, PaymentsPart, Settlement};
 
 use bivouac_protocol::Clients;
-use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
+use bivouac_protocol::assumptions::{Assumption, RunFaults};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
@@ -109,7 +109,7 @@ impl Protocol for PaymentProtocol {
         &self,
         scenario: &Scenario,
         _: &Trace,
-        faults: &FaultsBefore,
+        faults: &RunFaults,
     ) -> Vec<Assumption> {
         match &scenario.config::<PaymentsConfig>().lottery {
             Some(lottery) => lottery::broken_assumptions(scenario, lottery, faults),

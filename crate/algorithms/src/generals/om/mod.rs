@@ -29,7 +29,7 @@ pub use params::{OmConfig, Order, Rule, Tie};
 pub use report::{OmReport, RuleOutcome};
 pub use report_tree::{Level, ReportTree, report_tree};
 
-use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
+use bivouac_protocol::assumptions::{Assumption, RunFaults};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
@@ -122,7 +122,7 @@ impl Protocol for OralMessages {
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
         match scenario.config::<OmConfig>().rule {
-            Rule::Recursive => bound(scenario, scenario.faulty.len()).into(),
+            Rule::Recursive => bound(scenario).into(),
             Rule::Flat => vec![Condition::at_least("rule=recursive", 0, 1)],
         }
     }
@@ -131,14 +131,21 @@ impl Protocol for OralMessages {
         &self,
         scenario: &Scenario,
         trace: &Trace,
-        faults: &FaultsBefore,
+        faults: &RunFaults,
     ) -> Vec<Assumption> {
+        let &OmConfig { m, rule, .. } = scenario.config();
         let traitors = faults.count();
-        let is_within_bound = bound(scenario, traitors).iter().all(|condition| condition.holds);
-        let is_flat = scenario.config::<OmConfig>().rule == Rule::Flat;
+        let has_crash = traitors as usize > faults.byzantine.iter().filter(|&&it| it).count();
+        let needed = 3 * m.max(traitors) + 1;
+        let enough_generals = if traitors >= m {
+            Assumption::GeneralsForTraitors { traitors, needed, has_crash }
+        } else {
+            Assumption::GeneralsForDepth { m, needed }
+        };
         faults.broken(&[
-            (Assumption::RecursiveRule, !is_flat),
-            (Assumption::FewTraitors, is_flat || traitors == 0 || is_within_bound),
+            (enough_generals, scenario.n >= needed),
+            (Assumption::FewTraitors { m, traitors, has_crash }, traitors <= m),
+            (Assumption::RecursiveRule, rule == Rule::Recursive),
             (Assumption::Timely, trace.events_of(&[EventKind::CUT]).next().is_none()),
         ])
     }
@@ -171,11 +178,11 @@ impl Protocol for OralMessages {
 }
 
 /// The conditions of Lamport 1982, Theorem 1.
-fn bound(scenario: &Scenario, traitors: usize) -> [Condition; 2] {
+fn bound(scenario: &Scenario) -> [Condition; 2] {
     let m = u64::from(scenario.config::<OmConfig>().m);
     [
         Condition::at_least("n>=3m+1", scenario.n.into(), 3 * m + 1),
-        Condition::at_least("m>=traitors", m, traitors as u64),
+        Condition::at_least("m>=traitors", m, scenario.faulty.len() as u64),
     ]
 }
 

@@ -2,7 +2,7 @@
 
 use super::params::{LotteryConfig, Mining};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
+use bivouac_protocol::assumptions::{Assumption, RunFaults};
 use bivouac_protocol::conditions::Condition;
 use bivouac_sim::NodeId;
 
@@ -21,7 +21,7 @@ pub(crate) fn conditions(scenario: &Scenario, lottery: &LotteryConfig) -> Vec<Co
 pub(crate) fn broken_assumptions(
     scenario: &Scenario,
     lottery: &LotteryConfig,
-    faults: &FaultsBefore,
+    faults: &RunFaults,
 ) -> Vec<Assumption> {
     let is_attacker = |node: NodeId| faults.byzantine[node as usize];
     let miners =

@@ -15,12 +15,14 @@ mod params;
 pub use node::{BenOrNode, nodes};
 pub use params::{BenOrConfig, Coin, Variant};
 
+use bivouac_protocol::assumptions::{Assumption, RunFaults};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, listed};
 use bivouac_protocol::properties::{Nodes, Replay, changes};
 use bivouac_protocol::report::measure;
+use bivouac_protocol::scenario::Strategy;
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
@@ -30,7 +32,7 @@ use bivouac_scenario::params::Param;
 use bivouac_scenario::{Alphabet, ParamReader};
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
-use bivouac_sim::trace::{EventKind, Record};
+use bivouac_sim::trace::{EventKind, Record, Trace};
 
 /// Random agreement.
 pub struct BenOr;
@@ -96,6 +98,23 @@ impl Protocol for BenOr {
             Variant::Byzantine | Variant::Course => Condition::at_least("n>=5f+1", n, 5 * f + 1),
         };
         vec![enough, Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
+    }
+
+    fn broken_assumptions(
+        &self,
+        scenario: &Scenario,
+        _: &Trace,
+        faults: &RunFaults,
+    ) -> Vec<Assumption> {
+        let &BenOrConfig { f, variant, .. } = scenario.config();
+        let enough = self.conditions(scenario)[0];
+        let faulty = faults.count();
+        let has_liars = faults.byzantine.contains(&true) && scenario.strategy != Strategy::Crash;
+        faults.broken(&[
+            (Assumption::EnoughNodes { f, needed: enough.right as u32 }, enough.holds),
+            (Assumption::FewFaulty { f, faulty }, faulty <= f),
+            (Assumption::NoLiars, variant != Variant::Crash || !has_liars),
+        ])
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

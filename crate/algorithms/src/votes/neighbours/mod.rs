@@ -19,11 +19,9 @@ pub(super) use report::MEASURES;
 pub use vote_counts::VoteCounts;
 pub use voter::{Vote, Voter, voters};
 
-use bivouac_protocol::assumptions::{Assumption, FaultsBefore};
 use bivouac_protocol::cost::{Cost, MESSAGES_MAX};
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::run_result::RunResult;
-use bivouac_protocol::scenario::Strategy;
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolRun, STEP, Scenario, Speed, TracedRun,
@@ -112,16 +110,6 @@ impl Protocol for MajorityVote {
 
     fn start_evaluation(&self, scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
         self.is_large(scenario).then(|| Box::new(LargeRun::new(scenario)) as _)
-    }
-
-    fn broken_assumptions(
-        &self,
-        scenario: &Scenario,
-        _: &Trace,
-        faults: &FaultsBefore,
-    ) -> Vec<Assumption> {
-        let has_liars = faults.byzantine.contains(&true) && scenario.strategy != Strategy::Crash;
-        faults.broken(&[(Assumption::NoLiars, !has_liars)])
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
