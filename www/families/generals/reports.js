@@ -53,6 +53,18 @@ function treePart(scene, tree, height) {
     <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
 }
 
+/**
+ * @param {Scene} scene
+ * @param {number} node
+ * @param {ReportTree | null} tree null until the core has answered
+ * @param {number} height available for the tree, in px
+ */
+export function inboxContent(scene, node, tree, height) {
+  const { header } = scene.trace;
+  return html`<b>${t('inbox-of', { node: nodeNamesOf(header).name(node) })}</b>
+    ${Number(header.settings.m) > 1 ? treePart(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
+}
+
 /** @type {import('../../store/family.js').FamilyView} */
 export const mount = defineView((host, { commands }) => {
   const { el, store, query, update } = host;
@@ -74,12 +86,10 @@ export const mount = defineView((host, { commands }) => {
       const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
       drawn = tree && { scene, tree };
       // Outside a lesson, the reason in Details has the result.
-      const hasResult = state.lesson !== null;
       return html`<div class="inbox" ?data-deep=${isDeep}
-        @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
-        <b>${t('inbox-of', { node: nodeNamesOf(run.trace.header).name(node) })}</b>
-        ${isDeep ? treePart(scene, tree, roomIn(el)) : inboxTable(run, state.now, node)}
-        ${hasResult ? resultLine(run, state.now, node) : nothing}</div>`;
+        @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
+        >${inboxContent(scene, node, tree, roomIn(el))}
+        ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
     },
     updated() {
       if (!drawn) return;

@@ -1,0 +1,68 @@
+// Every claim of the page about the three algorithms, checked in random scenarios by oracles that
+// know only the record of the run. CONTRIBUTING.md explains how to add an oracle.
+//
+// SCENARIO='v=2&alg=om&n=4&t=1' checks only that scenario, and RUNS=500 sets how many are drawn.
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { createChecker } from './claims/check.js';
+import * as generals from './claims/oracles/generals/index.js';
+import * as lottery from './claims/oracles/lottery/index.js';
+import * as neighbours from './claims/oracles/neighbours/index.js';
+import * as shared from './claims/oracles/shared/index.js';
+import { parse } from './support/core.js';
+import { LONG } from './support/long.js';
+import { chooser } from './support/random.js';
+
+const ALGORITHMS = { om: generals, neighbours, lottery };
+const { SCENARIO, RUNS = LONG ? 2000 : 60 } = process.env;
+
+/**
+ * Random scenarios. Those that the core does not accept are drawn again.
+ * @param {(pick: import('./support/random.js').Pick) => string} randomScenario
+ */
+function* scenariosOf(randomScenario) {
+  let count = 0;
+  for (let seed = 1; count < Number(RUNS); seed++) {
+    assert.ok(seed < 2 * count + 20, 'most random scenarios are invalid');
+    const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
+    const { errors, valid } = parse(scenario);
+    if (errors.length > 0 || !valid) continue;
+    count += 1;
+    yield scenario;
+  }
+}
+
+const checker = createChecker();
+
+for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
+  if (SCENARIO && !SCENARIO.includes(`alg=${name}`)) continue;
+  test(`${name}: every claim has an oracle, and is true`, () => {
+    for (const scenario of SCENARIO ? [SCENARIO] : scenariosOf(randomScenario))
+      checker.check(scenario, [...oracles, ...shared.oracles]);
+    const failures = checker.takeFailures();
+    assert.ok(failures.length === 0, `\n${failures.join('\n')}`);
+  });
+}
+
+test('the random scenarios reach the oracles: all of them in a long run, and most otherwise', (context) => {
+  if (SCENARIO) return;
+  const oracles = [...Object.values(ALGORITHMS), shared]
+    .flatMap((one) => one.oracles)
+    .filter((oracle) => 'check' in oracle || oracle.isTrue);
+  const unreached = oracles.filter((one) => !checker.reached.has(one)).map(({ name }) => name);
+  context.diagnostic(`${oracles.length} oracles, ${unreached.length} not reached`);
+  assert.ok(unreached.length <= (LONG ? 0 : oracles.length / 5), `\n${unreached.join('\n')}`);
+});
+
+test('the oracles import nothing from the page', () => {
+  const folder = new URL('claims/', import.meta.url);
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  for (const file of files.filter((name) => /^(oracles.*|record)\.js$/.test(name))) {
+    const imports = readFileSync(new URL(file, folder), 'utf8').match(
+      /^(?:import|\}).* from .*$/gm,
+    );
+    assert.doesNotMatch(String(imports), /www\/|observe|support\/(?!site)/, file);
+  }
+});

@@ -1,0 +1,261 @@
+// What the page shows at a moment of a run, as plain data: passages of English, and the marks that
+// the pen draws. This is the only file of this folder that imports the page.
+
+import * as graph from '../../../www/families/generals/graph/view.js';
+import { resultLine } from '../../../www/families/generals/inbox.js';
+import { inboxContent } from '../../../www/families/generals/reports.js';
+import { treePicture } from '../../../www/families/generals/tree.js';
+import * as votes from '../../../www/families/votes/diagram.js';
+import { eventText } from '../../../www/ui/events.js';
+import { plainText } from '../../../www/ui/values.js';
+import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
+import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
+import * as spacetime from '../../../www/views/spacetime/view.js';
+import { describeNode, drawFrame, frameOf, layOut } from '../../../www/views/stage/frame.js';
+import { legendOf } from '../../../www/views/stage/legend.js';
+import { sceneOf } from '../../../www/views/stage/scene.js';
+import { storyList } from '../../../www/views/story/list.js';
+import { shownEntry, storyOf } from '../../../www/views/story/shown.js';
+import { badges } from '../../../www/views/verdicts.js';
+import { reportTree } from '../support/core.js';
+import { inspect, sentenceIn, storeAt } from '../support/store.js';
+import { markupOf } from '../support/template.js';
+
+/** @import { Pen, Point } from '../../../www/draw/pen.js' */
+/** @import { State } from '../../../www/store/state.js' */
+/** @import { Store } from '../../../www/store/store.js' */
+/** @import { Run } from '../../../www/trace/run.js' */
+
+/**
+ * One or more sentences that are shown together.
+ * @typedef {object} Passage
+ * @property {string} view `story`, `headline`, `badge`, `event`, `details`, `description` (for screen
+ *   readers), `legend`, or the name of a picture
+ * @property {string} text
+ * @property {number} tick the moment that it speaks of
+ * @property {number} [node] that it is about
+ * @property {number} [message] that it is about
+ * @property {number} [row] of the event that it is about
+ * @property {string} [label] beside an entry of the Story: its round or time
+ * @property {string} [verdict] the colour of a badge
+ * @property {Mark} [mark] in a picture
+ */
+/**
+ * A text or a painted path. Its position is that of the text, or the middle of the path.
+ * @typedef {Point & { style: string, text?: string, data: Record<string, any>, opacity: number,
+ *   points: Point[], isTaken?: boolean }} Mark `data` merges that of all groups around it
+ */
+/**
+ * @typedef {object} Moment
+ * @property {number} tick
+ * @property {State['selection']} selection
+ * @property {Passage[]} story all its entries
+ * @property {Passage[]} passages all that are new at this moment
+ * @property {Record<string, Mark[]>} pictures `stage` and `spacetime`, and perhaps `diagram` and `tree`
+ * @property {Point[]} nodes their positions on the stage
+ */
+
+const STAGE_SIZES = [
+  { width: 1060, height: 640 },
+  { width: 1060, height: 640 },
+  { width: 720, height: 330 },
+  { width: 390, height: 420 },
+];
+const PANEL = { width: 700, height: 720 };
+
+/**
+ * @param {(pen: Pen) => void} draw
+ * @returns {Mark[]} in the order of drawing
+ */
+export function marksOf(draw) {
+  /** @type {Mark[]} */
+  const marks = [];
+  let group = { x: 0, y: 0, scale: 1, opacity: 1, data: {} };
+  /** @type {Point[]} */
+  let path = [];
+  /** @param {...number} pairs of coordinates */
+  function add(...pairs) {
+    const { x, y, scale } = group;
+    for (let i = 0; i < pairs.length; i += 2)
+      path.push({ x: x + scale * pairs[i], y: y + scale * pairs[i + 1] });
+    return pen;
+  }
+  /**
+   * @param {string} style
+   * @param {string} [text]
+   */
+  function paint(style, text) {
+    const middle = (/** @type {'x' | 'y'} */ axis) =>
+      path.reduce((sum, point) => sum + point[axis], 0) / path.length;
+    const { data, opacity } = group;
+    if (path.length > 0)
+      marks.push({ style, text, data, opacity, points: path, x: middle('x'), y: middle('y') });
+    path = [];
+  }
+  /** @type {Pen} */
+  const pen = {
+    move: add,
+    line: add,
+    curve: (...points) => add(...points.slice(-2)),
+    bend: (...points) => add(...points.slice(-2)),
+    rect: (x, y, width, height) => add(x, y, x + width, y + height),
+    ellipse: (x, y, rx, ry = rx) => add(x - rx, y - ry, x + rx, y + ry),
+    shape: () => add(0, 0),
+    close: () => pen,
+    paint: (style) => paint(style),
+    text: (text, x, y, style) => text && add(x, y) && paint(style, normalized(text)),
+    group({ x = 0, y = 0, scale = 1, opacity = 1, data }, body) {
+      const outer = group;
+      group = {
+        x: outer.x + x * outer.scale,
+        y: outer.y + y * outer.scale,
+        scale: outer.scale * scale,
+        opacity: outer.opacity * opacity,
+        data: { ...outer.data, ...data },
+      };
+      body();
+      group = outer;
+    },
+    cached: (_key, _box, body) => body(pen),
+  };
+  draw(pen);
+  return marks;
+}
+
+/** @param {string} text */
+const normalized = (text) => text.replace(/\s+/g, ' ').trim();
+
+/**
+ * The text of some markup, without its controls. A fact reads "label: value", and the cells of a row
+ * of a table are joined by " | ".
+ * @param {string} markup
+ */
+const textIn = (markup) =>
+  normalized(
+    markup
+      .replace(/<(select|svg|label)\b.*?<\/\1>|<section class="part faults".*?<\/section>/gs, '')
+      .replace(/<span aria-hidden="true">.*?<\/span\s*>/gs, '')
+      .replace(/<\/dt>/g, ': ')
+      .replace(/<\/t[hd]>\s*(?=<t[hd])/g, ' | ')
+      .replace(/<\/?(b|span|code|button)\b[^>]*>/g, '')
+      .replace(/<[^>]*>/g, ' '),
+  );
+
+/**
+ * @param {Store} store
+ * @returns {Passage[]}
+ */
+function storyIn(store) {
+  const story = storyOf(store.state(), store.run());
+  const items = markupOf(storyList(store, story)).matchAll(
+    /class="story-text">(.*?)<span class="story-time">(.*?)<\/span>/gs,
+  );
+  return Array.from(items, ([, text, label], i) => ({
+    view: 'story',
+    text: textIn(text),
+    tick: story[i].tick,
+    label: normalized(label),
+  }));
+}
+
+/**
+ * The headline speaks of the moment of the Story's entry if it repeats that entry, and otherwise of
+ * the present.
+ * @param {Store} store
+ * @returns {Passage}
+ */
+function headlineIn(store) {
+  const text = normalized(sentenceIn(store));
+  const entry = shownEntry(store.state(), store.run());
+  const isEntry = entry && text.includes(normalized(plainText(entry.text || entry.wrong || '')));
+  return { view: 'headline', text, tick: isEntry ? entry.tick : store.state().now };
+}
+
+/**
+ * The inbox or the tree of a general, as a lesson shows it.
+ * @param {import('../../../www/views/stage/scene.js').Scene} scene
+ * @param {number} node
+ */
+function reportsOf(scene, node) {
+  const { algorithm, settings } = scene.trace.header;
+  if (algorithm !== 'om' || node === 0) return {};
+  const tree = Number(settings.m) > 1 ? reportTree(scene.now, node) : null;
+  const parts = [
+    inboxContent(scene, node, tree, PANEL.height),
+    resultLine(scene.run, scene.now, node),
+  ];
+  return {
+    text: textIn(markupOf(parts)),
+    tree: tree && marksOf(treePicture(scene, tree, PANEL).draw),
+  };
+}
+
+/**
+ * @param {Store} store
+ * @param {Run} run
+ * @returns {Record<string, Mark[]>}
+ */
+function diagramsIn(store, run) {
+  const { family, has_messages: hasMessages } = run.trace.header;
+  const diagram = { generals: graph, votes }[String(family)]?.picture(store, PANEL);
+  const request = /** @type {const} */ ({ by: 'events', zoom: 0, scrolled: 0 });
+  const scrolled = layOutSpacetime(run, PANEL, request).along(store.state().now) - PANEL.height / 2;
+  const layout = layOutSpacetime(run, PANEL, { ...request, scrolled: Math.max(0, scrolled) });
+  const scene = spacetime.sceneOf(store, run);
+  return {
+    ...(diagram && { diagram: marksOf(diagram.draw) }),
+    ...(hasMessages && { spacetime: marksOf((pen) => drawSpacetime(pen, scene, layout)) }),
+  };
+}
+
+/**
+ * What to look at in one moment.
+ * @typedef {object} Visit
+ * @property {number} tick
+ * @property {State['selection']} selection
+ * @property {number} size the index of a size of the stage; any whole number
+ * @property {number[]} nodes whose Details and descriptions are read
+ * @property {number[]} messages whose Details are read
+ * @property {number[]} rows of the events whose sentences are read
+ */
+
+/**
+ * Opens a scenario. The core keeps only its last run, so visit it before opening another.
+ * @param {string} scenario
+ * @returns {(visit: Visit) => Moment}
+ */
+export function open(scenario) {
+  const opened = storeAt(scenario, 0);
+  const run = /** @type {Run} */ (opened.run());
+  const story = storyIn(opened);
+  return ({ tick, selection, size, nodes, messages, rows }) => {
+    const state = { ...opened.state(), now: tick, selection, playing: false };
+    const store = { ...opened, state: () => state };
+    const scene = sceneOf(run, state);
+    const frame = frameOf(scene, layOut(scene, STAGE_SIZES[size % STAGE_SIZES.length]));
+    /** @type {(view: string, text: string, about?: Partial<Passage>) => Passage} */
+    const passage = (view, text, about) => ({ view, text: normalized(text), tick, ...about });
+    /** @type {(kind: 'node' | 'message', id: number) => Passage} */
+    const details = (kind, id) =>
+      passage('details', textIn(inspect(store, { kind, id })), { [kind]: id });
+    const node = selection?.kind === 'node' ? selection.id : 1;
+    const { text = '', tree } = reportsOf(scene, node);
+    const passages = [
+      headlineIn(store),
+      ...badges(run, tick).map(({ label, help, verdict }) =>
+        passage('badge', `${label}: ${help}`, { verdict }),
+      ),
+      ...rows.map((row) =>
+        passage('event', plainText(eventText(run, row)), { row, tick: run.trace.events.time[row] }),
+      ),
+      ...nodes.map((id) => details('node', id)),
+      ...nodes.map((id) => passage('description', describeNode(scene, id), { node: id })),
+      ...messages.map((id) => details('message', id)),
+      ...legendOf(frame).map((entry) => passage('legend', entry.text)),
+      passage('inbox', text, { node }),
+    ];
+    const stage = marksOf((pen) => drawFrame(pen, frame));
+    const pictures = { stage, ...diagramsIn(store, run), ...(tree && { tree }) };
+    return { tick, selection, story, passages, pictures, nodes: frame.layout.nodes };
+  };
+}
