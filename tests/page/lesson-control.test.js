@@ -9,9 +9,7 @@ import { createStore } from '../../www/store/store.js';
 import { createControl, createOpener } from '../../www/lessons/control.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
-import { withParams } from '../../www/trace/scenario.js';
-import { ask } from './support/core.js';
-import { emptyPage } from './support/commands.js';
+import { lessonPage } from './support/lesson-page.js';
 import { lessonOf, lessonText } from './support/lessons.js';
 import { createDocuments } from '../../www/platform/documents.js';
 
@@ -145,27 +143,8 @@ test('only a step without a task plays by itself, and not if the reader wants le
   );
 });
 
-/** The page's lessons with the real core. Listeners are called by `settle`. */
-function lessonPage() {
-  let notify = () => {};
-  const store = createStore(reduce, INITIAL_STATE, (next) => (notify = next));
-  const commands = /** @type {any} */ ({
-    ...emptyPage({ store }),
-    ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
-  });
-  const progress = createProgress(createDocuments(null));
-  const loadLesson = async (/** @type {string} */ name) => lessonOf(name);
-  const opener = createOpener(store, { commands, progress, loadLesson, reducesMotion: () => true });
-  const control = createControl(store, { commands, progress, opener, names: [], firstRun: '' });
-  async function settle() {
-    notify();
-    await new Promise(setImmediate);
-  }
-  return { store, commands, control, settle, phase: () => store.state().lesson?.phase };
-}
-
 test('a step never has the run of the step before', async () => {
-  const { store, control } = lessonPage();
+  const { store, control } = lessonPage({ reducesMotion: true });
   await control.open('oral-messages', 0);
   const going = control.go(1);
   assert.deepEqual([store.state().lesson?.step, store.run()], [1, null]);
@@ -174,7 +153,7 @@ test('a step never has the run of the step before', async () => {
 });
 
 test('a goal is neither missed nor reached while the core searches', async () => {
-  const { control, phase } = lessonPage();
+  const { control, phase } = lessonPage({ reducesMotion: true });
   await control.open('three-generals', 3);
   const changing = control.change({ n: '4' });
   assert.equal(phase(), 'checking');
@@ -183,7 +162,7 @@ test('a goal is neither missed nor reached while the core searches', async () =>
 });
 
 test('the worlds of a trial do not play before the first choice', async () => {
-  const { store, control } = lessonPage();
+  const { store, control } = lessonPage({ reducesMotion: true });
   await control.open('three-generals', 2);
   store.dispatch({ type: 'play', on: true });
   assert.equal(store.state().playing, false);
@@ -206,15 +185,11 @@ for (const { name, step, wrong, right } of [
   },
 ]) {
   test(`in ${name}, the right action at a node finishes the task`, async () => {
-    const { store, commands, control, settle, phase } = lessonPage();
+    const { store, control, act, settle, phase } = lessonPage({ reducesMotion: true });
     await control.open(name, step);
     /** @param {import('../../www/trace/scenario.js').Changes} changes */
     async function phaseAfter(changes) {
-      await commands.editRun(() => ({
-        text: withParams(store.state().scenario, changes),
-        edit: { kind: 'crash', tick: store.state().now },
-      }));
-      await settle();
+      await act(changes);
       store.dispatch({ type: 'seek', now: Infinity });
       await settle();
       return phase();

@@ -1,23 +1,21 @@
 // The runs behind the questions of lessons, the formulas beside them, and what the lessons state
-// about their runs. lessons.test.js checks the answers that the core computes.
+// about their runs. lessons.test.js checks the answers that the core computes, and
+// lesson-remarks.test.js the remarks.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
-import { worldScenario } from '../../www/lessons/show.js';
 import { changedLesson } from '../../www/store/lesson-state.js';
 import { paramsOf, sameRun, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { parseTime } from '../../www/trace/time.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { treePicture } from '../../www/families/generals/tree.js';
-import { votesOf } from '../../www/families/generals/votes.js';
 import { svgOf } from './support/pictures.js';
 import { ask, reportTree, run } from './support/core.js';
 import { lessonNames, lessonOf, lessonText } from './support/lessons.js';
-import { load, sentenceAt } from './support/store.js';
+import { load } from './support/store.js';
 import { draw, sceneAt } from './support/stage.js';
 import { cardOf } from '../../www/families/programs/cards/content.js';
-import { versionLetter } from '../../www/families/payments/names.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
 /**
@@ -43,7 +41,7 @@ function assertStates(name, ...numbers) {
 
 const LOSSES = 'percent of 100 runs where shipped_lost=1';
 const BLOCKS = 'mean faulty_blocks in 100 runs';
-const MERCHANT = scenarioOf('attacks', 1);
+const MERCHANT = withParams(scenarioOf('attacks', 1), { seed: null });
 const SELFISH = withParams(scenarioOf('attacks', 4), { power: '0.3' });
 
 /**
@@ -121,71 +119,6 @@ function momentsOf(name, step) {
   return lessonOf(name).steps[step].remarks.map(({ from }) => from ?? ticks);
 }
 
-test('each remark is shown at some moment of a run of its step', () => {
-  const steps = lessonNames().flatMap((name) => lessonOf(name).steps);
-  for (const { scenario, show, remarks, question, heading } of steps) {
-    const { plain } = withoutMoment(scenario);
-    const texts = show.worlds.map((world) => worldScenario(plain, world));
-    const isAboutOneRun = remarks.some(({ settings }) => settings.seed);
-    if (isAboutOneRun) texts.push(ask(question?.ask ?? '', plain).scenario ?? '');
-    const runs = (texts.length > 0 ? texts : [plain]).map((text) => load(text));
-    const last = Math.max(...runs.map(({ trace }) => trace.header.ticks));
-    const ticks = last * (1 + (runs[0].family.epilogue ?? 0));
-    const lesson = changedLesson(null, {
-      remarks,
-      phase: 'done',
-      runs: show.worlds.length > 0 ? runs : [],
-    });
-    for (const remark of remarks) {
-      const tick = remark.from ?? last;
-      assert.ok(tick <= ticks, `${heading}: the run is over before “${remark.text}”`);
-      assert.equal(
-        sentenceAt(runs[isAboutOneRun ? runs.length - 1 : 0], tick, { lesson, ticks }),
-        remark.text,
-        heading,
-      );
-    }
-  }
-});
-
-/** By lesson and step: for each remark, the blocks that were mined so far, as height and miner. */
-const MINED = /** @type {const} */ ([
-  ['lottery', 0, ['', '1:1', '1:1 2:1 3:0']],
-  ['lottery', 4, ['1:0 1:2', '1:0 1:2 2:0', '1:0 1:2 2:0']],
-  ['attacks', 0, ['1:3', '1:3 2:3', '1:3 2:3 1:0', '1:3 2:3 1:0 2:1', '1:3 2:3 1:0 2:1 3:3']],
-  ['attacks', 3, ['', '1:1 2:2', '1:1 2:2 3:2', '1:1 2:2 3:2 2:1']],
-]);
-
-test('the blocks that the remarks name are there when they appear', () => {
-  for (const [name, step, expected] of MINED) {
-    const blocks = readersOf(runOf(name, step)).chain?.blocks ?? [];
-    const mined = momentsOf(name, step).map((now) =>
-      blocks
-        .flatMap(({ tick, height, miner }) => (tick <= now ? `${height}:${miner}` : []))
-        .join(' '),
-    );
-    assert.deepEqual(mined, expected, `${name}, step ${step + 1}`);
-  }
-});
-
-test('the miners build on the blocks that the remarks name, and version A stays', () => {
-  /**
-   * The last block of each miner's chain.
-   * @param {number} step
-   * @param {number} tick
-   */
-  function heads(step, tick) {
-    const { chain } = readersOf(runOf('lottery', step));
-    const blocks = [0, 1, 2, 3].map((miner) => chain?.blocks[chain.head(tick, miner)]);
-    return blocks.map((block) => `${block?.height}:${block?.miner}`).join(' ');
-  }
-  assert.equal(heads(2, momentsOf('lottery', 2)[0]), '1:0 1:0 1:0 1:0');
-  assert.equal(heads(3, momentsOf('lottery', 3)[0]), '3:0 3:0 4:2 4:2');
-  assert.equal(heads(4, momentsOf('lottery', 4)[2]), '2:0 2:0 2:0 2:0');
-  const [a, b, next] = readersOf(runOf('lottery', 4)).chain?.blocks ?? [];
-  assert.deepEqual([a.payments[0].value, b.payments[0].value, next.parent], [0, 1, a.position]);
-});
-
 test('the miners that a cheat invents share its three dice', () => {
   /** @param {number} step */
   const dice = (step) =>
@@ -210,12 +143,6 @@ test('every split of the four miners forks the chain, and healing leaves two sta
 test('OM(2) repairs the very run that OM(1) has lost', () => {
   const [lost, ...repaired] = [0, 1, 2].map((step) => scenarioOf('oral-messages', step));
   for (const text of repaired) assert.ok(sameRun(text, withParams(lost, { m: 2 })), text);
-  /** @type {(step: number, general: number) => string} for attack and for retreat */
-  const votes = (step, general) =>
-    votesOf(runOf('oral-messages', step).trace).tally(Infinity, general).toReversed().join(':');
-  assert.equal(votes(0, 2), '3:3');
-  for (const general of [1, 2, 3, 4, 5]) assert.equal(votes(2, general), '4:2');
-  assert.deepEqual([votes(3, 2), votes(4, 2)], ['10:16', '1:4']);
   assert.equal(
     ask('decision of 2', withParams(scenarioOf('oral-messages', 3), { rule: null })).answer,
     'a',
@@ -239,16 +166,6 @@ test('even a low tree shows the reports that the remark counts', () => {
   }
 });
 
-test('the merchant ships, and the run of the double spend stops at the reversal', () => {
-  const run = runOf('attacks', 0);
-  const entries = momentsOf('attacks', 0).map((tick) => readersOf(run).ledger?.entries(tick)[0]);
-  assert.deepEqual(
-    entries.map((entry) => (entry?.unpaid ? 'lost' : entry?.shipped ? 'shipped' : 'waits')),
-    ['waits', 'waits', 'waits', 'shipped', 'lost'],
-  );
-  assert.equal(readersOf(run).chain?.blocks.length, 5);
-});
-
 test('while a remark is read, the block tree already shows what it tells', () => {
   const run = runOf('attacks', 0);
   const { remarks, show } = lessonOf('attacks').steps[0];
@@ -260,35 +177,7 @@ test('while a remark is read, the block tree already shows what it tells', () =>
   assert.deepEqual(shown.slice(2), ['waits', 'shipped', 'lost']);
 });
 
-test('gossip reaches the nodes that the remarks name', () => {
-  /**
-   * What the nodes hold at each remark: a version, t for a forgery.
-   * @param {number} step
-   */
-  function held(step) {
-    const { payments } = readersOf(runOf('gossip', step));
-    const versions = (/** @type {number} */ tick) =>
-      Array.from({ length: payments.nodeCount }, (_, node) => payments.held(tick, node, 0)?.value);
-    return momentsOf('gossip', step).map((tick) =>
-      versions(tick)
-        .map((value) => versionLetter(value) ?? '-')
-        .join(''),
-    );
-  }
-  assert.deepEqual(held(0), ['-------', 'a------', 'aaaaaaa']);
-  assert.deepEqual(held(1), ['--------', 'aa------', 'aaat----']);
-  assert.deepEqual(held(2), ['--------', 'aa------', 'aaa-----', 'aaaa-aaa']);
-  assert.deepEqual(held(3), ['-------', 'a---b--', 'aaabbba']);
-});
-
-test('the neighbours hold the values that the remarks name, and the student can succeed', () => {
-  const { trace, index } = runOf('neighbours', 0);
-  const values = momentsOf('neighbours', 0).map((tick) =>
-    [0, 1, 2, 3, 4, 5]
-      .map((node) => trace.header.values[index.votes.held(tick, node) ?? -1])
-      .join(''),
-  );
-  assert.deepEqual([values, trace.header.rounds], [['bbaaaa', 'aabaaa', 'aaaaaa'], 2]);
+test('the tasks among neighbours can be solved as their texts say', () => {
   const moreB = withParams(scenarioOf('neighbours', 1), { inputs: 'b,b,b,b,a,a' });
   assert.equal(ask('decision of 5', moreB).answer, 'b');
   const groups = scenarioOf('neighbours', 3);
@@ -302,50 +191,9 @@ test('seven liars are the fewest that keep 25 neighbours apart in half of the ru
   assert.equal(reached.map(({ answer }) => answer).join(), 'no,no,no,no,yes');
 });
 
-test('the nodes of Ben-Or crash, toss and decide when the remarks say so', () => {
-  const { index } = runOf('ben-or', 0);
-  const nodes = [0, 1, 2, 3, 4];
-  const found = momentsOf('ben-or', 0).map((tick) => [
-    nodes.filter((node) => index.faults.crashed(tick, node)).join(''),
-    nodes.filter((node) => index.decision(tick, node) !== null).join(''),
-  ]);
-  assert.deepEqual(found.map(String), ['34,', '34,', '34,', '34,', '34,012']);
-  const coins = [1, 2].map((round) => [0, 1, 2].map((node) => index.votes.toss(round, node)));
-  assert.ok(!coins.flat().includes(null));
-  assert.deepEqual(
-    coins.map((all) => new Set(all).size),
-    [2, 1],
-  );
-  const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local' });
+test('the lesson on Ben-Or states the longest run with local coins', () => {
+  const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local', seed: 26 });
   assertStates('ben-or', Number(ask('greatest rounds in 500 runs', ownCoins).answer));
-});
-
-test('the generals decide what the remarks say', () => {
-  const decisions = (/** @type {string} */ name, /** @type {number} */ step) =>
-    runOf(name, step)
-      .report.decisions.map((one) => one ?? '-')
-      .join('');
-  assert.equal(decisions('three-generals', 4), '-rrr');
-  assert.equal(decisions('oral-messages', 0).slice(1, 6), 'arraa');
-  assert.equal(decisions('two-generals', 1), 'ra');
-});
-
-test('a node of Raft leads when a remark on it says so', () => {
-  const found = ['raft-election', 'raft-log'].flatMap((name) =>
-    lessonOf(name).steps.flatMap(({ remarks, scenario }, step) =>
-      remarks
-        .filter(({ node, text }) => node !== null && /leads|elected|make node/.test(text))
-        .map(({ node, from, text }) => {
-          const tick = Math.max(from ?? 0, parseTime(paramsOf(scenario).at) ?? 0);
-          return [text, cardOf(sceneAt(runOf(name, step), { now: tick }), node ?? 0).isLeader];
-        }),
-    ),
-  );
-  assert.ok(found.length > 5);
-  assert.deepEqual(
-    found.filter(([, leads]) => !leads),
-    [],
-  );
 });
 
 test('two of four nodes of Raft never elect a leader, and three of five do', () => {
@@ -357,13 +205,6 @@ test('two of four nodes of Raft never elect a leader, and three of five do', () 
     return [...Array(n).keys()].some((node) => cardOf(scene, node).isLeader);
   }
   assert.deepEqual([4, 5].map(hasLeader), [false, true]);
-});
-
-test('the liar of the first program withholds the message that the remark names', () => {
-  const { question, scenario } = lessonOf('own-rule').steps[0];
-  const { report } = run(ask(question?.ask ?? '', scenario).scenario ?? '');
-  assert.equal(paramsOf(report.scenario).schedule, 'drop-0-to-1-msg-1');
-  assert.deepEqual(report.decisions.slice(1), ['a', 'b', 'b']);
 });
 
 test('no remark claims the time before the moment at which its step opens', () => {

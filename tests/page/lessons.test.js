@@ -102,7 +102,7 @@ test(`all lessons together have at most ${STEPS_MAX} steps`, () => {
 const shapeOf = ({ steps }) =>
   steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
-    remarks: remarks.map(({ node, settings, from, until }) => [node, settings, from, until]),
+    remarks: remarks.map(({ node, changes, from, until }) => [node, changes, from, until]),
     show: [
       show.view,
       show.follow,

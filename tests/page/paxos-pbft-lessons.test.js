@@ -207,13 +207,6 @@ test('the others accept only B from the new primary', () => {
   assert.deepEqual([index.decision(200 * MS, 2), report.decisions[2]], [null, 'b']);
 });
 
-test('the new primary hears the votes A, A and B', () => {
-  const { trace, index } = load(scenarioOf('pbft', 3));
-  const sent = index.inFlight(105 * MS).map((id) => [trace.messages.from[id], id]);
-  const votes = new Map(sent.map(([node, id]) => [node, trace.messages.value[id]]));
-  assert.equal([...votes.values()].map((value) => trace.header.values[value]).join(), 'a,a,b');
-});
-
 test('whoever follows the advice prevents a decision, and each prepare has a higher ballot', () => {
   const { goal } = lessonOf('paxos').steps[5];
   // The prepare of node 2 arrives after 18 ms, and its promises after 28 ms.

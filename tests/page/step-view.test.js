@@ -11,14 +11,14 @@ import { readLesson } from '../../www/lessons/check.js';
 import { worldScenario } from '../../www/lessons/show.js';
 import { storyOf } from '../../www/views/story/shown.js';
 import { changedLesson, SHOW_ALL } from '../../www/store/lesson-state.js';
-import { INITIAL_STATE } from '../../www/store/state.js';
-import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
+import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { UNSURE } from '../../www/trace/votes.js';
 import { resultLine } from '../../www/families/generals/inbox.js';
 import { arrowsOf } from '../../www/families/generals/camps/arrows.js';
 import { hasSameInbox } from '../../www/families/generals/worlds/parts.js';
 import { violationIn } from '../../www/views/worlds.js';
 import { ask, parse, reportTree } from './support/core.js';
+import { lessonPage } from './support/lesson-page.js';
 import { lessonOf } from './support/lessons.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load, sentenceAt } from './support/store.js';
@@ -114,7 +114,7 @@ test('the arrows follow the report of the general that a remark is about', () =>
   const { ticks } = run.trace.header;
   const lesson = changedLesson(null, {
     show: SIX.show,
-    remarks: SIX.remarks.slice(0, 1),
+    remarks: SIX.remarks.slice(1, 2),
     phase: 'done',
   });
   const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
@@ -243,7 +243,7 @@ test('what a step shows holds until the next run', async () => {
   );
 });
 
-test('one remark at a time is shown: from its time on, in its runs, after the answer', async () => {
+test('one remark at a time is shown: from its time on, and only in its run', async () => {
   const { lesson } = await read(
     '::remark[Early]{node="1" from="5us"}',
     '::remark[Gone]{node="3" from="0ms" until="0.004ms"}',
@@ -251,26 +251,15 @@ test('one remark at a time is shown: from its time on, in its runs, after the an
     '::remark[Five]{node="4" with="n=5"}',
     '## B',
   );
-  const [{ remarks }, next] = lesson?.steps ?? [];
-  /**
-   * @param {number} n
-   * @param {'done' | 'asking'} [phase]
-   */
-  const shown = (n, phase = 'done') =>
-    storyOf(
-      {
-        ...INITIAL_STATE,
-        phase: 'ready',
-        ticks: Infinity,
-        lesson: changedLesson(null, { remarks, phase }),
-      },
-      load(`${OM}&n=${n}`),
-    ).flatMap(({ text, isRemark }) => (isRemark ? text : []));
-  assert.deepEqual(
-    [shown(4), shown(5), shown(4, 'asking')],
-    [['Gone', 'Early', 'Late'], ['Gone', 'Early', 'Five'], []],
-  );
-  assert.deepEqual(next.remarks, []);
+  const { store, control } = lessonPage({ load: () => /** @type {any} */ (lesson) });
+  const shown = () =>
+    storyOf(store.state(), store.run()).flatMap(({ text, isRemark }) => (isRemark ? text : []));
+  await control.open('a', 0);
+  assert.deepEqual(shown(), ['Gone', 'Early', 'Late']);
+  await control.watch(withParams(store.state().scenario, { n: 5 }));
+  assert.deepEqual(shown(), ['Five']);
+  await control.go(1);
+  assert.deepEqual(shown(), []);
 });
 
 test('mistakes in what a step shows are named', async () => {

@@ -65,32 +65,20 @@ export async function problemsOfRuns({ steps }, { preview }) {
 }
 
 /**
- * @param {Preview['valid']} valid
- * @returns {number} with the clients
- */
-const nodesIn = (valid) => (valid ? valid.n + valid.clients : 0);
-
-/**
- * Whether the settings and the nodes that a remark names exist, in the step's run or in a world.
+ * Whether the settings and the nodes that a remark names exist in its run.
  * @param {Step} step
  * @param {Core['preview']} preview
  * @returns {Promise<Problem[]>}
  */
-async function problemsOfRemarks({ scenario, remarks, show }, preview) {
+async function problemsOfRemarks({ scenario, remarks }, preview) {
   /** @type {Problem[]} */
   const problems = [];
-  for (const { node, settings, line } of remarks) {
-    const changes = withParams('', settings);
+  for (const { node, changes, line } of remarks) {
     const plain = await unpacked(scenario, { preview });
-    const runs = show.worlds.map((world) => worldScenario(plain, world));
-    const found = await Promise.all(
-      [plain, ...runs].map((text) => preview(worldScenario(text, { changes }))),
-    );
-    const best = found.find((one) => one.errors.length === 0) ?? found[0];
-    const { valid } = best;
-    for (const problem of mistakesIn(best)) problems.push({ line, problem });
-    const n = Math.max(...found.map((one) => nodesIn(one.valid)));
-    if (valid && node !== null && node >= n) {
+    const found = await preview(worldScenario(plain, { changes }));
+    for (const problem of mistakesIn(found)) problems.push({ line, problem });
+    const n = found.valid ? found.valid.n + found.valid.clients : Infinity;
+    if (node !== null && node >= n) {
       const wrong = { name: 'node', got: String(node), allowed: `0 … ${n - 1}` };
       problems.push({ line, problem: t('lesson-problem-value', wrong) });
     }

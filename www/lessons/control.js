@@ -1,7 +1,7 @@
 // What a reader can do with a lesson: open it, go to a step, answer a question, change a setting.
 // This opens the run of each step, and asks the core for the answers.
 
-import { listOf, paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
+import { listOf, paramsOf, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { typeset } from '../markdown/parse.js';
 import { fnv1a } from '../store/share-link.js';
@@ -27,6 +27,16 @@ import { parseTime } from '../trace/time.js';
 /** @typedef {ReturnType<typeof createOpener>} Opener */
 
 /**
+ * A remark is written for one run, and may be false in any other.
+ * @param {Step} step
+ * @param {string[]} shown the scenarios on the stage
+ */
+const remarksFor = ({ scenario, remarks }, shown) =>
+  remarks.filter((remark) =>
+    shown.some((text) => sameRun(withoutMoment(text).plain, worldScenario(scenario, remark))),
+  );
+
+/**
  * Opens a run of a step. If the step has worlds, they are computed instead, and the longest of them
  * is opened, so that the timeline has room for all.
  * @param {Store} store
@@ -36,7 +46,10 @@ import { parseTime } from '../trace/time.js';
  */
 async function openStepRun(store, commands, step, scenario, play = false) {
   const { worlds } = step.show;
-  if (worlds.length === 0) return commands.openRun(scenario, { from: 'lesson', play });
+  if (worlds.length === 0) {
+    store.dispatch({ type: 'lesson', change: { remarks: remarksFor(step, [scenario]) } });
+    return commands.openRun(scenario, { from: 'lesson', play });
+  }
   const settings = store.state().lesson?.settings;
   const scenarios = worlds.map((world) => worldScenario(step.scenario, world, settings));
   const runs = await commands.computeRuns(scenarios).catch(reasonOf);
@@ -47,7 +60,8 @@ async function openStepRun(store, commands, step, scenario, play = false) {
   }
   const ticks = runs.map(({ trace }) => trace.header.ticks);
   store.dispatch({ type: 'seek', now: 0 });
-  store.dispatch({ type: 'lesson', change: { runs } });
+  const remarks = remarksFor(step, [withSettings(step.scenario, settings ?? {}), ...scenarios]);
+  store.dispatch({ type: 'lesson', change: { runs, remarks } });
   const longest = scenarios[Math.max(0, ticks.indexOf(Math.max(...ticks)))];
   const { moment } = withoutMoment(step.scenario);
   return commands.openRun(moment && !play ? withParams(longest, { at: moment }) : longest, {
@@ -72,7 +86,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
-    const { question, goal, trial, scenario, show, remarks } = lesson.steps[index];
+    const { question, goal, trial, scenario, show } = lesson.steps[index];
     // The step may name nodes that the run before does not have.
     commands.closeRun();
     store.dispatch({
@@ -86,7 +100,6 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
         settings: {},
         problem: '',
         show,
-        remarks,
         solutionTicks: solutionTicksOf(goal),
         runs: [],
         attempts: [],
@@ -299,7 +312,9 @@ export function createControl(store, { commands, progress, opener, names, firstR
     // If the reader answers before the run is ready, it is opened again.
     const isComputed = state().runs.length === step().show.worlds.length;
     const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
-    if (!isOpen && found.scenario !== null) await showAnswer(found.scenario, found.runs);
+    // After a question about many runs, the step's run stays until the reader picks one of them.
+    if (found.runs.length > 0) await showAnswer(scenario, found.runs);
+    else if (!isOpen && found.scenario !== null) await showAnswer(found.scenario, found.runs);
     else if (isOpen && !hasSkipped(store.state(), now)) replay(store, step());
     if (hasMovedOn(asked)) return;
     update({ answer: found.answer, runSets: found.runs });

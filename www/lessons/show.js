@@ -79,7 +79,7 @@ export function remarkOf(node, report) {
   return {
     text,
     node: given.node ? number('node', given.node) : null,
-    settings: paramsOf(given.with ?? ''),
+    changes: given.with ?? '',
     from: given.from ? time('from', given.from) : null,
     until: given.until ? time('until', given.until) : null,
     line: lineOf(node),

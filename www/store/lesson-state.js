@@ -30,7 +30,7 @@ import { listOf, paramsOf } from '../trace/scenario.js';
  * @typedef {object} Remark
  * @property {string} text
  * @property {number | null} node which the stage marks meanwhile
- * @property {Record<string, string>} settings it is only about runs with these
+ * @property {string} changes settings in which its run differs from the step's run, as in a `World`
  * @property {number | null} from the tick from which it is shown; null: the end of the run
  * @property {number | null} until the tick from which the run's own story goes on
  * @property {number} line
@@ -68,7 +68,7 @@ export const SHOW_ALL = {
  * @property {Record<string, string>} settings that were changed to reach the goal
  * @property {string} problem why the core has no answer
  * @property {Show} show of the current step
- * @property {readonly Remark[]} remarks of the current step
+ * @property {readonly Remark[]} remarks those of the step that belong to the opened run
  * @property {readonly (number | null)[]} solutionTicks of the entries in the schedule of its solution
  * @property {readonly Run[]} runs one for each of its worlds, once they are computed
  * @property {readonly Attempt[]} attempts the choices that the reader has tried, the newest last

@@ -10,6 +10,22 @@ import { storeAt } from './store.js';
 export const FRAME_MS = 50;
 
 /**
+ * Starts the player of a store, with a clock that only the returned function moves.
+ * @param {Store} store
+ * @returns {() => void} lets one frame pass
+ */
+export function startClock(store, reducedMotion = false) {
+  /** @type {((now: number) => void)[]} */
+  const updates = [];
+  let now = 0;
+  startPlayer(store, { update: (task) => updates.push(task) }, () => reducedMotion);
+  return () => {
+    now += FRAME_MS;
+    for (const update of new Set(updates.splice(0))) update(now);
+  };
+}
+
+/**
  * Presses Play at the start of a run, and plays until its end or for some time.
  * @param {string} text
  * @param {{ ms?: number, reducedMotion?: boolean, isAtOnce?: boolean,
@@ -21,18 +37,16 @@ export function play(text, { ms = Infinity, reducedMotion = false, isAtOnce = fa
   const before = { ...still.state(), scenario: isAtOnce ? '' : text };
   /** @type {(() => void)[]} */
   const paints = [];
-  /** @type {((now: number) => void)[]} */
-  const updates = [];
   const store = createStore(
     (state, action) => ({ ...reduce(state, action), scenario: text }),
     before,
     (notify) => paints.push(notify),
   );
   store.setRun(still.run());
-  startPlayer(store, { update: (task) => updates.push(task) }, () => reducedMotion);
+  const nextFrame = startClock(store, reducedMotion);
   store.dispatch({ type: 'play', on: true });
   for (let now = FRAME_MS; now <= ms && store.state().playing; now += FRAME_MS) {
-    updates.shift()?.(now);
+    nextFrame();
     for (const paint of paints.splice(0)) paint();
     onFrame?.(store);
   }

@@ -32,7 +32,7 @@ lesson-tries =
        *[other] { $count } more choices
     }.
 lesson-checking = Computing the result …
-lesson-not-yet = Not yet. Watch what goes wrong.
+lesson-not-yet = Not yet. Try something else.
 lesson-waiting = The run waits for you.
 lesson-program = The program
 lesson-missing-line = The missing line

@@ -7,7 +7,6 @@ import { exampleOf } from '../../store/examples.js';
 import { showsCounterexample } from '../../store/fault-model.js';
 import { followedNode, isFiltered } from '../../store/lesson-state.js';
 import { memoizeLast } from '../../trace/memoize.js';
-import { decodeValue } from '../../trace/scenario.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { labelOf } from '../verdicts.js';
@@ -34,8 +33,8 @@ export function storyOf(state, run) {
   const { lesson, scenario, check, edit } = state;
   const report = showsCounterexample(state) ? check.report : null;
   const followed = followedNode(state, run);
-  // Remarks are about the run of their step, and would answer an open question.
-  const hasRemarks = lesson?.phase !== 'asking' && !edit;
+  // Remarks are about the run that the lesson has opened, and would answer an open question.
+  const hasRemarks = lesson?.phase !== 'asking' && !edit && !state.isOpening;
   return compose(
     run,
     scenario,
@@ -123,33 +122,23 @@ function ofWorlds(worlds) {
  * A remark replaces the entries in its time. Of several remarks, the last in the text counts.
  * @param {Entry[]} entries
  * @param {readonly Remark[]} remarks
- * @param {readonly Run[]} runs a remark must fit one of them
+ * @param {readonly Run[]} runs
  * @param {number} lastTick of the playhead
  * @returns {Entry[]}
  */
 function withRemarks(entries, remarks, runs, lastTick) {
-  const fitting = remarks.flatMap(({ text, node, settings, from, until }) => {
-    const run = runs.find((one) => hasSettings(one, settings));
-    if (!run) return [];
-    const tick = Math.min(from ?? run.trace.header.ticks, lastTick);
+  const end = Math.max(...runs.map(({ trace }) => trace.header.ticks));
+  const timed = remarks.map(({ text, node, from, until }) => {
+    const tick = Math.min(from ?? end, lastTick);
     return { tick, text, node, isRemark: true, until: until ?? Infinity };
   });
   const remarkAt = (/** @type {number} */ tick) =>
-    fitting.findLast((remark) => remark.tick <= tick && tick < remark.until);
+    timed.findLast((remark) => remark.tick <= tick && tick < remark.until);
   return [
     ...entries.filter(({ tick }) => !remarkAt(tick)),
-    ...fitting.filter((remark) => remarkAt(remark.tick) === remark),
+    ...timed.filter((remark) => remarkAt(remark.tick) === remark),
   ].sort(earlierFirst);
 }
-
-/**
- * @param {Run} run
- * @param {Record<string, string>} settings
- */
-const hasSettings = ({ trace: { header } }, settings) =>
-  Object.entries(settings).every(
-    ([key, value]) => decodeValue(header.settings[key] ?? '') === value,
-  );
 
 /**
  * The entries that the list and the timeline show, each with its index in the story. In a lesson

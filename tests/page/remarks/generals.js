@@ -1,0 +1,153 @@
+// The predicates of the remarks in the lessons on generals, and on writing their rule.
+
+import { brief, count, tally } from './moment.js';
+
+/** @import { Moment, Predicates } from './moment.js' */
+
+/**
+ * What a general has heard about the order to another one, in a run of OM(2).
+ * @param {Moment} moment
+ * @param {number} general
+ * @param {number} other
+ */
+const branch = (moment, general, other) =>
+  moment.heard({ to: general }).filter(({ path }) => path[1] === other);
+
+/**
+ * The votes that a general counts: the order, and the majority of each branch. A tie is retreat.
+ * @param {Moment} moment
+ * @param {number} general
+ */
+function votes(moment, general) {
+  const others = moment.record.nodes.filter((node) => node !== 0 && node !== general);
+  const majorities = others.map((other) => {
+    const reports = tally(branch(moment, general, other));
+    return { value: 2 * count(reports, 'a') > reports.length ? 'a' : 'r' };
+  });
+  return tally([...moment.heard({ to: general, round: 1 }), ...majorities]);
+}
+
+/**
+ * Whether two true reports to General 2 meet two lies about another general.
+ * @param {Moment} moment
+ * @param {number} other
+ */
+const hasTie = (moment, other) =>
+  tally(branch(moment, 2, other)) === 'aarr' &&
+  branch(moment, 2, other).every(({ isLie, value }) => isLie === (value === 'r'));
+
+/** @param {Moment} moment */
+const loyalOrder = ({ record, liars }) => !liars().includes('0') && record.settings.order;
+
+/** @type {Record<string, Predicates>} */
+export const GENERALS = {
+  'two-generals': {
+    'The commander sends its order.': ({ now }) => brief(now.sent({})) === '01a',
+    'The messenger was caught. The commander does not know that, and attacks alone.': ({ now }) =>
+      now.sent({ from: 0, outcome: 'lose' }).length === 1 &&
+      now.heard({}).length === 0 &&
+      loyalOrder(now) === 'attack' &&
+      now.values('decide')[1] === 'r',
+    'The commander sends its order, and waits for a receipt.': ({ now }) =>
+      brief(now.sent({ kind: 'order' })) === '01a' && now.values('decide')[0] === '-',
+    'No receipt came, so the commander retreats. Now General 1 attacks alone.': ({ now }) =>
+      now.heard({ to: 0 }).length === 0 && now.values('decide') === 'ra',
+  },
+  'three-generals': {
+    'The commander orders both generals to attack.': ({ now }) =>
+      brief(now.sent({ from: 0 })) === '01a 02a',
+    'They tell each other what they heard. General 2 lies.': ({ now }) =>
+      brief(now.sent({ round: 2 })) === '12a 21r' && brief(now.sent({ isLie: true })) === '21r',
+    'One message says attack, one says retreat. General 1 retreats, and the commander attacks alone.':
+      ({ now }) =>
+        tally(now.heard({ to: 1 })) === 'ar' &&
+        now.values('decide')[1] === 'r' &&
+        loyalOrder(now) === 'attack' &&
+        now.liars() === '2',
+    'Watch what General 1 hears in each world.': ({ worlds }) =>
+      worlds.length === 2 && worlds.every((world) => brief(world.heard({ to: 1 })) === '01a 21r'),
+    'The commander gives different orders.': ({ now }) => tally(now.sent({ from: 0 })) === 'arr',
+    'The loyal generals tell each other what they heard.': ({ now, then }) =>
+      now.liars() === '0' &&
+      then.sent({ round: 2 }).length === 6 &&
+      then
+        .sent({ round: 2 })
+        .every(({ from, value }) => value === then.heard({ to: from })[0].value),
+    'General 2 was ordered to attack. But it counts two orders to retreat, as the others do.': ({
+      now,
+    }) =>
+      tally(now.heard({ from: 0, to: 2 })) === 'a' &&
+      [1, 2, 3].every((to) => tally(now.heard({ to })) === 'arr'),
+  },
+  'oral-messages': {
+    'The commander orders Generals 1 and 2 to retreat, and the others to attack.': ({ now }) =>
+      brief(now.sent({ from: 0 })) === '01r 02r 03a 04a 05a 06a',
+    'All pass their order on. General 6 lies to Generals 2 and 3.': ({ now, then }) =>
+      then.sent({ round: 2 }).length === 6 * 5 &&
+      brief(now.sent({ from: 6, isLie: true })) === '62r 63r',
+    'The lie of General 6 makes a tie. General 2 retreats, and so does General 3. The others attack.':
+      ({ now }) =>
+        [2, 3].every((to) => tally(now.heard({ to })) === 'aaarrr') &&
+        brief(now.heard({ from: 6, isLie: true })) === '62r 63r' &&
+        now.values('decide').slice(1, 6) === 'arraa',
+    'General 6 has told General 2 to retreat. Now the others report what General 6 told them.': ({
+      now,
+      end,
+    }) => tally(now.heard({ to: 2, path: [0, 6] })) === 'r' && branch(end, 2, 6).length === 5,
+    'Three of five reports say attack. So the vote of General 6 is now attack, and the tie is gone.':
+      ({ now }) => tally(branch(now, 2, 6)) === 'aaarr' && votes(now, 2) === 'aaaarr',
+    'Each row is what one general hears. Round 1 has the orders of the commander.': ({ now }) =>
+      now.sent({ round: 1 }).every(({ from }) => from === 0) && now.sent({ round: 1 }).length === 6,
+    'In round 2, the column of General 6 differs from row to row.': ({ now }) =>
+      new Set(tally(now.heard({ from: 6, round: 2 }))).size === 2,
+    'After round 3, every loyal general counts as General 2 does: four votes for attack, two for retreat.':
+      ({ now }) => now.record.correct.every((general) => votes(now, general) === 'aaaarr'),
+    'The commander orders attack. The others pass on what they hear, and two of them lie.': ({
+      now,
+      end,
+    }) =>
+      /^a+$/.test(tally(now.sent({ from: 0 }))) &&
+      new Set(end.sent({ round: 2 }).map(({ from }) => from)).size ===
+        end.record.nodes.length - 1 &&
+      new Set(end.sent({ isLie: true }).map(({ from }) => from)).size === 2,
+    '16 messages say retreat, and 10 say attack. General 2 retreats.': ({ now }) =>
+      tally(now.heard({ to: 2 })) === 'a'.repeat(10) + 'r'.repeat(16) &&
+      now.values('decide')[2] === 'r',
+    'In the branch of General 1, two true reports meet two lies. A tie counts as retreat.': ({
+      now,
+    }) => hasTie(now, 1),
+    'The same happens in the branch of General 3. Attack gets one vote, and retreat four.': ({
+      now,
+    }) => hasTie(now, 3) && votes(now, 2) === 'arrrr' && now.values('decide')[2] === 'r',
+    'The six generals form three pairs. One pair lies.': ({ worlds }) =>
+      worlds.every(
+        ({ record, liars }) => record.nodes.length === 6 && ['01', '23', '45'].includes(liars()),
+      ),
+    // The loyal pair that two worlds share hears the same from the other pairs.
+    'These are the three worlds of the three generals again. No rule works in all of them.': ({
+      worlds: [right, top, left],
+    }) => {
+      /** @type {(world: Moment, pair: number[]) => string} */
+      const inbox = (world, pair) =>
+        pair
+          .flatMap((to) => world.heard({ to }).map(({ path, value }) => `${path}>${to}${value}`))
+          .sort()
+          .join();
+      return (
+        [right, left].map(loyalOrder).join() === 'attack,retreat' &&
+        inbox(right, [2, 3]) === inbox(top, [2, 3]) &&
+        inbox(left, [4, 5]) === inbox(top, [4, 5])
+      );
+    },
+    'The generals with masks are the traitors.': ({ now }) => now.liars().length > 1,
+  },
+  'own-rule': {
+    'Node 0 orders B. But it will stop the order on its way to node 1.': ({ now }) =>
+      brief(now.sent({ from: 0 })) === '01b 02b 03b' &&
+      brief(now.sent({ outcome: 'lose' })) === '01b' &&
+      now.liars() === '0',
+    'Node 1 heard nothing, so it takes A. The others decide B.': ({ now }) =>
+      now.heard({ to: 1 }).length === 0 && now.values('decide').slice(1) === 'abb',
+    'Node 0 sends its order.': ({ now }) => now.sent({ from: 0, round: 1 }).length === 3,
+  },
+};

@@ -1,0 +1,73 @@
+// The page's lessons with the real store, commands, core and player, but without a document.
+
+import { createControl, createOpener } from '../../../www/lessons/control.js';
+import { createProgress } from '../../../www/lessons/progress.js';
+import { createDocuments } from '../../../www/platform/documents.js';
+import { reduce } from '../../../www/store/reducer.js';
+import { INITIAL_STATE } from '../../../www/store/state.js';
+import { createStore } from '../../../www/store/store.js';
+import { withParams } from '../../../www/trace/scenario.js';
+import { sceneOf } from '../../../www/views/stage/scene.js';
+import { emptyPage } from './commands.js';
+import { ask } from './core.js';
+import { lessonOf } from './lessons.js';
+import { FRAME_MS, startClock } from './player.js';
+
+/** @import { Lesson } from '../../../www/lessons/parse.js' */
+
+/** A run that is stuck fails its test after a simulated minute. */
+const FRAMES_MAX = 60_000 / FRAME_MS;
+
+/**
+ * @param {{ reducesMotion?: boolean, load?: (name: string) => Lesson }} [options] with reduced
+ *   motion, no step plays by itself
+ */
+export function lessonPage({ reducesMotion = false, load = lessonOf } = {}) {
+  let notify = () => {};
+  const store = createStore(reduce, INITIAL_STATE, (next) => (notify = next));
+  const commands = /** @type {any} */ ({
+    ...emptyPage({ store }),
+    ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
+  });
+  const progress = createProgress(createDocuments(null));
+  const opener = createOpener(store, {
+    commands,
+    progress,
+    loadLesson: async (name) => load(name),
+    reducesMotion: () => reducesMotion,
+  });
+  const control = createControl(store, { commands, progress, opener, names: [], firstRun: '' });
+  const nextFrame = startClock(store);
+
+  /** Calls the listeners of the store, and waits for the work that they start. */
+  async function settle() {
+    notify();
+    await new Promise(setImmediate);
+  }
+
+  /**
+   * Changes the run as an action at a node does.
+   * @param {import('../../../www/trace/scenario.js').Changes} changes
+   */
+  async function act(changes) {
+    await commands.editRun(() => ({
+      text: withParams(store.state().scenario, changes),
+      edit: { kind: 'crash', tick: store.state().now },
+    }));
+    await settle();
+  }
+
+  /** @returns {Promise<number>} the seconds on the simulated clock until the run stops playing */
+  async function watch() {
+    let frames = 0;
+    for (await settle(); store.state().playing && frames < FRAMES_MAX; frames++) {
+      nextFrame();
+      // Drawing worlds asks for the story of each, which evicts the cached story of the player.
+      for (const world of store.state().lesson?.runs ?? []) sceneOf(world, store.state());
+      await settle();
+    }
+    return (frames * FRAME_MS) / 1000;
+  }
+
+  return { store, control, settle, act, watch, phase: () => store.state().lesson?.phase };
+}
