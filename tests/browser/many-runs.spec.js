@@ -82,3 +82,16 @@ test('at 320 px the chart has room, and its cells can be touched', async ({ page
   const box = await radio(page, 'Generals: 10, traitors: 3').boundingBox();
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(24);
 });
+
+test('each point stands at its value, and under its own button', async ({ page }) => {
+  await page.goto('./?view=many-runs#v=2&alg=om&n=16&t=1');
+  await page.locator('select[name=and]').selectOption('–');
+  await isIn(page, 'done');
+  const boxesOf = (/** @type {string} */ selector) =>
+    page.locator(selector).evaluateAll((all) => all.map((el) => el.getBoundingClientRect()));
+  const points = (await boxesOf('.runs-figure circle')).map(({ x, width }) => x + width / 2);
+  const buttons = await boxesOf('[data-choices=points] input');
+  const sizes = points.map((x) => Math.round(3 + (x - points[0]) / (points[1] - points[0])));
+  expect(sizes).toEqual([3, 4, 5, 6, 7, 8, 9, 10, 16]);
+  expect(points.every((x, i) => buttons[i].left < x && x < buttons[i].right)).toBe(true);
+});

@@ -8,7 +8,7 @@ import { paramsOf } from '../../www/trace/scenario.js';
 import { figureScale, signOf } from '../../www/views/many-runs/chart.js';
 import { choiceOf, currentCell, planOf, positionsOf } from '../../www/views/many-runs/plan.js';
 import { barsOf, formOf } from '../../www/views/many-runs/runs.js';
-import { cellName, cellText, expectedText } from '../../www/views/many-runs/texts.js';
+import { cellName, cellText, expectedText, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { call, describe, parse, sample } from './support/core.js';
 
@@ -57,13 +57,11 @@ test('the cases (9, 3) and (4, 2) have the counts that the notebook prints', asy
   assert.deepEqual(await means('heard_retreat'), [1617, 10]);
 });
 
-test('a vote keeps the reader’s limit of rounds, but not that of the controls', async () => {
-  const limit = async (/** @type {string} */ text) =>
-    paramsOf((await planFor(`v=2&${text}`)).sweep.text).rounds;
-  assert.equal(await limit('alg=neighbours&n=9&rounds=7'), '7');
-  assert.equal(await limit('alg=neighbours&n=9&rounds=40'), '40');
-  assert.equal(await limit('alg=majority&n=9&rounds=40'), undefined);
-  assert.equal(await limit('alg=ben-or&n=6&rounds=40'), '100');
+test('liars make lasting agreement among neighbours rare', async () => {
+  const { sweep } = await planFor('v=2&alg=neighbours&n=25');
+  const cells = await runSweep(pool, sweep);
+  const [none, ten] = [cells[0], cells[5]].map(({ share }) => Number(share?.share));
+  assert.ok(none > 0.5 && ten < 0.25, `${none}, ${ten}`);
 });
 
 test('a vote among neighbours varies with values, neighbours and faulty nodes', async () => {
@@ -104,8 +102,8 @@ test('cells of other sizes leave out what fits one run, and say so', async () =>
   const resized = await planFor(text);
   const shared = { v: '2', alg: 'om', rule: 'flat', faulty: 'random' };
   assert.deepEqual(paramsOf(resized.sweep.text), shared);
-  assert.deepEqual(resized.leftOut, ['schedule', 'm', 'faulty']);
-  assert.equal((await planFor('v=2&alg=raft&n=3')).addsRequests, true);
+  assert.deepEqual(resized.leftOut, ['m', 'schedule']);
+  assert.match(settingsText(await planFor('v=2&alg=raft&n=3')), /: 4s/);
   const same = await planFor(text, { show: 'messages', keys: ['loss'] });
   const { faulty, schedule } = paramsOf(same.sweep.text);
   assert.deepEqual([faulty, schedule, same.leftOut], ['0,3', 'alter-0-to-1-round-1-says-a', []]);

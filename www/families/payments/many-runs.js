@@ -8,8 +8,11 @@ import { attackerPower } from './controls.js';
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/family.js' */
 
-/** The formulas of the papers are about long chains. And so a number of blocks is a percentage. */
-const BLOCKS = 100;
+/**
+ * So many blocks follow the confirmations. The formulas for attackers are about long chains, and
+ * with the usual six confirmations, a number of blocks is a percentage.
+ */
+const FURTHER_BLOCKS = { attacked: 94, honest: 14 };
 /** The most decimal places of a share in a scenario. */
 const SHARE_DIGITS = 6;
 
@@ -31,7 +34,7 @@ const gossip = () => ({
  * @returns {ManyRuns}
  */
 function lottery(valid) {
-  const { n, faulty, values } = valid;
+  const { n, faulty, values, given } = valid;
   /** @type {Axis} */
   const delay = {
     key: 'delay',
@@ -55,7 +58,10 @@ function lottery(valid) {
     values: [1, 2, 3, 4, 5, 6],
   };
   const measures = [...(valid.clients > 0 ? ['settled_blocks'] : []), 'stale', 'forks', 'messages'];
-  const runs = n <= 12 ? 100 : 20;
+  const further = faulty.length > 0 ? FURTHER_BLOCKS.attacked : FURTHER_BLOCKS.honest;
+  const enough = Math.max(Number(values.confirmations), ...confirmations.values) + further;
+  const blocks = Math.max(given.includes('blocks') ? Number(values.blocks) : 0, enough);
+  const shared = { fixed: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
   if (faulty.length === 0 && values.client === 'conflicting') {
     /** @type {Axis} */
     const blockTime = {
@@ -70,12 +76,12 @@ function lottery(valid) {
       first,
       measures,
       axes: [blockTime, delay],
-      runs,
+      ...shared,
     };
   }
   if (faulty.length === 0) {
     const first = { show: 'stale', keys: ['delay'] };
-    return { question: t('runs-question-forks'), first, measures, axes: [delay], runs };
+    return { question: t('runs-question-forks'), first, measures, axes: [delay], ...shared };
   }
   const spendsTwice = values.strategy === 'private';
   const show = spendsTwice ? 'shipped_lost=1' : 'faulty_blocks';
@@ -84,9 +90,8 @@ function lottery(valid) {
     first: { show, keys: ['power'] },
     measures: [show, ...measures],
     axes: [power, ...(spendsTwice ? [confirmations] : []), delay],
-    baseline: spendsTwice ? undefined : { label: t('runs-honest'), at: (share) => share * BLOCKS },
-    fixed: { blocks: BLOCKS },
-    runs,
+    baseline: spendsTwice ? undefined : { label: t('runs-honest'), at: (share) => share * blocks },
+    ...shared,
   };
 }
 

@@ -13,7 +13,7 @@ const BEN_OR_NODES_MAX = 25;
 const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
 const FIELD_GRAPHS = ['grid', 'ring'];
 /** The controls limit a vote among all to this many rounds. A thousand would be slow to compute. */
-export const ROUNDS_MAX = 40;
+const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 
 /**

@@ -1,15 +1,19 @@
-// What Many runs offers for votes. It begins with: how many rounds do the nodes need?
+// What Many runs offers for votes. It begins with: does agreement last in spite of liars? Where the
+// nodes decide by themselves, it begins with: how many rounds do they need?
 
 import { t } from '../../i18n/index.js';
 import { lossAxis } from '../../store/controls.js';
 import { LETTERS } from '../../trace/votes.js';
-import { ROUNDS_MAX } from './controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/family.js' */
 
-/** The limit of rounds for Ben-Or in a sweep. With too many faults, a run would take a thousand. */
-const ROUNDS = 100;
+/** Runs with faulty nodes often use all their rounds, so they get a tenth of the usual limit. */
+const FAULTY_ROUNDS = { usual: 100, large: 1000 };
+/** Among more nodes than this, regions need more rounds to grow. */
+const LARGE_FROM = 256;
+/** Liars cause lucky rounds in which all agree, so a run must go on for so many rounds after one. */
+const LASTING_ROUNDS = 10;
 const SIZES = [4, 6, 8, 11, 16, 21];
 /** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
@@ -20,9 +24,13 @@ const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
  */
 export function manyRuns({ algorithm, n, given, values, faulty }) {
   const tosses = algorithm === 'ben-or';
-  // The limit that the controls set is meant for one run, and would cut off the chart.
-  const isByControls = algorithm !== 'neighbours' && Number(values.rounds) === ROUNDS_MAX;
-  const hasOwnLimit = given.includes('rounds') && !isByControls;
+  const isObserved = values.stop === 'agreed';
+  const stable = Math.max(Number(values.stable), LASTING_ROUNDS);
+  const ownRounds = given.includes('rounds') ? Number(values.rounds) : 0;
+  const rounds = n > LARGE_FROM ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
+  const withFaults = { rounds: Math.max(ownRounds, rounds), ...(isObserved && { stable }) };
+  const limits =
+    faulty.length > 0 || tosses ? withFaults : { rounds: Math.max(ownRounds, 10 * rounds) };
   const winners = [
     ...[...LETTERS.slice(0, +values.values)].map((it) => `winner=${it}`),
     'winner_pm',
@@ -37,7 +45,10 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
       label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
       values: counts,
       // The first liars are placed as their control places them.
-      needs: algorithm === 'neighbours' && faulty.length === 0 ? { faulty: 'random' } : {},
+      needs: {
+        ...withFaults,
+        ...(algorithm === 'neighbours' && faulty.length === 0 && { faulty: 'random' }),
+      },
     },
     { key: 'n', label: t('runs-setting-n'), values: isField ? FIELD_SIZES : SIZES },
     !tosses && {
@@ -55,11 +66,11 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     lossAxis(),
   ];
   return {
-    question: t('runs-question-votes'),
-    first: { show: 'rounds', keys: ['t'] },
+    question: t(`runs-question-votes${isObserved ? '.lasting' : ''}`, { rounds: stable }),
+    first: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', ...(tosses ? ['tosses'] : winners)],
     axes: axes.filter((axis) => axis !== false),
-    fixed: hasOwnLimit ? {} : { rounds: tosses ? ROUNDS : null },
+    fixed: { ...limits, until: null },
     runs: n > (tosses ? 16 : 100) ? 20 : 100,
   };
 }

@@ -10,9 +10,8 @@ runs-status =
     .failed = Die Läufe sind fehlgeschlagen. { $failure }
 runs-stop = Anhalten
 runs-again = Neu starten
-runs-left-out = In diesen Läufen fehlt, was nur zu einem einzelnen Lauf passt: { $settings }.
-runs-requests = In diesen Läufen sendet ein Client Befehle, und alle müssen bis zu einer Frist
-    festgeschrieben sein.
+runs-left-out = In diesen Läufen fehlt: { $settings }.
+runs-settings = Einstellungen dieser Läufe: { $settings }.
 runs-strategy = { $who } in diesen Läufen: { $does }. Wenn sie etwas anderes tun, kann es schlechter ausgehen.
 runs-placement =
     .random = Jeder Lauf verteilt sie zufällig.

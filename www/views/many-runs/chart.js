@@ -5,7 +5,7 @@ import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html } from 'lit';
 import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
 import { lineSymbol, withLegend } from '../stage/legend.js';
-import { figure, savedChart, steps } from './figure.js';
+import { extentOf, figure, savedChart, steps } from './figure.js';
 import { positionsOf } from './plan.js';
 import { isWrong } from './runs.js';
 import {
@@ -16,6 +16,7 @@ import {
   cellText,
   figureOf,
   PER_MILLE,
+  settingsText,
   shownName,
   withoutNumber,
 } from './texts.js';
@@ -31,12 +32,41 @@ import {
 /** A scale is logarithmic if the greatest value is at least so many times the least. */
 const LOGARITHMIC_FROM = 100;
 
-/** @param {Axis} axis */
-const scaleOf = (axis) =>
-  steps(
-    axis.values.map((_, i) => axisValue(axis, i)),
-    axis.label,
+/** A setting has a logarithmic axis from this ratio on. Its small values would be crowded. */
+const LOGARITHMIC_AXIS_FROM = 8;
+/** About so many characters fit along an axis. */
+const AXIS_CHARACTERS = 50;
+
+/**
+ * Marks stand at the index of their value, and the scale moves them to their true position. A cell
+ * reaches halfway to its neighbours.
+ * @param {Axis} axis
+ */
+export function scaleOf(axis) {
+  const { values, label } = axis;
+  const last = values.length - 1;
+  const isLog = values[0] > 0 && values[last] >= LOGARITHMIC_AXIS_FROM * values[0];
+  const amounts = isLog ? values.map(Math.log) : values;
+  const places = amounts.map(
+    (it) => (last * (it - amounts[0])) / (amounts[last] - amounts[0] || 1),
   );
+  /** @param {number} i the outer edges have no neighbour, and stay where they are */
+  const transform = (i) => (places[Math.floor(i)] + places[Math.ceil(i)]) / 2 || i;
+  /** @param {number} place */
+  const tickFormat = (place) => axisValue(axis, places.indexOf(place));
+  /** @param {number} place */
+  const reach = (place) => ((tickFormat(place).length + 0.5) * values.length) / AXIS_CHARACTERS / 2;
+  /** @type {number[]} those whose labels do not overlap */
+  const ticks = [];
+  for (const place of places)
+    if (ticks.every((tick) => tick + reach(tick) <= place - reach(place))) ticks.push(place);
+  return {
+    ...steps(values.map(String), isLog ? t('runs-logarithmic', { label }) : label),
+    transform,
+    ticks,
+    tickFormat,
+  };
+}
 
 /**
  * @param {Plan} plan
@@ -172,7 +202,12 @@ function heatMap(plan, cells) {
   const most = Math.max(...cells.map(({ value }) => value ?? 0));
   const figureText = (/** @type {Cell} */ { runs, value }) =>
     (openCount(runs) > 0 ? '≥' : '') + shortFormat(plan)(Number(value));
-  const label = (/** @type {Cell} */ cell) => signOf(cell) ?? figureText(cell);
+  const x = scaleOf(across);
+  /** @param {Cell} cell a narrow one has only its shade */
+  function label(cell) {
+    const characters = (extentOf(x, cell.x) * AXIS_CHARACTERS) / across.values.length;
+    return signOf(cell) ?? (figureText(cell).length <= characters ? figureText(cell) : '');
+  }
   const marks = [
     rect(cells, {
       x1: ({ x }) => x - 0.5,
@@ -187,7 +222,7 @@ function heatMap(plan, cells) {
     link(bordersOf(cells), { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2', strokeWidth: 3 }),
   ];
   const height = 68 + Math.min(44 * up.values.length, 260);
-  return { height, x: scaleOf(across), y: scaleOf(up), opacity: { type: 'identity' }, marks };
+  return { height, x, y: scaleOf(up), opacity: { type: 'identity' }, marks };
 }
 
 /**
@@ -253,7 +288,8 @@ export function chartFigure(plan, results) {
   // The axes of a heat map do not say what its cells show.
   const subject =
     plan.axes.length > 1 ? [{ text: shownName(plan.sweep.fact, plan.sweep.marked) }] : [];
-  return withLegend(savedChart(optionsOf(plan, cells)), [...subject, ...entries]);
+  const settings = settingsText(plan) ? [{ text: settingsText(plan) }] : [];
+  return withLegend(savedChart(optionsOf(plan, cells)), [...subject, ...entries, ...settings]);
 }
 
 /**

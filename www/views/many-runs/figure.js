@@ -27,8 +27,8 @@ const SAVED_WIDTH = 560;
  * @param {string} name of its group
  * @param {Choice} choice
  */
-export const radio = (name, { label, isChosen, choose }) =>
-  html`<input type="radio" name=${name} aria-label=${label} title=${label} ?disabled=${!choose}
+export const radio = (name, { label, isChosen, choose }, style = '') =>
+  html`<input type="radio" .style=${style} name=${name} aria-label=${label} title=${label} ?disabled=${!choose}
     .checked=${live(isChosen)} @click=${choose}>`;
 
 /**
@@ -47,6 +47,16 @@ export const steps = (labels, label) => ({
 });
 
 /**
+ * @param {PlotOptions['x']} scale
+ * @param {number} step
+ * @returns {number} its width, in steps of equal width
+ */
+export function extentOf(scale, step) {
+  const place = scale?.transform ?? Number;
+  return place(step + 0.5) - place(step - 0.5);
+}
+
+/**
  * @param {PlotOptions} options
  * @param {string} name of the group of radio buttons
  * @param {string} label
@@ -57,9 +67,14 @@ export function figure(options, name, label, rows) {
   // The content security policy allows no style element.
   chart.querySelector('style')?.remove();
   chart.setAttribute('aria-hidden', 'true');
+  /** @type {(row: Choice[], y: number) => unknown} */
+  const rowOf = (row, y) =>
+    html`<div .style=${`flex-grow: ${extentOf(options.y, y)}`}>${row.map((choice, x) =>
+      radio(name, choice, `flex-grow: ${extentOf(options.x, x)}`),
+    )}</div>`;
   return html`<div class="runs-figure">${chart}
     <div role="radiogroup" aria-label=${label} data-choices=${name}>
-      ${rows.map((row) => html`<div>${row.map((choice) => radio(name, choice))}</div>`)}</div></div>`;
+      ${rows.map(rowOf)}</div></div>`;
 }
 
 /**

@@ -17,8 +17,10 @@ import { MS } from '../../trace/time.js';
 
 /** @typedef {ReturnType<typeof planOf>} Plan */
 
-/** If the sweep does not keep one of these settings of the scenario, the reader is told. */
-const NOTED = ['schedule', 'inputs', 'edges', 'm', 'f', 'faulty', 'network', 'latency', 'draw'];
+/** These settings can end a run before its result is known, so a chart always names them. */
+const LIMITS = ['until', 'rounds', 'blocks'];
+/** These settings belong to the single run on the page. */
+const UNSHARED = ['c', 'seed', ...keysOf('label')];
 
 /**
  * What can be shown. `name=value` is the share of the runs with this value, and a name alone is a
@@ -120,19 +122,25 @@ export function planOf(scenario, valid, offer, choice) {
     isResized ? resizable(scenario, valid, keys) : scenario,
     Object.assign({}, offer.fixed, ...axes.map(({ needs }) => needs)),
   );
-  const text = withoutParams(shared, ['c', 'seed', ...keysOf('label'), ...keys]);
+  const text = withoutParams(shared, [...UNSHARED, ...keys]);
   const [fact, marked = null] = show.split('=');
   const isOwnQuestion = show === offer.first.show && `${keys}` === `${offer.first.keys}`;
-  const given = paramsOf(scenario);
-  const isLeftOut = (/** @type {string} */ key) =>
-    key in given && given[key] !== paramsOf(text)[key];
+  const [given, own] = [scenario, text].map(paramsOf);
+  const strategy = keys.includes('t') ? (own.strategy ?? valid.values.strategy) : '';
+  const placement = keys.includes('t') ? (own.faulty ?? 'last') : '';
+  const unlisted = [...keys, ...UNSHARED, ...(placement ? ['strategy', 'faulty'] : [])];
   return {
+    family: valid.family,
     axes,
     sweep: { text, axes: axes.map(axisText).reverse(), fact, marked, runs: offer.runs },
-    leftOut: NOTED.filter((key) => isLeftOut(key) && !keys.includes(key)),
-    addsRequests: paramsOf(text).requests === 'on' && valid.values.requests !== 'on',
-    strategy: keys.includes('t') ? (paramsOf(text).strategy ?? valid.values.strategy) : '',
-    placement: keys.includes('t') ? (paramsOf(text).faulty ?? 'last') : '',
+    settings: Object.entries(own).filter(
+      ([key, value]) =>
+        !unlisted.includes(key) &&
+        (LIMITS.includes(key) || value !== (given[key] ?? valid.values[key])),
+    ),
+    leftOut: Object.keys(given).filter((key) => !(key in own) && !unlisted.includes(key)),
+    strategy,
+    placement,
     question: isOwnQuestion ? offer.question : '',
     baseline: isOwnQuestion ? offer.baseline : undefined,
   };

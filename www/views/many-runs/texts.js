@@ -2,6 +2,7 @@
 
 import { titleOfProperty } from '../../i18n/core.js';
 import { capitalize, formatNumber, formatPercent, has, rounded, t } from '../../i18n/index.js';
+import { labelOf, optionName } from '../../ui/fields.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */
 /** @import { Axis } from '../../store/family.js' */
@@ -60,6 +61,26 @@ export function cellName(axes, position) {
   const part = (/** @type {Axis} */ axis, /** @type {number} */ i) =>
     t('runs-result', { fact: axis.label, value: axisValue(axis, position[i]) });
   return capitalize(axes.map(part).join(', '));
+}
+
+/**
+ * The settings in which the runs of a chart differ from the run on the page, and their limits.
+ * @param {import('./plan.js').Plan} plan
+ */
+export function settingsText(plan) {
+  const { settings, leftOut, strategy, placement } = plan;
+  /** @param {string[]} setting */
+  const named = ([key, value]) =>
+    t('runs-result', { fact: labelOf(plan, key), value: optionName(plan, key, value) });
+  const does = optionName(plan, 'strategy', strategy);
+  const labels = leftOut.map((key) => labelOf(plan, key));
+  const parts = [
+    strategy && t('runs-strategy', { who: labelOf(plan, 'strategy'), does }),
+    placement && t(`runs-placement.${placement}`),
+    settings.length > 0 && t('runs-settings', { settings: settings.map(named).join('; ') }),
+    labels.length > 0 && t('runs-left-out', { settings: labels.join('; ') }),
+  ];
+  return parts.filter(Boolean).join(' ');
 }
 
 /**

@@ -4,12 +4,12 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { usableSettings } from '../../store/state.js';
-import { labelOf, optionName, options } from '../../ui/fields.js';
+import { options } from '../../ui/fields.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
 import { choiceOf, currentCell, factsOf, planOf, positionsOf } from './plan.js';
 import { runsPart } from './runs.js';
-import { cellName, shownName } from './texts.js';
+import { cellName, settingsText, shownName } from './texts.js';
 
 /** @import { RunSet, Valid } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -92,21 +92,6 @@ function status({ question }, { phase, progress, failure }, toggle) {
 }
 
 /**
- * What the runs of the chart do not try.
- * @param {Plan} plan
- * @param {Valid} valid
- */
-function limits({ leftOut, strategy, placement, addsRequests }, valid) {
-  const settings = leftOut.map((key) => labelOf(valid, key)).join(', ');
-  const does = strategy && optionName(valid, 'strategy', strategy);
-  return html`<p class="quiet small">
-    ${does && t('runs-strategy', { who: labelOf(valid, 'strategy'), does })}
-    ${placement && t(`runs-placement.${placement}`)}
-    ${addsRequests ? t('runs-requests') : nothing}
-    ${settings && t('runs-left-out', { settings })}</p>`;
-}
-
-/**
  * @param {Plan} plan
  * @param {Commands} commands
  * @param {() => void} update
@@ -171,7 +156,8 @@ export const mount = defineView(({ update }, { commands }) => {
     };
     const name = cellName(plan.axes, positionsOf(plan.axes)[chosen]);
     const runs = cells[chosen];
-    return html`${chart(plan, cells, chosen, pick)}${limits(plan, valid)}
+    return html`${chart(plan, cells, chosen, pick)}
+      <p class="quiet small">${settingsText(plan)}</p>
       ${runs ? runsPart(name, runs, { name: 'runs', shown: opened?.text ?? '', open }) : nothing}`;
   }
 

@@ -1,0 +1,183 @@
+// What the charts of Many runs claim, for random scenarios of the generals, the neighbours and the
+// lottery. The settings of each cell come from the core's parser, and its numbers from single runs.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { t } from '../../www/i18n/index.js';
+import { keysOf, withParams } from '../../www/trace/scenario.js';
+import { labelOf } from '../../www/ui/fields.js';
+import { scaleOf } from '../../www/views/many-runs/chart.js';
+import { planOf, positionsOf } from '../../www/views/many-runs/plan.js';
+import { figureOf, settingsText } from '../../www/views/many-runs/texts.js';
+import { runSweep } from '../../www/worker/sweep.js';
+import { call, parse, run } from './support/core.js';
+import { LONG } from './support/long.js';
+import { chooser } from './support/random.js';
+import { families } from './support/store.js';
+
+/** @import { RunSet } from '../../www/pkg/types.js' */
+/** @import { Changes } from '../../www/trace/scenario.js' */
+/** @import { Pick } from './support/random.js' */
+/** @typedef {ReturnType<typeof planOf>} Plan */
+
+/** @type {Record<string, number>} */
+const SCENARIOS = { om: 24, neighbours: 16, lottery: 40 };
+const RUNS = 2;
+
+/** @type {any} */
+const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
+
+/** @type {(pick: Pick) => Changes} */
+const faultsOf = (pick) => ({
+  ...pick({}, { t: 1 }, { t: 1 }, { faulty: 0 }, { faulty: '1,3' }, { t: 2, faulty: 'random' }),
+  schedule: pick(null, null, 'crash-1-at-5ms', 'drop-0-to-1-msg-1'),
+  delay: pick(null, null, '3ms', '70ms'),
+  until: pick(null, null, null, '15ms', '3s'),
+});
+
+/** @type {Record<string, (pick: Pick) => Changes>} */
+const GENERATORS = {
+  om: (pick) => ({
+    n: pick(4, 5, 7, 13, 24),
+    m: pick(null, null, 0, 1, 2),
+    rule: pick(null, 'flat'),
+    strategy: pick(null, 'split', 'silent'),
+    loss: pick(null, null, 0.07),
+  }),
+  neighbours: (pick) => ({
+    ...pick(
+      { n: pick(9, 25, 50) },
+      { n: 12, graph: 'random', p: 0.5 },
+      { n: 4, edges: '0-1,1-2,2-3', inputs: 'a,b,b,a' },
+      { n: 16, graph: 'ring', shares: '1,3' },
+    ),
+    strategy: pick(null, 'split', 'crash'),
+    rounds: pick(null, null, 2, 150),
+    stable: pick(null, null, 2, 12),
+    stop: pick(null, null, null, 'decided'),
+    tie: pick(null, 'random'),
+  }),
+  lottery: (pick) => ({
+    n: pick(4, 5),
+    strategy: pick('private', 'private', 'selfish', 'withhold'),
+    power: pick(null, 0.45, 0.6),
+    confirmations: pick(null, 2, 24, 101, 150),
+    blocks: pick(null, 3, 30),
+    client: pick(null, 'conflicting'),
+    draw: pick(null, null, 'normal'),
+  }),
+};
+
+/**
+ * Every setting in which a cell differs from the page's run is an axis, or the page names it.
+ * A default that neither gives may follow other settings.
+ * @param {Plan} plan
+ * @param {any} page
+ * @param {any} cell
+ */
+function assertNamesOverrides(plan, page, cell) {
+  const text = settingsText(plan);
+  const axes = plan.axes.flatMap(({ key, tied }) => (tied ? [key, 'n', 't'] : key));
+  const ignored = [...axes, ...keysOf('seed', 'label', 'text')];
+  for (const key of new Set([...page.given, ...cell.given])) {
+    if (ignored.includes(key) || page.values[key] === cell.values[key]) continue;
+    const isPlacement = key === 'faulty' && text.includes(t('runs-placement.random'));
+    assert.ok(isPlacement || text.includes(labelOf(page, key)), `${key} is not named in: ${text}`);
+  }
+}
+
+/**
+ * What a single run says about the fact of a chart.
+ * @param {string} fact
+ * @param {any} report
+ * @returns {string}
+ */
+function valueIn(fact, { verdict, measures, rounds }) {
+  const verdicts = Object.values(verdict);
+  if (fact === 'all')
+    return ['violated', 'open', 'held'].find((one) => verdicts.includes(one)) ?? 'vacuous';
+  if (fact === 'rounds') return verdict.convergence === 'held' ? `${rounds}` : 'open';
+  if (fact === 'shipped_lost' && verdict.no_double_spend === 'open' && !measures[fact])
+    return 'open';
+  return `${verdict[fact] ?? measures[fact] ?? 'vacuous'}`;
+}
+
+/**
+ * The numbers of a cell are those of single runs, and no limit decides them silently.
+ * @param {Plan} plan
+ * @param {any} page
+ * @param {RunSet} cell
+ */
+function assertNumbers(plan, page, cell) {
+  const { fact, marked } = plan.sweep;
+  const texts = cell.seeds.map((seed) => withParams(cell.scenario, { seed }));
+  const reports = texts.map((text) => run(text).report);
+  const values = reports.map((report) => valueIn(fact, report));
+  assert.deepEqual(cell.values, values);
+  const numbers = marked
+    ? values.filter((one) => one !== 'vacuous').map((one) => Number(one === marked))
+    : values.map(Number).filter(Number.isFinite);
+  const mean = numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
+  assert.equal(figureOf(cell) ?? NaN, mean);
+
+  const named = settingsText(plan);
+  for (const [i, { limit, measures }] of reports.entries()) {
+    const isNamed = limit && named.includes(`${labelOf(page, limit.code)}:`);
+    assert.ok(!limit || values[i] === 'open' || isNamed || limit.code === 'race', limit?.code);
+    if (fact !== 'shipped_lost' || values[i] !== '0' || measures.shipped > 0) continue;
+    const longer = withParams(texts[i], { blocks: 2 * measures.height + 1, until: null });
+    assert.equal(run(longer).report.measures.shipped, 0, 'the merchant had no time to ship');
+  }
+  const { values: settings, faulty } = parse(cell.scenario).valid;
+  if (settings.stop === 'agreed' && faulty.length > 0) assert.ok(Number(settings.stable) >= 10);
+}
+
+/**
+ * Distances are proportional to differences, or to ratios if the label says so.
+ * @param {import('../../www/store/family.js').Axis} axis
+ */
+function assertTrueScale(axis) {
+  const { label, transform } = scaleOf(axis);
+  const amounts = axis.values.map(label.includes('logarithmic') ? Math.log : Number);
+  const slopes = amounts
+    .slice(1)
+    .map((amount, i) => (transform(i + 1) - transform(i)) / (amount - amounts[i]));
+  assert.ok(
+    slopes.every((slope) => slope > 0 && Math.abs(slope / slopes[0] - 1) < 1e-6),
+    `${label}: ${axis.values}`,
+  );
+}
+
+for (const [alg, generate] of Object.entries(GENERATORS)) {
+  test(`the charts of ${alg} name their settings, and have true numbers and scales`, async () => {
+    const scenarios = SCENARIOS[alg] * (LONG ? 10 : 1);
+    let checked = 0;
+    for (let seed = 1; seed <= scenarios; seed++) {
+      const pick = chooser(seed);
+      const text = withParams('v=2', { alg, ...generate(pick), ...faultsOf(pick) });
+      const { valid: page, errors } = parse(text);
+      if (errors.length > 0) continue;
+      const offer = families[page.family].manyRuns(page);
+      const keys = pick(offer.first.keys, [pick(...offer.axes).key]);
+      const plan = planOf(page.scenario, page, offer, { ...offer.first, keys });
+      const cells = await runSweep(pool, { ...plan.sweep, runs: RUNS });
+      try {
+        plan.axes.forEach(assertTrueScale);
+        for (const [i, position] of positionsOf(plan.axes).entries()) {
+          const { valid, errors: wrong } = parse(cells[i].scenario);
+          if (wrong.length > 0 || valid.cost.band !== 'draw') continue;
+          for (const [axis, { key, values, unit }] of plan.axes.entries()) {
+            const value = values[position[axis]];
+            if (unit !== 'ms') assert.equal(Number(valid.values[key]), value, key);
+          }
+          assertNamesOverrides(plan, page, valid);
+          assertNumbers(plan, page, cells[i]);
+          checked += 1;
+        }
+      } catch (cause) {
+        throw new Error(`${text} against ${keys}`, { cause });
+      }
+    }
+    assert.ok(checked > 2 * scenarios, `${checked} cells`);
+  });
+}
