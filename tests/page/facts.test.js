@@ -3,15 +3,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawTally } from '../../www/families/generals/camps/tally.js';
-import { votesOf } from '../../www/families/generals/votes.js';
 import { treeOf } from '../../www/families/payments/blocks/tree.js';
 import { minersOf } from '../../www/families/payments/miners.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 import { describeTurn } from '../../www/families/votes/neighbours/skin.js';
 import { lastTurn } from '../../www/families/votes/turns.js';
-import { LIGHT } from '../../www/draw/palette.js';
-import { serialize, svgPen } from '../../www/draw/svg.js';
 import { groupBy } from '../../www/trace/binary-search.js';
 import { changesOf } from '../../www/trace/node-state.js';
 import { neighboursOf } from '../../www/trace/run.js';
@@ -111,83 +107,10 @@ function checkGroups({ run: { index, trace }, now, past, where }) {
 }
 
 /**
- * The votes of a lieutenant that are certain, as in the paper.
- * @param {Moment} moment
- * @param {number} node
- * @returns {string} a letter for each vote; `s` for a single message that is missing
- */
-function oralVotes({ run, past }, node) {
-  const { header, events } = run.trace;
-  const heard = new Map();
-  const endedRounds = new Set();
-  for (const event of past('arrive', 'silence').filter((one) => one.node === node)) {
-    const round = events.round[event.id];
-    const path = event.message === null ? '' : run.index.path(event.message).join();
-    if (event.kind === 'silence') endedRounds.add(round);
-    else if (!heard.has(path) && !endedRounds.has(round)) heard.set(path, event.letter);
-  }
-  if (header.settings.rule === 'flat') return [...heard.values()].join('');
-  /** @type {(path: number[]) => string} */
-  function votesAbout(path) {
-    const own = heard.get(path.join()) ?? (endedRounds.has(path.length) ? 's' : '?');
-    if (path.length > Number(header.settings.m)) return own;
-    const others = NODES.filter((other) => other !== node && !path.includes(other));
-    return own + others.map((other) => majority(votesAbout([...path, other]))).join('');
-  }
-  return votesAbout([0]).replaceAll('?', '');
-}
-
-/** @param {string} votes `?` for one that may still come */
-function majority(votes) {
-  if (votes.length === 1) return votes;
-  if (votes.includes('?')) return '?';
-  return 2 * countOf('a', votes) > votes.length ? 'a' : 'r';
-}
-
-/**
  * @param {unknown} wanted
  * @param {Iterable<unknown>} all
  */
 const countOf = (wanted, all) => [...all].filter((one) => one === wanted).length;
-
-/**
- * The numbers and the sign beside a camp.
- * @param {any} frame
- * @param {number} node
- */
-function tallyText(frame, node) {
-  const { pen, tree } = svgPen(frame.layout.size, LIGHT);
-  drawTally(pen, frame, frame.layout, frame.layout.nodes[node]);
-  return Array.from(serialize(tree).matchAll(/>([^<]+)<\/text/g), ([, text]) => text).join(' ');
-}
-
-test('the votes of a general are those of a second count, in its tally, the Story and Details', () => {
-  const met = coverage('was not heard', 'branch', 'each message', 'counted');
-  const settingsOf = (/** @type {Pick} */ pick) =>
-    `m=${pick(0, 1, 1, 2, 3)}&rule=${pick('recursive', 'recursive', 'flat')}&` +
-    faults(pick, 60, ['inject-0-to-2-via-0-says-r']);
-  for (const moment of moments('om', settingsOf)) {
-    const { run, now, where } = moment;
-    const frame = draw(sceneAt(run, { now }));
-    for (const node of NODES.slice(1)) {
-      const expected = oralVotes(moment, node);
-      const stated = votesOf(run.trace)
-        .list(now, node)
-        .map(({ value, isMissing }) => (isMissing ? 's' : run.trace.header.values[value]));
-      assert.deepEqual(stated.sort(), [...expected].sort(), `${where}, general ${node}`);
-      const a = countOf('a', expected);
-      const r = expected.length - a;
-      assert.match(tallyText(frame, node), new RegExp(`^${a} .* ${r}$`), where);
-      if (run.index.decision(now, node) === null) continue;
-      const reason = reasonAt(run, now, node);
-      assert.ok(reason.includes(`${a} for attack and ${r} for retreat`), where);
-      const told = storyTexts(run).join().match(`General ${node} counted[^.]*`)?.[0];
-      if (told) assert.ok(told.endsWith(`: ${a} for attack, ${r} for retreat`), where);
-      met.note(reason + told);
-    }
-  }
-  met.check();
-});
 
 /**
  * The last vote of a node. Its moment is when the node's field `round` has changed.

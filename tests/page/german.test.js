@@ -25,8 +25,7 @@ test('every event of every shipped run is a German sentence', () => {
 test('the commander has an article in every case, a general has none', () => {
   const events = eventsOf('v=2&alg=om&n=4&m=2&faulty=2');
   for (const sentence of [
-    'General 2 hat vom Befehlshaber Angriff gehört, sagte General 3 aber Rückzug.',
-    'General 2 hat von General 1 Angriff gehört, sagte General 3 aber Rückzug.',
+    'Ein Bote ritt von General 1 zu General 3 mit Angriff.',
     'Ein Bote ritt vom Befehlshaber zu General 3 mit Angriff.',
     'General 3 hörte Angriff vom Befehlshaber.',
   ]) {

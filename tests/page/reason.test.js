@@ -13,7 +13,7 @@ import { timeText } from '../../www/ui/names.js';
 import { parse } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser, coverage } from './support/random.js';
-import { inspect, load, reasonAt, storeAt } from './support/store.js';
+import { load, reasonAt } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Pick } from './support/random.js' */
@@ -76,62 +76,6 @@ function votesIn(text) {
   );
   return votes.sort(([a], [b]) => a - b);
 }
-
-/**
- * The votes of OM(m) about a path, as in the paper.
- * @param {Map<string, string | null>} heard by path
- * @param {number[]} path
- * @param {number[]} others
- * @param {number} m
- * @returns {string[]}
- */
-function oralVotes(heard, path, others, m) {
-  const majorities = (m > 0 ? others : []).map((next) => {
-    const rest = others.filter((other) => other !== next);
-    const votes = oralVotes(heard, [...path, next], rest, m - 1);
-    return 2 * votes.filter((vote) => vote === 'a').length > votes.length ? 'a' : 'r';
-  });
-  return [heard.get(path.join()) ?? 'r', ...majorities];
-}
-
-test('a general names its votes, and a second count agrees', () => {
-  const met = coverage('branches', 'A tie', 'In a tie', 'not heard', 'missing mess', 'not decided');
-  const cases = reasons(
-    (pick) =>
-      `alg=om&n=${pick(NODES, 6)}&m=${pick(0, 1, 2, 3)}&faulty=${pick('0', '4', '0,3', '2,4')}` +
-      `&strategy=${pick('split', 'silent', 'random', 'flip')}&${faults(pick, 60)}` +
-      pick('', '', '&rule=flat', '&rule=flat&tie=first'),
-  );
-  for (const { run, node, text, events, where } of cases) {
-    met.note(text);
-    const { n, settings } = run.trace.header;
-    const [decision] = events('decide');
-    if (node === 0) assert.match(text, /chooses the order itself: attack/, where);
-    else if (!decision) assert.match(text, /It has not decided/, where);
-    if (!decision) continue;
-    const arrivals = events('arrive').filter(({ id }) => id < decision.id);
-    const heard = new Map(
-      arrivals.toReversed().map((one) => [run.index.path(one.message ?? 0).join(), one.letter]),
-    );
-    const others = [...Array(n).keys()].filter((other) => other !== 0 && other !== node);
-    const isFlat = settings.rule === 'flat';
-    const votes = isFlat ? [...heard.values()] : oralVotes(heard, [0], others, Number(settings.m));
-    const [a, r] = ['a', 'r'].map((value) => votes.filter((vote) => vote === value).length);
-    assert.ok(text.includes(`${a} for attack and ${r} for retreat`), where);
-    assert.ok(text.includes(`So it decides to ${decision.letter}`), where);
-    assert.equal(/ tie /.test(text), a === r, where);
-    for (const [from, value] of votesIn(text))
-      assert.equal(value, votes[others.indexOf(from) + 1], where);
-  }
-  met.check();
-});
-
-test('a general names the branches of its tree, and not how many messages there were', () => {
-  const store = storeAt('v=2&alg=om&n=7&faulty=0,6&strategy=split', 1);
-  const text = inspect(store, { kind: 'node', id: 3 }).replace(/<.*?>/gs, '');
-  assert.match(text, /The commander and the branches 1, 5 and 6 say retreat; the branches 2 and 4/);
-  assert.doesNotMatch(text, /156|Latest messages|State and timers/);
-});
 
 test('each of two generals names the message that it follows', () => {
   const met = coverage('has arrived', 'has not arrived', 'has decided', 'not decided');

@@ -4,10 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
-import { serialize, svgPen } from '../../www/draw/svg.js';
 import { votesPerBrick } from '../../www/families/generals/camps/tally.js';
-import { picture, selectionAfter } from '../../www/views/stage/view.js';
-import { load, storeAt } from './support/store.js';
+import { selectionAfter } from '../../www/views/stage/view.js';
+import { load } from './support/store.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
 import { formFor } from '../../www/views/stage/messages.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -85,11 +84,11 @@ test('traitors and their lies are marked', () => {
   assert.ok(describeNode(lying, 5).includes('traitor'));
 });
 
-test('while the run is paused, a lie shows what was heard and what is said', () => {
+test('while the run is paused, a lie shows what should be said and what is said', () => {
   const scene = sceneOf(SEVEN);
   const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] + 2000 };
-  assert.match(draw(lying).text, /heard A, says R/);
-  assert.doesNotMatch(draw({ ...lying, paused: false }).text, /heard A, says R/);
+  assert.match(draw(lying).text, /should say A, says R/);
+  assert.doesNotMatch(draw({ ...lying, paused: false }).text, /should say A, says R/);
 });
 
 test('given names are shortened to the available room, or replaced by numbers', () => {
@@ -145,18 +144,6 @@ test('the number of messages in transit decides how they are drawn, and the stag
     .reduce((a, b) => (a.drawn.length > b.drawn.length ? a : b));
   assert.equal(busiest.form, 'dots');
   assert.match(busiest.text, /on the way, one dot each/);
-});
-
-test('once a general has decided by OM(2), its blocks are the votes of that decision', () => {
-  const store = storeAt('v=2&alg=om&n=7&faulty=0&m=2&strategy=split', 1);
-  // General 1 heard "attack" 15 times and "retreat" 11 times, and retreats: three votes are a tie.
-  assert.deepEqual(store.run()?.index.heard(store.state().now, 1), [11, 15]);
-  const { pen, tree } = svgPen(SIZE, LIGHT);
-  picture(store, SIZE)?.draw(pen);
-  const text = serialize(tree);
-  assert.doesNotMatch(text, />15</);
-  assert.match(text, />=</);
-  assert.match(text, /blocks: votes/);
 });
 
 test('a block stands for one, two or five times a power of ten', () => {

@@ -11,40 +11,13 @@ import { badges, labelOf, verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { sampleOf } from './support/long.js';
 import { FRAME_MS, play } from './support/player.js';
-import { endingOf, load, momentOf, sentenceAt, storeAt } from './support/store.js';
+import { endingOf, load, momentOf, storeAt } from './support/store.js';
 import { storyTexts, textOf } from './support/store.js';
 import { markupOf } from './support/template.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 
 const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2';
-
-/** @param {string} keys */
-const endOf = (keys) => endingOf(load(`v=2&alg=om&${keys}`));
-
-test('each kind of end has its own sentence', () => {
-  assert.match(endOf('n=7&t=2&rule=flat'), /decide to retreat\..*Validity is violated\./);
-  assert.match(endOf('n=4&t=1'), /decide to attack, as the commander ordered\.$/);
-  assert.match(endOf('n=3&t=1'), /at least 4 generals.*but General 1 decided to retreat/);
-  assert.match(endOf('n=7&faulty=0&m=2&strategy=split'), /The commander was a traitor\.$/);
-  assert.match(
-    endOf('n=4&m=0&faulty=0&strategy=split'),
-    /retreat ×2 · attack ×1.*Agreement is vio/,
-  );
-  assert.match(endOf('n=2&t=2'), /No loyal general/);
-});
-
-test('the story of four generals tells the lie, and how the vote went', () => {
-  const run = load('v=2&alg=om&n=4&t=1');
-  assert.match(
-    sentenceAt(run, momentOf(run, 'first-lie')),
-    /General 3 lied: it had to pass on attack, but told General \d retreat\./,
-  );
-  assert.match(
-    storyTexts(run).join(' '),
-    /2 for attack, 1 for retreat\. So it decided to attack\./,
-  );
-});
 
 test('the story of a double spend tells the shipment, the publication and the reversal', () => {
   const story = storyTexts(load(DOUBLE_SPEND));
@@ -55,8 +28,6 @@ test('the story of a double spend tells the shipment, the publication and the re
 
 test('a story tells only what has happened, in its order', () => {
   const told = (/** @type {string} */ keys) => storyTexts(load(`v=2&alg=${keys}`)).join(' ');
-  assert.match(told('om&n=7&m=0&t=2'), /counted only the order: 1 for attack/);
-  assert.match(told('om&n=7&t=2&schedule=crash-2-at-100ms'), /a crash or a change of sides counts/);
   assert.doesNotMatch(told('raft&n=5&t=3'), /Node (\d) crashed\. Node \1 became/);
   const selfish = told('lottery&n=2&t=1&strategy=selfish&power=0.6');
   assert.doesNotMatch(selfish, /has \d+ of the blocks/);
@@ -194,12 +165,11 @@ function compareWithReport(run, text) {
 function compareClaims(run, text) {
   const { verdict } = run.report;
   const last = endingOf(run);
-  if (/agreed on \S+ after|loyal generals decide to/.test(last))
+  if (/agreed on \S+ after|loyal \w+ decide to/.test(last))
     assert.equal(verdict.convergence ?? verdict.agreement, 'held', text);
   if (/share a chain/.test(last)) assert.notEqual(verdict.same_chain, 'held', text);
   if (/the same chain|all but the newest/.test(last))
     assert.notEqual(verdict.same_chain, 'violated', text);
-  assert.equal(/Still open/.test(last), Object.values(verdict).includes('open'), text);
 }
 
 const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);

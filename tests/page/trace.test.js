@@ -8,7 +8,6 @@ import { absent, decode } from '../../www/trace/decode.js';
 import { run } from './support/core.js';
 import { encode, kind, outcome } from './support/trace-buffer.js';
 import { runOf } from './support/store.js';
-import { orderHeld } from '../../www/families/generals/orders.js';
 
 /** @import { Trace } from '../../www/trace/decode.js' */
 
@@ -125,7 +124,7 @@ test('a shared messenger takes as long for the way back as for the way there', (
   assert.deepEqual([9, 10, 19, 20].map(index.returning), [[], [0], [0], []]);
 });
 
-test('what was heard, held and decided is known for every tick', () => {
+test('what was heard and decided is known for every tick', () => {
   const { index } = small();
   assert.deepEqual(
     [9, 10, 50].map((tick) => index.heard(tick, 1)),
@@ -135,15 +134,6 @@ test('what was heard, held and decided is known for every tick', () => {
       [1, 1],
     ],
   );
-  assert.deepEqual(
-    [9, 10, 59, 60].map((tick) => orderHeld(small(), tick, 1)),
-    [null, A, A, R],
-  );
-  assert.deepEqual(
-    [25, 30].map((tick) => orderHeld(small(), tick, 2)),
-    [null, A],
-  );
-  assert.equal(orderHeld(small(), 0, 0), A);
   assert.deepEqual(
     [59, 60].map((tick) => index.decision(tick, 1)),
     [null, R],

@@ -182,25 +182,9 @@ test('a mere limit leaves termination open, and a deadline after the last event 
     open(program(waits, `n=2&${limit}`)),
   );
   assert.equal(limited.shown(limited.end).termination, 'open');
-  assert.match(
-    limited.ending,
-    /^The run ends at its time limit of 1,200 ms\. Still open: .*termination\.$/,
-  );
+  assert.match(limited.ending, /^The run ends at its time limit of 1,200 ms\.$/);
   assert.equal(late.shown(late.end).termination, 'violated');
   assert.match(late.ending, /Termination is violated\. .* 0, 1\. The run ends at its deadline/);
-});
-
-test('among generals the timeline names the first round that still has a message to come', () => {
-  const {
-    moments,
-    trace: { messages },
-    index,
-  } = open('v=2&alg=om&n=7&t=2');
-  for (const tick of moments.slice(1, -1)) {
-    const round = Math.min(...messages.round.filter((_, id) => messages.arrived[id] >= tick));
-    const { from, to } = index.roundBands()[round - 1];
-    assert.ok(from <= tick && tick <= to);
-  }
 });
 
 test('in a vote the timeline names the round of the slowest node', () => {

@@ -6,6 +6,7 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
 
 /** @import { Trace } from './decode.js' */
 /** @import { EventsByKind } from './events-by-kind.js' */
+/** @import { Faults } from './faults.js' */
 
 /**
  * @typedef {Object} InTransit
@@ -25,9 +26,10 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
 /**
  * @param {Trace} trace
  * @param {EventsByKind} kinds
+ * @param {Faults} faults
  * @returns {InTransit & Provenance}
  */
-export function indexMessages(trace, kinds) {
+export function indexMessages(trace, kinds, faults) {
   const { header, messages } = trace;
   const { queued, departed, arrived } = messages;
   const sent = kinds.messages('send');
@@ -39,7 +41,7 @@ export function indexMessages(trace, kinds) {
   return {
     inFlight: (tick) => inFlightDuring(tick),
     inFlightDuring,
-    ...provenance(trace, departures, kinds.messages('alter')),
+    ...provenance(trace, departures, new Set(kinds.messages('inject')), faults),
     ...queues(header.n, sent, messages),
     withheld: (tick, span) =>
       silences.subarray(
@@ -102,9 +104,12 @@ function isReturning(tick, departed, arrived, never) {
 
 /**
  * @typedef {Object} Provenance
+ * @property {(id: number) => boolean} isFalse  whether it is not what an honest sender would have
+ *   sent: a lie, or a message that a fault has altered or injected
  * @property {(id: number) => boolean} isLie  whether it differs from what its sender held, and the
- *   sender is to blame: a fault on the message of an honest node is no lie
- * @property {Uint32Array} lies  all lies, by departure
+ *   sender was faulty when it sent it
+ * @property {Uint32Array} falseMessages  by departure
+ * @property {Uint32Array} lies  by departure
  * @property {(id: number) => number[]} path  who passed it on, from its origin to its sender;
  *   without paths only its sender
  * @property {(id: number) => number[]} signers  who signed it, in the order of signing
@@ -113,18 +118,24 @@ function isReturning(tick, departed, arrived, never) {
 /**
  * @param {Trace} trace
  * @param {Uint32Array} departures  messages, by departure
- * @param {Uint32Array} altered  messages that a fault changed
+ * @param {Set<number>} injected  messages
+ * @param {Faults} faults
  * @returns {Provenance}
  */
-function provenance({ header, messages, hops, signatures }, departures, altered) {
-  const { value, held, outcome, path, round, from } = messages;
+function provenance({ header, messages, hops, signatures }, departures, injected, { faulty }) {
+  const { value, held, outcome, path, round, from, queued } = messages;
   const silent = header.outcomes.indexOf('withheld');
-  const forged = altered.filter((id) => !header.byzantine.includes(from[id]));
+  const differs = (/** @type {number} */ id) => outcome[id] !== silent && value[id] !== held[id];
+  const isFalse = (/** @type {number} */ id) => differs(id) || injected.has(id);
+  // A node changes sides after all other events of a tick, except at the start.
   const isLie = (/** @type {number} */ id) =>
-    outcome[id] !== silent && value[id] !== held[id] && !forged.includes(id);
+    differs(id) && faulty(Math.max(queued[id] - 1, 0), from[id]);
+  const falseMessages = departures.filter(isFalse);
   return {
+    isFalse,
     isLie,
-    lies: departures.filter(isLie),
+    falseMessages,
+    lies: falseMessages.filter(isLie),
     path: (id) =>
       hops.length > 0 ? Array.from(hops.node.subarray(path[id], path[id] + round[id])) : [from[id]],
     signers: (id) =>

@@ -60,11 +60,12 @@ export async function indexInSlices(trace, pause) {
 function* build(trace) {
   const kinds = byKind(trace);
   yield;
-  const messages = indexMessages(trace, kinds);
+  const faults = faultsOf(trace, kinds);
+  const messages = indexMessages(trace, kinds, faults);
   yield;
   const votes = voteHistory(trace, kinds);
   yield;
   const nodes = knowledge(trace, kinds);
   yield;
-  return { ...messages, ...nodes, ...timeline(trace), votes, faults: faultsOf(trace, kinds) };
+  return { ...messages, ...nodes, ...timeline(trace), votes, faults };
 }

@@ -41,6 +41,9 @@ export function eventOf({ trace, index }, event) {
   const message = present(events.message, event);
   const ofMessage = (/** @type {'value' | 'held' | 'about'} */ column) =>
     message === null ? null : present(messages[column], message);
+  const lie = message !== null && index.isLie(message);
+  // The schedule may turn a message into a lie only after the event in which it is sent.
+  const value = (lie ? null : present(events.value, event)) ?? ofMessage('value');
   return {
     id: event,
     kind: header.kinds[events.kind[event]],
@@ -49,9 +52,9 @@ export function eventOf({ trace, index }, event) {
     peer: present(events.peer, event),
     message,
     about: present(events.about, event) ?? ofMessage('about'),
-    letter: valueName(header, present(events.value, event) ?? ofMessage('value')),
+    letter: valueName(header, value),
     held: valueName(header, ofMessage('held')),
-    lie: message !== null && index.isLie(message),
+    lie,
   };
 }
 
@@ -151,11 +154,11 @@ export function eventText(run, at) {
 
   const { kind, message, lie } = event;
   const sentence = format(`event-${kind}`);
-  if (message === null || (kind !== 'send' && kind !== 'arrive')) return sentence;
+  if (message === null || !['send', 'depart', 'arrive'].includes(kind)) return sentence;
   const fields = own?.hasFields ? '' : fieldsIn(run.trace, message);
   return sentences(
     sentence,
-    lie && format('event-lie'),
+    lie && t('event-lie', args),
     signersText(run, message),
     fields && fields !== args.kind && t('event-fields', { fields }),
   );

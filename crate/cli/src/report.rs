@@ -100,9 +100,9 @@ fn history(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 
 /// The rounds, the messages, the duration and the digest.
 fn totals(report: &Report, run: &Run) -> String {
-    // The rounds of a network have no periods in the trace, but its report counts them.
-    let is_network = run.scenario().family() == Family::Payments;
-    let has_rounds = if is_network { report.rounds > 0 } else { !run.rounds().is_empty() };
+    // The rounds of OM(m) and of a network have no periods in the trace, but the report counts them.
+    let has_rounds =
+        if run.scenario().has_program() { !run.rounds().is_empty() } else { report.rounds > 0 };
     let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
     let delivered = report.messages.delivered.map(|count| format!("{count} delivered, "));
     format!(

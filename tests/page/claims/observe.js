@@ -5,6 +5,8 @@ import * as graph from '../../../www/families/generals/graph/view.js';
 import { resultLine } from '../../../www/families/generals/inbox.js';
 import { inboxContent } from '../../../www/families/generals/reports.js';
 import { treePicture } from '../../../www/families/generals/tree.js';
+import { DEFAULT_TABLE } from '../../../www/families/payments/table/model.js';
+import { view as paymentTable } from '../../../www/families/payments/table/view.js';
 import * as votes from '../../../www/families/votes/diagram.js';
 import { eventText } from '../../../www/ui/events.js';
 import { plainText } from '../../../www/ui/values.js';
@@ -52,6 +54,7 @@ import { markupOf } from '../support/template.js';
  * @property {Passage[]} story all its entries
  * @property {Passage[]} passages all that are new at this moment
  * @property {Record<string, Mark[]>} pictures `stage` and `spacetime`, and perhaps `diagram` and `tree`
+ * @property {Record<string, string[][]>} tables the cells of the table of payments, in each of its forms
  * @property {Point[]} nodes their positions on the stage
  */
 
@@ -209,6 +212,24 @@ function diagramsIn(store, run) {
 }
 
 /**
+ * The table of payments in each of its forms: the text above the table, and the texts of its cells.
+ * @param {Store} store
+ * @param {Run} run
+ */
+function paymentTablesIn(store, run) {
+  if (run.trace.header.family !== 'payments' || !run.family.diagram(run)) return [];
+  const stages = /** @type {const} */ ({ received: 'before', confirmed: 'after' });
+  return Object.entries(stages).map(([form, stage]) => {
+    const state = { ...store.state(), table: { ...DEFAULT_TABLE, stage }, names: [], change() {} };
+    const markup = markupOf(paymentTable(state, run));
+    const [table] = markup.match(/<table class="cells">.*?<\/table>/s) ?? [''];
+    const rows = table.match(/<tr\b.*?<\/tr>/gs) ?? [];
+    const cells = rows.map((row) => textIn(row).split(/ ?\| ?/));
+    return { form, cells, text: textIn(markup.replace(table, '').replaceAll('</button>', ' ')) };
+  });
+}
+
+/**
  * What to look at in one moment.
  * @typedef {object} Visit
  * @property {number} tick
@@ -240,6 +261,8 @@ export function open(scenario) {
       passage('details', textIn(inspect(store, { kind, id })), { [kind]: id });
     const node = selection?.kind === 'node' ? selection.id : 1;
     const { text = '', tree } = reportsOf(scene, node);
+    const forms = paymentTablesIn(store, run);
+    const tables = Object.fromEntries(forms.map(({ form, cells }) => [form, cells]));
     const passages = [
       headlineIn(store),
       ...badges(run, tick).map(({ label, help, verdict }) =>
@@ -251,11 +274,15 @@ export function open(scenario) {
       ...nodes.map((id) => details('node', id)),
       ...nodes.map((id) => passage('description', describeNode(scene, id), { node: id })),
       ...messages.map((id) => details('message', id)),
+      ...forms.map(({ form, text }) => passage(form, text)),
       ...legendOf(frame).map((entry) => passage('legend', entry.text)),
       passage('inbox', text, { node }),
+      ...(scene.trace.header.algorithm === 'om' ? messages : []).map((id) =>
+        passage('diagram', textIn(markupOf(graph.messageItem(scene, id))), { message: id }),
+      ),
     ];
     const stage = marksOf((pen) => drawFrame(pen, frame));
     const pictures = { stage, ...diagramsIn(store, run), ...(tree && { tree }) };
-    return { tick, selection, story, passages, pictures, nodes: frame.layout.nodes };
+    return { tick, selection, story, passages, pictures, tables, nodes: frame.layout.nodes };
   };
 }

@@ -66,7 +66,8 @@ export function countsAt(run, tick) {
         run.index.decision(tick, id) === null ? null : one,
       ),
     };
-  return table(header, heard, { flat: soFar(flat), recursive: soFar(recursive) });
+  const faulty = header.faulty.filter((id) => run.index.faults.byzantine(tick, id));
+  return table({ ...header, faulty }, heard, { flat: soFar(flat), recursive: soFar(recursive) });
 }
 
 /**

@@ -5,7 +5,7 @@ runs-question-generals = Wie viele Generäle halten wie viele Verräter aus?
 runs-question-loss = Wie oft einigen sich die Generäle, wenn Boten verloren gehen?
 runs-setting-generals = Generäle
 runs-setting-traitors = Verräter
-runs-setting-depth = Tiefe m, mit 3m + 1 Generälen
+runs-setting-depth = m, mit m Verrätern unter 3m + 1
 runs-fact-heard_attack = Nachrichten „Angriff“
 runs-fact-heard_retreat = Nachrichten „Rückzug“
 runs-bound-n-3m-1 = mehr als drei Generäle je Verräter, der vertragen werden soll
@@ -68,8 +68,8 @@ param-generals-messengers =
 generals-stage-label =
     .keys = Animation: Die Pfeiltasten wählen einen General aus, Escape verlässt sie
 generals-stage-node =
-    .holds = hörte { $value }
-    .empty = hat noch nichts gehört
+    .holds = Befehl: { $value }
+    .empty = hat keinen Befehl
 generals-stage-byzantine = Verräter
 generals-stage-lie = eine Lüge
 generals-details-outcome =
@@ -85,6 +85,7 @@ generals-fault-make-start =
     .honest = Loyal machen
 generals-node-name = { node-general }
     .first = { node-commander }
+    .label = Befehlshaber
 generals-word =
     .a = { value-a.inline }
     .r = { value-r.inline }
@@ -100,7 +101,7 @@ generals-violation =
     .disagreement =
         { CAPITALIZE($first) } entschied sich für { $one }, aber { $last } für { $other }.
     .not_order =
-        Der Befehlshaber war loyal und befahl { $other }, aber { $first } entschied sich für
+        Der Befehlshaber war loyal und wollte { $other }, aber { $first } entschied sich für
         { $one }.
     .undecided = { CAPITALIZE($first) } hat sich nicht entschieden.
 generals-world =
@@ -114,35 +115,18 @@ generals-world =
             [held] Der Befehl wird befolgt.
            *[other] Der Befehl wird nicht befolgt.
         }
-generals-stage-lie-label =
-    { $round ->
-        [1] plant { $held }, sagt { $value }
-       *[other] hörte { $held }, sagt { $value }
-    }
-    .short =
-        { $round ->
-            [1] plant { $held }
-           *[other] hörte { $held }
-        }
 generals-event-send = { CAPITALIZE($node) } befahl { INFLECT($peer, "dem") }: { $value }.
     .relay = { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: „{ CAPITALIZE($claim) }“.
     .named = { event-send.named }
 generals-event-depart = Ein Bote ritt { INFLECT($node, "von") } { INFLECT($peer, "zu") } mit { $value }.
-    .false-order =
-        { CAPITALIZE($node) } ist ein Verräter und befahl { INFLECT($peer, "dem") }: { $value }.
-    .false-relay =
-        { CAPITALIZE($node) } hat { INFLECT($source, "von") } { $held } gehört, sagte
-        { INFLECT($peer, "dem") } aber { $value }.
 generals-event-arrive = { event-arrive }
     .relay = { CAPITALIZE($node) } hörte { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
 generals-event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
     .commander = { CAPITALIZE($node) } wählte { $value }.
 generals-event-cut = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kam zu spät.
 generals-event-corrupt = { CAPITALIZE($node) } wurde zum Verräter.
-generals-event-restore = { CAPITALIZE($node) } wurde loyal.
-generals-event-lie = { event-lie }
-    .false-order = Das ist eine Lüge: Der Befehl ist { $held }.
-    .false-relay = Das ist eine Lüge: { CAPITALIZE($sender) } hat { $held } gehört.
+generals-event-restore =
+    { CAPITALIZE($node) } wurde loyal, zählt für die Urteile aber weiter als Verräter.
 generals-view-diagram = Ausführungsgraph
 
 ## Sentences that only generals have.
@@ -202,12 +186,11 @@ graph-column =
     .votes = Stimmen
     .decision = Entschluss
     .legend = Stimmen: der Befehl und eine Mehrheit zu jedem anderen General
-graph-lie = enthält eine Lüge
-graph-lost = verloren oder nicht gesendet
+graph-lost = kam nicht an
 graph-some = nur { $count } von { $n } Generälen
 graph-message =
     .honest = { $path }: { $value }
-    .lie = { $path }: { $value }, eine Lüge statt { $held }
+    .false = { $path }: { $value }, { $remark }
     .lost = { $path }: { graph-lost }
 tree-title = Der Baum der Nachrichten.
 tree-source = von { $node }
@@ -227,17 +210,12 @@ stage-receipt =
 stage-army =
     .a = greift an
     .r = zieht ab
-stage-commander = Befehlshaber
 stage-ways = Pfeile: was General { $name } sagt und wie es weitergegeben wird
 stage-mixed = mehrere Nachrichten, mit beiden Befehlen
     .short = mehrere Nachrichten
 stage-queued = wartet auf den Boten
 stage-returning = reitet zurück
-stage-bricks =
-    { $count ->
-        [one] Blöcke: Stimmen
-       *[other] 1 Block = { $count } Stimmen
-    }
+stage-bricks = 1 Block = { $count } Stimmen
 
 worlds-lie = Lüge
 worlds-two-orders = ungleiche Befehle
@@ -278,9 +256,12 @@ reason-branches =
     .many = { $count } Zweige
 reason-om =
     .commander = Er ist der Befehlshaber und wählt den Befehl selbst: { $value }.
-    .order = Der Befehlshaber hat ihm { $value } gesagt.
+    .order = Er hat den Befehl { $value } erhalten.
     .waits =
-        Er wartet, bis jede Nachricht angekommen ist oder sicher fehlt. Bisher hat er { $count }.
+        Bisher { $count ->
+            [one] hat ihn 1 Nachricht
+           *[other] haben ihn { $count } Nachrichten
+        } erreicht.
     .silent =
         { CAPITALIZE($who) } { $count ->
             [one] war nicht zu hören. Das zählt
@@ -293,10 +274,10 @@ reason-om =
         } als Rückzug.
     .branch =
         Ein Zweig ist das, was ein General den anderen gesagt hat, nach den meisten ihrer Berichte.
-    .flat = Er zählt jede Nachricht, die er bekommen hat, als eine Stimme.
+    .flat = Er zählt jeden Bericht als eine Stimme.
     .votes = Das ergibt { $a } für { $attack } und { $r } für { $retreat }.
     .tie = Gleichstand bedeutet Rückzug.
-    .tie-order = Bei Gleichstand folgt er dem, was der Befehlshaber ihm gesagt hat.
+    .tie-order = Bei Gleichstand folgt er dem Befehl, den er erhalten hat.
 reason-receipt = Er folgt der letzten Nachricht, auf die er wartet: der aus Runde { $round }.
     .arrived = Diese Nachricht ist angekommen und sagt { $value }.
     .missing = Diese Nachricht ist nicht angekommen.
@@ -317,21 +298,27 @@ generals-story-lie =
     { CAPITALIZE($node) } log: Er sollte { $held } weitergeben, sagte { INFLECT($peer, "dem") } aber
     { $value }.
 generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts }.
-om-story-decided = Die loyalen Generäle ohne den Befehlshaber haben entschieden: { $counts }.
+om-story-decided = Die loyalen Leutnants haben sich entschieden: { $counts }.
 story-computed = Eine Rechnung zeigt das Ende: { $a } × { $attack }, { $r } × { $retreat }.
+om-story-generals =
+    Der Befehlshaber hat einen Befehl für die anderen, seine Leutnants. Entscheiden die loyalen gleich?
 story-generals = Entscheiden die loyalen Generäle am Ende gleich?
-    .nobody = Kein loyaler General ist übrig, der entscheidet.
+    .status =
+        { $count } von { $all } loyalen Leutnants { $count ->
+            [one] hat
+           *[other] haben
+        } sich entschieden.
+    .nobody = Kein Leutnant ist loyal und in Betrieb geblieben.
     .agreed =
         { $commander ->
-            [obeyed] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber
-                befohlen hat.
-            [disobeyed] Nur der Befehlshaber will { $order }. Die anderen loyalen Generäle entscheiden
-                sich für { $value }.
-            [traitor] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber war ein
+            [obeyed] Die loyalen Leutnants entscheiden sich für { $value }, wie der Befehlshaber wollte.
+            [disobeyed] Die loyalen Leutnants entscheiden sich für { $value }, aber der Befehlshaber will
+                { $order }. Die Übereinstimmung betrifft nur die Leutnants.
+            [traitor] Die loyalen Leutnants entscheiden sich für { $value }. Der Befehlshaber war ein
                 Verräter.
-            [turned] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber wurde im
+            [turned] Die loyalen Leutnants entscheiden sich für { $value }. Der Befehlshaber wurde im
                 Lauf zum Verräter.
-            [crashed] Die anderen loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
+            [crashed] Die loyalen Leutnants entscheiden sich für { $value }. Der Befehlshaber ist
                 ausgefallen.
            *[none] Die loyalen Generäle entscheiden sich für { $value }.
         }
@@ -339,17 +326,13 @@ story-order = Der Befehlshaber schickte an { $nodes } den Befehl { $value }.
     .all = Der Befehlshaber befahl allen { $value }.
     .split = Die Befehle waren verschieden.
 story-relay =
-    { $round ->
-        [2] Runde 2: Die Generäle sagen einander, was ihnen der Befehlshaber gesagt hat.
-       *[other] Runde { $round }: Die Generäle geben weiter, was sie in der Runde davor gehört haben.
+    Runde { $round } beginnt: { $round ->
+        [2] Die Generäle sagen einander, was ihnen der Befehlshaber gesagt hat.
+       *[other] Die Generäle geben die Berichte der Runde davor weiter.
     }
 story-vote =
-    { CAPITALIZE($node) } zählte { $rule ->
-        [flat] jede Nachricht als Stimme
-        [order] nur den Befehl
-        [deep] den Befehl und je General die Mehrheit der Berichte
-       *[recursive] den Befehl und eine Stimme für jeden anderen General
-    }: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->
+    { CAPITALIZE($node) } zählte die Stimmen: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->
         [true] Das war ein Gleichstand, also
        *[false] Also
     } entschied er sich für { $value }.
+    .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $r }.

@@ -5,7 +5,7 @@ runs-question-generals = How many generals tolerate how many traitors?
 runs-question-loss = How often do the generals agree if messengers get lost?
 runs-setting-generals = generals
 runs-setting-traitors = traitors
-runs-setting-depth = depth m, with 3m + 1 generals
+runs-setting-depth = m, with m traitors among 3m + 1
 runs-fact-heard_attack = messages “attack”
 runs-fact-heard_retreat = messages “retreat”
 runs-bound-n-3m-1 = more than three generals for each traitor to tolerate
@@ -68,8 +68,8 @@ param-generals-messengers =
 generals-stage-label =
     .keys = Animation: the arrow keys select a general, Escape leaves it
 generals-stage-node =
-    .holds = heard { $value }
-    .empty = has heard nothing yet
+    .holds = order: { $value }
+    .empty = has no order
 generals-stage-byzantine = traitor
 generals-stage-lie = a lie
 generals-details-outcome =
@@ -85,6 +85,7 @@ generals-fault-make-start =
     .honest = Make it loyal
 generals-node-name = { node-general }
     .first = { node-commander }
+    .label = Commander
 generals-word =
     .a = { value-a.inline }
     .r = { value-r.inline }
@@ -99,7 +100,7 @@ generals-name-run =
     }
 generals-violation =
     .disagreement = { CAPITALIZE($first) } decided to { $one }, but { $last } decided to { $other }.
-    .not_order = The commander was loyal and ordered { $other }, but { $first } decided to { $one }.
+    .not_order = The commander was loyal and wanted to { $other }, but { $first } decided to { $one }.
     .undecided = { CAPITALIZE($first) } has not decided.
 generals-world =
     .agreement =
@@ -112,33 +113,18 @@ generals-world =
             [held] The loyal commander is obeyed.
            *[other] The loyal commander is not obeyed.
         }
-generals-stage-lie-label =
-    { $round ->
-        [1] plans { $held }, says { $value }
-       *[other] heard { $held }, says { $value }
-    }
-    .short =
-        { $round ->
-            [1] plans { $held }
-           *[other] heard { $held }
-        }
 generals-event-send = { CAPITALIZE($node) } ordered { $peer } to { $value }.
     .relay = { CAPITALIZE($node) } told { $peer }: “{ CAPITALIZE($claim) }”.
     .named = { event-send.named }
 generals-event-depart = A messenger set out from { $node } to { $peer } with { $value }.
-    .false-order = { CAPITALIZE($node) } is a traitor and ordered { $peer } to { $value }.
-    .false-relay =
-        { CAPITALIZE($node) } heard { $held } from { $source }, but told { $peer } { $value }.
 generals-event-arrive = { event-arrive }
     .relay = { CAPITALIZE($node) } heard from { $peer }: “{ CAPITALIZE($claim) }”.
 generals-event-decide = { CAPITALIZE($node) } decided to { $value }.
     .commander = { CAPITALIZE($node) } chose { $value }.
 generals-event-cut = The message from { $node } to { $peer } came too late.
 generals-event-corrupt = { CAPITALIZE($node) } became a traitor.
-generals-event-restore = { CAPITALIZE($node) } became loyal.
-generals-event-lie = { event-lie }
-    .false-order = This is a lie: the order is { $held }.
-    .false-relay = This is a lie: { $sender } heard { $held }.
+generals-event-restore =
+    { CAPITALIZE($node) } became loyal, but the verdicts still count it as a traitor.
 generals-view-diagram = Execution graph
 
 ## Sentences that only generals have.
@@ -201,12 +187,11 @@ graph-column =
     .votes = votes
     .decision = decides
     .legend = votes: the order, and what most reports say of each other general
-graph-lie = has a lie
-graph-lost = lost or not sent
+graph-lost = did not arrive
 graph-some = only { $count } of { $n } generals
 graph-message =
     .honest = { $path }: { $value }
-    .lie = { $path }: { $value }, a lie in place of { $held }
+    .false = { $path }: { $value }, { $remark }
     .lost = { $path }: { graph-lost }
 tree-title = The tree of messages.
 tree-source = from { $node }
@@ -227,17 +212,12 @@ stage-receipt =
 stage-army =
     .a = attacks
     .r = retreats
-stage-commander = Commander
 stage-ways = Arrows: what General { $name } says, and how it is passed on
 stage-mixed = several messages, with both orders
     .short = several messages
 stage-queued = waits for the messenger
 stage-returning = rides back
-stage-bricks =
-    { $count ->
-        [one] blocks: votes
-       *[other] 1 block = { $count } votes
-    }
+stage-bricks = 1 block = { $count } votes
 
 ## Worlds and the inbox
 
@@ -287,10 +267,12 @@ reason-branches =
     .many = { $count } branches
 reason-om =
     .commander = It is the commander, and chooses the order itself: { $value }.
-    .order = The commander has told it { $value }.
+    .order = It has received the order to { $value }.
     .waits =
-        It waits until each message has arrived or is known to be missing. So far it has
-        { $count }.
+        So far, { $count ->
+            [one] 1 message has
+           *[other] { $count } messages have
+        } reached it.
     .silent =
         { CAPITALIZE($who) } { $count ->
             [one] was not heard. That counts
@@ -302,10 +284,10 @@ reason-om =
            *[other] { $count } missing messages count
         } as retreat.
     .branch = A branch is what one general has told the others, according to most of their reports.
-    .flat = It counts each message that it has received as a vote.
+    .flat = It counts each report as a vote.
     .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.
     .tie = A tie means retreat.
-    .tie-order = In a tie it follows what the commander has told it.
+    .tie-order = In a tie it follows the order that it has received.
 reason-receipt = It follows the last message that it waits for, that of round { $round }.
     .arrived = That message has arrived, and says { $value }.
     .missing = That message has not arrived.
@@ -325,34 +307,41 @@ generals-story-faulty =
 generals-story-lie =
     { CAPITALIZE($node) } lied: it had to pass on { $held }, but told { $peer } { $value }.
 generals-story-decided = The loyal generals have decided: { $counts }.
-om-story-decided = The loyal generals, without the commander, have decided: { $counts }.
+om-story-decided = The loyal lieutenants have decided: { $counts }.
 story-computed = A calculation shows the end: { $a } × { $attack }, { $r } × { $retreat }.
+om-story-generals =
+    The commander has an order for the others, its lieutenants. Will the loyal ones decide the same?
 story-generals = Watch whether the loyal generals decide the same.
-    .nobody = No loyal general is left to decide.
+    .status =
+        { $count } of { $all } loyal { $all ->
+            [one] lieutenant
+           *[other] lieutenants
+        } { $count ->
+            [one] has
+           *[other] have
+        } decided.
+    .nobody = No lieutenant stayed loyal and running.
     .agreed =
         { $commander ->
-            [obeyed] The loyal generals decide to { $value }, as the commander ordered.
-            [disobeyed] Only the commander wants to { $order }. The other loyal generals decide to { $value }.
-            [traitor] The loyal generals decide to { $value }. The commander was a traitor.
-            [turned] The loyal generals decide to { $value }. The commander became a traitor during the run.
-            [crashed] The other loyal generals decide to { $value }. The commander has crashed.
+            [obeyed] The loyal lieutenants decide to { $value }, as the commander wanted.
+            [disobeyed] The loyal lieutenants decide to { $value }, but the commander wants to { $order }.
+                Agreement concerns only the lieutenants.
+            [traitor] The loyal lieutenants decide to { $value }. The commander was a traitor.
+            [turned] The loyal lieutenants decide to { $value }. The commander became a traitor during the run.
+            [crashed] The loyal lieutenants decide to { $value }. The commander has crashed.
            *[none] The loyal generals decide to { $value }.
         }
 story-order = The commander ordered { $nodes } to { $value }.
     .all = The commander ordered all to { $value }.
     .split = The orders differed.
 story-relay =
-    { $round ->
-        [2] Round 2: the generals tell each other what the commander told them.
-       *[other] Round { $round }: the generals pass on what they heard in the round before.
+    Round { $round } begins: { $round ->
+        [2] the generals tell each other what the commander told them.
+       *[other] the generals pass on the reports of the round before.
     }
 story-vote =
-    { CAPITALIZE($node) } counted { $rule ->
-        [flat] every message as a vote
-        [order] only the order
-        [deep] the order and what most reports say of each other general
-       *[recursive] the order and one vote for each other general
-    }: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->
+    { CAPITALIZE($node) } counted the votes: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->
         [true] That was a tie, so it
        *[false] So it
     } decided to { $value }.
+    .no-order = No order arrived, so { $node } counts it as { $r }.

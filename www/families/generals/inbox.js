@@ -19,14 +19,14 @@ const GENERALS_MAX = 13;
 /**
  * An order as a word or a letter, or an empty place for one.
  * @param {string | null | undefined} value
- * @param {{ isWord?: boolean, isLie?: boolean }} [how]
+ * @param {{ isWord?: boolean, remark?: string | false }} [how] `remark` says why it is false
  */
-export function valueChip(value, { isWord = false, isLie = false } = {}) {
+export function valueChip(value, { isWord = false, remark = false } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;
-  return html`<b class="order-chip" data-value=${value} ?data-lie=${isLie} ?data-word=${isWord}
+  return html`<b class="order-chip" data-value=${value} ?data-lie=${remark} ?data-word=${isWord}
     ><span aria-hidden="true">${valueStyle(value).letter}</span
     ><span>${t(`value-${value}.inline`)}</span
-    >${isLie ? html`<span class="unseen">, ${t('stage-lie.short')}</span>` : nothing}</b>`;
+    >${remark ? html`<span class="unseen">, ${remark}</span>` : nothing}</b>`;
 }
 
 /**
@@ -52,10 +52,12 @@ export function inboxTable(run, tick, node) {
   /** @param {number} from */
   function row(from) {
     const vote = votes.find((one) => one.from === from);
-    const id = vote?.isMissing ? -1 : (arrived.find((one) => messages.from[one] === from) ?? -1);
+    const id =
+      !vote || vote.isMissing ? -1 : (arrived.find((one) => messages.from[one] === from) ?? -1);
     const isTraitor = run.index.faults.byzantine(tick, from);
     const isMissing = vote?.isMissing ?? (isFlat(run) && run.index.decision(tick, node) !== null);
-    const how = { isWord: true, isLie: id >= 0 && run.index.isLie(id) };
+    const remark = t(run.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
+    const how = { isWord: true, remark: run.index.isFalse(id) && remark };
     return html`<tr data-message=${id < 0 ? nothing : id}>
       <th scope="row" class=${classMap({ 'inbox-traitor': isTraitor })}
         >${capitalize(nodeNamesOf(header).name(from))}${isTraitor ? traitor : nothing}</th>

@@ -9,7 +9,7 @@ import * as graph from './graph/view.js';
 import { manyRuns } from './many-runs.js';
 import { orderHeld } from './orders.js';
 import * as reports from './reports.js';
-import { event, story } from './story.js';
+import { event, roundOf, status, story } from './story.js';
 import { world } from './worlds/parts.js';
 import './pen-styles.js';
 
@@ -32,8 +32,10 @@ export default {
   manyRuns,
   controls,
   skin: () => camps,
-  describe: (scene, node) => describeValues(scene, node, orderHeld(scene, scene.now, node)),
+  describe: (scene, node) => describeValues(scene, node, orderHeld(scene.run, scene.now, node)),
   story,
+  status,
+  roundOf,
   event,
   details,
   diagram: () => graph.mount,

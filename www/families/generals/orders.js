@@ -25,28 +25,29 @@ export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
  */
 export const reportOf = ({ report }) => report;
 
-/** For each general, the id of the message in which the commander's order reached it. */
-const directOrders = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { round, to } = trace.messages;
-  const orders = byKind(trace)
-    .messages('arrive')
-    .filter((id) => round[id] === 1);
-  // The first order counts.
-  return new Map(Array.from(orders.toReversed(), (id) => [to[id], id]));
+/** For each general, the event in which the order reached it, or in which it noticed that none came. */
+const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { round, node } = trace.events;
+  const events = byKind(trace)
+    .events('arrive', 'silence')
+    .filter((event) => round[event] === 1);
+  // The first event counts.
+  return new Map(Array.from(events.toReversed(), (event) => [node[event], event]));
 });
 
 /**
- * A general's decision, or before that the order that it gave or received.
- * @param {Pick<Run, 'trace' | 'index'>} run
+ * A general's decision, or before that the order that it gives or has received.
+ * @param {Run} run
  * @param {number} tick
  * @param {number} node
  * @returns {number | null}
  */
-export function orderHeld({ trace, index }, tick, node) {
-  const { held, arrived, value } = trace.messages;
-  const id = directOrders(trace).get(node) ?? -1;
-  const received = arrived[id] <= tick ? value[id] : null;
-  return index.decision(tick, node) ?? (node === COMMANDER ? present(held, 0) : received);
+export function orderHeld(run, tick, node) {
+  const { header, events } = run.trace;
+  const event = orderEvents(run.trace).get(node) ?? -1;
+  const received = events.time[event] <= tick ? present(events.value, event) : null;
+  const given = header.inputs[COMMANDER] ?? header.values.indexOf(reportOf(run).order ?? '');
+  return run.index.decision(tick, node) ?? (node === COMMANDER ? given : received);
 }
 
 /**

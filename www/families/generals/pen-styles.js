@@ -46,7 +46,6 @@ addStyles({
   'branch-empty': { stroke: 'line-2', width: 1, dash: [2, 3] },
   'empty-disc': { fill: 'surface', stroke: 'line-2', width: 1.2, dash: [2, 3] },
   sure: { fill: 'value', stroke: 'surface', width: 1 },
-  unsure: { fill: 'surface', stroke: 'value', width: 1.8 },
   twig: { fill: 'ink', weight: 600, anchor: 'middle', halo: 'surface' },
   'twig-start': { fill: 'ink', weight: 600, halo: 'surface' },
   // execution graph

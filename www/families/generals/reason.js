@@ -60,12 +60,14 @@ function recursiveTexts({ trace, index }, tick, node) {
  * @param {number} node
  */
 function decisionReason(run, tick, node) {
-  const { header, events, messages } = run.trace;
+  const { header, events } = run.trace;
   const recursive = isFlat(run) ? null : recursiveTexts(run, tick, node);
   const [r, a] = votesOf(run.trace).tally(tick, node);
   const [attack, retreat] = ['a', 'r'].map((letter) => markedValue(header, letter));
   const received = Array.from(run.index.arrivals(tick, node), (event) => events.message[event]);
-  const hasOrder = received.some((id) => messages.round[id] === 1);
+  const hasOrder = votesOf(run.trace)
+    .list(tick, node)
+    .some(({ from }) => from === COMMANDER);
   const followsOrder = isFlat(run) && header.settings.tie === 'first' && hasOrder;
   return sentences(
     recursive?.text ?? t('reason-om.flat'),

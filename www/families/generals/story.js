@@ -1,7 +1,9 @@
 // The story of a run of generals, and the sentences about its events.
 
-import { t } from '../../i18n/index.js';
+import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
+import { byKind } from '../../trace/events-by-kind.js';
+import { present } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../ui/names.js';
@@ -13,34 +15,64 @@ import {
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { participantsText, tell } from '../../views/story/entries.js';
-import { COMMANDER, isFlat, isOral, reportOf } from './orders.js';
+import { eventEntry, participantsText, tell } from '../../views/story/entries.js';
+import { COMMANDER, isOral, reportOf } from './orders.js';
 import { votesOf } from './votes.js';
 
+/** @import { Family } from '../../store/family.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
 export const story = memoizeWeak((/** @type {Run} */ run) =>
   tell(run, {
-    start: sentences(participantsText(run), t('story-generals')),
+    start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
     events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
     end: endText(run),
   }),
 );
 
 /**
+ * How many of the lieutenants that are loyal and running at a tick have decided.
+ * @type {NonNullable<Family['status']>}
+ */
+export function status(run, tick) {
+  const { faults, decision } = run.index;
+  const loyal = [...Array(run.trace.header.n).keys()].filter(
+    (node) => node !== COMMANDER && !faults.byzantine(tick, node) && !faults.crashed(tick, node),
+  );
+  const count = loyal.filter((node) => decision(tick, node) !== null).length;
+  return isOral(run) ? t('story-generals.status', { count, all: loyal.length }) : '';
+}
+
+/**
+ * In OM(m), an event about a message has the round of that message, and a decision belongs to the
+ * last round.
+ * @type {NonNullable<Family['roundOf']>}
+ */
+export function roundOf(run, event) {
+  const { header, events } = run.trace;
+  if (!isOral(run)) return undefined;
+  if (header.kinds[events.kind[event]] === 'decide') return Number(header.settings.m) + 1;
+  return present(events.message, event) === null ? undefined : events.round[event];
+}
+
+/**
  * @param {Run} run
  * @returns {Entry[]}
  */
 function oralEntries(run) {
-  const { messages } = run.trace;
-  const relays = run.index.roundBands().filter(({ round, from, to }) => round > 1 && from < to);
+  const { events, messages } = run.trace;
+  const sends = groupBy(byKind(run.trace).events('send', 'withhold'), (one) => events.round[one]);
   const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
   return [
     ...orderEntries(run),
-    // The Story announces a round only when all generals have finished the previous one.
-    ...relays.map(({ round, from }) => ({ tick: from + 1, text: t('story-relay', { round }) })),
-    ...lieEntries(run, falseRelays),
+    ...[...sends]
+      .filter(([round]) => round > 1)
+      .map(([round, [first]]) => eventEntry(run, first, t('story-relay', { round }))),
+    ...lieEntries(run, falseRelays).map((one, i) => ({
+      ...one,
+      round: messages.round[falseRelays[i]],
+    })),
     ...silenceEntries(run),
     ...decisionEntries(run, generalsDecisions(run), (event) => voteText(run, event)),
   ];
@@ -60,26 +92,23 @@ const generalsDecisions = (run) =>
  */
 function orderEntries(run) {
   const { header, messages } = run.trace;
-  const orders = run.index
-    .inFlightDuring(0, header.ticks)
+  const orders = byKind(run.trace)
+    .messages('send')
     .filter((id) => messages.round[id] === 1 && !run.index.faults.isExtra(id));
   if (orders.length === 0) return [];
   const lie = orders.find(run.index.isLie);
-  const isFaulty = run.index.faults.byzantine(0, COMMANDER);
-  // For a loyal commander, show the original order. The fault's own entry reports any tampering.
-  const said = isFaulty ? messages.value : messages.held;
-  const texts = Array.from(
-    groupBy(orders, (id) => said[id]),
-    ([value, ids]) => {
-      const to = ids.map((id) => messages.to[id]);
-      const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
-      return t(id, { nodes: nodesText(header, to), value: valueText(run.trace.header, value) });
-    },
-  );
+  // If a fault alters the order of a loyal commander, the fault's own entry reports that.
+  const said = (/** @type {number} */ id) => messages[run.index.isLie(id) ? 'value' : 'held'][id];
+  const texts = Array.from(groupBy(orders, said), ([value, ids]) => {
+    const to = ids.map((id) => messages.to[id]);
+    const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
+    return t(id, { nodes: nodesText(header, to), value: valueText(run.trace.header, value) });
+  });
   return [
     {
       tick: messages.departed[lie ?? orders[0]],
-      text: sentences(isFaulty && texts.length > 1 && t('story-order.split'), ...texts),
+      round: 1,
+      text: sentences(texts.length > 1 && t('story-order.split'), ...texts),
       names: lie === undefined ? [] : ['first-lie'],
     },
   ];
@@ -93,27 +122,32 @@ function orderEntries(run) {
 function voteText(run, event) {
   const { header, events } = run.trace;
   const node = events.node[event];
-  const [retreat, attack] = votesOf(run.trace).tally(events.time[event], node);
-  return t('story-vote', {
+  const { tally, list } = votesOf(run.trace);
+  const [retreat, attack] = tally(events.time[event], node);
+  const args = {
     node: nodeNamesOf(header).name(node),
-    rule: isFlat(run) ? 'flat' : (['order', 'recursive'][Number(header.settings.m)] ?? 'deep'),
     attack,
     retreat,
     a: markedValue(header, 'a'),
     r: markedValue(header, 'r'),
     isTie: attack === retreat,
-    value: valueText(run.trace.header, events.value[event]),
-  });
+    value: valueText(header, events.value[event]),
+  };
+  const lacksOrder = list(events.time[event], node).some(
+    ({ from, isMissing }) => from === COMMANDER && isMissing,
+  );
+  return sentences(lacksOrder && t('story-vote.no-order', args), t('story-vote', args));
 }
 
 /** @param {Run} run */
 function endText(run) {
-  const { header } = run.trace;
+  const { header, events } = run.trace;
   const { decisions, verdict } = run.report;
   const loyal = decisions.filter((_, node) => node !== COMMANDER && !header.faulty.includes(node));
   if (loyal.length === 0) return t('story-generals.nobody');
   const isAgreed = verdict.agreement === 'held' && verdict.termination === 'held';
-  if (!isAgreed) return decidedText(run, generalsDecisions(run));
+  const isCorrect = (/** @type {number} */ event) => !header.faulty.includes(events.node[event]);
+  if (!isAgreed) return decidedText(run, generalsDecisions(run).filter(isCorrect));
   return t('story-generals.agreed', {
     commander: isOral(run) ? commanderOf(run, loyal[0]) : 'none',
     value: markedValue(header, loyal[0]),
@@ -136,9 +170,9 @@ function commanderOf(run, decision) {
 
 /**
  * A report is quoted with all who have passed it on.
- * @type {NonNullable<import('../../store/family.js').Family['event']>}
+ * @type {NonNullable<Family['event']>}
  */
-export function event({ trace: { header }, index }, { node, message, letter, lie }) {
+export function event({ trace: { header }, index }, { node, message, letter }) {
   const sources = message === null ? [] : index.path(message).slice(0, -1);
   const names = sources.map(nodeNamesOf(header).name);
   const value = markedValue(header, letter);
@@ -148,12 +182,8 @@ export function event({ trace: { header }, index }, { node, message, letter, lie
     '',
   );
   return {
-    variants: [
-      lie && (sources.length > 0 ? 'false-relay' : 'false-order'),
-      sources.length > 0 && 'relay',
-      node === COMMANDER && 'commander',
-    ],
-    args: { source: names.at(-1), claim },
+    variants: [sources.length > 0 && 'relay', node === COMMANDER && 'commander'],
+    args: { claim },
     hasFields: !header.program,
   };
 }

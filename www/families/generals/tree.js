@@ -168,11 +168,11 @@ function drawEdge(pen, { index }, report) {
   const { level, i, parent, x, y, isMajority } = report;
   if (!parent) return;
   const message = messageOf(report);
-  const isLie = message !== null && index.isLie(message);
+  const isFalse = message !== null && index.isFalse(message);
   const style = isMajority ? 'branch' : { '-': 'branch-empty', s: 'silence' }[level.heard[i]];
   const middle = (parent.x + x) / 2;
   pen.move(parent.x, parent.y).curve(middle, parent.y, middle, y, x, y);
-  pen.paint(style ?? (isLie ? 'lie' : 'branch'));
+  pen.paint(style ?? (isFalse ? 'lie' : 'branch'));
 }
 
 /**
@@ -190,7 +190,8 @@ function drawHighlight(pen, scene, report, r) {
 }
 
 /**
- * Draws one circle of the tree. In a majority, a missing message counts as retreat.
+ * Draws one circle of the tree. A majority is empty until all of its votes are certain. In a
+ * majority, a missing message counts as retreat.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Report} report
@@ -198,13 +199,11 @@ function drawHighlight(pen, scene, report, r) {
  */
 function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, r) {
   const vote = level.heard[i] === 's' && !isFlat(scene) ? 'r' : level.heard[i];
-  const value = isMajority ? level.answer[i] : vote;
+  const majority = level.complete[i] === '1' ? level.answer[i] : '-';
+  const value = isMajority ? majority : vote;
   if ('ar'.includes(value)) {
-    const isSure = !isMajority || level.complete[i] === '1';
-    pen.ellipse(x, y, r).paint(isSure ? `sure.${value}` : `unsure.${value}`);
-    glyph(pen, valueStyle(value).shape, x, y, 0.56 * r).paint(
-      isSure ? 'flag-shape' : `dot.${value}`,
-    );
+    pen.ellipse(x, y, r).paint(`sure.${value}`);
+    glyph(pen, valueStyle(value).shape, x, y, 0.56 * r).paint('flag-shape');
   } else pen.ellipse(x, y, r).paint('empty-disc');
   const sender = level.from[i] === COMMANDER ? t('graph-commander') : String(level.from[i]);
   const votes = isMajority && value !== '-' ? `${level.attack[i]} : ${level.retreat[i]}` : '';

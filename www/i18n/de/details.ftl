@@ -3,7 +3,6 @@ details-all-messages =
         [one] 1 Nachricht
        *[other] { $all } Nachrichten
     }
-details-never = nie
 
 details-choice = Wessen Details gezeigt werden
     .number = Knoten
@@ -32,9 +31,9 @@ details-message =
         }
     .kind = Art
     .value = Sagt
-    .held = Müsste sagen
     .lie = Eine Lüge: müsste { $held } sagen, sagt { $value }.
-    .honest = Keine Lüge.
+    .altered = Sie wurde unterwegs geändert. Ihr Absender sagte { $held }.
+    .injected = Sie wurde eingeschleust: Der Algorithmus hat sie nicht gesendet.
     .truncated = Dieser Lauf ist zu lang, um die Felder aller Nachrichten aufzuzeichnen.
 details-times = Ihre Zeiten
     .queued = Bereit zum Senden
@@ -42,12 +41,13 @@ details-times = Ihre Zeiten
     .arrived = Angekommen
     .handled = Gelesen
 details-outcome =
+    .unsent = Sie ist noch nicht unterwegs.
     .in-transit = Sie ist unterwegs { INFLECT($to, "zu") }.
     .unread = Sie ist angekommen. { CAPITALIZE($to) } hat sie noch nicht gelesen.
     .delivered = Sie wurde zugestellt.
-    .lost = Sie ging unterwegs verloren.
+    .lost = Sie ging verloren.
     .withheld = Sie wurde nie gesendet: Ihr Absender schweigt.
-    .cut = Der Lauf endete, bevor sie ankam.
+    .cut = Der Lauf endete, bevor sie zugestellt wurde.
     .refused = { CAPITALIZE($to) } ist nicht mit dem Absender verbunden und hat sie ignoriert.
     .missed = { CAPITALIZE($to) } war offline und hat sie verpasst.
     .rejected = { CAPITALIZE($to) } hat sie abgelehnt, weil sie nicht gültig ist.
@@ -63,6 +63,10 @@ reason-lies =
         [one] hat
        *[other] haben
     } ihn belogen.
+reason-altered = Unterwegs geändert oder gefälscht wurde, was ihm { $who } zu sagen { $count ->
+        [one] schien
+       *[other] schienen
+    }.
 reason-input = Er hat mit { $value } begonnen.
 reason-undecided = Er hat sich nicht entschieden.
 reason-faulty =

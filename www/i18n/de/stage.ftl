@@ -28,6 +28,8 @@ stage-offline = offline
 stage-decided = entschieden
 stage-lie = eine Lüge: nicht das, was der Knoten sagen müsste
     .short = eine Lüge
+stage-false = eine Lüge oder unterwegs geändert
+    .short = falsch
 stage-missing = eine fehlende Nachricht
     .short = fehlt
 stage-cut = Verbindung getrennt
@@ -79,5 +81,9 @@ stage-honest-nodes =
        *[other] { $count } ehrlichen Knoten
     }
 stage-tally =
-    .honest = Werte von { stage-honest-nodes }
+    .honest =
+        Werte von { stage-honest-nodes }{ $hasCrash ->
+            [true] , ohne ausgefallene
+           *[false] { "" }
+        }
     .none = keine { $count }

@@ -26,10 +26,11 @@ verdict-here =
        *[other] Hier ist das noch offen.
     }
 
-property-generals-agreement = Alle loyalen Generäle entscheiden gleich.
-property-generals-validity = Die loyalen Generäle gehorchen einem loyalen Befehlshaber.
-    .vacuous = Hier gibt es keinen loyalen Befehlshaber oder keine Entscheidung.
-property-generals-termination = Jeder loyale General entscheidet sich.
+property-generals-agreement = Alle loyalen Leutnants entscheiden gleich.
+property-generals-validity = Die loyalen Leutnants gehorchen einem loyalen Befehlshaber.
+    .vacuous = Hier wurde der Befehlshaber zum Verräter oder fiel aus, oder kein loyaler Leutnant hat
+        sich entschieden.
+property-generals-termination = Jeder loyale Leutnant entscheidet sich.
 property-agreement =
     Keine zwei ehrlichen Knoten entscheiden verschieden, auch wenn einer später abstürzt.
 property-nonuniform-agreement = Keine zwei korrekten Knoten entscheiden verschieden.

@@ -5,7 +5,6 @@ details-all-messages =
         [one] 1 message
        *[other] { $all } messages
     }
-details-never = never
 
 ## A node.
 
@@ -38,9 +37,9 @@ details-message =
         }
     .kind = Kind
     .value = Says
-    .held = Should say
     .lie = A lie: should say { $held }, says { $value }.
-    .honest = No lie.
+    .altered = It was changed on its way. Its sender said { $held }.
+    .injected = It was injected: the algorithm did not send it.
     .truncated = This run is too long to record the fields of all messages.
 details-times = Its times
     .queued = Ready to send
@@ -48,12 +47,13 @@ details-times = Its times
     .arrived = Arrived
     .handled = Read
 details-outcome =
+    .unsent = It has not set out yet.
     .in-transit = It is on its way to { $to }.
     .unread = It has arrived. { CAPITALIZE($to) } has not read it yet.
     .delivered = It was delivered.
-    .lost = It was lost on the way.
+    .lost = It was lost.
     .withheld = It was never sent: its sender is silent.
-    .cut = The run ended before it arrived.
+    .cut = The run ended before it was delivered.
     .refused = { CAPITALIZE($to) } is not connected to the sender and ignored it.
     .missed = { CAPITALIZE($to) } was offline and missed it.
     .rejected = { CAPITALIZE($to) } rejected it, because it is not valid.
@@ -71,6 +71,7 @@ reason-lies =
         [one] has
        *[other] have
     } lied to it.
+reason-altered = What it got from { $who } was changed or forged on its way.
 reason-input = It has started with { $value }.
 reason-undecided = It has not decided.
 reason-faulty = It is faulty, so its value does not count, and it may tell others something else.

@@ -48,7 +48,7 @@ event-inject = A message from { $node } to { $peer } was injected.
 event-cut_link = { CAPITALIZE($node) } and { $peer } lost their connection.
 event-drop = The message from { $node } to { $peer } was dropped.
 event-delay = The message from { $node } to { $peer } was delayed.
-event-alter = The message from { $node } to { $peer } was changed: it said { $value }.
+event-alter = The message from { $node } to { $peer } was changed to { $value }.
     .payload =
         The message from { $node } to { $peer } was changed: it said { $changed ->
             [true] { $value }, { $payload }

@@ -24,6 +24,8 @@ stage-offline = offline
 stage-decided = decided
 stage-lie = a lie: not what the node should say
     .short = a lie
+stage-false = a lie, or changed on its way
+    .short = false
 stage-missing = a missing message
     .short = missing
 stage-cut = connection cut
@@ -75,5 +77,9 @@ stage-honest-nodes =
        *[other] { $count } honest nodes
     }
 stage-tally =
-    .honest = values of the { stage-honest-nodes }
+    .honest =
+        values of the { stage-honest-nodes }{ $hasCrash ->
+            [true] { " " }still running
+           *[false] { "" }
+        }
     .none = none { $count }

@@ -30,10 +30,10 @@ verdict-here =
 
 ## The definitions of the properties. An attribute takes the place of verdict-here.
 
-property-generals-agreement = All loyal generals decide the same.
-property-generals-validity = The loyal generals obey a loyal commander.
-    .vacuous = Here there is no loyal commander, or no decision.
-property-generals-termination = Every loyal general decides.
+property-generals-agreement = All loyal lieutenants decide the same.
+property-generals-validity = The loyal lieutenants obey a loyal commander.
+    .vacuous = Here the commander has betrayed or crashed, or no loyal lieutenant has decided.
+property-generals-termination = Every loyal lieutenant decides.
 property-agreement = No two honest nodes decide differently, even if one of them crashes later.
 property-nonuniform-agreement = No two correct nodes decide differently.
 property-termination = Every correct node that has to decide does so.

@@ -4,7 +4,6 @@ import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { followedNode } from '../../store/lesson-state.js';
 import { listenerOf } from '../../trace/run.js';
-import { timeText } from '../../ui/names.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
@@ -17,6 +16,7 @@ import { timeText } from '../../ui/names.js';
  * @property {string} [subtitle]
  * @property {string} [reason] why a node has its value, with the markup of `coloredText`
  * @property {unknown[]} [facts]
+ * @property {boolean} [hidesFields] its facts replace the kind and the raw fields of a message
  * @property {unknown} [sections] they follow the facts
  */
 /**
@@ -65,15 +65,6 @@ export const note = (text) => (text ? html`<p class="small quiet note">${text}</
  */
 export const link = (text, onClick) =>
   html`<button class="plain link" @click=${onClick}>${text}</button>`;
-
-/**
- * @param {Context} context
- * @param {number | null} tick
- */
-export const timeLink = ({ store }, tick) =>
-  tick === null
-    ? t('details-never')
-    : link(timeText(tick), () => store.dispatch({ type: 'seek', now: tick }));
 
 /**
  * The round of a message, if the run has rounds.

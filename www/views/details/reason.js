@@ -41,15 +41,24 @@ export function votesText(header, votes, namesOf = nodesText) {
 }
 
 /**
- * Says who has lied in some messages.
+ * Says who has lied in some messages, and whose messages a fault has altered or injected.
  * @param {Run} run
  * @param {number[]} ids
  */
 export function liesText({ trace: { header, messages }, index }, ids) {
-  const lies = ids.filter((id) => index.isLie(id));
-  const liars = [...new Set(lies.map((id) => messages.from[id]))];
-  if (liars.length === 0) return '';
-  return t('reason-lies', { who: nodesText(header, liars), count: liars.length });
+  /**
+   * @param {string} key
+   * @param {number[]} some messages
+   */
+  function sendersText(key, some) {
+    const senders = [...new Set(some.map((id) => messages.from[id]))];
+    return some.length > 0 && t(key, { who: nodesText(header, senders), count: senders.length });
+  }
+  const altered = ids.filter((id) => index.isFalse(id) && !index.isLie(id));
+  return sentences(
+    sendersText('reason-lies', ids.filter(index.isLie)),
+    sendersText('reason-altered', altered),
+  );
 }
 
 /**

@@ -6,7 +6,6 @@ import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { isClient } from '../../trace/clients.js';
-import { present } from '../../trace/decode.js';
 import {
   clipped,
   dataText,
@@ -21,12 +20,12 @@ import { neighboursOf } from '../../trace/run.js';
 import { valueName } from '../../trace/votes.js';
 import { MS } from '../../trace/time.js';
 import { clamp } from '../../trace/clamp.js';
-import { messageName, namesIn, nodeName, nodeNamesOf } from '../../ui/names.js';
+import { messageName, namesIn, nodeName, nodeNamesOf, timeText } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { sentences, signersText } from '../../ui/events.js';
 import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
 import { defineView, inputValue, switchView } from '../../ui/view.js';
-import { fact, facts, note, section, shownNode, timeLink } from './parts.js';
+import { fact, facts, link, note, section, shownNode } from './parts.js';
 import { NAME_MAX } from './reason.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -76,9 +75,12 @@ function nodeChoice({ store, run }, node) {
  */
 function roleOf({ state, run: { trace, index } }, node) {
   if (isClient(trace.header, node)) return t('details-role.client');
-  const isFaulty = index.faults.faulty(state.now, node);
-  const role = index.faults.crashed(state.now, node) ? 'crashed' : isFaulty ? 'faulty' : 'honest';
-  return tFor(trace.header, `details-role.${role}`);
+  const { crashed, byzantine, faulty } = index.faults;
+  if (crashed(state.now, node)) return t('details-role.crashed');
+  if (byzantine(state.now, node)) return tFor(trace.header, 'details-role.faulty');
+  return faulty(state.now, node)
+    ? capitalize(t('stage-may-crash'))
+    : tFor(trace.header, 'details-role.honest');
 }
 
 /**
@@ -183,7 +185,7 @@ function messageCard(context, id, familyView) {
   return html`<header data-message=${id}><h2>${messageName(trace, id)}</h2>
       <p class="role">${own.subtitle}</p></header>
     ${familyView}
-    ${messageValue(context, id)} ${facts([...(own.facts ?? []), ...fields])}
+    ${messageValue(context, id)} ${facts([...(own.facts ?? []), !own.hidesFields && fields])}
     ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('details-message.truncated'))}
     ${note(signersText(run, id))} ${own.sections}
     ${messageFaultMenu(store, run, id, commands)} ${messageTimes(context, id)}`;
@@ -196,45 +198,49 @@ function messageCard(context, id, familyView) {
  */
 function messageValue({ run: { trace, index } }, id) {
   const { header, messages } = trace;
-  const letters = [messages.value[id], messages.held[id]].map((one) => valueName(header, one));
-  const isLie = index.isLie(id);
-  if (!hasValues(trace)) return null;
-  if (!isLie && letters[0] === 'u' && (programKindOf(trace, id) || valueFieldOf(trace, id)))
-    return null;
-  const says = fact(t('details-message.value'), valueLabel(header, messages.value[id]));
-  const both = facts([
-    says,
-    fact(t('details-message.held'), valueLabel(header, messages.held[id])),
-  ]);
-  const { to, isExtra } = index.faults;
-  if (isExtra(id) || to(id).some(({ kind }) => kind === 'alter')) return both;
-  const [value, held] = letters.map((letter) => markedValue(header, letter));
-  const text = isLie ? t('details-message.lie', { value, held }) : t('details-message.honest');
-  return html`${both}<p class=${isLie ? 'lie' : 'quiet'}>${coloredText(text)}</p>`;
+  const [letter, heldLetter] = [messages.value[id], messages.held[id]].map((one) =>
+    valueName(header, one),
+  );
+  const hasOwnWords = letter === 'u' && (programKindOf(trace, id) || valueFieldOf(trace, id));
+  if (!hasValues(trace) || letter === null || (hasOwnWords && !index.isFalse(id))) return null;
+  const kind = index.isLie(id) ? 'lie' : letter === heldLetter ? 'injected' : 'altered';
+  const args = { value: markedValue(header, letter), held: markedValue(header, heldLetter) };
+  return html`${facts([fact(t('details-message.value'), valueLabel(header, messages.value[id]))])}
+    ${index.isFalse(id) ? html`<p class="lie">${coloredText(t(`details-message.${kind}`, args))}</p>` : nothing}`;
 }
 
+/** The outcomes of a message that has reached its receiver. */
+const REACHED = ['delivered', 'missed', 'refused', 'rejected'];
+
 /**
- * When a message was sent and received, and what has become of it.
+ * When a message is sent and received, and what has become of it up to the playhead.
  * @param {Context} context
  * @param {number} id
  */
-function messageTimes(context, id) {
-  const { state, run } = context;
+function messageTimes({ state: { now, ticks }, store, run }, id) {
   const { header, messages } = run.trace;
-  const steps = /** @type {const} */ (['queued', 'departed', 'arrived', 'handled']);
-  const times = steps
-    .filter((step) => step !== (messages.handled.length > 0 ? 'queued' : 'handled'))
-    .map((step) =>
-      fact(t(`details-times.${step}`), timeLink(context, present(messages[step], id))),
-    );
-  const arrived = present(messages.arrived, id) ?? 0;
-  let outcome = header.outcomes[messages.outcome[id]];
-  if (outcome === 'delivered' && arrived <= state.now && state.now < messages.handled[id])
-    outcome = 'unread';
-  if (messages.departed[id] <= state.now && state.now < Math.min(arrived, state.ticks))
-    outcome = 'in-transit';
+  const { queued, departed, arrived, handled } = messages;
+  const outcome = header.outcomes[messages.outcome[id]];
+  const hasLeft = REACHED.includes(outcome) || departed[id] < arrived[id];
+  const steps = {
+    queued: handled.length === 0 && queued[id],
+    departed: hasLeft && departed[id],
+    arrived: REACHED.includes(outcome) && arrived[id],
+    handled: outcome === 'delivered' && handled.length > 0 && handled[id],
+  };
+  const times = Object.entries(steps).map(
+    ([step, tick]) =>
+      tick !== false &&
+      fact(
+        t(`details-times.${step}`),
+        link(timeText(tick), () => store.dispatch({ type: 'seek', now: tick })),
+      ),
+  );
+  let status = outcome;
+  if (REACHED.includes(outcome) && now < handled[id]) status = 'unread';
+  if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : 'in-transit';
   const to = nodeNamesOf(header).name(messages.to[id]);
-  const text = tFor(header, `details-outcome.${outcome}`, { to });
+  const text = tFor(header, `details-outcome.${status}`, { to });
   return section(t('details-times'), facts(times), html`<p class="small">${text}</p>`);
 }
 

@@ -1,5 +1,5 @@
-// The messages in the space-time diagram. Each is an arrow in the colour of its value. Lies are
-// dashed, lost messages end in a cross, and withheld ones are dotted.
+// The messages in the space-time diagram. Each is an arrow in the colour of its value. Lies and
+// altered messages are dashed, lost messages end in a cross, and withheld ones are dotted.
 
 import { drawArrow } from '../../draw/arrow.js';
 import { glyph, roundedRect } from '../../draw/figures.js';
@@ -183,7 +183,7 @@ function contentOf({ run, trace }, id) {
  */
 export function drawMessages(pen, scene, layout, ids, tallies) {
   const { from, to, departed, arrived } = scene.trace.messages;
-  const isEmphasized = (/** @type {number} */ id) => scene.index.isLie(id) || isNear(scene, id);
+  const isEmphasized = (/** @type {number} */ id) => scene.index.isFalse(id) || isNear(scene, id);
   const width =
     ids.length > MANY ? WIDTH.thin : WIDTH.usual * (ids.length > FEW ? 1 : layout.scale);
   /**
@@ -250,13 +250,13 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
   const { shape } = valueStyle(value ?? 'u');
 
   if (isSelected(scene, id)) segment(pen, line.start, end).paint('relay-path', { width: 7 });
-  const isLie = scene.index.isLie(id);
+  const isFalse = scene.index.isFalse(id);
   const isHighlighted = isSelected(scene, id) || scene.told?.has(id);
-  const least = isHighlighted ? WIDTH.highlighted : isLie ? WIDTH.lie * layout.scale : 0;
+  const least = isHighlighted ? WIDTH.highlighted : isFalse ? WIDTH.lie * layout.scale : 0;
   const hasTip = !(isInFlight && scene.isOnStage) && !isUnfinished(scene.trace, id);
   const tip = failure ? 'lost' : shape;
   pen.group({ opacity: failure && !isInFlight && !isHighlighted ? OPACITY.failed : 1 }, () =>
-    drawArrow(pen, { from: line.start, to: end }, `${isLie ? 'ride-lie' : 'ride'}.${hue}`, {
+    drawArrow(pen, { from: line.start, to: end }, `${isFalse ? 'ride-lie' : 'ride'}.${hue}`, {
       width: Math.max(width, least),
       tip: hasTip ? tip : null,
       r,
@@ -315,7 +315,7 @@ export function drawLabels(pen, scene, layout, ids) {
     const box = labelBox(text, middle, layout, 1);
     const repeats = taken.some((one) => one.text === text && Math.abs(one.y - box.y) < REPEAT_MIN);
     if ((repeats && around.includes(id)) || !placeLabel([{ ...box, text }], taken)) continue;
-    drawLabel(pen, text, box, scene.index.isLie(id) ? 'label-lie' : 'label-strong');
+    drawLabel(pen, text, box, scene.index.isFalse(id) ? 'label-lie' : 'label-strong');
   }
 }
 

@@ -298,7 +298,7 @@ function drawFoot(pen, scene, layout, ids) {
   pen.rect(0, top, width, layout.foot).paint('ground-plain');
   const advice = layout.lane < LANE_MIN ? '' : t('spacetime-zoom-advice');
   const text = ids
-    ? t('spacetime-each', { seen: ids.length, all: scene.trace.messages.length })
+    ? t('spacetime-each', { seen: ids.length, all: scene.index.counts(Infinity).departed })
     : `${undrawnText(scene, layout)} ${advice}`.trim();
   const lines = wrapText(text, width - 16, 12);
   const baseline = top + layout.foot / 2 + 5 - 7.5 * (lines.length - 1);

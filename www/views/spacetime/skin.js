@@ -8,7 +8,7 @@ import { idFor, t } from '../../i18n/index.js';
 import { historyOf } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
-import { entry, lineSymbol, maskSymbol, namedEntry } from '../stage/legend.js';
+import { entry, falseKeyOf, lineSymbol, maskSymbol, namedEntry } from '../stage/legend.js';
 import { straightRoute } from '../stage/route.js';
 import { failureOf, messagesIn } from './arrows.js';
 import { drawSpacetime, hitTest, nodePoint, nodeRadius, undrawnText } from './draw.js';
@@ -135,14 +135,13 @@ function windowOf(frame) {
 const faultsIn = memoizeWeak((/** @type {Run} */ { trace, index }) => ({
   losses: index.inFlightDuring(0, Infinity).some((id) => failureOf(trace, id)),
   crashes: index.faults.all.some(({ kind }) => kind === 'crash'),
-  lies: index.lies.length > 0,
   withheld: index.withheld(trace.header.ticks, Infinity).length > 0,
 }));
 
 /** @param {SpacetimeFrame} frame */
 function legend(frame) {
   const { run, trace } = frame;
-  const { losses, crashes, lies, withheld } = faultsIn(run);
+  const { losses, crashes, withheld } = faultsIn(run);
   const { epochName, quorum, hasTallies } = formatOf(run);
   /**
    * @param {string} id
@@ -167,7 +166,8 @@ function legend(frame) {
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
     losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('undelivered')),
     crashes && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
-    lies && symbol('stage-lie', lineSymbol('ride-lie.u'), 26),
+    run.index.falseMessages.length > 0 &&
+      symbol(falseKeyOf(run.index), lineSymbol('ride-lie.u'), 26),
     withheld && symbol('stage-missing', lineSymbol('silence'), 26),
     trace.header.faulty.some((node) => run.index.faults.byzantine(frame.now, node)) &&
       symbol(idFor(trace.header, 'stage-byzantine'), maskSymbol),

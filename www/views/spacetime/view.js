@@ -54,9 +54,10 @@ export function sceneOf(store, run) {
 /**
  * @param {Scale} scale
  * @param {number} least zoom
+ * @param {boolean} hasRounds
  * @param {(change: Partial<Scale>) => void} set
  */
-function tools({ by, zoom }, least, set) {
+function tools({ by, zoom }, least, hasRounds, set) {
   /**
    * @param {string} label
    * @param {unknown} icon
@@ -67,7 +68,7 @@ function tools({ by, zoom }, least, set) {
     @click=${() => set({ zoom: to })}>${icon}</button>`;
   return html`<div class="canvas-tools">
     <fieldset class="segmented"><legend class="unseen">${t('spacetime-by')}</legend>
-    ${TIME_SCALES.map(
+    ${TIME_SCALES.filter((scale) => hasRounds || scale !== 'rounds').map(
       (scale) => html`<label><input type="radio" name="spacetime-by" value=${scale}
         .checked=${scale === by} @change=${() => set({ by: scale, zoom: 0 })}>
         <span>${t(`spacetime-scale.${scale}`)}</span></label>`,
@@ -210,7 +211,7 @@ export const mount = defineView((host) => {
       const steps = stepsOf(state, run);
       const report = steps.length > 0 && state.check.report;
       return html`<div class="spacetime">
-        ${report ? heading(steps, report) : tools(scale, run ? leastZoom(run) : 0, setScale)}
+        ${report ? heading(steps, report) : tools(scale, run ? leastZoom(run) : 0, Boolean(run?.index.votes.hasRounds), setScale)}
         <div class="canvas-scroll" tabindex="-1" @scroll=${update}>
           ${run && report ? stepList(store, steps, run) : nothing}
           <div class="canvas-whole"><canvas class="canvas-view" role="img" tabindex="0"

@@ -4,7 +4,7 @@
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { messageLabel } from '../../draw/values.js';
-import { has, t, tFor } from '../../i18n/index.js';
+import { has, idFor, t } from '../../i18n/index.js';
 import { nodeName } from '../../ui/names.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -44,13 +44,13 @@ function labelsOf(frame) {
   const { messages, paused, skin, layout } = frame;
   const detailed = skin.detailed && frame.form === 'figures';
   const others = (paused ? messages : []).filter(
-    (one) => !one.isHighlighted && (one.box || (one.isRelated && one.isLie)),
+    (one) => !one.isHighlighted && (one.box || (one.isRelated && one.isFalse)),
   );
   const labels = [];
   for (const message of [...messages.filter((one) => one.isHighlighted), ...others]) {
-    const { id, box, isHighlighted, isRelated, isLie } = message;
+    const { id, box, isHighlighted, isRelated, isFalse } = message;
     const path = isHighlighted || (detailed && isRelated) ? pathText(frame, id) : '';
-    const [fault, ...shorter] = faultTexts(frame, id, isLie && (detailed || isRelated));
+    const [fault, ...shorter] = faultTexts(frame, id, isFalse && (detailed || isRelated));
     if (!path && !fault) continue;
     labels.push({
       texts: [path && fault ? `${path}: ${fault}` : path || fault, ...shorter],
@@ -73,7 +73,10 @@ function labelsOf(frame) {
  * @param {number} id
  */
 function pathText({ trace, index, names }, id) {
-  const name = (/** @type {number} */ node) => nodeName(names, node);
+  // A node that the stage does not show with its id, such as the commander, has its own label.
+  const first = `${idFor(trace.header, 'node-name')}.label`;
+  const name = (/** @type {number} */ node) =>
+    node === 0 && !names[0] && has(first) ? t(first) : nodeName(names, node);
   const path = [...index.path(id), trace.messages.to[id]].map(name).join(' › ');
   return index
     .signers(id)
@@ -87,18 +90,17 @@ function pathText({ trace, index, names }, id) {
 /**
  * @param {Frame} frame
  * @param {number} id
- * @param {boolean} isLie
+ * @param {boolean} isFalse
  * @returns {string[]} long to short
  */
-function faultTexts({ trace, index }, id, isLie) {
+function faultTexts({ trace, index }, id, isFalse) {
   const applied = index.faults
     .to(id)
     .map(({ kind }) => `stage-fault.${kind}`)
     .filter(has);
   if (applied.length > 0) return [Array.from(new Set(applied), (key) => t(key)).join(', ')];
-  if (!isLie) return [];
-  const { held, round } = trace.messages;
-  const values = { held: messageLabel(trace, id, held[id]), value: messageLabel(trace, id) };
-  const args = { ...values, round: round[id] };
-  return ['stage-lie-label', 'stage-lie-label.short'].map((text) => tFor(trace.header, text, args));
+  if (!isFalse || !index.isLie(id)) return [];
+  const held = messageLabel(trace, id, trace.messages.held[id]);
+  const args = { held, value: messageLabel(trace, id) };
+  return [t('stage-lie-label', args), t('stage-lie-label.short', args)];
 }

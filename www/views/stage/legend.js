@@ -195,10 +195,16 @@ function captionsOf({ trace: { header }, form, inFlight }) {
   ];
 }
 
+/**
+ * The translation key that names the false messages of a run.
+ * @param {Run['index']} index
+ */
+export const falseKeyOf = ({ lies, falseMessages }) =>
+  lies.length < falseMessages.length ? 'stage-false' : 'stage-lie';
+
 /** Which faults occur at any time of a run. */
 const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) => ({
   crashes: index.faults.all.some(({ tick, node }) => index.faults.crashed(tick, node)),
-  lies: index.lies.length > 0,
   withheld: index.withheld(header.ticks, Infinity).length > 0,
 }));
 
@@ -207,7 +213,7 @@ const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) =
  * @returns {(Entry | false)[]}
  */
 function faultEntries({ run, index, trace, skin, layout, now }) {
-  const { crashes, lies, withheld } = faultsIn(run);
+  const { crashes, withheld } = faultsIn(run);
   /**
    * @param {string} id
    * @param {Entry['draw']} draw
@@ -224,7 +230,7 @@ function faultEntries({ run, index, trace, skin, layout, now }) {
       !skin.showsCrashes &&
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
     hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
-    hasLines && lies && fault('stage-lie', lineSymbol('lie')),
+    hasLines && index.falseMessages.length > 0 && fault(falseKeyOf(index), lineSymbol('lie')),
     hasLines && withheld && fault('stage-missing', lineSymbol('silence')),
   ];
 }

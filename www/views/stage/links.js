@@ -97,16 +97,16 @@ function drawRoutes(pen, frame) {
   const all = skin.detailed && form === 'figures';
   const shown = messages.filter(
     (one) =>
-      (all || one.isLie || one.isRelated || one.content === 'other') &&
+      (all || one.isFalse || one.isRelated || one.content === 'other') &&
       reachOf(frame, one.id) === 1,
   );
-  const fewLies = shown.filter(({ isLie }) => isLie).length <= LIES_MAX;
+  const fewLies = shown.filter(({ isFalse }) => isFalse).length <= LIES_MAX;
   const fewRelated = shown.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;
   /** @param {Message} message */
-  const styleOf = ({ content, isLie, isRelated }) => {
+  const styleOf = ({ content, isFalse, isRelated }) => {
     if (content === 'other') return messages.length > FAINT_MAX ? null : 'route-faint';
-    if (!all && !isRelated) return isLie && fewLies ? 'lie-faint' : null;
-    if (isLie) return all && isRelated ? 'lie-strong' : 'lie';
+    if (!all && !isRelated) return isFalse && fewLies ? 'lie-faint' : null;
+    if (isFalse) return all && isRelated ? 'lie-strong' : 'lie';
     return isRelated && fewRelated ? 'route-strong' : 'route';
   };
   for (const [style, alike] of groupBy(shown, styleOf)) {

@@ -23,7 +23,7 @@ import { highlightOf, isMessageShown } from './scene.js';
  * @property {string} content `value`; or `other`, which is drawn faintly; or else the style of
  *   its dot
  * @property {string} value
- * @property {boolean} isLie
+ * @property {boolean} isFalse it is a lie, or was altered or injected
  * @property {boolean} isHighlighted it is selected or hovered
  * @property {boolean} isRelated it, its sender or its receiver is highlighted
  * @property {Box | null} box around its figure; null for a dot
@@ -129,7 +129,7 @@ function locate(scene, layout, skin, id, share) {
     y,
     angle,
     ...(skin.contentOf ?? contentOf)(scene, id),
-    isLie: scene.index.isLie(id),
+    isFalse: scene.index.isFalse(id),
     isHighlighted,
     isRelated: isHighlighted || end !== null,
     box: null,
@@ -232,8 +232,8 @@ const rankOf = (style) => DOT_RANKS[style] ?? 0;
  * @param {boolean} many
  * @returns {string}
  */
-function dotStyle({ content, isLie, isRelated }, many) {
-  if (content === 'value') return isLie ? 'dot-lie' : 'dot';
+function dotStyle({ content, isFalse, isRelated }, many) {
+  if (content === 'value') return isFalse ? 'dot-lie' : 'dot';
   if (content === 'other') return many ? 'speck' : isRelated ? 'dot-related' : 'dot-faint';
   return content;
 }
@@ -245,13 +245,13 @@ function dotStyle({ content, isLie, isRelated }, many) {
  * @param {number} r
  */
 function paintDots(pen, alike, style, r) {
-  const [{ content, value, isLie, isRelated }] = alike;
+  const [{ content, value, isFalse, isRelated }] = alike;
   const { shape } = valueStyle(value);
   for (const { x, y } of alike) {
-    if (content === 'value') glyph(pen, shape, x, y, isLie ? r + 0.8 : r);
+    if (content === 'value') glyph(pen, shape, x, y, isFalse ? r + 0.8 : r);
     else if (content !== 'other') pen.rect(x - 2.4, y - 2.4, 4.8, 4.8);
     else if (style === 'speck') pen.rect(x - 0.7, y - 0.7, 1.4, 1.4);
     else pen.ellipse(x, y, isRelated ? 3.4 : 2.3);
   }
-  pen.paint(`${style}.${value}`, isLie ? { width: r * 0.32 } : undefined);
+  pen.paint(`${style}.${value}`, isFalse ? { width: r * 0.32 } : undefined);
 }

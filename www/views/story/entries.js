@@ -9,7 +9,7 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { eventText, failureText, sentences } from '../../ui/events.js';
 import { nodesText } from '../../ui/names.js';
-import { labelOf, reasonText } from '../verdicts.js';
+import { labelOf, neutralText, reasonText } from '../verdicts.js';
 
 /** @import { Header, Violation } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -47,15 +47,19 @@ const JOINED_MAX = 150;
  */
 export function tell(run, { start, events, end }) {
   const { ticks } = run.trace.header;
-  const crashes = faultsOf(run).filter(({ kind }) => kind === 'crash');
-  const others = faultsOf(run).filter(({ kind }) => kind !== 'crash');
-  // A node that crashes does nothing afterwards, so within a tick its crash is told last.
+  const faults = faultsOf(run);
+  // Within a tick, a message is sent before a fault hits it, and a crash ends what its node does.
+  const isLate = (/** @type {(typeof faults)[0]} */ { kind, message }) =>
+    kind === 'crash' || message !== null;
   const all = [
-    ...faultEntries(run, others),
-    ...lossEntries(run),
+    ...faultEntries(
+      run,
+      faults.filter((fault) => !isLate(fault)),
+    ),
     ...firstEvent(run, byKind(run.trace).events('offline'), ['first-crash']),
     ...events,
-    ...faultEntries(run, crashes),
+    ...lossEntries(run),
+    ...faultEntries(run, faults.filter(isLate)),
   ];
   const entries = joined(all.map((entry) => ({ ...entry, tick: Math.min(entry.tick, ticks) })));
   const violations = violationsOf(run);
@@ -98,7 +102,8 @@ function joined(entries) {
  */
 function violationsOf(run) {
   const { header } = run.trace;
-  const byTick = groupBy(run.report.violations, (one) => Math.min(tickOf(one), header.ticks));
+  const violations = run.report.violations.filter((one) => !neutralText(header, one));
+  const byTick = groupBy(violations, (one) => Math.min(tickOf(one), header.ticks));
   return Array.from(byTick, ([tick, all]) => {
     const labels = all.map(({ property }) => `${labelOf(header, property, 'violated')}.`);
     return {

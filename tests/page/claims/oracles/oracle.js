@@ -79,10 +79,11 @@ const PLACEHOLDERS = {
 function compile(name, isTrue) {
   /** @type {SentenceOracle['parsers']} */
   const parsers = [];
-  const source = name.replace(/\{([^}]*)\}|[.*+?^$()\\|[\]]/g, (sign, inner, at) => {
+  let depth = 0;
+  const source = name.replace(/\{([^}]*)\}|[.*+?^$()\\|[\]]/g, (sign, inner) => {
     if (inner === undefined) {
-      const isInBrackets = name.lastIndexOf('[', at) > name.lastIndexOf(']', at);
-      return { '[': '(?:', ']': ')', '|': isInBrackets ? '|' : '\\|' }[sign] ?? `\\${sign}`;
+      depth += Number(sign === '[') - Number(sign === ']');
+      return { '[': '(?:', ']': ')', '|': depth > 0 ? '|' : '\\|' }[sign] ?? `\\${sign}`;
     }
     const [expression, parse] = PLACEHOLDERS[inner] ?? [inner, String];
     parsers.push(parse);

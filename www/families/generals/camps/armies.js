@@ -7,7 +7,6 @@ import { army } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { faultOf, isCrashed } from '../../../views/stage/scene.js';
 import { COMMANDER, orderHeld } from '../orders.js';
 
 /** @import { Pen, Point } from '../../../draw/pen.js' */
@@ -25,15 +24,15 @@ const LABEL_FROM = 70;
 /** @param {CampFrame} frame */
 export function armiesOf(frame) {
   const { trace, index, layout, now, lastTick } = frame;
-  const { n, ticks, values } = trace.header;
+  const { n, ticks, values, faulty } = trace.header;
   if (now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
   const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;
   const scale = Math.max(0.5, layout.scale);
   const hasArrows = arrowsOf(frame).length > 0;
   const armies = layout.nodes.flatMap((camp) => {
     const decided =
-      camp.id === COMMANDER ? orderHeld(frame, now, camp.id) : index.decision(now, camp.id);
-    if (decided === null || faultOf(frame, camp.id) || isCrashed(frame, camp.id)) return [];
+      camp.id === COMMANDER ? orderHeld(frame.run, now, camp.id) : index.decision(now, camp.id);
+    if (decided === null || faulty.includes(camp.id)) return [];
     const value = values[decided];
     const [from, to] = (value === 'a' ? towardsCity : awayFromCity)(camp, layout);
     const at = pointBetween(from, to, share);

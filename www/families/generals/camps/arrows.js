@@ -1,5 +1,5 @@
 // The arrows that stay when the riders have arrived: who told whom what. One arrow stands for all
-// messages from one general to another, and its tag says their values.
+// messages from one general to another, and if that is a single message, a tag says its value.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
@@ -22,9 +22,10 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
 /**
  * @typedef {object} Arrow
  * @property {Route} route
+ * @property {{ arrow: string }} data its sender and its receiver, for the pen
  * @property {(string | null)[]} values in the order of sending; null for one that did not arrive
  * @property {number[]} rounds of these messages
- * @property {boolean} hasLie
+ * @property {boolean} hasFalse
  * @property {boolean} isFaint it is neither an order nor for the followed general
  */
 /** @typedef {{ text: string, value: string | null }} Word on a tag, in the colour of its value */
@@ -33,8 +34,6 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
 const ALL_MAX = 5;
 const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
-/** A longer tag would hide its arrow. */
-const LETTERS_MAX = 6;
 /** Between camps of a smaller scale, words would hide the arrows. */
 const WORDS_FROM = 0.68;
 /** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not
@@ -95,30 +94,31 @@ export const arrowsOf = memoizeWeak((frame) => {
   );
   return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: wayOf(frame, ids),
+    data: { arrow: `${from[ids[0]]}-${to[ids[0]]}` },
     values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
-    hasLie: ids.some(index.isLie),
+    hasFalse: ids.some(index.isFalse),
   }));
 });
 
 /**
  * @param {Pen} pen
- * @param {Pick<Arrow, 'route' | 'values' | 'hasLie'>} arrow
+ * @param {Pick<Arrow, 'route' | 'values' | 'hasFalse'>} arrow
  */
-export function drawTrail(pen, { route, values, hasLie }) {
-  drawArrow(pen, route, trailStyle(values, hasLie), {
+export function drawTrail(pen, { route, values, hasFalse }) {
+  drawArrow(pen, route, trailStyle(values, hasFalse), {
     tip: values.some(Boolean) ? 'head' : 'lost',
   });
 }
 
 /**
  * @param {Arrow['values']} values
- * @param {boolean} hasLie
+ * @param {boolean} hasFalse
  */
-export function trailStyle(values, hasLie) {
+export function trailStyle(values, hasFalse) {
   if (!values.some(Boolean)) return 'silence';
-  return hasLie ? 'lie-strong' : `trail.${hueOf(values)}`;
+  return hasFalse ? 'lie-strong' : `trail.${hueOf(values)}`;
 }
 
 /**
@@ -131,46 +131,34 @@ export function hueOf(values) {
 }
 
 /**
- * @param {Arrow['values']} values
- * @param {boolean} hasWords or else letters
- * @returns {Word[]}
+ * @param {string | null} value null for a message that did not arrive
+ * @param {boolean} isWhole or else only its letter
+ * @returns {Word}
  */
-export const wordsOf = (values, hasWords) =>
-  values.map((value) => {
-    if (value === null) return { value, text: t('stage-lost') };
-    const isWord = hasWords && values.length === 1;
-    return { value, text: isWord ? t(`value-${value}.inline`) : valueStyle(value).letter };
-  });
-
-/**
- * @param {Word[]} words
- * @param {number} size
- */
-const widthOf = (words, size) => textWidth(words.map(({ text }) => text).join(' '), size, 700);
+export function wordOf(value, isWhole) {
+  if (value === null) return { value, text: t('stage-lost') };
+  return { value, text: isWhole ? t(`value-${value}.inline`) : valueStyle(value).letter };
+}
 
 /**
  * @param {Point} at
- * @param {Word[]} words
+ * @param {Word} word
  * @param {number} size of the text
  * @returns {Box}
  */
-const tagBox = (at, words, size) =>
-  boxAround(at, Math.max(0.8 * size, widthOf(words, size) / 2 + 0.5 * size), 0.8 * size);
+const tagBox = (at, { text }, size) =>
+  boxAround(at, Math.max(0.8 * size, textWidth(text, size, 700) / 2 + 0.5 * size), 0.8 * size);
 
 /**
  * @param {Pen} pen
  * @param {Point} at
- * @param {Word[]} words
+ * @param {Word} word
  * @param {number} size
  */
-export function drawTag(pen, at, words, size) {
-  roundedRect(pen, tagBox(at, words, size)).paint(`tag.${hueOf(words.map(({ value }) => value))}`);
-  const left = at.x - widthOf(words, size) / 2;
-  words.forEach((word, i) => {
-    const x = left + widthOf(words.slice(0, i + 1), size) - widthOf([word], size) / 2;
-    const style = word.value === null ? 'tag-lost' : `tag-text.${word.value}`;
-    pen.text(word.text, x, at.y + 0.35 * size, style, { size });
-  });
+export function drawTag(pen, at, word, size) {
+  const { text, value } = word;
+  roundedRect(pen, tagBox(at, word, size)).paint(`tag.${value ?? 'u'}`);
+  pen.text(text, at.x, at.y + 0.35 * size, value ? `tag-text.${value}` : 'tag-lost', { size });
 }
 
 /** @param {number} scale of the camps */
@@ -186,17 +174,17 @@ export const textSize = (scale) => clamp(14 * scale, TEXT_MIN, 14);
 export function placeTags(arrows, scale, obstacles, hasLetters) {
   const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
   const size = textSize(scale);
-  return arrows.flatMap(({ route, values, isFaint }) => {
-    if (isFaint || values.length > LETTERS_MAX) return [];
+  return arrows.flatMap(({ route, values, isFaint, data }) => {
+    if (isFaint || values.length > 1) return [];
     const lines = arrows
       .filter((other) => other.route !== route && !other.isFaint)
       .flatMap((other) =>
         Array.from({ length: 41 }, (_, i) => boxAround(other.route.at(i / 40), 1)),
       );
     const options = (hasLetters || scale < WORDS_FROM ? [false] : [true, false])
-      .map((hasWords) => wordsOf(values, hasWords))
-      .flatMap((words) => LABEL_POSITIONS.map((share) => ({ words, at: route.at(share) })))
-      .map(({ words, at }) => ({ ...tagBox(at, words, size), words, at, size }));
+      .map((isWhole) => wordOf(values[0], isWhole))
+      .flatMap((word) => LABEL_POSITIONS.map((share) => ({ word, at: route.at(share) })))
+      .map(({ word, at }) => ({ ...tagBox(at, word, size), word, at, size, data }));
     const offLines = placeLabel(options, [...taken, ...lines]);
     return placeLabel(offLines ? [offLines] : options, taken) ?? [];
   });
@@ -219,12 +207,12 @@ export function receiptsOf(arrows, scale, width) {
     const apart = Math.sign(way) * Math.max(0.9 * Math.abs(way), size * (listed + 1));
     return values.map((value, i) => {
       const name = t('stage-receipt', { number: rounds[i] - 1 });
-      const words = [{ value, text: value === null ? t('stage-receipt.lost', { name }) : name }];
-      const half = widthOf(words, size) / 2 + size;
+      const word = { value, text: value === null ? t('stage-receipt.lost', { name }) : name };
+      const half = textWidth(word.text, size, 700) / 2 + size;
       const x = Math.max(half, Math.min(middle.x + side * half, width - half));
       const y = middle.y + (i < listed ? 1.9 * size * (i - (listed - 1) / 2) : apart);
       const lost = i < listed ? null : { from: route.from, to: { x: x - side * (half + 2), y } };
-      return { at: { x, y }, words, size, lost, box: tagBox({ x, y }, words, size) };
+      return { at: { x, y }, word, size, lost, box: tagBox({ x, y }, word, size) };
     });
   });
 }
@@ -234,8 +222,8 @@ export function receiptsOf(arrows, scale, width) {
  * @param {ReturnType<typeof receiptsOf>} receipts
  */
 export function drawReceipts(pen, receipts) {
-  for (const { at, words, size, lost } of receipts) {
+  for (const { at, word, size, lost } of receipts) {
     if (lost) drawArrow(pen, lost, 'silence', { tip: 'lost' });
-    drawTag(pen, at, words, size);
+    drawTag(pen, at, word, size);
   }
 }

@@ -86,7 +86,8 @@ function layOutNames(scene, arranged) {
   const size = clamp(13.5 * scale, TEXT_MIN, 14);
   const texts = nodes.map(({ id }) => {
     const width = id === COMMANDER ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
-    const usual = id === COMMANDER ? t('stage-commander') : t('node-general', { name: String(id) });
+    const usual =
+      id === COMMANDER ? t('generals-node-name.label') : t('node-general', { name: String(id) });
     const text = scene.names[id] ? fitted(scene.names[id], width, size, 600) : usual;
     return textWidth(text, size, 600) <= width ? text : null;
   });
@@ -170,17 +171,19 @@ function drawNodes(pen, frame) {
   const faint = armies.filter(({ isFaint }) => isFaint);
   for (const one of faint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
   for (const arrow of arrows)
-    pen.group({ opacity: arrow.isFaint ? 0.3 : 1 }, () => drawTrail(pen, arrow));
+    pen.group({ opacity: arrow.isFaint ? 0.3 : 1, data: arrow.data }, () => drawTrail(pen, arrow));
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
     if (layout.figure === 'disc') continue;
     const counts = camp.id !== COMMANDER && !isTraitor(frame, camp.id);
-    if (counts && hasTallies(frame)) drawTally(pen, frame, layout, camp);
-    drawQueue(pen, frame, layout, camp);
+    if (counts && hasTallies(frame))
+      pen.group({ data: { tally: camp.id } }, () => drawTally(pen, frame, layout, camp));
+    pen.group({ data: { queue: camp.id } }, () => drawQueue(pen, frame, layout, camp));
   }
   for (const one of armies) if (!one.isFaint) drawArmy(pen, one, layout);
   if (!isOral(frame)) drawReceipts(pen, receiptsOf(arrows, layout.scale, layout.size.width));
-  for (const { at, words, size } of tagsOf(frame)) drawTag(pen, at, words, size);
+  for (const { at, word, size, data } of tagsOf(frame))
+    pen.group({ data }, () => drawTag(pen, at, word, size));
   drawEmptyRiders(pen, frame);
 }
 
@@ -226,7 +229,7 @@ function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale } = frame.layout;
   const traitor = isTraitor(frame, id);
-  const value = traitor ? null : (header.values[orderHeld(frame, frame.now, id) ?? -1] ?? null);
+  const value = traitor ? null : (header.values[orderHeld(frame.run, frame.now, id) ?? -1] ?? null);
   const highlight = highlightOf(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
@@ -300,7 +303,7 @@ function drawEmptyRiders(pen, frame) {
  * @param {CampFrame} frame
  * @param {Message} message
  */
-function drawMessage(pen, { layout }, { x, y, angle, value, isLie, isHighlighted }) {
+function drawMessage(pen, { layout }, { x, y, angle, value, isFalse, isHighlighted }) {
   const scale = layout.riderScale / 2;
   const flagScale = Math.max(FLAG_SCALE_MIN, 1.5 * scale);
   const flip = Math.cos(angle) < 0;
@@ -309,14 +312,14 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isLie, isHighlighted
   const width = Math.max(104 * scale, 55 * scale + 35 * flagScale);
   const box = { x: x - 52 * scale, y: y - 94 * scale, width, height: 112 * scale };
   if (isHighlighted) pen.ellipse(x, y - 20 * scale, 44 * scale).paint('halo');
-  pen.cached(`rider ${value} ${flip} ${isLie} ${scale}`, box, (pen) => {
+  pen.cached(`rider ${value} ${flip} ${isFalse} ${scale}`, box, (pen) => {
     pen
       .move(pole, y - 24 * scale)
       .line(pole, top)
       .paint('lance');
     pen.group({ x, y: y + 10 * scale, scale, flip }, () => {
       rider(pen, 'rider-rim');
-      rider(pen, isLie ? 'rider-lie' : 'rider');
+      rider(pen, isFalse ? 'rider-lie' : 'rider');
     });
     pen.group({ x: pole, y: top, scale: flagScale }, () => flag(pen, value, flagScale));
   });
@@ -346,10 +349,9 @@ function legend(frame) {
   const returning = (/** @type {Pen} */ pen) =>
     pen.group({ y: 6, scale: 0.34 }, () => rider(pen, 'rider-home'));
   const count = votesPerBrick(frame);
-  const isObvious = hasQueues && count === 1 && header.rounds <= 2;
-  const bricks = !isObvious && t('stage-bricks', { count });
+  const bricks = count > 1 && t('stage-bricks', { count });
   const isMixed = arrowsOf(frame).some(
-    ({ values, hasLie }) => !hasLie && values.some(Boolean) && hueOf(values) === 'u',
+    ({ values, hasFalse }) => !hasFalse && values.some(Boolean) && hueOf(values) === 'u',
   );
   const traced = tracedGeneral(frame);
   const ways = traced !== null && t('stage-ways', { name: String(traced) });

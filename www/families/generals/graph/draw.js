@@ -6,7 +6,13 @@ import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatNumber, t, tFor } from '../../../i18n/index.js';
-import { drawLegend, entry, LEGEND_HEIGHT, lineSymbol } from '../../../views/stage/legend.js';
+import {
+  drawLegend,
+  entry,
+  falseKeyOf,
+  LEGEND_HEIGHT,
+  lineSymbol,
+} from '../../../views/stage/legend.js';
 import { highlightOf, sum } from '../../../views/stage/scene.js';
 import { trailStyle } from '../camps/arrows.js';
 import { votesOf } from '../votes.js';
@@ -112,7 +118,7 @@ function drawRing(pen, graph, round) {
       .map((id) => outcomeOf(graph, id))
       .map((one) => (one === 'lost' ? null : one));
     if (bundle === chosen) drawArrow(pen, path, 'relay-path', { width: 12, tip: null });
-    if (ids.length > 0) drawArrow(pen, path, trailStyle(values, ids.some(graph.index.isLie)));
+    if (ids.length > 0) drawArrow(pen, path, trailStyle(values, ids.some(graph.index.isFalse)));
   }
   const taken = nodes.map((node) => boxAround(node, NODE_RADIUS - 3));
   for (const bundle of round.bundles) drawDiscs(pen, graph, bundle, taken);
@@ -151,7 +157,7 @@ function drawDiscs(pen, graph, bundle, taken) {
     const y = box.y + box.height / 2 + (i - half) * step.y;
     pen.group({ x, y, data: { message: id } }, () => {
       pen.ellipse(0, 0, DISC).paint(`order-${outcome}`);
-      if (graph.index.isLie(id)) pen.ellipse(0, 0, DISC + 1).paint('strike');
+      if (graph.index.isFalse(id)) pen.ellipse(0, 0, DISC + 1).paint('strike');
       pen.text(letterOf(outcome), 0, 4.3, `letter-${outcome}`);
     });
   });
@@ -217,7 +223,7 @@ function drawMatrix(pen, graph, round) {
     }
     pen.paint(`order-${outcome}`);
   }
-  for (const { box, hasLie } of squares) if (hasLie) corner(pen, box);
+  for (const { box, hasFalse } of squares) if (hasFalse) corner(pen, box);
   pen.paint('lie-corner');
   const chosen = chosenBundle(graph);
   for (const { box, bundle, byOutcome } of squares) {
@@ -296,7 +302,7 @@ function drawTable(pen, graph) {
   pen.text(t('graph-column.decision'), x, -LINE - 4, 'graph-name');
   receivers.forEach((id, row) => {
     const fault = faultIn(graph, id, null);
-    const order = fault !== 'traitor' && values[index.decision(now, id) ?? -1];
+    const order = !fault && values[index.decision(now, id) ?? -1];
     if (order) pen.text(t(`value-${order}.inline`), x, baseline(row), `tag-text.${order}`, small);
     else drawFault(pen, fault, { x, y: baseline(row) - 4 });
   });
@@ -315,14 +321,15 @@ function legendOf({ run, trace: { header, messages }, index, layout }) {
     rect(pen, square).paint(`order-${outcome}`);
     pen.text(letterOf(outcome), 0, 4.3, `letter-${outcome}`);
   };
+  const lieText = tFor(header, falseKeyOf(index));
   const lie = layout.isMatrix
-    ? symbol(t('graph-lie'), (pen) => corner(pen, square, square.width).paint('lie-corner'))
-    : entry(t('stage-lie.short'), lineSymbol('lie-strong', 10));
+    ? symbol(lieText, (pen) => corner(pen, square, square.width).paint('lie-corner'))
+    : entry(lieText, lineSymbol('lie-strong', 10));
   const delivered = header.outcomes.indexOf('delivered');
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
     ...ORDERS.map((order) => symbol(t(`value-${order}.inline`), sample(order))),
-    index.lies.length > 0 && lie,
+    index.falseMessages.length > 0 && lie,
     messages.outcome.some((one) => one !== delivered) && symbol(t('graph-lost'), sample('lost')),
     header.faulty.some(index.faults.everFaulty) &&
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),

@@ -94,12 +94,12 @@ export function outcomeOf({ trace: { header, messages } }, id) {
 const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
     byOutcome: groupBy(ids.subarray(0, count), (id) => outcomeOf(run, id)),
-    hasLie: ids.subarray(0, count).some(run.index.isLie),
+    hasFalse: ids.subarray(0, count).some(run.index.isFalse),
   })),
 );
 
 /**
- * The messages of a bundle so far by their outcome, and whether one is a lie.
+ * The messages of a bundle so far by their outcome, and whether one is false.
  * @param {Scene} scene
  * @param {Bundle} bundle
  */

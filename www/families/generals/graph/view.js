@@ -50,14 +50,16 @@ export function picture(store, room) {
  * @param {Scene} scene
  * @param {number} id
  */
-function messageItem(scene, id) {
+export function messageItem(scene, id) {
   const { header, messages } = scene.trace;
   const stops = [...scene.index.path(id), messages.to[id]];
-  const kind = outcomeOf(scene, id) === 'lost' ? 'lost' : scene.index.isLie(id) ? 'lie' : 'honest';
+  const remark = t(scene.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
+  const kind =
+    outcomeOf(scene, id) === 'lost' ? 'lost' : scene.index.isFalse(id) ? 'false' : 'honest';
   const text = t(`graph-message.${kind}`, {
     path: stops.map((node) => shortName(scene, node)).join(' › '),
     value: valueText(header, messages.value[id]),
-    held: valueText(header, messages.held[id]),
+    remark,
   });
   return html`<li><button class="plain" data-message=${id} aria-current=${scene.selection?.id === id}
     ><span>${coloredText(text)}</span></button></li>`;

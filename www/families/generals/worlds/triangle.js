@@ -10,7 +10,7 @@ import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { orderHeld } from '../orders.js';
-import { drawTag, drawTrail, textSize, wordsOf } from '../camps/arrows.js';
+import { drawTag, drawTrail, textSize, wordOf } from '../camps/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
 
 /** @import { Pen, Point, Size } from '../../../draw/pen.js' */
@@ -51,7 +51,7 @@ export const orderOf = ({ trace }, value) => {
 
 /** @param {number} corner */
 export const roleName = (corner) =>
-  corner === 0 ? t('stage-commander') : t('node-general', { name: String(corner) });
+  corner === 0 ? t('generals-node-name.label') : t('node-general', { name: String(corner) });
 
 /**
  * @param {Moment} moment
@@ -165,9 +165,9 @@ function drawSide(pen, triangle, from, to) {
   const route = routeOf(triangle, from, to);
   const at = route.at(0.48);
   const values = [message.value];
-  drawTrail(pen, { route, values, hasLie: message.isLie || differs });
+  drawTrail(pen, { route, values, hasFalse: message.isLie || differs });
   const length = distanceBetween(route.from, route.to);
-  drawTag(pen, at, wordsOf(values, hasWords && length > SHORT_ARROW_MAX), text);
+  drawTag(pen, at, wordOf(values[0], hasWords && length > SHORT_ARROW_MAX), text);
   if (message.isLie && from > 0) {
     pen.text(t('worlds-lie'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }

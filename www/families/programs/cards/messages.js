@@ -163,13 +163,13 @@ function drawAnswer(pen, isYes) {
  * @param {Message} message
  * @param {Box} box
  */
-export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
+export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
   const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
   pen.group({ x: box.x, y: box.y + box.height / 2 }, () => {
     const outline = (by = 0) =>
       roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
     if (isHighlighted) outline(4).paint('halo');
-    outline().paint(isLie ? 'message-lie' : `message.${hue}`);
+    outline().paint(isFalse ? 'message-lie' : `message.${hue}`);
     pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `card-strong.${hue}`, { size: LABEL.size });
     entries.forEach((entry, i) => {
       const cell = { x: textEnd + 2 + i * LABEL.entry, y: -8, width: LABEL.entry - 3, height: 16 };
@@ -212,10 +212,10 @@ export function drawRoutes(pen, frame) {
   const wayOf = ({ id, route }) =>
     reachOf(frame, id) < 1 ? { from: route.from, to: route.at(reachOf(frame, id)) } : route;
   for (const loss of lossesOf(frame, frame.layout)) along(pen, wayOf(loss)).paint('route-lost');
-  for (const { id, route, isLie, isRelated } of frame.messages) {
+  for (const { id, route, isFalse, isRelated } of frame.messages) {
     const { hue } = labelOf(frame, frame.layout, id);
-    const style = isLie ? 'lie' : `message-route.${hue}`;
-    pen.group({ opacity: isCrowded && !isRelated && !isLie ? 0.3 : 1 }, () =>
+    const style = isFalse ? 'lie' : `message-route.${hue}`;
+    pen.group({ opacity: isCrowded && !isRelated && !isFalse ? 0.3 : 1 }, () =>
       drawArrow(pen, wayOf({ id, route }), style),
     );
   }

@@ -3,18 +3,17 @@
 
 import { flag, FLAG_SCALE_MIN, mask, rect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { messageLabel } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
-import { literalOf } from '../../../trace/votes.js';
+import { literalOf, runningHonest } from '../../../trace/votes.js';
 import { byKind } from '../../../trace/events-by-kind.js';
-import { nodeName } from '../../../ui/names.js';
 import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
 import { layOut } from './layout.js';
 import { drawCheck, drawNodes, drawOffline, heldBy } from './nodes.js';
-import { countedNodes, countValues, drawTally, segmentsOf } from './tally.js';
+import { countValues, drawTally, segmentsOf } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
@@ -34,11 +33,13 @@ export const dots = {
   drawNodes,
   drawMessage,
   drawForeground(pen, frame) {
-    if (frame.trace.signatures.length > 0) drawSignatures(pen, frame);
     const { bar } = frame.layout.tally;
     if (!bar) return;
-    const values = countedNodes(frame).map((id) => heldBy(frame, id));
-    const title = t('stage-tally.honest', { count: values.length });
+    const values = runningHonest(frame, frame.now).map((id) => heldBy(frame, id));
+    const title = t('stage-tally.honest', {
+      count: values.length,
+      hasCrash: frame.index.faults.hasCrash,
+    });
     drawTally(pen, bar, title, segmentsOf(countValues(values), values.length));
   },
   legend,
@@ -75,12 +76,12 @@ function messageBox({ trace }, layout, { id, x, y, value }) {
  * @param {Box} box
  */
 function drawMessage(pen, frame, message, box) {
-  const { id, x, y, value, isLie } = message;
+  const { id, x, y, value, isFalse } = message;
   const center = box.x + box.width / 2;
   if (message.isHighlighted)
     pen.ellipse(center, box.y + box.height / 2, box.width / 2 + 10, 17).paint('halo');
   if (isTag(frame.trace, id, value)) {
-    for (const style of ['flag-rim', `flag.${value}`, ...(isLie ? ['flag-lie'] : [])]) {
+    for (const style of ['flag-rim', `flag.${value}`, ...(isFalse ? ['flag-lie'] : [])]) {
       rect(pen, box).paint(style);
     }
     pen.text(messageLabel(frame.trace, id), center, box.y + 12.5, 'flag-text', { size: TEXT_MIN });
@@ -91,32 +92,12 @@ function drawMessage(pen, frame, message, box) {
  * @param {Pen} pen
  * @param {Message} message
  */
-function drawFlag(pen, { value, isLie }) {
+function drawFlag(pen, { value, isFalse }) {
   pen.move(0, 2).line(0, -26).paint('pole');
   pen.ellipse(0, 2, 2.6).paint('rider');
   pen.rect(0, -26, 31, 18).paint('flag-rim');
   pen.group({ y: -26 }, () => flag(pen, value, FLAG_SCALE_MIN));
-  if (isLie) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
-}
-
-/**
- * Who signed a message, beside its flag, where there is space.
- * @param {Pen} pen
- * @param {DotFrame} frame
- */
-function drawSignatures(pen, frame) {
-  const { layout, messages, index, names } = frame;
-  const taken = [...dots.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
-  for (const { id, box: figure } of messages) {
-    if (!figure) continue;
-    const text = index
-      .signers(id)
-      .map((node) => nodeName(names, node))
-      .join('·');
-    const box = { ...figure, x: figure.x + figure.width + 1, width: textWidth(text, TEXT_MIN) };
-    if (text === '' || !placeLabel([box], taken, layout.size)) continue;
-    pen.text(text, box.x, box.y + box.height / 2 + 4, 'signature');
-  }
+  if (isFalse) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
 }
 
 /** @param {DotFrame} frame */
@@ -135,8 +116,6 @@ function legend(frame) {
     faults.includes('crash') &&
       !layout.nodesOnly &&
       entry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),
-    trace.signatures.length > 0 &&
-      entry(t('stage-signatures'), (pen) => pen.text('0·2', -9, 4, 'signature')),
     index.votes.correct.some((id) => index.decidedAt(id) !== null) &&
       entry(t('stage-decided'), (pen) => drawCheck(pen, 7.5, 0)),
   ];

@@ -164,8 +164,9 @@ impl Protocol for OralMessages {
         params::path_error(key.hops(), to, n, config.get::<OmConfig>().map_or(0, |om| om.m))
     }
 
-    fn rounds(&self, _scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
-        trace.rounds_of_relays()
+    /// The rounds of OM(m) overlap in time, so a round has no period. Each message has its round.
+    fn rounds(&self, _: &Scenario, _: &Trace) -> Vec<RoundSpan> {
+        Vec::new()
     }
 
     fn preview_part(&self, scenario: &Scenario) -> Part {

@@ -1,2 +1,48 @@
-export const oracles = [];
-export const randomScenario = () => 'v=2&alg=om&n=4';
+// The oracles for OM(m), and its random scenarios.
+
+import { randomFaults } from '../../faults.js';
+import { oracles as details } from './details.js';
+import { oracles as graph } from './graph.js';
+import { oracles as stage } from './stage.js';
+import { oracles as story } from './story.js';
+
+export const oracles = [...story, ...details, ...stage, ...graph];
+
+const STRATEGIES = [
+  'retreat',
+  'attack',
+  'flip',
+  'alternate',
+  'split',
+  'equivocate',
+  'random',
+  'silent',
+  'honest',
+];
+
+/** @param {import('../../../support/random.js').Pick} pick */
+export function randomScenario(pick) {
+  const n = pick(2, 3, 3, 4, 4, 4, 4, 5, 5, 5, 6, 7, 7, 9, pick(14, 20, 44));
+  const m = Math.min(n - 2, n > 9 ? 1 : pick(0, 1, 1, 1, 2, 2, n < 7 ? 3 : 2));
+  const t = Math.min(n, pick(1, 1, 1, 2, 2, 3));
+  const traitors = pick(
+    '',
+    `&t=${t}`,
+    `&t=${t}`,
+    `&t=${t}&faulty=random`,
+    '&faulty=0',
+    `&faulty=0,${n - 1}`,
+  );
+  const messengers = pick('own', 'own', 'each');
+  const ms = messengers === 'each' ? 11 * (m + 1) : 10 * n * (1 + m * (n - 2) ** (m - 1));
+  /** @type {(from: number, to: number) => string} */
+  const injection = (from, to) =>
+    `inject-${from}-to-${to}-via-0${from === 0 ? '' : `-${from}`}-says-${pick('a', 'r')}`;
+  return (
+    `v=2&alg=om&n=${n}&m=${m}${traitors}&strategy=${pick(...STRATEGIES)}&messengers=${messengers}` +
+    pick('', '', '&order=retreat', '&order=random') +
+    pick('', '', '', '&rule=flat', '&rule=flat&tie=first') +
+    pick('', '', '', '&jitter=0', '&jitter=0.9') +
+    randomFaults(pick, { n, ms, values: ['a', 'r'], injection })
+  );
+}

@@ -1,2 +1,10 @@
-export const oracles = [];
-export const randomScenario = () => 'v=2&alg=shared&n=4';
+// The oracles for the claims that the page makes about every algorithm in the same words.
+
+import { oracles as details } from './details.js';
+import { oracles as events } from './events.js';
+import { oracles as spacetime } from './spacetime.js';
+import { oracles as stage } from './stage.js';
+import { oracles as story } from './story.js';
+import { oracles as verdicts } from './verdicts.js';
+
+export const oracles = [...story, ...events, ...verdicts, ...details, ...stage, ...spacetime];

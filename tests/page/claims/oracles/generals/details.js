@@ -1,0 +1,266 @@
+// Details of a general: the reason for its decision, its inbox or its tree, and the table of all.
+
+import { areNodes, colourOf, countOf, fact, labels, sentence, take } from '../oracle.js';
+import { aboutMessage } from '../shared/details.js';
+import { isFalse, stopsOf } from '../shared/stage.js';
+import {
+  arrivalsAt,
+  COMMANDER,
+  decisionOf,
+  depthOf,
+  flagOf,
+  isFlat,
+  orderOf,
+  queueOf,
+  reportsOf,
+} from './votes.js';
+
+/** @import { Mark } from '../../observe.js' */
+/** @import { RunRecord } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+/** @typedef {Context & { node: number } & ReturnType<typeof reportsOf>} General */
+
+/**
+ * A sentence about the general of a card or an inbox.
+ * @param {string} pattern
+ * @param {(general: General, ...values: any[]) => unknown} isTrue
+ */
+const aboutGeneral = (pattern, isTrue) =>
+  sentence(pattern, (context, ...values) => {
+    const { run, tick, node } = context;
+    return (
+      node !== undefined && isTrue({ ...context, node, ...reportsOf(run, tick, node) }, ...values)
+    );
+  });
+
+/** @param {General} general */
+const decision = ({ run, tick, node }) => decisionOf(run, tick, node);
+
+/**
+ * The generals whose vote is a value. A single message that is missing is no such vote.
+ * @type {(general: General, value: string) => number[]}
+ */
+function votersFor({ run, voteOf, eventOn, relaysOf }, value) {
+  const isMissing = (/** @type {number} */ id) =>
+    id === COMMANDER
+      ? eventOn([COMMANDER])?.kind === 'silence'
+      : depthOf(run) === 1 && eventOn([COMMANDER, id])?.kind === 'silence';
+  return [COMMANDER, ...relaysOf([COMMANDER])].filter(
+    (id) => voteOf(id) === value && !isMissing(id),
+  );
+}
+
+/**
+ * The senders of some of the messages that have reached a general by its decision.
+ * @type {(general: General, fits: (message: import('../../record.js').Message) => boolean) => number[]}
+ */
+function sendersOf({ run, node }, fits) {
+  const tick = Number(run.all('decide').find((event) => event.node === node)?.tick);
+  const messages = arrivalsAt(run, tick, node).map(({ message }) => run.messages[message]);
+  return messages.filter(fits).map(({ from }) => from);
+}
+
+const reason = [
+  aboutGeneral(
+    'It is the commander, and chooses the order itself: {value}.',
+    ({ run, node }, value) => node === COMMANDER && value === orderOf(run),
+  ),
+  aboutGeneral('It has received the order to {value}.', ({ order }, value) => order === value),
+  aboutGeneral('It has not decided.', (general) => !decision(general)),
+  aboutGeneral(
+    'So far, {number} message[ has|s have] reached it.',
+    ({ run, tick, node }, count) => arrivalsAt(run, tick, node).length === count,
+  ),
+  aboutGeneral(
+    '{nodes} say[s|] {value}[;|.]',
+    (general, nodes, value) =>
+      (depthOf(general.run) < 2 || String(nodes) === String(COMMANDER)) &&
+      areNodes(nodes, votersFor(general, value)),
+  ),
+  aboutGeneral(
+    '{the commander and |}[branch {\\d+}|the branches {[\\d, ]+ and \\d+}|{number} branches] say[s|] {value}[;|.]',
+    (general, commander, one, several, count, value) => {
+      const ids = [
+        commander ? COMMANDER : [],
+        (one ?? several ?? '').match(/\d+/g)?.map(Number) ?? [],
+      ].flat();
+      return areNodes(count ? { length: ids.length + count } : ids, votersFor(general, value));
+    },
+  ),
+  aboutGeneral(
+    '{nodes} [was not heard. That|were not heard. Each] counts as retreat.',
+    ({ run, silences }, nodes) =>
+      !isFlat(run) &&
+      areNodes(
+        nodes,
+        silences.filter(({ round }) => round === 1 || depthOf(run) === 1).map(({ peer }) => peer),
+      ),
+  ),
+  aboutGeneral(
+    'In the branches, {number} missing message[ counts|s count] as retreat.',
+    ({ silences }, count) => silences.filter(({ round }) => round > 1).length === count,
+  ),
+  aboutGeneral('It counts each report as a vote.', ({ run }) => isFlat(run)),
+  aboutGeneral(
+    'That makes {number} for attack and {number} for retreat.',
+    ({ tally }, ...said) => String(tally) === String(said),
+  ),
+  aboutGeneral(
+    'A tie means retreat.',
+    (general) => general.tally[0] === general.tally[1] && decision(general) === 'r',
+  ),
+  aboutGeneral(
+    'In a tie it follows the order that it has received.',
+    (general) =>
+      general.tally[0] === general.tally[1] &&
+      general.run.settings.tie === 'first' &&
+      decision(general) === general.order,
+  ),
+  aboutGeneral('So it decides to {value}.', (general, value) => decision(general) === value),
+  aboutGeneral('{nodes} [has|have] lied to it.', (general, nodes) =>
+    areNodes(
+      nodes,
+      sendersOf(general, ({ isLie }) => isLie),
+    ),
+  ),
+  aboutGeneral('What it got from {nodes} was changed or forged on its way.', (general, nodes) =>
+    areNodes(
+      nodes,
+      sendersOf(general, (one) => isFalse(one) && !one.isLie),
+    ),
+  ),
+  aboutGeneral(
+    'It is a traitor, so it need not act on this, and it may tell others something else.',
+    ({ run, tick, node }) => run.isByzantine(tick, node),
+  ),
+  aboutGeneral(
+    '[Waiting for its messenger: {number} message[s|]|{number} waiting for its messenger[,|]]',
+    ({ run, tick, node }, count, described) => queueOf(run, tick, node) === (count ?? described),
+  ),
+  ...labels(
+    'A branch is what one general has told the others, according to most of their reports.',
+  ),
+
+  aboutGeneral('decided: {value}[,|]', (general, value) => decision(general) === value),
+  aboutGeneral(
+    'order: {value}[,|]',
+    ({ run, tick, node }, value) => flagOf(run, tick, node) === value,
+  ),
+  aboutGeneral('has no order[,|]', ({ run, tick, node }) => !flagOf(run, tick, node)),
+  aboutMessage(
+    'Its path {(?:the commander)(?: General \\d+)+}',
+    (message, _, text) => String([COMMANDER, ...text.match(/\d+/g)]) === String(stopsOf(message)),
+  ),
+  aboutMessage(
+    'It came too late: the time limit was over.',
+    ({ outcome, ended }, { tick }) => outcome === 'cut' && ended <= tick,
+  ),
+];
+
+/** @type {(run: RunRecord, tick: number, nodes: number[]) => string} */
+const heardBy = (run, tick, nodes) => {
+  const values = nodes.flatMap((node) => arrivalsAt(run, tick, node)).map(({ value }) => value);
+  return `${countOf('a', values)},${countOf('r', values)}`;
+};
+
+const table = [
+  ...labels('All generals General | Heard attack / retreat | If each message is a vote | By OM(m)'),
+  sentence(
+    '{number}{ traitor|} | {number} / {number} | {[AR—]} | {[AR—]}',
+    ({ run, tick }, node, traitor, a, r, ...letters) => {
+      const { flatDecision, majorityOn } = reportsOf(run, tick, node);
+      const expected = decisionOf(run, tick, node)
+        ? [flatDecision, majorityOn([COMMANDER])]
+        : ['—', '—'];
+      return (
+        Boolean(traitor) === run.isByzantine(tick, node) &&
+        heardBy(run, tick, [node]) === `${a},${r}` &&
+        String(letters).toLowerCase() === String(expected)
+      );
+    },
+  ),
+  sentence(
+    'Total | {number} / {number}',
+    ({ run, tick }, ...said) => heardBy(run, tick, run.nodes) === String(said),
+  ),
+];
+
+const inbox = [
+  sentence('Inbox of {node}', ({ node }, said) => node === said),
+  aboutGeneral(
+    '{node}{, traitor|} |[ {attack|retreat|missing}{, a lie|, changed|}|]',
+    ({ run, tick, eventOn }, from, traitor, word, remark) => {
+      const event = eventOn(from === COMMANDER ? [from] : [COMMANDER, from]);
+      const message = run.messages[Number(event?.message ?? -1)];
+      const expected = message && isFalse(message) ? (message.isLie ? ', a lie' : ', changed') : '';
+      return (
+        Boolean(traitor) === run.isByzantine(tick, from) &&
+        (word?.[0] === (event && (event.value ?? 'm')) ||
+          (isFlat(run) && !word && !event?.value)) &&
+        (remark ?? '') === expected
+      );
+    },
+  ),
+  aboutGeneral(
+    'Votes: {number} × attack, {number} × retreat',
+    ({ tally }, ...said) => String(tally) === String(said),
+  ),
+  aboutGeneral(
+    '{a tie, |}so it {value}s',
+    (general, tie, value) =>
+      decision(general) === value && Boolean(tie) === (general.tally[0] === general.tally[1]),
+  ),
+  ...labels(
+    'A leaf is a message. Any other circle is the majority of those to its right.',
+    'Each circle is a message, with the number of its sender. Each is one vote.',
+  ),
+  aboutGeneral(
+    'The last [round is|{number} rounds are] counted, but not drawn.',
+    ({ run }, count = 1) => count <= depthOf(run),
+  ),
+];
+
+/**
+ * The circles of a tree from top to bottom, each as its value and its texts.
+ * @param {RunRecord} run
+ * @param {ReturnType<typeof reportsOf>} reports
+ * @param {number} levels how many are drawn
+ * @returns {string[]}
+ */
+function circlesOf(run, reports, levels, path = [COMMANDER]) {
+  const { relaysOf, eventOn, valueOn, votesOn, majorityOn } = reports;
+  const sender = path.length === 1 ? 'C' : String(path.at(-1));
+  const own = `${isFlat(run) ? (eventOn(path)?.value ?? '?') : valueOn(path)} ${sender}`;
+  const relays = path.length < levels ? relaysOf(path) : [];
+  const below = relays.flatMap((id) => circlesOf(run, reports, levels, [...path, id]));
+  if (isFlat(run) || relaysOf(path).length === 0) return [own, ...below];
+  const [a, r] = ['a', 'r'].map((value) => countOf(value, votesOn(path)));
+  const majority = [
+    majorityOn(path),
+    path.length > 1 || levels === 1 ? sender : [],
+    majorityOn(path) === '?' ? [] : `${a} : ${r}`,
+  ];
+  return [majority.flat().join(' '), ...(relays.length > 0 ? [own] : []), ...below];
+}
+
+const tree = fact(
+  'the tree shows the reports so far, and each majority once it is certain',
+  (moment, run, expect) => {
+    const { pictures, selection, tick } = moment;
+    if (!pictures.tree) return;
+    const marks = take(pictures.tree, /^(sure\.|empty-disc|twig|count)/);
+    /** @type {string[]} */
+    const circles = [];
+    for (const mark of marks) {
+      if (mark.text) circles[circles.length - 1] += ` ${mark.text}`;
+      else circles.push(colourOf(mark) ?? '?');
+    }
+    const levels = new Set(
+      marks.filter(({ style }) => /sure|disc/.test(style)).map(({ x }) => Math.round(x)),
+    ).size;
+    const node = selection?.kind === 'node' ? selection.id : 1;
+    expect(circles.join(' / '), circlesOf(run, reportsOf(run, tick, node), levels).join(' / '));
+  },
+);
+
+export const oracles = [...reason, ...table, ...inbox, tree];

@@ -1,0 +1,188 @@
+// The stage of OM(m): camps, riders, arrows and armies.
+
+import { colourOf, fact, labels, sentence, take } from '../oracle.js';
+import { isFalse } from '../shared/stage.js';
+import { COMMANDER, decisionOf, flagOf, orderOf, queueOf, reportsOf } from './votes.js';
+
+/** @import { Mark } from '../../observe.js' */
+/** @import { Message } from '../../record.js' */
+/** @typedef {{ x: number, y: number }} Point */
+
+/** @type {(one: Point, other: Point) => number} */
+const distance = (one, other) => Math.hypot(one.x - other.x, one.y - other.y);
+
+/**
+ * @param {Point[]} points
+ * @param {Point} at
+ * @returns {number} the index of the nearest point
+ */
+export function nearest(points, at) {
+  const distances = points.map((point) => distance(point, at));
+  return distances.indexOf(Math.min(...distances));
+}
+
+/**
+ * The style of the arrow that stands for some messages that have ended.
+ * @param {Message[]} messages
+ */
+export function arrowStyleOf(messages) {
+  const values = new Set(
+    messages.filter(({ outcome }) => outcome === 'arrive').map(({ value }) => value),
+  );
+  if (values.size === 0) return 'silence';
+  if (messages.some(isFalse)) return 'lie-strong';
+  return `trail.${values.size > 1 ? 'u' : [...values][0]}`;
+}
+
+/** @type {(marks: Mark[]) => string} the colours and letters of some marks, if they are all one value */
+const valueIn = (marks) =>
+  String([...new Set(marks.map((mark) => mark.text?.toLowerCase() ?? colourOf(mark)))]);
+
+export const oracles = [
+  fact(
+    'a loyal camp flies its order or its decision, and a traitor has a mask',
+    ({ pictures, tick }, run, expect) => {
+      for (const node of run.nodes) {
+        const own = pictures.stage.filter(({ data }) => data.node === node);
+        const isTraitor = run.isByzantine(tick, node);
+        expect(
+          own.some(({ style }) => style === 'byzantine-ring'),
+          isTraitor,
+          `the mask of general ${node}`,
+        );
+        expect(
+          own.some(({ style }) => style === 'crown'),
+          node === COMMANDER,
+          `the crown of general ${node}`,
+        );
+        expect(
+          valueIn(take(own, /^(flag\.|flag-text|dot\.)/)),
+          (!isTraitor && flagOf(run, tick, node)) || '',
+          `the flag of general ${node}`,
+        );
+      }
+    },
+  ),
+  fact('a name stands at its camp', ({ pictures, nodes, tick }, run, expect) => {
+    for (const mark of take(pictures.stage, /^name/)) {
+      const node = Number(mark.text?.match(/\d+/) ?? COMMANDER);
+      expect(mark.x, nodes[node].x, mark.text);
+      expect(mark.style === 'name-traitor', run.isByzantine(tick, node), mark.text);
+    }
+  }),
+  fact(
+    'the riders are the messages in flight, with their values',
+    ({ pictures, tick }, run, expect) => {
+      const marks = take(pictures.stage, /./, ({ data }) => 'message' in data);
+      const ids = [...new Set(marks.map(({ data }) => data.message))].sort((a, b) => a - b);
+      const flying = run.inFlight(tick);
+      if (ids.length === 0 && flying.length > 0) return;
+      expect(
+        ids,
+        flying.map(({ id }) => id),
+      );
+      for (const message of flying) {
+        const own = marks.filter(({ data }) => data.message === message.id);
+        expect(
+          valueIn(own.filter(({ style }) => /^(flag|dot)/.test(style))),
+          message.value,
+          `message ${message.id}`,
+        );
+        expect(
+          own.some(({ style }) => /-lie/.test(style)),
+          isFalse(message),
+          `the mark of message ${message.id}`,
+        );
+      }
+    },
+  ),
+  fact('a tally counts the votes of its general', ({ pictures, tick }, run, expect) => {
+    const marks = take(pictures.stage, /./, ({ data }) => 'tally' in data);
+    for (const node of new Set(marks.map(({ data }) => data.tally))) {
+      const own = marks.filter(({ data }) => data.tally === node);
+      const [a, r] = reportsOf(run, tick, node).tally;
+      const sign = decisionOf(run, tick, node) ? '<=>'[Math.sign(a - r) + 1] : '·';
+      const texts = own.flatMap(({ text }) => text ?? []);
+      if (texts.length > 0) expect(texts.join(' '), `${a} ${sign} ${r}`, `general ${node}`);
+      const bricks = ['a', 'r'].map(
+        (value) => (own.find(({ style }) => style === `brick.${value}`)?.points.length ?? 0) / 2,
+      );
+      const isTrue = [1, 2, 5, 10, 20, 50].some(
+        (size) => String([a, r].map((votes) => Math.ceil(votes / size))) === String(bricks),
+      );
+      expect(isTrue, true, `the blocks of general ${node}`);
+    }
+  }),
+  fact('scrolls are the messages that wait for a messenger', ({ pictures, tick }, run, expect) => {
+    const marks = take(pictures.stage, /^(scroll|count)$/, ({ data }) => 'queue' in data);
+    for (const node of new Set(marks.map(({ data }) => data.queue))) {
+      const own = marks.filter(({ data }) => data.queue === node);
+      const count = queueOf(run, tick, node);
+      expect(own.filter(({ text }) => !text).length, Math.min(count, 5), `general ${node}`);
+      for (const { text } of own) if (text) expect(Number(text), count, `general ${node}`);
+    }
+  }),
+  fact(
+    'an arrow and its tag show what has gone from one general to another',
+    ({ pictures, tick }, run, expect) => {
+      const marks = take(pictures.stage, /./, ({ data }) => 'arrow' in data);
+      for (const ends of new Set(marks.map(({ data }) => data.arrow))) {
+        const [line, ...others] = marks.filter(({ data }) => data.arrow === ends);
+        const messages = run.messages.filter(
+          ({ from, to, ended }) => `${from}-${to}` === ends && ended <= tick,
+        );
+        expect(line.style, arrowStyleOf(messages), ends);
+        for (const { text } of others.filter((mark) => mark.text))
+          expect(
+            [text?.[0].toLowerCase()],
+            messages.map(({ outcome, value }) => (outcome === 'arrive' ? value : 'l')),
+            ends,
+          );
+      }
+    },
+  ),
+  fact(
+    'the armies of the loyal generals march at the end, by their decisions',
+    ({ pictures, nodes, tick }, run, expect) => {
+      const marches = take(pictures.stage, /^march\./);
+      const soldiers = take(pictures.stage, /^army/);
+      if (marches.length === 0) return expect(soldiers, []);
+      const expected = run.correct.flatMap((node) => {
+        const value = node === COMMANDER ? orderOf(run) : decisionOf(run, tick, node);
+        return value ? `${node} ${value}` : [];
+      });
+      expect(tick, run.end);
+      expect(
+        marches.map((mark) => `${nearest(nodes, mark.points[0])} ${colourOf(mark)}`),
+        expected,
+      );
+      expect(
+        valueIn(soldiers.map((mark) => ({ ...mark, text: mark.text?.[0] }))),
+        valueIn(marches),
+      );
+    },
+  ),
+  fact(
+    'dots are the messages in flight, if they are too many for riders',
+    ({ pictures, tick }, run, expect) => {
+      const dots = take(pictures.stage, /^dot/, ({ data }) => Object.keys(data).length === 0);
+      if (dots.length === 0) return;
+      const drawn = dots.flatMap(({ style, points }) => Array(points.length / 3).fill(style));
+      const flying = run
+        .inFlight(tick)
+        .map((one) => `${isFalse(one) ? 'dot-lie' : 'dot'}.${one.value}`);
+      expect(drawn.sort(), flying.sort());
+    },
+  ),
+  sentence('1 block = {number} votes', ({ run }, size) =>
+    run.nodes.slice(1).some((node) => Math.max(...reportsOf(run, run.end, node).tally) > size),
+  ),
+  ...labels(
+    'the enemy city',
+    'attack',
+    'retreat',
+    'waits for the messenger',
+    'rides back',
+    'several messages, with both orders',
+  ),
+];

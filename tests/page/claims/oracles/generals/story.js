@@ -1,0 +1,340 @@
+// The Story, the headline, the badges and the sentences about events of OM(m).
+
+import { areCounts, areNodes, fact, isTime, labels, sentence } from '../oracle.js';
+import { happened, isSent, ofNode, ofPair, valueSent } from '../shared/events.js';
+import { assumptionOracles } from '../shared/story.js';
+import {
+  COMMANDER,
+  decisionOf,
+  depthOf,
+  isFlat,
+  lieutenantsOf,
+  orderOf,
+  reportsOf,
+} from './votes.js';
+
+/** @import { Message, RunRecord } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+
+/** @param {RunRecord} run */
+const correctLieutenants = ({ correct }) => correct.filter((node) => node !== COMMANDER);
+
+/** @type {(run: RunRecord, tick: number) => number[]} */
+const loyalLieutenants = (run, tick) =>
+  lieutenantsOf(run).filter((node) => !run.isByzantine(tick, node) && !run.isCrashed(tick, node));
+
+/** @type {(context: Context, value: string) => boolean} */
+const allDecide = ({ run, tick }, value) =>
+  correctLieutenants(run).length > 0 &&
+  correctLieutenants(run).every((node) => decisionOf(run, tick, node) === value);
+
+/**
+ * Whether a general has decided a value while it was loyal.
+ * @type {(context: Context, node: number, value: string) => boolean}
+ */
+const hasDecided = ({ run, tick }, node, value) =>
+  run
+    .upTo(tick, 'decide')
+    .some(
+      (one) => one.node === node && one.value === value && !run.isByzantine(one.tick - 1, node),
+    );
+
+/**
+ * The orders that the commander has sent, with what it wrote in them.
+ * @param {Context} context
+ */
+const ordersIn = ({ run, tick }) =>
+  run.messages
+    .filter(
+      ({ round, events: [first] }) => round === 1 && first.kind === 'send' && first.tick <= tick,
+    )
+    .filter(({ faults }) => !faults.includes('inject') && !faults.includes('duplicate'))
+    .map(({ to, isLie, value, held }) => ({ to, value: isLie ? value : held }));
+
+/** @type {(context: Context, value: string) => number[]} */
+const orderedTo = (context, value) =>
+  ordersIn(context).flatMap((order) => (order.value === value ? order.to : []));
+
+/**
+ * Whether the label beside an entry of the Story names this round. The headline has no label.
+ * @type {(context: Context, round: number) => boolean}
+ */
+const isLabelled = ({ label }, round) => label === undefined || label === `round ${round}`;
+
+/**
+ * Whether a quotation such as "General 2 said that the commander said attack" is this message.
+ * @type {(quotation: string, message: Message) => boolean}
+ */
+function isQuoted(quotation, { path, value }) {
+  const names = path
+    .slice(0, -1)
+    .map((id) => (id === COMMANDER ? 'the commander' : `general ${id}`));
+  const word = value === 'a' ? 'attack' : 'retreat';
+  return quotation.toLowerCase() === `${names.reverse().join(' said that ')} said ${word}`;
+}
+
+/** @param {RunRecord} run */
+const traitorsOf = (run) => run.faulty.length;
+/** @param {RunRecord} run */
+const hasTooFewGenerals = (run) => run.nodes.length <= 3 * Math.max(traitorsOf(run), depthOf(run));
+
+const start = [
+  sentence('{nodes} [is a traitor|are traitors].', ({ run }, nodes) =>
+    areNodes(nodes, run.faultyAtStart),
+  ),
+  ...labels(
+    'The commander has an order for the others, its lieutenants. Will the loyal ones decide the same?',
+  ),
+];
+
+const rounds = [
+  sentence(
+    'The commander ordered all to {value}.',
+    (context, value) =>
+      isLabelled(context, 1) && areNodes(lieutenantsOf(context.run), orderedTo(context, value)),
+  ),
+  sentence('The commander ordered {nodes} to {value}.', (context, nodes, value) =>
+    context.view === 'event'
+      ? isSent(context, COMMANDER, nodes[0], value)
+      : isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value)),
+  ),
+  sentence(
+    'The orders differed.',
+    (context) => new Set(ordersIn(context).map(({ value }) => value)).size > 1,
+  ),
+  sentence(
+    'Round {number} begins: [the generals tell each other what the commander told them|the generals pass on the reports of the round before].',
+    (context, round) =>
+      isLabelled(context, round) &&
+      context.run.all('send', 'withhold').find((event) => event.round === round)?.tick ===
+        context.tick,
+  ),
+  sentence(
+    '{node} lied: it had to pass on {value}, but told {node} {value}.',
+    (context, from, held, to, value) =>
+      context.run.messages.some(
+        (one) =>
+          one.isLie &&
+          one.departed === context.tick &&
+          isLabelled(context, one.round) &&
+          String([one.from, one.held, one.to, one.value]) === String([from, held, to, value]),
+      ),
+  ),
+  sentence(
+    'No order arrived, so {node} counts it as retreat.',
+    ({ run, tick }, node) =>
+      !isFlat(run) && reportsOf(run, tick, node).eventOn([COMMANDER])?.kind === 'silence',
+  ),
+  sentence(
+    '{node} counted the votes: {number} for attack, {number} for retreat.',
+    (context, node, ...tally) => {
+      Object.assign(context, { node, tally });
+      return String(reportsOf(context.run, context.tick, node).tally) === String(tally);
+    },
+  ),
+  sentence('{That was a tie, so|So} it decided to {value}.', (context, so, value) => {
+    const {
+      run,
+      node,
+      tally: [a, r],
+    } = context;
+    return (
+      isLabelled(context, depthOf(run) + 1) &&
+      (so === 'So' ? value === (a > r ? 'a' : 'r') && a !== r : a === r) &&
+      happened(context, 'decide', { node, value })
+    );
+  }),
+  sentence(
+    '{number} of {number} loyal lieutenant[s|] [has|have] decided.',
+    ({ run, tick }, count, all) => {
+      const loyal = loyalLieutenants(run, tick);
+      return (
+        all === loyal.length && count === loyal.filter((node) => decisionOf(run, tick, node)).length
+      );
+    },
+  ),
+
+  fact(
+    'a label names the round of a message or a decision, and else the time',
+    ({ story }, run, expect) => {
+      for (const { label = '', tick, text } of story) {
+        if (!label.startsWith('round'))
+          expect(label === 'start' ? tick === 0 : isTime(label, tick), true, text);
+        else if (!/ordered|decided/.test(text))
+          expect(
+            run.events.some(
+              (one) => one.tick === tick && one.path.length > 0 && `round ${one.round}` === label,
+            ),
+            true,
+            text,
+          );
+      }
+    },
+  ),
+  fact('a round is announced before its first message is reported', ({ story }, _, expect) => {
+    story.forEach(({ label = '', text }, i) => {
+      const round = Number(label.match(/^round (\d+)/)?.[1]);
+      const isAnnounced = story
+        .slice(0, i + 1)
+        .some((one) => one.text.startsWith(`Round ${round}`));
+      if (round > 1 && !/decided/.test(text)) expect(isAnnounced, true, text);
+    });
+  }),
+  fact('the headline is not older than the last decision', ({ passages, tick }, run, expect) => {
+    const headline = passages.find(({ view }) => view === 'headline');
+    const decided = (/** @type {number} */ at) =>
+      loyalLieutenants(run, at).filter((node) => decisionOf(run, at, node)).length;
+    expect(decided(Number(headline?.tick)), decided(tick), headline?.text);
+  }),
+];
+
+const end = [
+  sentence(
+    'The loyal lieutenants decide to {value}, as the commander wanted.',
+    (context, value) =>
+      allDecide(context, value) &&
+      value === orderOf(context.run) &&
+      context.run.correct.includes(COMMANDER),
+  ),
+  sentence(
+    'The loyal lieutenants decide to {value}, but the commander wants to {value}. Agreement concerns only the lieutenants.',
+    (context, value, order) =>
+      allDecide(context, value) &&
+      order === orderOf(context.run) &&
+      order !== value &&
+      context.run.correct.includes(COMMANDER),
+  ),
+  sentence('The loyal lieutenants decide to {value}.', allDecide),
+  sentence('The commander was a traitor.', ({ run }) => run.faultyAtStart.includes(COMMANDER)),
+  sentence(
+    'The commander became a traitor during the run.',
+    ({ run }) => !run.faultyAtStart.includes(COMMANDER) && run.everChosen.includes(COMMANDER),
+  ),
+  sentence('The commander has crashed.', ({ run, tick }) => run.isCrashed(tick, COMMANDER)),
+  sentence(
+    'No lieutenant stayed loyal and running.',
+    ({ run }) => correctLieutenants(run).length === 0,
+  ),
+  sentence('The loyal lieutenants have decided: {counts}.', ({ run, tick }, counts) =>
+    areCounts(
+      counts,
+      correctLieutenants(run).flatMap((node) => decisionOf(run, tick, node) ?? []),
+    ),
+  ),
+  sentence(
+    '{node} decided to {value}, but {node} decided to {value}.',
+    (context, one, value, other, otherValue) =>
+      value !== otherValue &&
+      hasDecided(context, one, value) &&
+      hasDecided(context, other, otherValue),
+  ),
+  sentence(
+    'The commander was loyal and wanted to {value}, but {node} decided to {value}.',
+    (context, order, node, value) =>
+      order === orderOf(context.run) &&
+      order !== value &&
+      !context.run.faultyAtStart.includes(COMMANDER) &&
+      hasDecided(context, node, value),
+  ),
+  sentence(
+    '{node} has not decided.',
+    ({ run, tick }, node) => run.correct.includes(node) && !decisionOf(run, tick, node),
+  ),
+];
+
+const assumptions = [
+  ...assumptionOracles(['om'], {
+    'The generals must decide by the rule of OM, not count every message.': isFlat,
+    'All messages must arrive before the time limit.': (run) => run.all('cut').length > 0,
+  }),
+  sentence(
+    '{number} traitor[ needs|s need] at least {number} generals.',
+    ({ run }, traitors, needed) =>
+      traitors === traitorsOf(run) && needed === 3 * traitors + 1 && run.nodes.length < needed,
+  ),
+  sentence(
+    'OM({number}) needs at least {number} generals.',
+    ({ run }, m, needed) => m === depthOf(run) && needed === 3 * m + 1 && run.nodes.length < needed,
+  ),
+  sentence(
+    'OM({number}) tolerates [no|{number}] traitor[s|], but this run has {number}.',
+    ({ run }, m, tolerated = 0, traitors) =>
+      m === depthOf(run) && tolerated === m && traitors === traitorsOf(run) && traitors > m,
+  ),
+  sentence(
+    'A crashed general counts as a traitor.',
+    ({ run }) => traitorsOf(run) > run.everChosen.length,
+  ),
+  fact(
+    'a violation says if there are too many traitors or too few generals',
+    ({ story }, run, expect) => {
+      if (run.report.violations.length === 0) return;
+      const { text } = story[story.length - 1];
+      expect(/at least \d+ generals/.test(text), hasTooFewGenerals(run), 'too few generals');
+      expect(/tolerates/.test(text), traitorsOf(run) > depthOf(run), 'too many traitors');
+    },
+  ),
+  fact(
+    'by Theorem 1, a run with a violation does not meet some assumption',
+    ({ story }, run, expect) => {
+      if (run.report.violations.length > 0)
+        expect(/assumption/.test(story[story.length - 1].text), true);
+    },
+  ),
+];
+
+/** A badge that is green at the end must be true by its own definition. */
+const definitions = [
+  sentence('All loyal lieutenants decide the same.', ({ run, tick, verdict }) => {
+    const decisions = correctLieutenants(run).flatMap((node) => decisionOf(run, tick, node) ?? []);
+    return verdict !== 'held' || new Set(decisions).size <= 1;
+  }),
+  sentence(
+    'The loyal lieutenants obey a loyal commander.',
+    ({ run, tick, verdict }) =>
+      verdict !== 'held' ||
+      correctLieutenants(run).every((node) =>
+        [undefined, orderOf(run)].includes(decisionOf(run, tick, node)),
+      ),
+  ),
+  sentence(
+    'Every loyal lieutenant decides.',
+    ({ run, tick, verdict }) =>
+      verdict !== 'held' ||
+      loyalLieutenants(run, tick).every(
+        (node) => run.faulty.includes(node) || decisionOf(run, tick, node),
+      ),
+  ),
+  sentence(
+    'Here the commander has betrayed or crashed, or no loyal lieutenant has decided.',
+    ({ run, tick }) =>
+      run.everChosen.includes(COMMANDER) ||
+      run.all('crash').some(({ node }) => node === COMMANDER) ||
+      !correctLieutenants(run).some((node) => decisionOf(run, tick, node)),
+  ),
+];
+
+const events = [
+  ofNode('{node} became a traitor.', 'corrupt'),
+  ofNode('{node} became loyal, but the verdicts still count it as a traitor.', 'restore'),
+  ofPair('The message from {node} to {node} came too late.', 'cut'),
+  sentence('{node} decided to {value}.', (context, node, value) =>
+    happened(context, 'decide', { node, value }),
+  ),
+  ofPair('A messenger set out from {node} to {node} with {value}.', 'depart'),
+  sentence('{node} told {node}: “{text}”.', (context, node, peer, quotation) =>
+    happened(context, 'send', { node, peer }, (event) =>
+      isQuoted(quotation, {
+        ...context.run.messages[event.message],
+        value: valueSent(context, event),
+      }),
+    ),
+  ),
+  sentence('{node} heard from {node}: “{text}”.', (context, node, peer, quotation) =>
+    happened(context, 'arrive', { node, peer }, ({ message }) =>
+      isQuoted(quotation, context.run.messages[message]),
+    ),
+  ),
+];
+
+export const oracles = [...start, ...rounds, ...end, ...assumptions, ...definitions, ...events];

@@ -1,0 +1,120 @@
+// The parts of Details that all algorithms have: the role of a node, and the card of a message.
+
+import { isTime, labels, sentence } from '../oracle.js';
+
+/** @import { Message } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+
+/**
+ * A sentence about the message of a card.
+ * @param {string} pattern
+ * @param {(message: Message, context: Context, ...values: any[]) => unknown} isTrue
+ */
+export const aboutMessage = (pattern, isTrue) =>
+  sentence(
+    pattern,
+    (context, ...values) =>
+      context.message !== undefined &&
+      isTrue(context.run.messages[context.message], context, ...values),
+  );
+
+/**
+ * What has become of a message by the moment of the card.
+ * @param {string} pattern may name the receiver
+ * @param {...string} kinds of its latest event
+ */
+const outcome = (pattern, ...kinds) =>
+  aboutMessage(pattern, ({ events, to }, { tick }, node = to) => {
+    const latest = events.findLast((one) => one.tick <= tick && OUTCOMES.includes(one.kind));
+    return node === to && kinds.includes(latest?.kind ?? 'none');
+  });
+const OUTCOMES = ['withhold', 'arrive', 'handle', 'lose', 'cut', 'miss', 'refuse', 'reject'];
+
+/**
+ * @param {Context} context
+ * @param {number} node
+ */
+const neighboursOf = ({ run }, node) =>
+  (run.edges ?? []).filter((ends) => ends.includes(node)).map(([a, b]) => (a === node ? b : a));
+
+export const oracles = [
+  // In a legend, a role is about no node, and says that the run has such a node.
+  sentence('{Crashed|It has crashed, and does nothing now.}', ({ run, tick, node }) =>
+    node === undefined ? run.all('crash').length > 0 : run.isCrashed(tick, node),
+  ),
+  sentence(
+    '{Loyal|Honest}',
+    ({ run, tick, node = -1 }) => !run.isCrashed(tick, node) && !run.followsStrategy(tick, node),
+  ),
+  sentence('{Traitor|Liar|Attacker}', ({ run, tick, node }) =>
+    node === undefined ? run.everChosen.length > 0 : run.isByzantine(tick, node),
+  ),
+  sentence(
+    'May crash',
+    ({ run, tick, node = -1, view }) =>
+      run.settings.strategy === 'crash' && (view === 'legend' || run.followsStrategy(tick, node)),
+  ),
+  sentence('Neighbours: {[\\d, ]+?}[ …|] ({number} in all)', (context, list, count) => {
+    const all = neighboursOf(context, Number(context.node));
+    return (
+      all.length === count &&
+      list.split(', ').every((/** @type {string} */ id) => all.includes(+id))
+    );
+  }),
+  sentence(
+    'Neighbours: nobody',
+    (context) => neighboursOf(context, Number(context.node)).length === 0,
+  ),
+
+  aboutMessage('{node} to {node}', ({ from, to }, _, one, other) => from === one && to === other),
+  aboutMessage('Message in round {number}', ({ round }, _, said) => round === said),
+  aboutMessage('Says: {value}', ({ value }, _, said) => value === said),
+  aboutMessage(
+    'A lie: should say {value}, says {value}.',
+    (message, _, held, value) => message.isLie && message.held === held && message.value === value,
+  ),
+  aboutMessage(
+    'It was changed on its way. Its sender said {value}.',
+    ({ isLie, held, value }, _, said) => !isLie && held === said && value !== held,
+  ),
+  aboutMessage('It was injected: the algorithm did not send it.', ({ faults }) =>
+    faults.includes('inject'),
+  ),
+  aboutMessage('Kind: {word}', ({ kind }, _, said) => kind === said),
+  ...labels('Its times'),
+  aboutMessage('Ready to send: {time}', ({ events }, _, time) => isTime(time, events[0].tick)),
+  aboutMessage('Sent: {time}', ({ departed }, _, time) => isTime(time, departed)),
+  aboutMessage('Arrived: {time}', ({ events }, _, time) =>
+    events.some(
+      ({ kind, tick }) =>
+        ['arrive', 'miss', 'refuse', 'reject'].includes(kind) && isTime(time, tick),
+    ),
+  ),
+  aboutMessage('Read: {time}', ({ events }, _, time) => {
+    const last = events.findLast(({ kind }) => OUTCOMES.includes(kind));
+    return last && ['arrive', 'handle', 'reject'].includes(last.kind) && isTime(time, last.tick);
+  }),
+  aboutMessage(
+    'It has not set out yet.',
+    ({ departed, events }, { tick }) =>
+      tick < departed && !events.some((one) => one.tick <= tick && OUTCOMES.includes(one.kind)),
+  ),
+  aboutMessage(
+    'It is on its way to {node}.',
+    ({ departed, ended, to }, { tick }, node) => departed <= tick && tick < ended && node === to,
+  ),
+  aboutMessage(
+    'It has arrived. {node} has not read it yet.',
+    ({ events, ended, to }, { tick }, node) =>
+      node === to && ended <= tick && tick < events[events.length - 1].tick,
+  ),
+  aboutMessage(
+    'It was delivered.',
+    ({ outcome, events }, { tick }) =>
+      ['arrive', 'handle'].includes(outcome) && events[events.length - 1].tick <= tick,
+  ),
+  outcome('It was lost.', 'lose'),
+  outcome('It was never sent: its sender is silent.', 'withhold'),
+  outcome('The run ended before it was delivered.', 'cut'),
+  outcome('{node} was offline and missed it.', 'miss'),
+];

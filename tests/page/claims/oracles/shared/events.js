@@ -1,0 +1,105 @@
+// The sentences about single events, in the Story, above the stage and in the list of events.
+
+import { areNodes, sentence } from '../oracle.js';
+
+/** @import { Event } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+
+/**
+ * Finds the event that a sentence describes: the one that the passage is about, or else any at its
+ * tick. Later sentences of the passage find the event in `context.event`.
+ * @param {Context} context
+ * @param {string} kind
+ * @param {Partial<Event>} [wanted] properties that are undefined do not matter
+ * @param {(event: Event) => unknown} [fits]
+ */
+export function happened(context, kind, wanted = {}, fits = () => true) {
+  const { run, tick, row } = context;
+  const entries = /** @type {[keyof Event, unknown][]} */ (Object.entries(wanted));
+  context.event = run
+    .at(tick, kind)
+    .filter((event) => row === undefined || event.row === row)
+    .filter((event) => entries.every(([key, value]) => value === undefined || event[key] === value))
+    .find(fits);
+  if (context.event) context.events?.push(context.event);
+  return Boolean(context.event);
+}
+
+/**
+ * An event of one node.
+ * @param {string} pattern
+ * @param {string} kind
+ */
+export const ofNode = (pattern, kind) =>
+  sentence(pattern, (context, node) => happened(context, kind, { node }));
+
+/**
+ * An event between two nodes, of which the pattern names the event's own node first.
+ * @param {string} pattern
+ * @param {string} kind
+ */
+export const ofPair = (pattern, kind) =>
+  sentence(pattern, (context, node, peer, value) => happened(context, kind, { node, peer, value }));
+
+/**
+ * An event of a message, with its value first.
+ * @param {string} pattern
+ * @param {string} kind
+ */
+const ofMessage = (pattern, kind) =>
+  sentence(pattern, (context, value, node, peer) =>
+    happened(context, kind, { node, peer }, (event) => finalValue(context, event) === value),
+  );
+
+/** @type {(context: Context, event: Event) => string} */
+const finalValue = ({ run }, { message }) => run.messages[message].value;
+
+/**
+ * What the sender has put into a message. A fault may alter it later.
+ * @type {(context: Context, event: Event) => string}
+ */
+export const valueSent = ({ run }, { message, value }) =>
+  run.messages[message].isLie ? run.messages[message].value : value;
+
+/** @type {(context: Context, node: number, peer: number, value: string) => boolean} */
+export const isSent = (context, node, peer, value) =>
+  happened(context, 'send', { node, peer }, (event) => valueSent(context, event) === value);
+
+export const oracles = [
+  ofNode('{node} crashed.', 'crash'),
+  ofNode('{node} restarted.', 'restart'),
+  ofNode('{node} went offline.', 'offline'),
+  ofNode('{node} came back online.', 'online'),
+  ofNode('A timer of {node} fired early[ ({text})|].', 'fire_early'),
+  sentence('A partition separated {nodes} from all others.', (context, side) =>
+    happened(context, 'partition', {}, (event) => areNodes(side, event.side)),
+  ),
+  sentence('The connections that were cut were repaired.', (context) =>
+    happened(context, 'heal', {}, ({ row }) =>
+      context.run.all('partition', 'cut_link').some((cut) => cut.row < row),
+    ),
+  ),
+  ofPair('{node} and {node} lost their connection.', 'cut_link'),
+  ofPair('The message from {node} to {node} was dropped.', 'drop'),
+  ofPair('The message from {node} to {node} was delayed.', 'delay'),
+  ofPair('The message from {node} to {node} was duplicated.', 'duplicate'),
+  ofPair('A message from {node} to {node} was injected.', 'inject'),
+  ofPair('The message from {node} to {node} was changed to {value}.', 'alter'),
+  ofPair('{node} was down and missed the message from {node}.', 'miss'),
+  ofPair('{node} noticed that no message came from {node}.', 'silence'),
+  sentence('{node} told {node}: {value}.', isSent),
+  sentence('{node} heard {value} from {node}.', (context, node, value, peer) =>
+    happened(context, 'arrive', { node, peer, value }),
+  ),
+  sentence(
+    '{node} should have told {node} {value}, but sent nothing.',
+    (context, node, peer, held) => happened(context, 'withhold', { node, peer, held }),
+  ),
+  ofMessage('The message {value} from {node} set out to {node}.', 'depart'),
+  ofMessage('The message {value} from {node} to {node} was lost.', 'lose'),
+  ofMessage('The run ended before the message {value} from {node} arrived at {node}.', 'cut'),
+  sentence(
+    'This is a lie: it should say {value}.',
+    ({ run, event }, held) => run.messages[event?.message]?.isLie && event.held === held,
+  ),
+];

@@ -1,0 +1,151 @@
+// What the stage shows for all algorithms: crashes, the labels beside messages, and the legend.
+
+import { areNodes, fact, sentence, take } from '../oracle.js';
+
+/** @import { Message, RunRecord } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+
+/** The kind of fault that each label stands for. */
+const FAULT_LABELS = {
+  'will be lost': 'drop',
+  delayed: 'delay',
+  changed: 'alter',
+  'a copy': 'duplicate',
+  injected: 'inject',
+};
+const FAULT = `(?:${Object.keys(FAULT_LABELS).join('|')})`;
+
+/**
+ * Whether a message does not say what an honest sender would have said: it is a lie, or was altered
+ * or injected.
+ * @param {Message} message
+ */
+export const isFalse = ({ value, held, outcome, faults }) =>
+  outcome !== 'withhold' && (value !== held || faults.includes('inject'));
+
+/**
+ * Whether a message in flight fits a label. Each part of a label narrows the candidates for the next.
+ * @param {Context} context
+ * @param {(message: Message) => unknown} fits
+ */
+export function isLabelled(context, fits) {
+  const { run, tick, candidates = run.inFlight(tick) } = context;
+  const fitting = candidates.filter(fits);
+  // Labels that are drawn below each other are read as one passage.
+  context.candidates = undefined;
+  return fitting.length > 0 ? fitting : null;
+}
+
+/**
+ * @param {string} text such as "Commander › 2 › 1"
+ * @param {RunRecord} run
+ */
+function stopsIn(text, run) {
+  const commander = run.algorithm === 'om' ? { Commander: 0, 0: NaN } : {};
+  return text.split(' › ').map((name) => Reflect.get(commander, name) ?? Number(name));
+}
+
+/** @param {Message} message */
+export const stopsOf = ({ path, from, to }) => [...(path.length > 0 ? path : [from]), to];
+
+/** @type {(run: RunRecord, tick: number, node: number) => number[]} */
+const groupOf = (run, tick, node) => {
+  const past = run.upTo(tick, 'partition', 'heal');
+  const sides = past
+    .slice(past.findLastIndex(({ kind }) => kind === 'heal') + 1)
+    .map(({ side }) => side);
+  return run.nodes.filter((other) =>
+    sides.every((side) => side.includes(other) === side.includes(node)),
+  );
+};
+
+/**
+ * Whether a group of a partition has these nodes. A client may be in the group, too.
+ * @param {Context} context
+ * @param {number[] | { length: number }} said
+ */
+function isGroup({ run, tick, node }, said) {
+  const group = groupOf(run, tick, Number(node));
+  return areNodes(said, group) || (run.clients > 0 && areNodes(said, [...group, run.nodes.length]));
+}
+
+export const oracles = [
+  fact(
+    'nodes have the same tint if no partition separates them',
+    ({ pictures, tick }, run, expect) => {
+      take(pictures.stage, /^group-(mark|number)/);
+      const tinted = take(pictures.stage, /^tint/).map(({ data }) =>
+        String(
+          data.partition.split(' ').filter((/** @type {string} */ id) => +id < run.nodes.length),
+        ),
+      );
+      const groups = [...new Set(run.nodes.map((node) => String(groupOf(run, tick, node))))];
+      // A client may be a group by itself.
+      if (tinted.length > 0 || groups.length > 1)
+        expect(tinted.filter(Boolean).sort(), groups.sort());
+    },
+  ),
+  fact('a cross marks exactly the crashed nodes', ({ pictures, tick }, run, expect) => {
+    const crosses = pictures.stage.filter(({ data }) => 'crashed' in data);
+    expect(
+      [...new Set(crosses.map(({ data }) => data.crashed))],
+      [...Array(run.nodes.length + run.clients).keys()].filter((node) => run.isCrashed(tick, node)),
+    );
+  }),
+  sentence('{\\w+(?: › \\d+)+}{:|}', (context, text, hasMore) => {
+    const stops = String(stopsIn(text, context.run));
+    const fitting = isLabelled(context, (message) => String(stopsOf(message)) === stops);
+    if (hasMore) context.candidates = fitting ?? [];
+    return fitting;
+  }),
+  sentence(`{${FAULT}(?:, ${FAULT})*}`, (context, text) =>
+    isLabelled(context, ({ faults, outcome }) =>
+      text
+        .split(', ')
+        .every(
+          (/** @type {'delayed'} */ label) =>
+            faults.includes(FAULT_LABELS[label]) &&
+            (FAULT_LABELS[label] !== 'drop' || !['arrive', 'handle'].includes(outcome)),
+        ),
+    ),
+  ),
+  sentence('should say {value}[, says {value}|]', (context, held, value) =>
+    isLabelled(
+      context,
+      (one) => one.isLie && one.held === held && one.value === (value ?? one.value),
+    ),
+  ),
+  sentence('missing', ({ run, tick }) => run.upTo(tick, 'withhold').length > 0),
+
+  sentence(
+    '{number} message[s|] on the way, [one dot each|too many to draw]',
+    ({ run, tick }, count) => run.inFlight(tick).length === count,
+  ),
+  sentence('a lie[: not what the node should say|]', ({ run }) => {
+    const untrue = run.messages.filter((one) => isFalse(one) && one.departed < Infinity);
+    return untrue.length > 0 && untrue.every(({ isLie }) => isLie);
+  }),
+  sentence('a lie, or changed on its way', ({ run }) => run.messages.some(isFalse)),
+  sentence('a missing message', ({ run }) => run.all('withhold').length > 0),
+  sentence('connection cut', ({ run, tick }) =>
+    run.upTo(tick, 'cut_link').some(({ node, peer }) => run.areSeparated(tick, node, peer)),
+  ),
+  sentence(
+    'partition: a group hears only itself',
+    ({ run, tick }) => run.upTo(tick, 'partition', 'heal').at(-1)?.kind === 'partition',
+  ),
+
+  // The description of a node for screen readers is a list with commas.
+  sentence('{node}[,|]', ({ view, node }, said) => view === 'description' && node === said),
+  sentence('{traitor|liar|attacker},', ({ run, tick, node = -1 }) => run.isByzantine(tick, node)),
+  sentence('crashed,', ({ run, tick, node = -1 }) => run.isCrashed(tick, node)),
+  sentence('may crash,', ({ run, tick, node = -1 }) => run.followsStrategy(tick, node)),
+  sentence(
+    '{number} × {value}[,|]',
+    ({ run, tick, node }, count, value) =>
+      count ===
+      run.upTo(tick, 'arrive').filter((one) => one.node === node && one.value === value).length,
+  ),
+  sentence('isolated', (context) => isGroup(context, [Number(context.node)])),
+  sentence('in a partition: {nodes}', isGroup),
+];

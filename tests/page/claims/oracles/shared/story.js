@@ -1,0 +1,167 @@
+// The parts of the Story that all algorithms have: lies, limits, the assumptions about the network,
+// and what the Story must not leave out.
+
+import { ticksIn } from '../../record.js';
+import { fact, labels, sentence } from '../oracle.js';
+
+/** @import { Event, RunRecord } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+
+/**
+ * A word by which the Story reports each kind of fault.
+ * @type {Record<string, RegExp>}
+ */
+const FAULT_WORDS = {
+  crash: /crashed/,
+  restart: /restarted/,
+  corrupt: /became|took over/,
+  restore: /became|stopped/,
+  partition: /partition/,
+  cut_link: /lost their connection/,
+  heal: /repaired/,
+  drop: /dropped/,
+  delay: /delayed/,
+  duplicate: /duplicated/,
+  inject: /injected/,
+  fire_early: /fired early/,
+  offline: /offline/,
+};
+
+/**
+ * The events of some kinds whose node is honest at that moment, and has never been Byzantine before.
+ * @param {RunRecord} run
+ * @param {...string} kinds
+ */
+const ofHonest = (run, ...kinds) =>
+  run
+    .all(...kinds)
+    .filter(({ node }) => !run.faultyAtStart.includes(node))
+    .filter(
+      ({ node, row }) => !run.all('corrupt').some((one) => one.node === node && one.row < row),
+    );
+
+/** @param {RunRecord} run */
+function isConnected({ edges, nodes }) {
+  const reached = new Set([0]);
+  for (const node of reached)
+    for (const ends of edges ?? [nodes])
+      if (ends.includes(node)) for (const end of ends) if (end < nodes.length) reached.add(end);
+  return reached.size === nodes.length;
+}
+
+/**
+ * The sentences about assumptions, each with the test of whether a run does not meet it.
+ * @typedef {Record<string, (run: RunRecord) => unknown>} Assumptions
+ * @type {Assumptions}
+ */
+const NETWORK_ASSUMPTIONS = {
+  'No connection may be missing or cut.': (run) =>
+    !isConnected(run) || run.all('partition', 'cut_link').length > 0,
+  'Nobody may be offline for a while.': (run) => ofHonest(run, 'offline', 'restart').length > 0,
+  'No message may be lost.': (run) =>
+    ofHonest(run, 'drop', ...(Number(run.settings.loss) > 0 ? ['lose'] : [])).length > 0,
+  'No message may be changed or forged on its way.': (run) =>
+    ofHonest(run, 'alter', 'inject').length > 0,
+};
+
+/**
+ * A run with a violation states these assumptions if and only if it does not meet them.
+ * @param {string[]} algorithms that have a theorem
+ * @param {Assumptions} assumptions
+ */
+export const assumptionOracles = (algorithms, assumptions) => [
+  ...Object.entries(assumptions).map(([text, isUnmet]) =>
+    sentence(text, ({ run }) => algorithms.includes(run.algorithm) && isUnmet(run)),
+  ),
+  fact(`a violation lists the unmet assumptions of ${algorithms}`, ({ story }, run, expect) => {
+    if (!algorithms.includes(run.algorithm) || run.report.violations.length === 0) return;
+    for (const [text, isUnmet] of Object.entries(assumptions))
+      expect(story[story.length - 1].text.includes(text), Boolean(isUnmet(run)), text);
+  }),
+];
+
+/**
+ * Whether the run has ended at a limit, or a property was not met by it.
+ * @param {Context} context
+ * @param {string} code
+ * @param {(limit: any) => boolean} [fits]
+ */
+const endsAt = ({ run, tick }, code, fits = () => true) =>
+  tick === run.end && run.report.limit?.code === code && fits(run.report.limit);
+
+/** @type {(run: RunRecord, event: Event) => boolean} */
+const isLie = (run, { message }) => run.messages[message].isLie;
+
+export const oracles = [
+  sentence(
+    'There [is|are] {number} [general|node|miner][s|].',
+    ({ run }, count) => count === run.nodes.length,
+  ),
+  sentence(
+    '{node} lied: it told {node} {value} instead of {value}.',
+    ({ run, tick }, from, to, value, held) =>
+      run.messages.some(
+        (one) =>
+          one.isLie &&
+          one.events[0].tick <= tick &&
+          String([one.from, one.to, one.value, one.held]) === String([from, to, value, held]),
+      ),
+  ),
+  sentence('The run ends at its time limit of {number} ms.', (context, ms) =>
+    endsAt(context, 'until', (limit) => limit.ms === ms && context.run.end <= ticksIn(ms)),
+  ),
+  sentence('The run ends at its limit of {number} round[s|].', (context, rounds) =>
+    endsAt(context, 'rounds', () => Number(context.run.settings.rounds) === rounds),
+  ),
+  sentence(
+    'Not within {number} round[s|].',
+    ({ run, tick }, rounds) => tick === run.end && Number(run.settings.rounds) === rounds,
+  ),
+  sentence('The run ends at its limit of blocks.', (context) =>
+    ['blocks', 'race'].some((code) => endsAt(context, code)),
+  ),
+  sentence('The run ends at its deadline, at {number} ms.', (context, ms) =>
+    endsAt(context, 'until', (limit) => limit.ms === ms),
+  ),
+  sentence(
+    'The run ends because nothing is left to do.',
+    ({ run, tick }) => tick === run.end && run.inFlight(tick).length === 0,
+  ),
+  sentence('The run is over.', ({ run, tick }) => tick === run.end),
+  ...labels('The run does not meet the algorithm’s assumptions.'),
+  ...assumptionOracles(['om', 'lottery'], NETWORK_ASSUMPTIONS),
+
+  fact('the Story is in the order of time, from the start to the end', ({ story }, run, expect) => {
+    const ticks = story.map(({ tick }) => tick);
+    expect(ticks, [0, ...ticks.slice(1, -1).sort((a, b) => a - b), run.end]);
+  }),
+  fact('no entry of the Story repeats the one before it', ({ story }, _, expect) => {
+    story.slice(1).forEach(({ text }, i) => expect(text === story[i].text, false, text));
+  }),
+  fact('the Story reports the first fault of each kind', ({ story }, run, expect) => {
+    /** @type {(event: Event | undefined, word: RegExp) => void} */
+    const expectReport = (event, word) =>
+      event &&
+      expect(
+        story.some(({ tick, text }) => tick === event.tick && word.test(text)),
+        true,
+        event.kind,
+      );
+    for (const [kind, word] of Object.entries(FAULT_WORDS)) expectReport(run.all(kind)[0], word);
+    expectReport(
+      run.all('alter').find((event) => !isLie(run, event)),
+      /changed/,
+    );
+  }),
+  fact('the Story reports the first lie', ({ story }, run, expect) => {
+    const lies = run.messages.filter((one) => one.isLie && one.departed < Infinity);
+    if (lies.length === 0 || run.algorithm === 'lottery') return;
+    const [first] = lies.sort((a, b) => a.departed - b.departed);
+    const report = story.find(
+      ({ text }) =>
+        / lied: |commander (ordered|is a traitor)/i.test(text) &&
+        (first.from === 0 || / lied: /.test(text)),
+    );
+    expect(report !== undefined && report.tick <= first.ended, true, `message ${first.id}`);
+  }),
+];

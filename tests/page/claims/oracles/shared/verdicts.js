@@ -1,0 +1,75 @@
+// The badges, and the labels of violations in the Story. The core's monitor gives the verdicts. The
+// oracles of each algorithm compare its definitions with the events.
+
+import { ticksIn } from '../../record.js';
+import { fact, labels, sentence } from '../oracle.js';
+
+/** @import { RunRecord } from '../../record.js' */
+
+/** For each property, its label, and its label when it is violated. */
+const PROPERTIES = {
+  agreement: ['Agreement', 'Agreement is violated'],
+  validity: ['Validity', 'Validity is violated'],
+  termination: ['Termination', 'Termination is violated'],
+  convergence: ['Convergence', 'The nodes do not converge'],
+  same_chain: ['Same chain', 'The chains differ'],
+  finality: ['Finality', 'A confirmed block was not final'],
+  no_double_spend: ['No double spend', 'A coin was spent twice'],
+};
+
+/** @type {(label: string, column: number) => string | undefined} */
+const propertyOf = (label, column) =>
+  Object.entries(PROPERTIES).find(([, texts]) => texts[column] === label)?.[0];
+const choiceOf = (/** @type {number} */ column) =>
+  `{${Object.values(PROPERTIES)
+    .map((texts) => texts[column])
+    .join('|')}}`;
+
+/**
+ * A verdict that comes after the last event is shown at that event.
+ * @param {RunRecord} run
+ * @param {number} tick
+ * @param {string} [property]
+ * @returns {string}
+ */
+export const verdictAt = (run, tick, property) =>
+  run.verdicts.findLast(
+    (one) =>
+      one.property === property && one.subject === null && Math.min(one.tick, run.end) <= tick,
+  )?.verdict ?? 'open';
+
+export const oracles = [
+  sentence(`${choiceOf(0)}{ does not apply|}:`, (context, label, isVacuous) => {
+    const { run, tick, verdict } = context;
+    context.property = propertyOf(label, 0);
+    return (
+      verdict === verdictAt(run, tick, context.property) &&
+      (isVacuous ? ['vacuous'] : ['held', 'open']).includes(String(verdict))
+    );
+  }),
+  sentence(`${choiceOf(1)}[.|:]`, (context, label) => {
+    const { run, tick, view, verdict = 'violated' } = context;
+    context.property = propertyOf(label, 1);
+    // The last entry of the Story repeats earlier violations.
+    const ticks = view === 'badge' ? [tick] : run.verdicts.map((one) => Math.min(one.tick, tick));
+    return (
+      verdict === 'violated' && ticks.some((at) => verdictAt(run, at, context.property) === verdict)
+    );
+  }),
+  sentence(
+    'Here this is {true|still open}.',
+    ({ verdict }, word) => verdict === (word === 'true' ? 'held' : 'open'),
+  ),
+  ...labels('It demands nothing of this run.'),
+
+  fact('the Story reports every violation at its moment', ({ story }, run, expect) => {
+    for (const { property, ms } of run.report.violations) {
+      const [, label] = PROPERTIES[/** @type {'validity'} */ (property)];
+      // Without a faulty node, neighbours that end on the rarer value get a neutral sentence.
+      const entry = story.find(
+        ({ text }) => text.includes(label) || (property === 'validity' && /, although /.test(text)),
+      );
+      expect(entry?.tick, Math.min(ticksIn(ms), run.end), property);
+    }
+  }),
+];
