@@ -106,6 +106,7 @@ const shapeOf = ({ steps }) =>
     show: [
       show.view,
       show.follow,
+      show.phases,
       show.parts,
       show.worlds.map((one) => [one.changes, one.groupSize]),
     ],

@@ -168,16 +168,16 @@ function pictureAt(name, step, tick, size) {
     .text;
 }
 
-test('each remark has at most three phases, and the tallies of one node', () => {
+test('each remark has no more phases than its step asks for, and the tallies of one node', () => {
   for (const name of Object.keys(TOLD)) {
-    lessonOf(name).steps.forEach(({ remarks }, index) => {
+    lessonOf(name).steps.forEach(({ remarks, show }, index) => {
       const phases = phasesOf(load(scenarioOf(name, index + 1)));
       for (const { from, text } of remarks) {
         const svg = pictureAt(name, index + 1, from ?? Infinity);
         const drawn = phases.filter(({ ids }) =>
           ids?.some((id) => svg.includes(`data-message="${id}"`)),
         );
-        assert.ok(drawn.length > 0 && drawn.length <= 3, text);
+        assert.ok(drawn.length > 0 && drawn.length <= show.phases, text);
         assert.ok(new Set(svg.match(/data-counted="\d"/g)).size <= 1, text);
       }
     });
@@ -186,6 +186,8 @@ test('each remark has at most three phases, and the tallies of one node', () => 
 
 test('the last picture of a step has its cause, also on a phone', () => {
   for (const [name, step, ...texts] of /** @type {const} */ ([
+    ['paxos', 3, 'prepare', 'answer'],
+    ['paxos', 4, 'prepare', 'answer'],
     ['paxos', 5, 'promised 5', 'accept A too late: ballot 3 &lt; 5'],
     ['pbft', 3, 'has decided B', 'decides A'],
     ['pbft', 4, 'commits: 3×A'],

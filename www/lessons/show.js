@@ -21,7 +21,7 @@ const STEP_VIEWS = VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 
 
 /** @type {Record<string, string[]>} */
 const ATTRIBUTES = {
-  show: ['view', 'follow', 'parts'],
+  show: ['view', 'follow', 'parts', 'phases'],
   world: ['with', 'groups-of'],
   remark: ['node', 'with', 'from', 'until'],
 };
@@ -104,6 +104,7 @@ export function withDirective(step, node, report) {
       ...show,
       view: oneOf('view', given.view ?? 'stage', STEP_VIEWS),
       follow: given.follow ? number('follow', given.follow) : null,
+      phases: number('phases', given.phases ?? '0') || SHOW_ALL.phases,
       parts: parts.map((part) => oneOf('parts', part, STEP_PARTS)),
     };
   }

@@ -13,6 +13,7 @@ import { listOf, paramsOf } from '../trace/scenario.js';
  * @typedef {object} Show
  * @property {string} view the name of a view; the stage shows a question until it is answered
  * @property {number | null} follow the node whose messages are shown
+ * @property {number} phases how many of the latest ones the diagram of space and time shows
  * @property {readonly string[]} parts those of `STEP_PARTS` that are not hidden
  * @property {readonly World[]} worlds runs side by side, in place of the view
  * @property {number} line where the lesson says so
@@ -47,6 +48,7 @@ export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'timeouts', 'di
 export const SHOW_ALL = {
   view: 'stage',
   follow: null,
+  phases: 3,
   parts: ['ids', 'tools'],
   worlds: [],
   line: 0,

@@ -1,4 +1,4 @@
-// In a lesson, space-time shows an excerpt of the run: the last three phases that have begun. The
+// In a lesson, space-time shows an excerpt of the run: the last few phases that have begun. The
 // arrows and tallies of one node stand out.
 
 import { clamp } from '../../trace/clamp.js';
@@ -17,7 +17,6 @@ import { phasesOf } from './phases.js';
  * @property {(id: number) => boolean} has whether a message is drawn
  */
 
-const PHASES_MAX = 3;
 /** The picture moves on during this first share of a new phase. */
 const SLIDE_SHARE = 0.25;
 
@@ -25,9 +24,10 @@ const SLIDE_SHARE = 0.25;
  * @param {Run} run
  * @param {number} now
  * @param {number | null} node
+ * @param {number} most phases
  * @returns {Excerpt | undefined} none if the run has no phases
  */
-export function excerptOf(run, now, node) {
+export function excerptOf(run, now, node, most) {
   const all = phasesOf(run).filter(({ ids }) => ids?.some((id) => !isUnfinished(run.trace, id)));
   if (all.length === 0) return undefined;
   // Phases that the end of the run has cut off get no room.
@@ -36,7 +36,7 @@ export function excerptOf(run, now, node) {
   /** @param {number} tick */
   function phasesAt(tick) {
     const begun = all.filter(({ from }) => from < tick).length;
-    return all.slice(0, Math.max(begun, PHASES_MAX)).slice(-PHASES_MAX);
+    return all.slice(0, Math.max(begun, most)).slice(-most);
   }
   /** @param {Phase[]} some */
   const spanOf = (some) => ({

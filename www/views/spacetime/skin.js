@@ -51,11 +51,12 @@ export const spacetime = {
 };
 
 const onStage = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
-  const { run, now, subject, selection } = frame;
-  const node = selection?.kind === 'node' ? selection.id : (subject ?? null);
+  const { run, now, focus, selection } = frame;
+  const node = selection?.kind === 'node' ? selection.id : (focus?.node ?? null);
   // The requests of clients belong to no phase.
-  const isExcerpt = subject !== undefined && run.trace.header.clients === 0;
-  return { ...frame, isOnStage: true, excerpt: isExcerpt ? excerptOf(run, now, node) : undefined };
+  const isExcerpt = focus && run.trace.header.clients === 0;
+  const excerpt = isExcerpt ? excerptOf(run, now, node, focus.phases) : undefined;
+  return { ...frame, isOnStage: true, excerpt };
 });
 
 /**

@@ -97,8 +97,8 @@ export function sceneOf(run, state) {
     remarked: entry?.node ?? null,
     /** The tick of that entry of the story. The picture must not be older. */
     remarkedAt: entry?.tick ?? 0,
-    /** In a lesson, the node whose arrows stand out in space-time. Outside, undefined. */
-    subject: state.lesson ? subjectNode(state) : undefined,
+    /** In a lesson, the node whose arrows stand out in space-time, and its number of phases. */
+    focus: state.lesson && { node: subjectNode(state), phases: state.lesson.show.phases },
     hasIds: stepShows(state, 'ids'),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,
