@@ -1,0 +1,106 @@
+// The text with which each example of the three algorithms begins is true of its run.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { EXAMPLES } from '../../www/store/examples.js';
+import { countOf } from './claims/oracles/oracle.js';
+import { recordOf } from './claims/record.js';
+import { parse } from './support/core.js';
+
+/** @import { RunRecord } from './claims/record.js' */
+
+/** @param {RunRecord} run */
+const loyalDecisions = (run) =>
+  run
+    .all('decide')
+    .filter(({ node }) => run.correct.includes(node))
+    .map(({ value }) => value);
+
+/**
+ * Whether the generals are as many as this, and whether the traitors among them always say retreat.
+ * @type {(run: RunRecord, n: number, traitors: number) => boolean}
+ */
+const isArmy = (run, n, traitors) =>
+  run.nodes.length === n &&
+  run.faulty.length === traitors &&
+  run.messages.every(
+    ({ from, round, value }) =>
+      value === (run.faulty.includes(from) ? 'r' : round === 1 ? 'a' : value),
+  );
+
+/**
+ * Whether the correct nodes hold one value at a tick.
+ * @type {(run: RunRecord, tick: number) => boolean}
+ */
+const agreeAt = (run, tick) =>
+  new Set(
+    run.correct.map((node) => run.upTo(tick, 'hold').findLast((one) => one.node === node)?.value),
+  ).size === 1;
+
+/** @param {RunRecord} run the round of the last change before all correct nodes hold one value */
+const roundOfAgreement = (run) => run.all('hold').find(({ tick }) => agreeAt(run, tick))?.round;
+
+/** @param {RunRecord} run the blocks that have a sibling which was mined earlier */
+const forksOf = (run) =>
+  run
+    .all('mine')
+    .filter(({ parent }, i, all) => all.slice(0, i).some((other) => other.parent === parent));
+
+/** @type {Record<string, (run: RunRecord) => unknown>} */
+const PREDICATES = {
+  'four-generals': (run) => isArmy(run, 4, 1) && run.faulty[0] === 3,
+  'seven-generals': (run) => isArmy(run, 7, 2),
+  'three-m': (run) =>
+    run.nodes.length === 6 && run.faulty.length === 2 && new Set(loyalDecisions(run)).size > 1,
+  'notebook-4-2': (run) =>
+    isArmy(run, 4, 2) && run.messages.length === 15 && String(loyalDecisions(run)) === 'r',
+  'notebook-9-3': (run) =>
+    run.settings.rule === 'flat' &&
+    Math.round(run.messages.length / 1000) === 2 &&
+    run.correct.slice(1).every((node) => {
+      const heard = run.all('arrive').flatMap((one) => (one.node === node ? one.value : []));
+      return countOf('a', heard) === 41 && countOf('r', heard) === 219;
+    }),
+  'small-grid': ({ settings }) => settings.graph === 'grid' && settings.rule === 'plurality',
+  'neighbours-cell': (run) => run.settings.update === 'in_place' && roundOfAgreement(run) === 2,
+  'neighbours-sync': (run) => run.settings.update === 'sync' && roundOfAgreement(run) === 3,
+  'neighbours-ring': (run) =>
+    run.nodes.length === 12 &&
+    run.settings.graph === 'ring' &&
+    run.settings.update === 'sync' &&
+    run.faulty.length === 0 &&
+    run.report.violations[0].end.code === 'cycle' &&
+    !run.events.some(({ tick }) => agreeAt(run, tick)),
+  'neighbours-field': ({ nodes, settings }) =>
+    nodes.length === 4096 && settings.graph === 'grid' && settings.tie === 'random',
+  'four-miners': (run) => run.nodes.length === 4 && forksOf(run).length === 1,
+  'lottery-forks'(run) {
+    const heights = run.all('mine').map(({ round }) => round);
+    const lost = 1 - Math.max(...heights) / heights.length;
+    return forksOf(run).length >= 5 && lost > 0.35 && lost < 0.5;
+  },
+  blockchain: (run) => forksOf(run).length > 0 && run.all('produce').length > 1,
+  'lottery-rounds': (run) =>
+    run.nodes.length === 25 &&
+    run.all('produce').length === 1 &&
+    new Set(run.all('store').map(({ value }) => value)).size === 2,
+  'double-spend'(run) {
+    const [shipment] = run.all('ship');
+    const isReversed = run
+      .all('reverse')
+      .some(({ node, tick }) => node === shipment.node && tick > shipment.tick);
+    return shipment.round === 2 && isReversed && run.report.measures.shipped_lost === 1;
+  },
+};
+
+test('each example of the three algorithms has a predicate, which is true of its run', () => {
+  const examples = EXAMPLES.filter(
+    ({ text }) => /alg=(om|neighbours|lottery)&/.test(text) && parse(text).errors.length === 0,
+  );
+  assert.deepEqual(examples.map(({ name }) => name).sort(), Object.keys(PREDICATES).sort());
+  const untrue = examples.filter(({ name, text }) => !PREDICATES[name](recordOf(text)));
+  assert.deepEqual(
+    untrue.map(({ text, sentence }) => `${text}: ${sentence}`),
+    [],
+  );
+});
