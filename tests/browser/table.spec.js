@@ -1,5 +1,5 @@
 // The table of peers and items: it follows the moment shown, its sums agree with the rows, two
-// stores are side by side, and a lottery gives each payment a verdict.
+// stores are side by side, and the miners of a lottery confirm the same versions.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -132,10 +132,11 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   await expect(page.locator('[data-stores]')).toContainText(`${differ / 2} in different versions`);
 });
 
-test('after a lottery each payment has its verdict', async ({ page }) => {
+test('the miners of a lottery receive different versions, and confirm the same', async ({
+  page,
+}) => {
   await open(page, LOTTERY, 'diagram');
   await page.locator('.track[aria-disabled=false]').press('End');
-  await expect(page.locator('tr[data-verdict="agreed"]')).toHaveCount(3);
   await expect.poll(() => summed(page)).toEqual(counted(LOTTERY, Infinity));
   await page.locator('[data-choice="after"]').click();
   await expect.poll(async () => new Set(await summed(page)).size).toBe(1);
@@ -171,7 +172,7 @@ test('one click lets an algorithm decide a contested payment, and there is a way
 
 test('the table scrolls in itself alone, and axe finds nothing', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, LOTTERY, 'diagram');
+  await open(page, 'v=2&alg=gossip&n=7&client=conflicting&payments=3', 'diagram');
   await seek(page, 0.9);
   const wide = () =>
     page.evaluate(

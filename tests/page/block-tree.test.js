@@ -1,16 +1,16 @@
-// The block tree on the stage, compared with the blocks and the measures of the core.
+// The layout of a lottery's stage. The oracles in `claims/` check what it says about a run.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { textWidth } from '../../www/draw/pen.js';
 import { boxAround, overlap } from '../../www/draw/text-layout.js';
 import { minersOf } from '../../www/families/payments/miners.js';
 import { placeTree } from '../../www/families/payments/blocks/layout.js';
-import { columnsOf } from '../../www/families/payments/blocks/tree.js';
-import { describeNode, hitTest } from '../../www/views/stage/frame.js';
-import { badges } from '../../www/views/verdicts.js';
+import { drawFrame, hitTest } from '../../www/views/stage/frame.js';
+import { marksOf } from './claims/observe.js';
 import { scenarios } from './support/scenarios.js';
 import { draw, sceneAt } from './support/stage.js';
-import { load, momentOf, sentenceAt } from './support/store.js';
+import { load } from './support/store.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
 const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
@@ -37,13 +37,6 @@ for (const [name, text] of Object.entries(RUNS)) {
   const { ticks } = run.trace.header;
   const blocks = readersOf(run).chain?.blocks ?? [];
 
-  test(`${name}: each block extends the tip at which its miner stood`, () => {
-    const later = blocks.filter(({ tick }) => tick > 0);
-    assert.ok(later.length > 10);
-    for (const { tick, miner, parent } of later)
-      assert.equal(minersOf(run).tip(tick - 1, miner), parent, `at ${tick}`);
-  });
-
   test(`${name}: blocks and miners stand apart, inside the picture, and can be clicked`, () => {
     for (let i = 0; i <= 12; i++) {
       const tick = Math.round((ticks * i) / 12);
@@ -64,9 +57,8 @@ for (const [name, text] of Object.entries(RUNS)) {
         assert.ok(x + frame.layout.outline.rx <= size.width);
         assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: node });
       }
-      for (const position of [...shown.keys()].filter((one) => one >= 0)) {
-        assert.ok(blocks[position].tick <= tick, 'no block of the future');
-      }
+      for (const [position, { x, y }] of [...shown].filter(([one]) => one >= 0))
+        assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: blocks[position].miner });
     }
   });
 }
@@ -88,15 +80,6 @@ const drawnAt = (text, ms, pattern, size = SIZES[0]) =>
     (hit) => hit[1],
   );
 
-test('each miner has dice for its power, its win, and the block on which it builds', () => {
-  for (const size of SIZES) {
-    assert.deepEqual(drawnAt(FORK, 0, /data-dice="(\d)"/g, size), ['4', '3', '2', '1']);
-    assert.deepEqual(drawnAt(FORK, 0, /data-winner="(\d)"/g, size), []);
-    assert.deepEqual(drawnAt(FORK, 4500, /data-winner="(\d)"/g, size), ['1', '3']);
-    assert.deepEqual(drawnAt(FORK, 4500, /data-builds="(\w+)"/g, size), ['2', '3a', '2', '3b']);
-  }
-});
-
 test('a new block travels to each other miner', () => {
   const travelling = drawnAt(
     FORK,
@@ -113,25 +96,11 @@ test('the shares at the tips add up to 100 %, also with three tips in two lanes'
   assert.equal(shares[0] + shares[1] + shares[2], 100);
 });
 
-test('a long tree keeps the important heights, and fills up with the latest', () => {
-  assert.deepEqual([...columnsOf([3, 2], 4).values()], [0, 1, 2, 3]);
-  const columns = [...columnsOf([30, 29, 1, 0], 5.5)];
-  assert.deepEqual(columns.flat(), [0, 0, 1, 1, 28, 2.5, 29, 3.5, 30, 4.5]);
-  assert.deepEqual([...columnsOf([30, 2, 0], 5.5).keys()], [0, 1, 2, 29, 30], 'no gap of one');
-});
-
 test('the share of a selfish miner is the one that the core measures', () => {
   const run = load(SELFISH);
   const { faulty_blocks: own, height } = run.report.measures;
   const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
-  assert.ok(own > 0 && text.includes(`Attacker: ${own} of ${height} blocks`));
-});
-
-test('a selfish miner that is ahead in the end shows its lead', () => {
-  const run = load('v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.6');
-  const top = Math.max(...(readersOf(run).chain?.blocks ?? []).map(({ height }) => height));
-  const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
-  assert.ok(text.includes(`Secret chain: leads by ${top - 100} `), text);
+  assert.ok(own > 0 && text.includes(`Attackers mined ${own} of ${height} blocks`));
 });
 
 test('beyond eight miners they are dots, with one colour for each branch', () => {
@@ -139,42 +108,32 @@ test('beyond eight miners they are dots, with one colour for each branch', () =>
   const fills = drawnAt(split, 15_000, /data-node="\d"><path d="[^"]*" fill="(#\w+)"/g);
   assert.deepEqual(fills, [...Array(5).fill(fills[0]), ...Array(5).fill(fills[5])]);
   assert.notEqual(fills[0], fills[5]);
-  assert.deepEqual(drawnAt(split, 15_000, /(data-dice)/g), []);
 });
 
-test('a private chain is secret until it reverses the payment, which stays in the picture', () => {
+test('a double spend stays in the picture, up to the block that has reversed the payment', () => {
   const run = load(DOUBLE_SPEND);
-  const shipped = momentOf(run, 'first-confirm');
-  const before = draw(sceneAt(run, { now: shipped - 50_000 }));
-  assert.match(before.text, /data-kind="secret".*data-merchant="waits"/);
-  assert.match(
-    describeNode(before, 7),
-    /has 40\s% of the computing power, mines on its secret block/,
-  );
-  const end = draw(sceneAt(run, { now: run.trace.header.ticks })).text;
-  assert.doesNotMatch(end, /data-kind="secret"/);
-  assert.match(end, /data-kind="stale".*data-merchant="lost"/);
+  const frame = draw(sceneAt(run, { now: run.trace.header.ticks }));
+  const { blocks, chain } = placeTree(/** @type {any} */ (frame));
+  const names = [...blocks.keys()].map(chain.nameOf);
+  assert.deepEqual(names.slice(0, 6).sort(), ['0', '1a', '1b', '2a', '2b', '3']);
+  assert.match(frame.text, /same coin/);
 });
 
-test('a verdict says whether the merchant is paid, also for a payment without an amount', () => {
-  /**
-   * @param {string} text
-   * @param {number} tick
-   */
-  const badge = (text, tick) =>
-    badges(load(text), tick).find(({ name }) => name === 'no_double_spend');
-  assert.equal(badge(DOUBLE_SPEND, 0)?.verdict, 'held');
-  assert.match(badge(DOUBLE_SPEND, Infinity)?.help ?? '', /The merchant had already shipped/);
-  assert.equal(badge(`${PRIVATE}&power=50,49,1`, Infinity)?.verdict, 'held');
-  assert.equal(badge(`${PRIVATE}&power=15,15,70`, Infinity)?.verdict, 'violated');
-});
-
-test('the end names all violated properties', () => {
-  const run = load(`${PRIVATE}&power=15,15,70&confirmations=1`);
-  const sentence = sentenceAt(run, run.trace.header.ticks);
-  assert.match(sentence, /A confirmed block was not final\. A coin was spent twice\.$/);
-});
-
-test('a lottery without a block still shows its miners', () => {
-  assert.deepEqual(drawnAt(`${FOUR}&until=1ms`, 1, /data-builds="(\w+)"/g), ['0', '0', '0', '0']);
+test('no share crosses the link to the attacker’s first block', () => {
+  const scene = sceneAt(load(DOUBLE_SPEND), { now: 0 });
+  for (let height = 240; height < 700; height += 20) {
+    const frame = draw(scene, { width: 940, height });
+    const [from, to] = placeTree(/** @type {any} */ (frame)).blocks.values();
+    const link = boxAround(
+      { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 },
+      1,
+      (to.y - from.y) / 2,
+    );
+    const shares = marksOf((pen) => drawFrame(pen, frame)).filter(
+      ({ style }) => style === 'remark',
+    );
+    assert.equal(shares.length, 2, `at a height of ${height}`);
+    for (const { text = '', x, y } of shares)
+      assert.ok(!overlap(link, { x, y: y - 11, width: textWidth(text, 13), height: 12 }), text);
+  }
 });

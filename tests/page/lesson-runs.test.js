@@ -172,9 +172,10 @@ test('while a remark is read, the block tree already shows what it tells', () =>
   const lesson = changedLesson(null, { remarks, show, phase: 'done' });
   const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
   const shown = momentsOf('attacks', 0).map(
-    (now) => draw(sceneAt(run, { ...state, now })).text.match(/data-merchant="(\w+)"/)?.[1],
+    (now) =>
+      draw(sceneAt(run, { ...state, now })).text.match(/merchant (waits|has shipped|loses)/)?.[1],
   );
-  assert.deepEqual(shown.slice(2), ['waits', 'shipped', 'lost']);
+  assert.deepEqual(shown.slice(2), ['waits', 'has shipped', 'loses']);
 });
 
 test('the tasks among neighbours can be solved as their texts say', () => {

@@ -19,18 +19,9 @@ import { markupOf } from './support/template.js';
 
 const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2';
 
-test('the story of a double spend tells the shipment, the publication and the reversal', () => {
-  const story = storyTexts(load(DOUBLE_SPEND));
-  assert.match(story.join(' '), /kept it secret.*shipped the goods.*did not go to the merchant/);
-  assert.match(story.join(' '), /published its secret chain up to block 3/);
-  assert.match(story.at(-1) ?? '', /The merchant is not paid.*A coin was spent twice\.$/);
-});
-
 test('a story tells only what has happened, in its order', () => {
   const told = (/** @type {string} */ keys) => storyTexts(load(`v=2&alg=${keys}`)).join(' ');
   assert.doesNotMatch(told('raft&n=5&t=3'), /Node (\d) crashed\. Node \1 became/);
-  const selfish = told('lottery&n=2&t=1&strategy=selfish&power=0.6');
-  assert.doesNotMatch(selfish, /has \d+ of the blocks/);
 });
 
 test('a violation shows from the first wrong decision on', () => {

@@ -1,11 +1,9 @@
-// Compares the table of peers and items with the rows and the core's report: cells, sums and
-// verdicts agree, in gossip and in a lottery.
+// Compares the table of nodes and payments with the events of gossip. The oracles in `claims/` check
+// that of a lottery.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode } from '../../www/trace/decode.js';
-import { plainText } from '../../www/ui/values.js';
-import { paymentResults } from '../../www/families/payments/table/results.js';
 import {
   COLUMNS_MAX,
   compareStores,
@@ -13,7 +11,6 @@ import {
   storeOf,
   tableModel,
 } from '../../www/families/payments/table/model.js';
-import { verdictSentence } from '../../www/families/payments/table/view.js';
 import { parse, run as compute } from './support/core.js';
 import { runOf } from './support/store.js';
 import { readersOf } from '../../www/families/payments/readers.js';
@@ -121,44 +118,6 @@ test('two stores side by side: what is in both, in which version, at which place
     one.map((_, i) => i + 1),
   );
   assert.deepEqual(compareStores([], []).lines, []);
-});
-
-test('the decisions of a lottery agree with the report, and each item has a sentence', () => {
-  const { run, items, trace, report } = open(LOTTERY);
-  const { ticks } = trace.header;
-  const found = paymentResults(run, ticks);
-  assert.equal(found.length, 5);
-  assert.equal(report.payments?.length, 5);
-  for (const { subject, decisions, verdict } of report.payments ?? []) {
-    const one = found.find(({ payment }) => payment.id === subject);
-    assert.deepEqual([one?.state, verdict.confirmation], ['agreed', 'held']);
-    decisions.slice(0, 11).forEach((name, node) => {
-      const value = items.settled(ticks, node, one?.payment.position ?? -1)?.value;
-      assert.equal({ 0: 'a', 1: 'b' }[value ?? 9], name);
-    });
-  }
-  for (const one of found) assert.match(plainText(verdictSentence(one)), /^All [^{}]*\.$/);
-  const model = tableModel(run, ticks, settings({ stage: 'after' }));
-  assert.equal(
-    model.falses,
-    11 * found.filter(({ value, payment }) => value !== payment.record).length,
-  );
-  assert.deepEqual(paymentResults(open(BASE).run, Infinity), []);
-});
-
-test('before it is confirmed an item is open', () => {
-  const { run, trace } = open(LOTTERY);
-  const agreed = Array.from(
-    { length: 40 },
-    (_, i) =>
-      paymentResults(run, (i * trace.header.ticks) / 39).filter(({ state }) => state === 'agreed')
-        .length,
-  );
-  assert.deepEqual(
-    agreed,
-    agreed.toSorted((a, b) => a - b),
-  );
-  assert.deepEqual([agreed[0], agreed[39]], [0, 5]);
 });
 
 test('a large table is shown in parts, and its sums cover all of it', () => {

@@ -34,6 +34,8 @@
  *   as how many nodes have decided. It replaces the headline once it has changed since the last entry
  * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
  *   belongs, if the rounds of the run overlap
+ * @property {(property: string, run: Run) => boolean} [hasBadge] false hides the badge of a
+ *   property that says nothing about a run
  * @property {Details} details of a node and of a message
  * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
  * @property {Record<string, string[]>} sources the papers about each built-in algorithm

@@ -80,12 +80,25 @@ const numberIn = (cell) => (cell === null ? null : Number(cell));
 export const ticksIn = (ms) => Math.round(1000 * Number(ms));
 
 /**
- * The JSON at the start of `--format trace`, which has the settings with their defaults.
+ * The JSON at the start of `--format trace`, which has the settings with their defaults, and a
+ * function that reads a column of the tables after it.
  * @param {string} scenario
  */
 function headerOf(scenario) {
   const bytes = print(scenario, 'trace');
-  return JSON.parse(bytes.toString('utf8', 12, 12 + bytes.readUInt32LE(8)));
+  const end = 12 + bytes.readUInt32LE(8);
+  const header = JSON.parse(bytes.toString('utf8', 12, end));
+  /** @type {(table: string, name: string) => number[]} */
+  function column(table, name) {
+    const { length = 0, columns } = header.tables[table] ?? {};
+    return Array.from({ length }, (_, row) => {
+      const { type, offset } = columns[name];
+      const size = type.slice(1) / 8;
+      const at = 8 * Math.ceil(end / 8) + offset + size * row;
+      return type[0] === 'i' ? bytes.readIntLE(at, size) : bytes.readUIntLE(at, size);
+    });
+  }
+  return { ...header, column };
 }
 
 /**
@@ -227,6 +240,11 @@ export function recordOf(scenario) {
     report: JSON.parse(String(print(scenario, 'json'))),
     /** Each change of a verdict of the core's monitor, which the tests of the core verify. */
     verdicts: /** @type {any[]} */ (header.verdicts),
+    /**
+     * A column of whole numbers in a table of the trace. Compare it with the events before you rely on it.
+     * @type {(table: string, name: string) => number[]}
+     */
+    column: header.column,
     events,
     changes,
     messages,

@@ -40,7 +40,7 @@ example-lottery-forks = Blockchain: zu viele Blöcke
 example-blockchain = Eine Blockchain ordnet Zahlungen
     .text = Der Zufall entscheidet, welcher Knoten den nächsten Block schürft. Wenn zwei Knoten
         gleichzeitig schürfen, hat die Kette einen Fork.
-example-lottery-rounds = Wie viele Runden der Lotterie?
+example-lottery-rounds = Wie viele Blöcke, bis alle einig sind?
     .text = Ein Client sendet zwei Versionen einer Zahlung an 25 Miner. Wie viele Blöcke dauert es,
         bis alle dieselbe behalten?
 example-double-spend = Double Spend: Der Händler verliert

@@ -39,7 +39,7 @@ example-lottery-forks = Blockchain: too many blocks
 example-blockchain = A blockchain orders payments
     .text = Chance decides which node mines the next block. When two nodes mine at the same time,
         the chain has a fork.
-example-lottery-rounds = How many rounds of the lottery?
+example-lottery-rounds = How many blocks until all agree?
     .text = A client sends two versions of one payment to 25 miners. How many blocks does it take
         until all keep the same one?
 example-double-spend = Double spend: the merchant loses

@@ -13,8 +13,6 @@ import { tablesOf } from './tables.js';
 export const GENESIS = -1;
 const GENESIS_ID = 2 ** 32 - 2;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
-/** Why the chain of a miner has changed, by the core's number. */
-const CAUSES = /** @type {const} */ (['unchanged', 'extended', 'longer', 'tie', 'published']);
 
 /**
  * @typedef {Object} Block
@@ -34,8 +32,7 @@ const CAUSES = /** @type {const} */ (['unchanged', 'extended', 'longer', 'tie', 
  */
 /**
  * A node has changed from the chain that ends in `old` to that of `head`, and gave up `depth` blocks.
- * @typedef {{tick: number, node: number, old: number, head: number, depth: number,
- *   cause: (typeof CAUSES)[number]}} Reorganisation
+ * @typedef {{tick: number, node: number, old: number, head: number, depth: number}} Reorganisation
  */
 /**
  * @typedef {Object} Chain
@@ -81,7 +78,7 @@ export function chainOf(trace) {
   const best = memoizeLast((/** @type {number} */ tick) => mostOf(heads(tick), heightOf));
   const ticks = blocks.map((block) => block.tick);
   const countMinedUntil = (/** @type {number} */ tick) => upperBound(ticks, tick);
-  const names = namesOf(blocks);
+  const letters = lettersOf(blocks);
   const placements = placementsOf(blocks);
   const paid = (/** @type {number} */ payment) => placements.get(payment) ?? [];
   return {
@@ -89,7 +86,7 @@ export function chainOf(trace) {
     head,
     best,
     heightOf,
-    nameOf: (position) => names[position] ?? '0',
+    nameOf: (position) => heightOf(position) + (letters[position] ?? ''),
     isAncestorOrSelf,
     countMinedUntil,
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
@@ -108,7 +105,6 @@ export function chainOf(trace) {
         old: headIn(row - 1),
         head: headIn(row),
         depth: tips.replaced[row],
-        cause: CAUSES[tips.cause[row]],
       }),
     ).sort(earlierFirst),
   };
@@ -150,22 +146,30 @@ function growTree(trace) {
 }
 
 /**
+ * A block takes its parent's letter, unless an earlier block of its height has it. Then it takes
+ * the first free one. The only block of a height has no letter.
  * @param {Block[]} blocks
- * @returns {string[]} by position. After 3z comes 3aa
+ * @returns {string[]} the letters by position. After z comes aa
  */
-function namesOf(blocks) {
+function lettersOf(blocks) {
   /** @type {(index: number) => string} */
-  const letters = (index) =>
+  const letterAt = (index) =>
     index < 0
       ? ''
-      : letters(Math.floor(index / LETTERS.length) - 1) + LETTERS[index % LETTERS.length];
+      : letterAt(Math.floor(index / LETTERS.length) - 1) + LETTERS[index % LETTERS.length];
   /** @type {string[]} */
-  const names = [];
-  for (const [height, rivals] of groupBy(blocks, (block) => block.height))
-    rivals.forEach(
-      ({ position }, i) => (names[position] = height + (rivals.length > 1 ? letters(i) : '')),
-    );
-  return names;
+  const letters = [];
+  for (const rivals of groupBy(blocks, (block) => block.height).values()) {
+    const taken = new Set(['']);
+    let next = 0;
+    for (const { position, parent } of rivals) {
+      let letter = letters[parent] ?? '';
+      while (taken.has(letter)) letter = letterAt(next++);
+      taken.add(letter);
+      letters[position] = rivals.length > 1 ? letter : '';
+    }
+  }
+  return letters;
 }
 
 /**

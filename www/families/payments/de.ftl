@@ -47,25 +47,10 @@ control-confirmations = Bestätigungen
 ## These replace sentences of the same id without “payments-”.
 
 payments-event-send = { CAPITALIZE($node) } sendete { $message } an { $peer }.
-    .pong = { CAPITALIZE($node) } antwortete auf den Ping von { $peer }.
-    .bye = { CAPITALIZE($node) } verabschiedete sich von { $peer }.
-    .item = { CAPITALIZE($node) } gab { $value } an { $peer } weiter.
-    .known =
-        { $count ->
-            [0] { CAPITALIZE($node) } sagte { $peer }, dass er keine Zahlungen hat.
-           *[other]
-                { CAPITALIZE($node) } sendete { $peer } eine Liste der { event-payments }, die er
-                hat.
-        }
-    .request = { CAPITALIZE($node) } bat { $peer } um { event-payments }.
-    .response = { CAPITALIZE($node) } antwortete { $peer } mit { event-payments }.
-    .block = { CAPITALIZE($node) } gab { $block } an { $peer } weiter.
-    .block_request = { CAPITALIZE($node) } bat { $peer } um { $block }.
 payments-event-arrive = { CAPITALIZE($message) } von { $peer } kam bei { $node } an.
-payments-event-miss = { CAPITALIZE($node) } war offline und verpasste { $message } von { $peer }.
+payments-event-miss = { CAPITALIZE($node) } war ausgefallen und verpasste { $message } von { $peer }.
 payments-event-reject = { CAPITALIZE($node) } lehnte { $message } von { $peer } als ungültig ab.
 payments-event-withhold = { CAPITALIZE($node) } sollte { $peer } { $message } senden, sendete aber nichts.
-payments-event-lie = Diese Nachricht ist gefälscht.
 payments-event-decide = { CAPITALIZE($node) } hörte auf.
 payments-event-message = { event-message }
     .hello = ein Hello
@@ -100,7 +85,7 @@ payments-event-produce =
        *[other] { CAPITALIZE($node) } machte Zahlung { $payment } und zahlte { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } betrog: Er sendete Zahlung { $payment } in zwei Versionen. Version { $a }
+        { CAPITALIZE($node) } betrog: Er machte Zahlung { $payment } in zwei Versionen. Version { $a }
         zahlt { $amountA }, Version { $b } zahlt { $amountB }.
 payments-event-skip = { CAPITALIZE($node) } zahlte nicht, weil er zu wenig Geld hatte.
 payments-event-store = { CAPITALIZE($node) } behielt { $value } von { $peer }.
@@ -113,11 +98,12 @@ payments-event-reorganise =
        *[other] { $round } Blöcke seiner alten Kette zählen nicht mehr.
     }
 payments-event-confirm =
-    Für { $node } wurde { $value } nach { $round } { $round ->
+    { CAPITALIZE($node) } bestätigte { $value }, mit { $round } { $round ->
         [one] Bestätigung
        *[other] Bestätigungen
-    } endgültig.
-payments-event-reverse = Für { $node } war { $value } endgültig, aber dann wurde sie rückgängig gemacht.
+    }.
+payments-event-reverse =
+    { CAPITALIZE($node) } hatte { $value } bestätigt, aber in seiner neuen Kette fehlt sie.
 payments-event-ship = Der Händler ({ $node }) lieferte die Ware für { $value }.
 payments-view-diagram = Zahlungen
 
@@ -129,6 +115,8 @@ details-holder =
     .inbox = Ungelesene Nachrichten
     .part = { $count } von { $all }
 details-content = Enthält
+    .block = Enthält
+    .block_request = Bittet um
     .listed = Listet auf
     .hop = Hop
     .forged = Gefälscht. Ein Knoten hat geändert, was der Client gesendet hat.
@@ -138,26 +126,31 @@ stage-count =
     .payments = alle Zahlungen bei { stage-honest-nodes }
 
 table-title = Welcher Knoten hat welche Version?
+lottery-table-title = Welcher Miner hat welche Version?
 table-show-legend = Was die Tabelle zeigt
 table-show =
     .versions = Versionen
     .balances = Guthaben
     .stores = Zwei Knoten
-table-stage-legend = Vor oder nach der Entscheidung
+table-stage-legend = Welche Versionen die Tabelle zeigt
 table-stage =
     .before = Zuerst erhalten
-    .after = Nach der Entscheidung
+    .after = Bestätigt
+table-versions =
+    Wahr: Der Knoten hat dieselbe Version wie der Client. Falsch: Er hat eine andere Version. Leer:
+    Er hat die Zahlung nicht.
+lottery-table-versions =
+    Die Version, die jeder Miner { $stage ->
+        [after] bestätigt
+       *[before] zuerst erhalten
+    } hat. Wahr: Es ist die Version des Clients.
 table-legend =
-    .versions =
-        Wahr: Der Knoten hat dieselbe Version wie der Client. Falsch: Er hat eine andere Version.
-        Leer: Er hat die Zahlung nicht.
     .balances =
         Wie viel Geld der Client nach jeder Zahlung noch hat, wenn die Versionen dieses Knotens
         stimmen.
     .stores = Die Zahlungen zweier Knoten in der Reihenfolge, in der sie ankamen.
-table-after = Die Version, für die sich jeder Knoten entschieden hat.
-table-caption = Knoten und Zahlungen: { $what }
 table-node-head = Knoten
+lottery-table-node-head = Miner
 table-falses = Falsch
 table-record = Version des Clients
 table-balance = Guthaben
@@ -169,7 +162,6 @@ table-false = Falsch
 table-tampered = Falsch, gefälscht
 table-empty = Keine
 table-empty-key = noch keine
-table-faulty = fehlerhaft
 table-overdraft-mark = überzogen
 table-totals =
     Von { $cells } Feldern { $falses ->
@@ -198,9 +190,6 @@ table-cell-holds =
        *[false] bei { $since } bekommen.
     } Das war { $delay }, nachdem der Client sie gemacht hatte.
 table-cell-none = { $who } hat die Zahlung { $payment } noch nicht.
-table-cell-settled =
-    { $who } hat sich bei { $since } für Version { $version } der Zahlung { $payment } entschieden.
-table-node = Knoten { $name }
 table-left = Erster Knoten
 table-right = Zweiter Knoten
 table-store-of = Knoten { $name }
@@ -226,43 +215,10 @@ table-balances =
        *[false] noch { $right }.
     }
 table-empty-stores = Beide Knoten haben noch keine Zahlungen.
-table-verdicts = Die Entscheidung über jede Zahlung
-table-verdict-columns =
-    .payment = Zahlung
-    .before = Zuerst erhalten
-    .verdict = Entscheidung
-table-verdict-sum =
-    Die Knoten sind sich bei { $agreed } von { $all } { $all ->
-        [one] Zahlung
-       *[other] Zahlungen
-    } einig, bei { $good } davon in der Version des Clients.{ $open ->
-        [0] { "" }
-       *[other] { " " }Über { $open } ist noch nicht entschieden.
-    }
-table-agreed =
-    Alle { $count } haben sich für Version { $version } entschieden, { $recorded ->
-        [true] die Version des Clients
-       *[false] nicht für die Version des Clients
-    }{ $heldBy ->
-        [nobody] . Kein Knoten hatte diese Version vorher.
-        [few] . Weniger Knoten hatten diese Version vorher.
-       *[most] .
-    }
-table-split = Keine Übereinstimmung: { $counts }.
-table-open =
-    { $left } { $left ->
-        [one] Knoten hat
-       *[other] Knoten haben
-    } sich noch nicht entschieden.
-table-end-open =
-    Keine Übereinstimmung: { $left } { $left ->
-        [one] Knoten hat
-       *[other] Knoten haben
-    } sich nicht entschieden.
+table-payment-head = Zahlung
 table-no-version = keine
 
 blocks-genesis = Genesis
-blocks-stale = verwaist
 blocks-by = von { $name }
 blocks-more = +{ $count }
 blocks-version = Version { $letter }
@@ -278,16 +234,22 @@ blocks-legend = Die längste Kette zählt.
     .merchant = zahlt an Händler
     .attacker = zahlt an Angreifer
     .confirmation = Bestätigung
-    .other = andere Nachricht
+    .stale = verwaist
     .hidden = Nachrichten sind nicht gezeichnet.
 blocks-miner =
-    hat { $share } der Rechenleistung, schürft auf { $secret ->
-        [true] seinem geheimen Block { $name }
-       *[false] Block { $name }
+    hat { $share } der Rechenleistung{ $isMining ->
+        [true] , schürft auf { $secret ->
+            [true] seinem geheimen Block { $name }
+           *[false] Block { $name }
+        }
+       *[false] { "" }
     }
-    .relay = gibt seine Rechenleistung dem Pool und leitet Blöcke nur weiter
-blocks-attacker = Die Blöcke des Angreifers
-    .share = Angreifer: { $count } von { $all } Blöcken der öffentlichen Kette
+    .relay = gibt seine Rechenleistung dem Pool
+blocks-share =
+    Angreifer schürften { $count } von { $all } { $all ->
+        [one] Block
+       *[other] Blöcken
+    } der öffentlichen Kette
 blocks-race =
     .equal = Geheime Kette: so lang wie die öffentliche
     .ahead = Geheime Kette: Vorsprung { $count }
@@ -303,7 +265,9 @@ blocks-merchant-waits = Der Händler wartet auf { blocks-confirmations }, hat { 
     .short = Der Händler wartet: { $depth } von { $confirmations }
 blocks-merchant-shipped = Der Händler hat nach { blocks-confirmations } geliefert
     .short = Der Händler hat geliefert
-blocks-merchant-lost = Zahlung nach { blocks-confirmations } rückgängig: Der Händler verliert
+blocks-merchant-down = Der Händler ist ausgefallen
+    .short = { blocks-merchant-down }
+blocks-merchant-lost = Die Zahlung ist rückgängig gemacht: Der Händler verliert
     .short = Der Händler verliert
 
 details-type-hello = Ein Hello: öffnet eine Verbindung
@@ -367,36 +331,14 @@ reason-gossip =
     .missing = Er hat Zahlung { $payment } noch nicht bekommen.
     .none = Er hat noch keine Zahlung bekommen.
 reason-chain =
-    Er folgt der längsten gültigen Kette, die er bekommen hat. Sie hat { reason-blocks }, und der
-    letzte stammt von { $miner }.
+    Er folgt der längsten gültigen Kette, die er bekommen hat. Sie endet mit Block { $name } von
+    { $miner }.
     .empty = Seine Kette ist leer: Er hat keinen Block bekommen, den er anfügen könnte.
-    .secret = Er hält eine eigene Kette geheim. Sie hat { reason-blocks }.
-    .published = Bei { $time } veröffentlichte er seine geheime Kette.
-    .longer =
-        Bei { $time } bekam er eine längere Kette, mit { $height } Blöcken statt { $old }. Sie endete
-        mit einem Block von { $miner }. Dafür gab er { reason-replaced } auf.
-    .tie =
-        Bei { $time } wechselte er zu einer gleich langen Kette, die mit einem Block von { $miner }
-        endete. Manche Miner tun das bei Gleichstand. Dafür gab er { reason-replaced } auf.
-    .behind =
-        Andere Miner haben eine Kette, die { reason-blocks } hat. Sie hat ihn nicht vollständig
-        erreicht.
-    .fork =
-        Andere Miner haben eine andere Kette, die { reason-blocks } hat und damit nicht länger
-        ist.
+    .secret = Seine Kette ist noch geheim und endet mit Block { $name }.
+    .switch = Bei { $time } gab er { story-switch.change } auf.
     .relay = Er leitet Blöcke nur weiter. Seine Rechenleistung gehört seinem Pool.
     .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $name }.
     .picked = Er schürft noch auf Block { $name }, den er zu Beginn des Wartens wählte.
-reason-blocks =
-    { $height ->
-        [one] 1 Block
-       *[other] { $height } Blöcke
-    }
-reason-replaced =
-    { $count ->
-        [one] seinen letzten Block
-       *[other] seine letzten { $count } Blöcke
-    }
 reason-payment =
     Seine Kette enthält { $version }, mit { $depth ->
         [one] 1 Bestätigung
@@ -426,23 +368,19 @@ lottery-node-name = Miner { $name }
 lottery-node-list = die Miner { $list }
     .many = { $count } Miner
 lottery-story-participants = Es gibt { $n } Miner.
-lottery-story-faulty =
-    { CAPITALIZE($nodes) } { $count ->
-        [one] ist der Angreifer.
-       *[other] sind der Angreifer.
-    }
 lottery-name-run =
     { $algorithm }: { $n } Miner{ $faulty ->
         [0] { "" }
-       *[other] , mit einem Angreifer
+        [one] , mit einem Angreifer
+       *[other] , mit { $faulty } Angreifern
     }
 lottery-stage-byzantine = Angreifer
 lottery-details-role =
     .faulty = Angreifer
-lottery-reason-faulty = Der Angreifer steuert ihn.
-lottery-event-corrupt = Der Angreifer übernahm { $node }.
+lottery-reason-faulty = Ein Angreifer steuert ihn.
+lottery-event-corrupt = { CAPITALIZE($node) } wurde zum Angreifer.
 lottery-fault-edited =
-    .corrupt = Der Angreifer übernimmt { $node }
+    .corrupt = { CAPITALIZE($node) } wird zum Angreifer
 lottery-fault-make-now =
     .faulty = Jetzt zum Angreifer machen
 lottery-fault-make-start =
@@ -453,37 +391,54 @@ lottery-violation =
     .merchant = Der Händler hatte schon geliefert.
 
 story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die längste Kette zählt.
-    .attacker =
+    .attacker = { CAPITALIZE($nodes) } ist der Angreifer. { story-lottery.power }
+    .rivals =
+        { CAPITALIZE($nodes) } sind Angreifer. Zusammen haben sie { $share } der Rechenleistung, aber
+        jeder schürft für sich.
+    .power =
         Er hat { $share } der Rechenleistung{ $strategy ->
             [private] {" "}und versucht, eine Münze zweimal auszugeben.
             [selfish] {" "}und hält seine Blöcke zurück, damit die der anderen verfallen.
            *[other] {"."}
         }
-    .pool = Sie sind ein Pool, und { $node } schürft für alle.
+    .pool =
+        { CAPITALIZE($nodes) } sind ein einziger Angreifer: ein Pool, in dem { $node } für alle
+        schürft. { story-lottery.power }
+story-status =
+    Die längste öffentliche Kette hat { $height ->
+        [one] 1 Block
+       *[other] { $height } Blöcke
+    }.
+    .gossip = Die { story-honest }en Knoten haben { $share } der Zahlungen.
 story-block = { CAPITALIZE($node) } gewann Block { $name }.
-    .secret = Der Angreifer gewann Block { $name } und hielt ihn geheim.
+    .secret = { CAPITALIZE($node) } gewann Block { $name } und hielt ihn geheim.
+    .given = { CAPITALIZE($node) } bekam einen Vorsprung: den geheimen Block { $name }.
 story-fork =
     { CAPITALIZE($node) } gewann Block { $name }{ $isUnaware ->
         [true] , bevor er Block { $first } von { $rival } kannte.
        *[false] {" "}neben Block { $first } von { $rival }.
     } Die Kette gabelte sich.
 story-publication =
-    Der Angreifer veröffentlichte seine geheime Kette bis Block { $secret }. Die öffentliche Kette
-    endete mit Block { $open }.
-    .invalid =
-        Der Angreifer veröffentlichte seine geheime Kette. Sie ist ungültig: Sie enthält eine
-        Zahlung zweimal.
+    { CAPITALIZE($node) } veröffentlichte seine geheime Kette bis Block { $name }. { $isInvalid ->
+        [true] Sie ist ungültig: Sie enthält eine Zahlung zweimal.
+       *[false] Die öffentliche Kette hatte { $height ->
+            [one] 1 Block.
+           *[other] { $height } Blöcke.
+        }
+    }
 story-switch =
     { CAPITALIZE($nodes) } { $count ->
         [one] gab
        *[other] gaben
-    } für { $cause ->
-        [tie] die gleich lange Kette des Angreifers
-       *[longer] eine längere Kette
-    } { $depth ->
-        [one] Block { $name }
-       *[other] { $depth } Blöcke
-    } auf.
+    } { story-switch.change } auf.
+    .change =
+        für eine { $isLonger ->
+            [true] längere
+           *[false] gleich lange
+        } Kette { $depth ->
+            [one] Block { $name }
+           *[other] { $depth } Blöcke
+        }
 story-payment =
     { $payment ->
         [only] die Zahlung
@@ -514,14 +469,17 @@ story-payment =
            *[other] { $count } geschürfte Blöcke
         }, bis alle { story-honest }en Miner { story-payment } in Version { $version } behielten.
 story-chains =
-    .same = Alle { story-honest }en Miner haben dieselbe Kette, bis Block { $height }.
+    .same = Alle { story-honest }en Miner haben dieselbe Kette, bis Block { $name }.
     .confirmed = Die { story-honest }en Miner sind sich bis auf die neuesten Blöcke einig.
     .different =
         { $same ->
             [one] Jeder { story-honest }e Miner hat eine andere Kette.
            *[other] Von { $nodeCount } { story-honest }en Minern haben höchstens { $same } dieselbe Kette.
         }
-    .attacker = Der Angreifer hat { $count } der Blöcke in der häufigsten Kette.
-    .secret = Die Kette des Angreifers endet mit Block { $height } und bleibt geheim.
+    .secret =
+        { $count ->
+            [one] 1 Block blieb
+           *[other] { $count } Blöcke blieben
+        } geheim.
     .nobody = Es gibt keinen { story-honest }en Miner.
     .no-blocks = Kein Block wurde geschürft.

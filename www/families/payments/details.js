@@ -24,8 +24,9 @@ const PAYMENTS_MAX = 12;
  */
 function contentFact({ run }, id) {
   const { trace } = run;
-  if (kindOf(trace, id).startsWith('block'))
-    return fact(t('details-content'), blockText(run, present(trace.messages.about, id)));
+  const type = kindOf(trace, id);
+  if (type.startsWith('block'))
+    return fact(t(`details-content.${type}`), blockText(run, present(trace.messages.about, id)));
   const versions = carriedBy(trace, id);
   const ids = paymentsIn(trace, id);
   if (ids.length === 0) return null;
@@ -73,6 +74,8 @@ export const details = {
     const isForged = carriedBy(trace, id).some(({ value }) => value === TAMPERED);
     return {
       subtitle: t(`details-type-${type}`),
+      // The fields call a block 3_1, and the stage calls it 5a.
+      hidesFields: readersOf(context.run).chain !== null,
       facts: [contentFact(context, id), hop > 0 && fact(t('details-content.hop'), hop)],
       sections: isForged ? html`<p class="lie">${t('details-content.forged')}</p>` : null,
     };

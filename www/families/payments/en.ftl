@@ -46,24 +46,10 @@ control-confirmations = Confirmations
 ## These replace sentences of the same id without “payments-”.
 
 payments-event-send = { CAPITALIZE($node) } sent { $message } to { $peer }.
-    .pong = { CAPITALIZE($node) } answered the ping of { $peer }.
-    .bye = { CAPITALIZE($node) } said goodbye to { $peer }.
-    .item = { CAPITALIZE($node) } passed { $value } on to { $peer }.
-    .known =
-        { $count ->
-            [0] { CAPITALIZE($node) } told { $peer } that it has no payments.
-           *[other]
-                { CAPITALIZE($node) } sent { $peer } a list of the { event-payments } that it has.
-        }
-    .request = { CAPITALIZE($node) } asked { $peer } for { event-payments }.
-    .response = { CAPITALIZE($node) } answered { $peer } with { event-payments }.
-    .block = { CAPITALIZE($node) } passed { $block } on to { $peer }.
-    .block_request = { CAPITALIZE($node) } asked { $peer } for { $block }.
 payments-event-arrive = { CAPITALIZE($message) } from { $peer } arrived at { $node }.
-payments-event-miss = { CAPITALIZE($node) } was offline and missed { $message } from { $peer }.
+payments-event-miss = { CAPITALIZE($node) } was down and missed { $message } from { $peer }.
 payments-event-reject = { CAPITALIZE($node) } rejected { $message } from { $peer }, because it is not valid.
 payments-event-withhold = { CAPITALIZE($node) } should have sent { $peer } { $message }, but sent nothing.
-payments-event-lie = This message is forged.
 payments-event-decide = { CAPITALIZE($node) } stopped.
 payments-event-message = { event-message }
     .hello = a hello
@@ -96,7 +82,7 @@ payments-event-produce =
        *[other] { CAPITALIZE($node) } made payment { $payment } and paid { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } cheated: it sent payment { $payment } in two versions. Version { $a }
+        { CAPITALIZE($node) } cheated: it made payment { $payment } in two versions. Version { $a }
         pays { $amountA }, version { $b } pays { $amountB }.
 payments-event-skip = { CAPITALIZE($node) } did not pay, because it had too little money.
 payments-event-store = { CAPITALIZE($node) } kept { $value } from { $peer }.
@@ -109,11 +95,11 @@ payments-event-reorganise =
        *[other] { $round } blocks of its old chain no longer count.
     }
 payments-event-confirm =
-    For { $node } { $value } became final after { $round } { $round ->
+    { CAPITALIZE($node) } confirmed { $value }, with { $round } { $round ->
         [one] confirmation
        *[other] confirmations
     }.
-payments-event-reverse = For { $node } { $value } was final, but then it was reversed.
+payments-event-reverse = { CAPITALIZE($node) } had confirmed { $value }, but its new chain lacks it.
 payments-event-ship = The merchant ({ $node }) shipped the goods for { $value }.
 payments-view-diagram = Payments
 
@@ -125,6 +111,8 @@ details-holder =
     .inbox = Unread messages
     .part = { $count } of { $all }
 details-content = Contains
+    .block = Contains
+    .block_request = Asks for
     .listed = Lists
     .hop = Hop
     .forged = Forged. A node has changed what the client sent.
@@ -136,26 +124,31 @@ stage-count =
 ## The table of payments
 
 table-title = Which node has which version?
+lottery-table-title = Which miner has which version?
 table-show-legend = What the table shows
 table-show =
     .versions = Versions
     .balances = Balances
     .stores = Two nodes
-table-stage-legend = Before or after the decision
+table-stage-legend = Which versions the table shows
 table-stage =
     .before = Received first
-    .after = After the decision
+    .after = Confirmed
+table-versions =
+    True: the node has the same version as the client. False: it has another version. Empty: it does
+    not have the payment.
+lottery-table-versions =
+    The version that each miner has { $stage ->
+        [after] confirmed
+       *[before] received first
+    }. True: it is the client’s version.
 table-legend =
-    .versions =
-        True: the node has the same version as the client. False: it has another version. Empty: it
-        does not have the payment.
     .balances =
         How much money the client has left after each payment, if the versions of this node are
         true.
     .stores = The payments of two nodes in the order in which they arrived.
-table-after = The version that each node decided.
-table-caption = Nodes and payments: { $what }
 table-node-head = Node
+lottery-table-node-head = Miner
 table-falses = False
 table-record = Client’s version
 table-balance = Balance
@@ -167,7 +160,6 @@ table-false = False
 table-tampered = False, forged
 table-empty = None
 table-empty-key = none yet
-table-faulty = faulty
 table-overdraft-mark = overdraft
 table-totals =
     Of { $cells } cells, { $falses } { $falses ->
@@ -199,8 +191,6 @@ table-cell-holds =
        *[false] at { $since }.
     } That was { $delay } after the client made it.
 table-cell-none = { $who } does not have payment { $payment } yet.
-table-cell-settled = { $who } decided version { $version } of payment { $payment } at { $since }.
-table-node = Node { $name }
 table-left = First node
 table-right = Second node
 table-store-of = Node { $name }
@@ -226,51 +216,12 @@ table-balances =
        *[false] { $right }.
     }
 table-empty-stores = Both nodes have no payments yet.
-table-verdicts = The decision about each payment
-table-verdict-columns =
-    .payment = Payment
-    .before = Received first
-    .verdict = Decision
-table-verdict-sum =
-    The nodes agree on { $agreed } of { $all } { $all ->
-        [one] payment
-       *[other] payments
-    }, { $good } of them in the client’s version.{ $open ->
-        [0] { "" }
-       *[other] { " " }{ $open } { $open ->
-            [one] is
-           *[other] are
-        } not decided yet.
-    }
-table-agreed =
-    All { $count } decided version { $version }, { $recorded ->
-        [true] the client’s version
-       *[false] not the client’s version
-    }{ $heldBy ->
-        [nobody] . No node had this version before.
-        [few] . Fewer nodes had this version before.
-       *[most] .
-    }
-table-split = No agreement: { $counts }.
-table-open =
-    { $left } { $left ->
-        [one] node
-       *[other] nodes
-    } { $left ->
-        [one] has
-       *[other] have
-    } not decided yet.
-table-end-open =
-    No agreement: { $left } { $left ->
-        [one] node
-       *[other] nodes
-    } did not decide.
+table-payment-head = Payment
 table-no-version = none
 
 ## The block tree. Texts inside a block have room for about ten letters.
 
 blocks-genesis = genesis
-blocks-stale = stale
 blocks-by = by { $name }
 blocks-more = +{ $count }
 blocks-version = version { $letter }
@@ -286,16 +237,22 @@ blocks-legend = The longest chain counts.
     .merchant = pays the merchant
     .attacker = pays the attacker
     .confirmation = confirmation
-    .other = other message
+    .stale = stale
     .hidden = Messages are not drawn.
 blocks-miner =
-    has { $share } of the computing power, mines on { $secret ->
-        [true] its secret block { $name }
-       *[false] block { $name }
+    has { $share } of the computing power{ $isMining ->
+        [true] , mines on { $secret ->
+            [true] its secret block { $name }
+           *[false] block { $name }
+        }
+       *[false] { "" }
     }
-    .relay = gives its computing power to the pool, and only passes blocks on
-blocks-attacker = The attacker’s blocks
-    .share = Attacker: { $count } of { $all } blocks in the public chain
+    .relay = gives its computing power to the pool
+blocks-share =
+    Attackers mined { $count } of { $all } { $all ->
+        [one] block
+       *[other] blocks
+    } in the public chain
 blocks-race =
     .equal = Secret chain: as long as the public one
     .ahead = Secret chain: leads by { $count }
@@ -311,7 +268,9 @@ blocks-merchant-waits = The merchant waits for { blocks-confirmations }, has { $
     .short = The merchant waits: { $depth } of { $confirmations }
 blocks-merchant-shipped = The merchant has shipped after { blocks-confirmations }
     .short = The merchant has shipped
-blocks-merchant-lost = Payment reversed after { blocks-confirmations }: the merchant loses
+blocks-merchant-down = The merchant is down
+    .short = { blocks-merchant-down }
+blocks-merchant-lost = The payment was reversed: the merchant loses
     .short = The merchant loses
 
 ## Details
@@ -382,32 +341,14 @@ reason-gossip =
     .missing = It has not got payment { $payment } yet.
     .none = It has not got any payment yet.
 reason-chain =
-    It follows the longest valid chain that it has got. That has { reason-blocks }, and
-    { $miner } mined the last one.
+    It follows the longest valid chain that it has got. That ends with block { $name }, which
+    { $miner } mined.
     .empty = Its chain is empty: it has not got a block that it could add.
-    .secret = It keeps a chain of its own secret. That has { reason-blocks }.
-    .published = At { $time } it published its secret chain.
-    .longer =
-        At { $time } it got a longer chain, with { $height } blocks against its { $old }, which ended
-        in a block of { $miner }. For that it gave up { reason-replaced }.
-    .tie =
-        At { $time } it changed to an equally long chain, which ended in a block of { $miner }. Some
-        miners do so in a tie. For that it gave up { reason-replaced }.
-    .behind = Other miners have a chain of { reason-blocks }, which has not reached it in full.
-    .fork = Other miners have another chain, of { reason-blocks }, which is not longer.
+    .secret = Its chain is still secret, and ends with block { $name }.
+    .switch = At { $time } it { story-switch.change }.
     .relay = It only passes blocks on. Its power belongs to its pool.
     .own-branch = But it mines a branch of its own, on block { $name }.
     .picked = It still mines on block { $name }, which it chose when it began to wait.
-reason-blocks =
-    { $height ->
-        [one] 1 block
-       *[other] { $height } blocks
-    }
-reason-replaced =
-    { $count ->
-        [one] its last block
-       *[other] its last { $count } blocks
-    }
 reason-payment =
     Its chain has { $version }, with { $depth ->
         [one] 1 confirmation
@@ -444,30 +385,26 @@ lottery-story-participants =
         [one] There is 1 miner.
        *[other] There are { $n } miners.
     }
-lottery-story-faulty =
-    { CAPITALIZE($nodes) } { $count ->
-        [one] is the attacker.
-       *[other] are the attacker.
-    }
 lottery-name-run =
     { $algorithm }: { $n } { $n ->
         [one] miner
        *[other] miners
     }{ $faulty ->
         [0] { "" }
-       *[other] , with an attacker
+        [one] , with an attacker
+       *[other] , with { $faulty } attackers
     }
 lottery-stage-byzantine = attacker
 lottery-details-role =
     .faulty = Attacker
-lottery-reason-faulty = The attacker controls it.
-lottery-event-corrupt = The attacker took over { $node }.
+lottery-reason-faulty = An attacker controls it.
+lottery-event-corrupt = { CAPITALIZE($node) } became an attacker.
 lottery-fault-edited =
-    .corrupt = The attacker takes over { $node }
+    .corrupt = { CAPITALIZE($node) } becomes an attacker
 lottery-fault-make-now =
-    .faulty = Make it the attacker now
+    .faulty = Make it an attacker now
 lottery-fault-make-start =
-    .faulty = Make it the attacker
+    .faulty = Make it an attacker
 lottery-violation =
     .fork = { CAPITALIZE($first) } and { $last } did not confirm the same blocks.
     .reversed = { CAPITALIZE($first) } had confirmed it, and gave it up.
@@ -476,32 +413,50 @@ lottery-violation =
 ## Sentences that only a lottery has.
 
 story-lottery = Chance decides who mines the next block. The longest chain counts.
-    .attacker =
+    .attacker = { CAPITALIZE($nodes) } is the attacker. { story-lottery.power }
+    .rivals =
+        { CAPITALIZE($nodes) } are attackers. Together they have { $share } of the computing power, but
+        each mines for itself.
+    .power =
         It has { $share } of the computing power{ $strategy ->
             [private] , and tries to spend a coin twice.
             [selfish] , and holds its blocks back to make those of others stale.
            *[other] {"."}
         }
-    .pool = They are one pool, and { $node } mines for all.
+    .pool =
+        { CAPITALIZE($nodes) } are one attacker: a pool, in which { $node } mines for all.
+        { story-lottery.power }
+story-status =
+    The longest public chain has { $height ->
+        [one] 1 block
+       *[other] { $height } blocks
+    }.
+    .gossip = The { story-honest } nodes have { $share } of the payments.
 story-block = { CAPITALIZE($node) } won block { $name }.
-    .secret = The attacker won block { $name }, and kept it secret.
+    .secret = { CAPITALIZE($node) } won block { $name }, and kept it secret.
+    .given = { CAPITALIZE($node) } got a head start: the secret block { $name }.
 story-fork =
     { CAPITALIZE($node) } won block { $name } { $isUnaware ->
         [true] before it knew of
        *[false] beside
     } block { $first } of { $rival }. The chain forked.
 story-publication =
-    The attacker published its secret chain up to block { $secret }. The public chain ended with
-    block { $open }.
-    .invalid = The attacker published its secret chain. That is not valid: it has a payment twice.
-story-switch =
-    { CAPITALIZE($nodes) } changed to { $cause ->
-        [tie] the attacker’s equally long chain
-       *[longer] a longer chain
-    }, and gave up { $depth ->
-        [one] block { $name }.
-       *[other] { $depth } blocks.
+    { CAPITALIZE($node) } published its secret chain up to block { $name }. { $isInvalid ->
+        [true] That is not valid: it has a payment twice.
+       *[false] The public chain had { $height ->
+            [one] 1 block.
+           *[other] { $height } blocks.
+        }
     }
+story-switch = { CAPITALIZE($nodes) } { story-switch.change }.
+    .change =
+        changed to { $isLonger ->
+            [true] a longer
+           *[false] an equally long
+        } chain, and gave up { $depth ->
+            [one] block { $name }
+           *[other] { $depth } blocks
+        }
 story-payment =
     { $payment ->
         [only] the payment
@@ -532,14 +487,17 @@ story-payment =
            *[other] { $count } mined blocks
         } until all { story-honest } miners kept version { $version } of { story-payment }.
 story-chains =
-    .same = All { story-honest } miners have the same chain, up to block { $height }.
+    .same = All { story-honest } miners have the same chain, up to block { $name }.
     .confirmed = The { story-honest } miners agree on all but the newest blocks.
     .different =
         { $same ->
             [one] Each { story-honest } miner has a different chain.
            *[other] Of { $nodeCount } { story-honest } miners, at most { $same } share a chain.
         }
-    .attacker = The attacker has { $count } of the blocks in the most common chain.
-    .secret = The attacker’s chain ends with block { $height }, and stays secret.
+    .secret =
+        { $count ->
+            [one] 1 block
+           *[other] { $count } blocks
+        } stayed secret.
     .nobody = There is no { story-honest } miner.
     .no-blocks = No block was mined.

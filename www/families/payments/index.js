@@ -10,7 +10,7 @@ import { manyRuns } from './many-runs.js';
 import { contentOf } from './network/nodes.js';
 import { network } from './network/skin.js';
 import { readersOf } from './readers.js';
-import { decideButtons, story } from './story.js';
+import { decideButtons, status, story } from './story.js';
 import * as table from './table/view.js';
 import * as toolbar from './toolbar.js';
 import './pen-styles.js';
@@ -39,16 +39,15 @@ export default {
   skin: (scene) => (readersOf(scene).chain ? lottery : network),
   describe(scene, node) {
     const { payments, chain, ledger } = readersOf(scene);
+    if (chain) return [ledger?.shop === node && t('stage-merchant'), describeMiner(scene, node)];
     const { value } = contentOf(scene, node);
-    return [
-      ledger?.shop === node && t('stage-merchant'),
-      value
-        ? t('stage-node.holds', { value })
-        : t('event-payments', { count: payments.holds(scene.now, node).count }),
-      chain !== null && describeMiner(scene, node),
-    ];
+    const { count } = payments.holds(scene.now, node);
+    return [value ? t('stage-node.holds', { value }) : t('event-payments', { count })];
   },
   story,
+  status,
+  hasBadge: (property, run) =>
+    property !== 'no_double_spend' || readersOf(run).payments.list.length > 0,
   next: decideButtons,
   event,
   details,

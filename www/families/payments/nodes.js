@@ -1,5 +1,5 @@
-// A network of nodes at a tick: who listens to whom, what waits in each inbox, and
-// what is final. All of it comes from the events of the trace.
+// A network of nodes at a tick: who listens to whom, what waits in each inbox, and which messages
+// have failed to arrive. All of it comes from the events of the trace.
 
 import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 
@@ -20,8 +20,6 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  * @property {(tick: number) => Map<number, number[]>} inboxes  the messages that wait at a node
  * @property {(tick: number, span: number) => number[]} undelivered  the events of messages that
  *   failed to arrive in (tick - span, tick]
- * @property {(tick: number, node: number, payment: number) => number | null} decided  the version
- *   that a node treats as final
  */
 
 /**
@@ -45,7 +43,6 @@ export function network(trace, kinds) {
     links: linksOf(trace, kinds),
     inboxes: inboxesOf(trace),
     undelivered: undeliveredOf(trace, kinds),
-    ...decisionsOf(trace, kinds),
   };
 }
 
@@ -103,30 +100,4 @@ function undeliveredOf({ events }, kinds) {
         upperBoundBy(all, events.time, tick),
       ),
     );
-}
-
-/**
- * The version that each node treats as final.
- * @param {Trace} trace
- * @param {EventsByKind} kinds
- * @returns {Pick<Network, 'decided'>}
- */
-function decisionsOf({ events, header }, kinds) {
-  const reverse = header.kinds.indexOf('reverse');
-  const decisions = groupBy(
-    kinds.events('confirm', 'reverse'),
-    (event) => `${events.about[event]} ${events.node[event]}`,
-  );
-  return {
-    decided: (tick, node, payment) => {
-      const found = decisions
-        .get(`${payment} ${node}`)
-        ?.findLast((event) => events.time[event] <= tick);
-      return found === undefined ||
-        events.kind[found] === reverse ||
-        events.value[found] >= header.values.length
-        ? null
-        : events.value[found];
-    },
-  };
 }

@@ -61,11 +61,10 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {(id: number) => Payment | null} payment
  * @property {(tick: number, node: number, position: number) => Holding | null} held
  * @property {(tick: number, node: number, position: number) => Holding | null} settled  the version
- *   that a node has settled on: its decision, what its chain confirms, or its value so far
+ *   that a miner's chain confirms
  * @property {(id: number) => Wave | null} wave  how a payment spread
  * @property {(tick: number, node: number) => {count: number, values: Map<number, number>}} holds
  *   the number of payments that a node holds, in total and for each version
- * @property {boolean} settles  whether nodes settle on versions in this run
  * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
  *   stored a payment up to the tick, in order
  * @property {(tick: number) => number} stored  how many payments all nodes together stored up to
@@ -112,7 +111,6 @@ export function paymentsOf(trace, kinds) {
     list,
     held: holder(trace, byNode, about, list.length),
     settled: settledHolding(trace, groupItems(settling, events.node, header.n), about, list.length),
-    settles: settling.length > 0,
     madeBy: (tick) => upperBound(ticks, tick),
     payment: paymentOf,
     wave: (id) => paymentOf(id) && wave(paymentOf(id)),

@@ -4,6 +4,7 @@
 import { t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, timeText } from '../../ui/names.js';
+import { switchArguments } from './blocks/story.js';
 import { paymentName, versionLetter, versionMarkup } from './names.js';
 import { VERSION } from './payments.js';
 import { minersOf } from './miners.js';
@@ -48,42 +49,21 @@ function gossipReason(run, tick, node, followed) {
 }
 
 /**
- * The last time that a node replaced blocks of its chain.
- * @param {Run} run
- * @param {Chain} chain
- * @param {number} tick
- * @param {number} node
- */
-function switchText({ trace: { header } }, chain, tick, node) {
-  const last = chain.reorganisations.findLast((one) => one.node === node && one.tick <= tick);
-  if (!last) return '';
-  const { miner, height } = chain.blocks[last.head];
-  return t(`reason-chain.${last.cause}`, {
-    time: timeText(last.tick),
-    miner: nodeNamesOf(header).name(miner),
-    height,
-    old: chain.heightOf(last.old),
-    count: last.depth,
-  });
-}
-
-/**
+ * A miner's chain, and the last time that it changed to another branch.
  * @param {Run} run
  * @param {Chain} chain
  * @param {number} tick
  * @param {number} node
  */
 function chainReason(run, chain, tick, node) {
-  const head = chain.head(tick, node);
-  const best = chain.best(tick);
-  const last = chain.blocks[head];
-  const [height, other] = [head, best].map(chain.heightOf);
-  const miner = last && nodeNamesOf(run.trace.header).name(last.miner);
+  const last = chain.blocks[chain.head(tick, node)];
+  if (!last) return t('reason-chain.empty');
+  const miner = nodeNamesOf(run.trace.header).name(last.miner);
+  const change = chain.reorganisations.findLast((one) => one.node === node && one.tick <= tick);
   return sentences(
-    last ? t('reason-chain', { height, miner }) : t('reason-chain.empty'),
-    switchText(run, chain, tick, node),
-    !chain.isAncestorOrSelf(best, head) &&
-      t(other > height ? 'reason-chain.behind' : 'reason-chain.fork', { height: other }),
+    t('reason-chain', { name: chain.nameOf(last.position), miner }),
+    change &&
+      t('reason-chain.switch', { ...switchArguments(chain, change), time: timeText(change.tick) }),
   );
 }
 
@@ -110,8 +90,13 @@ function paymentText(run, chain, tick, node, followed) {
     ? t('reason-payment', { version: versionText(payment, found.value), depth: found.depth })
     : t('reason-payment.missing', { payment: paymentName(payment) });
   if (node !== ledger.shop) return placement;
-  if (!shipped)
-    return sentences(placement, t('reason-merchant.waits', { count: ledger.confirmations }));
+  if (!shipped) {
+    const isUp = !run.index.faults.offline(tick, node);
+    return sentences(
+      placement,
+      isUp && t('reason-merchant.waits', { count: ledger.confirmations }),
+    );
+  }
   const version = versionText(payment, shipped.value);
   return sentences(
     placement,
@@ -130,11 +115,13 @@ export function reasonOf(run, tick, node, followed) {
   const { chain, network } = readersOf(run);
   if (node >= network.nodeCount) return '';
   if (!chain) return gossipReason(run, tick, node, followed);
-  const { tip, isSecret, hides, isRelay } = minersOf(run);
+  const { tip, isSecret, isMining, isRelay } = minersOf(run);
   const own = tip(tick, node);
-  if (isSecret(tick, own)) return t('reason-chain.secret', { height: chain.heightOf(own) });
-  const isElsewhere = own !== chain.head(tick, node);
-  const id = hides(tick, node) ? 'reason-chain.own-branch' : 'reason-chain.picked';
+  if (isSecret(tick, own)) return t('reason-chain.secret', { name: chain.nameOf(own) });
+  const isElsewhere = isMining(tick, node) && own !== chain.head(tick, node);
+  const id = run.index.faults.faulty(tick, node)
+    ? 'reason-chain.own-branch'
+    : 'reason-chain.picked';
   return sentences(
     isRelay(tick, node) && t('reason-chain.relay'),
     chainReason(run, chain, tick, node),

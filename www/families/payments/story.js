@@ -11,6 +11,7 @@ import { countsText } from '../../ui/values.js';
 import { firstEvent, participantsText, tell } from '../../views/story/entries.js';
 import { chainEntries, chainsText, minersText } from './blocks/story.js';
 import { countPayments, shareHeld } from './counts.js';
+import { minersOf } from './miners.js';
 import { paymentName } from './names.js';
 import { readersOf } from './readers.js';
 
@@ -41,6 +42,14 @@ export const story = memoizeWeak((/** @type {Run} */ run) => {
     end: isLottery ? chainsText(run) : gossipEndText(run),
   });
 });
+
+/** @type {NonNullable<Family['status']>} */
+export function status(run, tick) {
+  const { chain } = readersOf(run);
+  if (chain) return t('story-status', { height: chain.heightOf(minersOf(run).publicTip(tick)) });
+  const { hasCrash } = run.index.faults;
+  return t('story-status.gossip', { hasCrash, share: formatPercent(shareHeld(run, tick)) });
+}
 
 /**
  * How the first payment spreads: when it has come half of its way, and all of it.

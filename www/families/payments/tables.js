@@ -27,8 +27,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 /**
  * The facts of a lottery. A row holds from its tick on; `lottery/facts.rs` documents the columns.
  * @typedef {Table<'tick' | 'node' | 'millionths'>} Powers each miner's share of the power
- * @typedef {Table<'tick' | 'node' | 'head' | 'mines_on' | 'keeps_secrets' | 'relay' | 'cause'
- *   | 'replaced'>} Tips
+ * @typedef {Table<'tick' | 'node' | 'head' | 'mines_on' | 'relay' | 'replaced'>} Tips
  * @typedef {Table<'tick' | 'payment' | 'value' | 'paid' | 'head'>} Sales
  * @typedef {Table<'block' | 'message' | 'invalid'>} Secrets the blocks that were mined in secret,
  *   each with the message that has published it
@@ -59,7 +58,7 @@ const COLUMNS = {
   block_payments: ['payment', 'value'],
   hashes: ['letter'],
   powers: ['tick', 'node', 'millionths'],
-  tips: ['tick', 'node', 'head', 'mines_on', 'keeps_secrets', 'relay', 'cause', 'replaced'],
+  tips: ['tick', 'node', 'head', 'mines_on', 'relay', 'replaced'],
   sales: ['tick', 'payment', 'value', 'paid', 'head'],
   secrets: ['block', 'message', 'invalid'],
 };

@@ -9,6 +9,7 @@ import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { nodeNamesOf } from '../../../ui/names.js';
 import { GENESIS } from '../chain.js';
+import { minersOf } from '../miners.js';
 import { versionLetter } from '../names.js';
 import { shop } from './figures.js';
 
@@ -75,11 +76,11 @@ export function drawChip(pen, tree, position, box) {
  * @param {number} position
  * @returns {string} the end of its styles' names
  */
-function kindOf({ chain, isStale, isSecret, isAttacker }, position) {
+function kindOf({ scene, chain, isStale, isSecret }, position) {
   if (position === GENESIS) return 'honest';
   if (isStale(position)) return 'stale';
   if (isSecret(position)) return 'secret';
-  return isAttacker(chain.blocks[position].miner) ? 'attacker' : 'honest';
+  return minersOf(scene.run).isOfAttacker(chain.blocks[position]) ? 'attacker' : 'honest';
 }
 
 /**
@@ -100,23 +101,29 @@ function connect(pen, from, to, half) {
  * those in between.
  * @param {Pen} pen
  * @param {Placed} tree
+ * @returns {Box[]} around the links
  */
 export function drawTree(pen, tree) {
   const { chain, grid } = tree;
   const half = grid.block.width / 2;
   const latestFirst = [...tree.blocks].reverse();
+  const boxes = [];
   for (const [position, at] of tree.blocks) {
     if (position === GENESIS) continue;
     const [earlier, from] = latestFirst.find(
       ([other]) => other !== position && chain.isAncestorOrSelf(other, position),
     ) ?? [null, { x: at.x - 1.5 * grid.pitch, y: at.y }];
     const hidden = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS) - 1;
-    connect(pen, from, at, half).paint(hidden > 0 ? 'block-gap' : `link-${kindOf(tree, position)}`);
+    const isGap = hidden > 0 || earlier === null;
+    connect(pen, from, at, half).paint(isGap ? 'block-gap' : `link-${kindOf(tree, position)}`);
+    const middle = { x: (from.x + at.x) / 2, y: (from.y + at.y) / 2 };
+    boxes.push(boxAround(middle, middle.x - from.x - half, Math.abs(middle.y - from.y)));
     if (hidden === 0 || earlier === null) continue;
     const x = at.x - 0.75 * grid.pitch;
     pen.text(t('blocks-more', { count: hidden }), x, at.y - 6, 'count');
   }
   for (const [position, at] of tree.blocks) drawBlock(pen, tree, position, at);
+  return boxes;
 }
 
 /**
@@ -132,9 +139,7 @@ function drawBlock(pen, tree, position, at) {
   const block = position === GENESIS ? null : chain.blocks[position];
   const { plate, ink } = stylesOf(tree, position);
   const name = chain.nameOf(position);
-  const subtitle = subtitlesOf(tree, block, kind).find(
-    (text) => textWidth(text, TEXT_MIN) <= width,
-  );
+  const subtitle = subtitlesOf(tree, block).find((text) => textWidth(text, TEXT_MIN) <= width);
   const hasSecondLine = height >= TWO_LINES_FROM && Boolean(subtitle || block?.payments.length);
   const size = clamp(Math.min(0.38 * height, (1.3 * width) / name.length), TEXT_MIN, 30);
   pen.group({ ...at, data: block ? { block: block.id, kind } : {} }, () => {
@@ -153,15 +158,19 @@ function drawBlock(pen, tree, position, at) {
 /**
  * @param {Placed} tree
  * @param {Block | null} block
- * @param {string} kind
  * @returns {string[]} from long to short
  */
-function subtitlesOf({ scene }, block, kind) {
+function subtitlesOf({ scene }, block) {
   if (!block) return [t('blocks-genesis')];
-  if (kind === 'stale') return [t('blocks-stale')];
   const { name } = nodeNamesOf(scene.trace.header);
   return [name(block.miner), t('blocks-by', { name: String(block.miner) })];
 }
+
+/**
+ * Whether the other version of a payment goes to the attacker.
+ * @param {{ trace: import('../../../trace/decode.js').Trace }} scene
+ */
+export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === 'private';
 
 /**
  * The payment of a double spend shows who gets it. Other payments are signs of their versions.
@@ -170,11 +179,11 @@ function subtitlesOf({ scene }, block, kind) {
  * @param {Block} block
  * @param {Box} box
  */
-function drawPayments(pen, { purchase, lanes }, { payments }, box) {
+function drawPayments(pen, { purchase, scene }, { payments }, box) {
   const middle = box.y + box.height / 2;
   const watched = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
   roundedRect(pen, box, 4).paint('ground-plain');
-  if (watched && lanes.secret > 0 && payments.length === 1) {
+  if (watched && isDoubleSpend(scene) && payments.length === 1) {
     const scale = Math.min(1, box.height / 24);
     return pen.group({ y: middle, scale }, () => drawPayee(pen, watched.value === purchase?.value));
   }

@@ -7,9 +7,8 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { asSquares } from '../../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
-import { GENESIS } from '../chain.js';
 import { readersOf } from '../readers.js';
-import { chainIn, columnsOf, lanesOf, steadyTick, treeOf } from './tree.js';
+import { fold, lanesOf, steadyTick, treeOf } from './tree.js';
 
 /** @import { Point, Size } from '../../../draw/pen.js' */
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
@@ -136,8 +135,8 @@ function arcRoute(one, other, { nodes, r }) {
 export function layOut(scene, size) {
   const miners = arrangeMiners(scene, size);
   const { form, r, height } = miners;
-  // The client stands in the merchant's line.
-  const client = { x: size.width - 32, y: height + NOTE.merchant / 2 };
+  // The client is not drawn. Its payments come in from beyond the right edge.
+  const client = { x: size.width + 3 * r, y: height + NOTE.merchant / 2 };
   const nodes = [...miners.nodes, ...Array(scene.trace.header.clients).fill(client)];
   return {
     ...miners,
@@ -184,54 +183,43 @@ function gridOf(scene, { width, height }, start) {
 }
 
 /**
- * The column of each height. While the run plays, they move from where they were.
+ * Folds the tree. While the run plays, its columns move from where they were.
  * @param {Scene} scene
  * @param {Tree} tree
  * @param {number} capacity
  * @param {number} now
  */
-function slidingColumns(scene, tree, capacity, now) {
-  const columns = columnsOf(tree.heights, capacity);
+function foldAndSlide(scene, tree, capacity, now) {
+  const folded = fold(tree, capacity);
+  const { columns } = folded;
   const since = tree.mined.at(-1)?.tick ?? 0;
   const left = 1 - (now - since) / (SLIDE_MS * playbackSpeedAt(scene.trace, now));
-  if (scene.paused || left <= 0 || since === 0) return columns;
-  const before = columnsOf(treeOf({ ...scene, now: since - 1 }).heights, capacity);
+  if (scene.paused || left <= 0 || since === 0) return folded;
+  const before = fold(treeOf({ ...scene, now: since - 1 }), capacity).columns;
   let shift = 0;
   for (const [height, column] of columns) {
     shift = (before.get(height) ?? column + shift) - column;
     columns.set(height, column + shift * left * left);
   }
-  return columns;
+  return folded;
 }
 
 /** Everything in one picture of the tree, with its place. */
 export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
   const scene = { ...frame, now: steadyTick(frame) };
-  const chain = chainIn(scene);
   const tree = treeOf(scene);
   const { grid } = frame.layout;
-  const columns = slidingColumns(scene, tree, grid.capacity, frame.now);
+  const { shown, columns } = foldAndSlide(scene, tree, grid.capacity, frame.now);
   const { block, pitch } = grid;
   /**
-   * @param {number} height
-   * @param {number} lane
+   * @param {number} position
    * @returns {Point}
    */
-  const at = (height, lane) => ({
-    x: grid.margin + block.width / 2 + pitch * (columns.get(height) ?? NaN),
-    y: grid.y(lane),
+  const at = (position) => ({
+    x: grid.margin + block.width / 2 + pitch * (columns.get(tree.chain.heightOf(position)) ?? NaN),
+    y: grid.y(tree.lanes.of(position)),
   });
-  const positionsAt = (/** @type {number} */ height) =>
-    height === 0
-      ? [GENESIS]
-      : (tree.lanes.byHeight.get(height) ?? [])
-          .map(({ position }) => position)
-          .filter((position) => position < tree.mined.length);
   /** The middle of each block that is shown. */
-  const blocks = new Map(
-    [...columns.keys()].flatMap((height) =>
-      positionsAt(height).map((one) => [one, at(height, tree.lanes.of(one))]),
-    ),
-  );
-  return { ...tree, scene, chain, grid, blocks };
+  const blocks = new Map(shown.map((position) => [position, at(position)]));
+  return { ...tree, scene, grid, blocks };
 });

@@ -1,10 +1,10 @@
 // Draws the miners. Each of a few has its share of the power, its dice, and the block on which it
 // builds. The dice only illustrate: their faces follow from the moment, and wins come from the core.
 
-import { mask, roundedRect } from '../../../draw/figures.js';
+import { mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { boxAround, fitted, TEXT_MIN } from '../../../draw/text-layout.js';
+import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { nodeNamesOf } from '../../../ui/names.js';
@@ -25,8 +25,6 @@ const DICE = 10;
 /** How long a throw lasts, and how long a win is shown, in milliseconds at normal speed. */
 const THROW_MS = 300;
 const WIN_MS = 1500;
-/** The half sides of the client's box. */
-export const CLIENT = { rx: 23, ry: 10 };
 
 /**
  * @param {Pen} pen
@@ -37,33 +35,19 @@ export function drawMiners(pen, tree) {
   const { nodes, form, r } = scene.layout;
   const since = Math.max(0, scene.now - WIN_MS * playbackSpeedAt(scene.trace, scene.now));
   const winners = new Set(mined.slice(tree.chain.countMinedUntil(since)).map(({ miner }) => miner));
-  nodes.forEach((at, node) => {
-    const isMiner = node < minersOf(scene.run).ids.length;
+  for (const node of minersOf(scene.run).ids) {
     const isOnline = !scene.index.faults.offline(scene.now, node);
     const highlight = highlightOf(scene, 'node', node);
-    pen.group(
-      { opacity: isOnline ? 1 : 0.4, data: winners.has(node) ? { winner: node } : {} },
-      () => {
-        pen.group({ ...at, data: { node } }, () => {
-          if (!isMiner) return drawClient(pen, highlight);
-          if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
-          drawDisc(pen, tree, node);
-          if (form === 'dots' && winners.has(node))
-            pen.group({ x: r, y: -r / 2, scale: 0.7 }, () => die(pen, 'win'));
-        });
-        if (isMiner && form !== 'dots') drawPanel(pen, tree, node, winners.has(node));
-      },
-    );
-  });
-}
-
-/**
- * @param {Pen} pen
- * @param {string | null} highlight
- */
-function drawClient(pen, highlight) {
-  roundedRect(pen, boxAround(ORIGIN, CLIENT.rx, CLIENT.ry), 3).paint(highlight ?? 'scroll');
-  pen.text(t('stage-client'), 0, 4, 'axis-text');
+    pen.group({ opacity: isOnline ? 1 : 0.4, data: { miner: node } }, () => {
+      pen.group({ ...nodes[node], data: { node } }, () => {
+        if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
+        drawDisc(pen, tree, node);
+        if (form === 'dots' && winners.has(node))
+          pen.group({ x: r, y: -r / 2, scale: 0.7 }, () => die(pen, 'win'));
+      });
+      if (form !== 'dots') drawPanel(pen, tree, node, winners.has(node));
+    });
+  }
 }
 
 /**
@@ -124,7 +108,7 @@ export function panelBox({ form, nodes, r, size, panel: { width, line } }, node)
 function drawPanel(pen, tree, node, hasWon) {
   const { scene, chain } = tree;
   const { run, now, layout } = scene;
-  const { share, tip, isRelay } = minersOf(run);
+  const { share, tip, isRelay, isMining } = minersOf(run);
   const panel = panelBox(layout, node);
   const { line } = layout.panel;
   /**
@@ -147,9 +131,9 @@ function drawPanel(pen, tree, node, hasWon) {
   const titleWidth = textWidth(title, size, 700);
   const { x, y } = startOf(0, titleWidth);
   pen.text(title, x + titleWidth / 2, y + 0.36 * size, minerStyles(tree, node).ink, { size });
-  if (isRelay(now, node) || scene.index.faults.crashed(now, node)) return;
+  if (!isMining(now, node)) return;
 
-  const count = share(now, node) > 0 ? Math.max(1, Math.round(DICE * share(now, node))) : 0;
+  const count = Math.max(1, Math.round(DICE * share(now, node)));
   const pitch = Math.min(line, panel.width / count);
   pen.group({ ...startOf(1, count * pitch), data: { dice: count } }, () =>
     drawDice(pen, scene, node, { count, pitch, hasWon }),
@@ -188,7 +172,7 @@ function drawDice(pen, { trace, now }, node, { count, pitch, hasWon }) {
  * @param {number} id
  */
 export function describeMiner(scene, id) {
-  const { ids, share, tip, isRelay, isSecret } = minersOf(scene.run);
+  const { ids, share, tip, isRelay, isSecret, isMining } = minersOf(scene.run);
   if (id >= ids.length) return '';
   if (isRelay(scene.now, id)) return t('blocks-miner.relay');
   const block = tip(scene.now, id);
@@ -196,5 +180,6 @@ export function describeMiner(scene, id) {
     share: formatPercent(share(scene.now, id)),
     name: chainIn(scene).nameOf(block),
     secret: isSecret(scene.now, block),
+    isMining: isMining(scene.now, id),
   });
 }

@@ -8,7 +8,7 @@ import { paymentName } from '../names.js';
 import { readersOf } from '../readers.js';
 import { shop } from './figures.js';
 import { NOTE } from './layout.js';
-import { CLIENT } from './miners.js';
+import { attackersShareText } from './story.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Placed } from './layout.js' */
@@ -26,22 +26,23 @@ const CONFIRMATION = 8;
 /**
  * @param {Pen} pen
  * @param {Placed} tree
+ * @param {Box[]} links between blocks, which no label may cross
  */
-export function drawNotes(pen, tree) {
+export function drawNotes(pen, tree, links) {
   const { scene, purchase, grid, blocks, teams, lanes } = tree;
-  const { size, height, nodes } = scene.layout;
+  const { size, height } = scene.layout;
   const boxOf = (/** @type {Point} */ at) =>
     boxAround(at, grid.block.width / 2, grid.block.height / 2);
   const taken = [
     { x: 0, y: 0, width: size.width, height },
-    boxAround(nodes[nodes.length - 1], CLIENT.rx, CLIENT.ry),
+    ...links,
     ...Array.from(blocks.values(), boxOf),
     ...(purchase ? drawConfirmations(pen, tree, purchase) : []),
   ];
   /** @type {Write} */
   function write(texts, style, boxesFor) {
     const candidates = texts.flatMap((text) =>
-      boxesFor(textWidth(text, TEXT_SIZE)).map((box) => ({ ...box, text })),
+      boxesFor(textWidth(text, TEXT_SIZE, 600)).map((box) => ({ ...box, text })),
     );
     const label = placeLabel(candidates, taken, size);
     if (label) pen.text(label.text, label.x, label.y + TEXT_MIN - 1, style, { size: TEXT_SIZE });
@@ -59,14 +60,12 @@ export function drawNotes(pen, tree) {
     const percent = formatPercent(share);
     const texts = [t('blocks-builds.share', { percent }), percent];
     const right = { x: at.x + grid.block.width / 2 + 6, y: at.y - TEXT_MIN / 2 };
-    const isExtended = tree.mined.some(({ parent }) => parent === tip);
-    if (!isExtended && writeLine(write, texts, 'remark', right)) continue;
-    // Links to other lanes leave a block towards the middle of the tree.
-    const isLow = at.y > (height + size.height) / 2;
-    write(texts, 'remark', (width) => {
-      const [below, above] = boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2]);
-      return isLow ? [below, above] : [above, below];
-    });
+    pen.group({ data: { tip: tree.chain.nameOf(tip) } }, () =>
+      write(texts, 'remark', (width) => [
+        { ...right, width, height: TEXT_MIN },
+        ...boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2]).slice(0, 2),
+      ]),
+    );
   }
   if (purchase) drawDoubleSpend(pen, tree, purchase, write);
 }
@@ -81,25 +80,22 @@ const writeLine = (write, texts, style, at) =>
   write(texts, style, (width) => [{ ...at, width, height: TEXT_MIN }]);
 
 /**
- * How the attacker's chain compares with the public one, and how many blocks it has there.
+ * How the secret chain, if there is only one, compares with the public chain, and how many blocks
+ * attackers have there.
  * @param {Placed} tree
  * @returns {string[]} from long to short
  */
-function attackerTexts({ scene, teams, chain, best, mined, purchase, isSecret }) {
-  const { everFaulty } = scene.index.faults;
-  const tip = teams.find(({ hides }) => hides)?.tip ?? best;
-  const lead = chain.heightOf(tip) - chain.heightOf(best);
+function attackerTexts({ scene, teams, chain, best, purchase, isSecret }) {
+  const leads = teams
+    .filter(({ tip }) => isSecret(tip))
+    .map(({ tip }) => chain.heightOf(tip) - chain.heightOf(best));
+  const [lead] = leads;
   const standing = lead === 0 ? 'equal' : lead > 0 ? 'ahead' : 'behind';
-  const own = mined.filter(
-    ({ miner, position }) => everFaulty(miner) && chain.isAncestorOrSelf(position, best),
-  );
   const parts = [
-    isSecret(tip) && t(`blocks-race.${standing}`, { count: Math.abs(lead) }),
-    !purchase &&
-      own.length > 0 &&
-      t('blocks-attacker.share', { count: own.length, all: chain.heightOf(best) }),
-  ].filter((part) => part !== false);
-  return parts.length > 0 ? [parts.join(' · '), ...parts] : [t('blocks-attacker')];
+    leads.length === 1 && t(`blocks-race.${standing}`, { count: Math.abs(lead) }),
+    !purchase && attackersShareText(scene.run, chain, scene.now),
+  ].flatMap((part) => part || []);
+  return [parts.join(' · '), ...parts];
 }
 
 /**
@@ -144,7 +140,8 @@ export function drawConfirmation(pen, count) {
 function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
   const { payment, shipped, unpaid, depth } = entry;
   const { ledger, payments } = readersOf(scene);
-  const state = unpaid ? 'lost' : shipped ? 'shipped' : 'waits';
+  const isDown = scene.index.faults.offline(scene.now, Number(ledger?.shop));
+  const state = unpaid ? 'lost' : shipped ? 'shipped' : isDown ? 'down' : 'waits';
   const name =
     payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
   // A merchant that catches up may get more confirmations at once than it needs.
@@ -152,10 +149,7 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
   const args = { depth, confirmations: atShipment ?? ledger?.confirmations };
   const short = t(`blocks-merchant-${state}.short`, args);
   const top = scene.layout.height;
-  pen.group(
-    { x: grid.margin + 13, y: top + NOTE.merchant - 2, scale: 0.5, data: { merchant: state } },
-    () => shop(pen),
-  );
+  pen.group({ x: grid.margin + 13, y: top + NOTE.merchant - 2, scale: 0.5 }, () => shop(pen));
   writeLine(
     write,
     [name + t(`blocks-merchant-${state}`, args), name + short, short],

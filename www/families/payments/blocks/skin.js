@@ -15,7 +15,7 @@ import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { drawUndelivered } from '../network/links.js';
 import { readersOf } from '../readers.js';
-import { chipBox, drawChip, drawPayee, drawTree, stylesOf } from './blocks.js';
+import { chipBox, drawChip, drawPayee, drawTree, isDoubleSpend, stylesOf } from './blocks.js';
 import { die } from './figures.js';
 import { layOut, placeTree } from './layout.js';
 import { drawMiners, panelBox } from './miners.js';
@@ -56,8 +56,7 @@ export const lottery = {
       .move(grid.margin, height)
       .line(size.width - grid.margin, height)
       .paint('ring');
-    drawTree(pen, placeTree(frame));
-    drawNotes(pen, placeTree(frame));
+    drawNotes(pen, placeTree(frame), drawTree(pen, placeTree(frame)));
   },
   drawLinks,
   drawDots(pen, frame) {
@@ -79,8 +78,25 @@ export const lottery = {
     drawChip(pen, placeTree(frame), blockIn(frame, id), box);
   },
   drawForeground: (pen, frame) => frame.layout.nodesOnly || drawUndelivered(pen, frame),
+  targetAt,
   legend,
 };
+
+/**
+ * A click on a block of the tree selects its miner.
+ * @param {LotteryFrame} frame
+ * @param {number} x
+ * @param {number} y
+ */
+function targetAt(frame, x, y) {
+  const { blocks, mined, grid } = placeTree(frame);
+  const { width, height } = grid.block;
+  const [position = GENESIS] =
+    [...blocks].find(
+      ([, at]) => 2 * Math.abs(at.x - x) < width && 2 * Math.abs(at.y - y) < height,
+    ) ?? [];
+  return mined[position] && { kind: /** @type {const} */ ('node'), id: mined[position].miner };
+}
 
 /**
  * @param {Scene} scene
@@ -122,6 +138,7 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
   const hasShop = readersOf(frame).ledger !== null;
+  const hasForks = frame.run.report.measures.forks > 0;
   const hasSecrets = minersOf(frame.run).secrets.size > 0;
   /**
    * @param {string} name
@@ -140,11 +157,11 @@ function legend(frame) {
       ? symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g'))
       : symbol('dice', (pen) => die(pen, 2), true),
     hasSecrets && symbol('secret', block('block-secret')),
-    hasShop && hasSecrets && symbol('merchant', (pen) => drawPayee(pen, true)),
-    hasShop && hasSecrets && symbol('attacker', (pen) => drawPayee(pen, false)),
+    hasForks && symbol('stale', block('block-stale')),
+    isDoubleSpend(frame) && symbol('merchant', (pen) => drawPayee(pen, true)),
+    isDoubleSpend(frame) && symbol('attacker', (pen) => drawPayee(pen, false)),
     hasShop &&
       entry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1), { width: 14 }),
-    !nodesOnly && symbol('other', (pen) => pen.ellipse(0, 0, 3.2).paint('dot-faint'), true),
   ];
   return {
     entries,

@@ -1,37 +1,43 @@
 // The entries of a lottery's story: blocks, forks, secret chains, and what happens to the merchant.
 
-import { formatPercent, t } from '../../../i18n/index.js';
+import { formatPercent, t, tFor } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { earlierFirst, tickOf } from '../../../trace/time.js';
 import { sentences } from '../../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../../ui/names.js';
-import { firstAfterEachFault, participantsText } from '../../../views/story/entries.js';
+import { firstAfterEachFault } from '../../../views/story/entries.js';
 import { sum } from '../../../views/stage/scene.js';
-import { headsAt } from '../counts.js';
 import { minersOf } from '../miners.js';
 import { paymentName, versionMarkup } from '../names.js';
 import { readersOf } from '../readers.js';
 
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Entry } from '../../../views/story/entries.js' */
-/** @import { Block, Chain } from '../chain.js' */
+/** @import { Block, Chain, Reorganisation } from '../chain.js' */
 
 /** So many forks, publications and changes of chain are told, from the start and after a fault. */
 const TOLD_MAX = 2;
 
-/** @param {Run} run */
+/**
+ * The miners at the start. Several attackers are one pool or rivals, depending on their strategy.
+ * @param {Run} run
+ */
 export function minersText(run) {
-  const { byzantine, settings } = run.trace.header;
-  if (byzantine.length === 0) return sentences(participantsText(run), t('story-lottery'));
-  const { share, isRelay } = minersOf(run);
+  const { header } = run.trace;
+  const { ids, share, isRelay } = minersOf(run);
+  const count = tFor(header, 'story-participants', { n: ids.length });
+  const attackers = ids.filter((node) => run.index.faults.faulty(0, node));
+  if (attackers.length === 0) return sentences(count, t('story-lottery'));
+  const isPool = attackers.some((node) => isRelay(0, node));
+  const kind = isPool ? 'pool' : attackers.length > 1 ? 'rivals' : 'attacker';
   return sentences(
-    participantsText(run),
-    t('story-lottery.attacker', {
-      share: formatPercent(sum(byzantine.map((node) => share(0, node)))),
-      strategy: settings.strategy,
+    count,
+    t(`story-lottery.${kind}`, {
+      nodes: nodesText(header, attackers),
+      node: nodeNamesOf(header).name(attackers[0]),
+      share: formatPercent(sum(attackers.map((node) => share(0, node)))),
+      strategy: header.settings.strategy,
     }),
-    byzantine.some((node) => isRelay(0, node)) &&
-      t('story-lottery.pool', { node: nodeNamesOf(run.trace.header).name(byzantine[0]) }),
   );
 }
 
@@ -46,6 +52,7 @@ export function chainEntries(run, chain) {
   const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
   const open = chain.blocks.filter(({ position }) => !secrets.has(position));
   const { name } = nodeNamesOf(run.trace.header);
+  const hasHeadStart = kept[0]?.tick === 0 && run.trace.header.settings.strategy === 'private';
   /**
    * @param {string} id
    * @returns {(block: Block) => Entry}
@@ -58,7 +65,7 @@ export function chainEntries(run, chain) {
       names: ['first-block'],
     });
   return [
-    ...kept.slice(0, 1).map(mined('story-block.secret')),
+    ...kept.slice(0, 1).map(mined(hasHeadStart ? 'story-block.given' : 'story-block.secret')),
     ...open.slice(0, 1).map(mined('story-block')),
     ...forkEntries(run, chain, open),
     ...publicationEntries(run, chain, secret),
@@ -99,19 +106,33 @@ function forkEntries(run, chain, open) {
  * @returns {Entry[]}
  */
 function publicationEntries(run, chain, secret) {
-  const { secrets } = minersOf(run);
-  const { correct } = readersOf(run).network;
+  const { secrets, publicTip } = minersOf(run);
   const byTick = groupBy(secret, ({ position }) => secrets.get(position)?.published ?? Infinity);
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick }) => tick < Infinity)
     .sort(earlierFirst);
   return firstAfterEachFault(run, publications, TOLD_MAX, ({ tick, blocks }) => {
-    const heights = correct.map((node) => chain.heightOf(chain.head(tick, node)));
-    const { height, position } = blocks[blocks.length - 1];
-    const id = secrets.get(position)?.isInvalid ? 'story-publication.invalid' : 'story-publication';
-    return { tick, text: t(id, { secret: height, open: Math.max(0, ...heights) }) };
+    const { miner, position } = blocks[blocks.length - 1];
+    const text = t('story-publication', {
+      node: nodeNamesOf(run.trace.header).name(miner),
+      name: chain.nameOf(position),
+      height: chain.heightOf(publicTip(tick, tick - 1)),
+      isInvalid: Boolean(secrets.get(position)?.isInvalid),
+    });
+    return { tick, text };
   });
 }
+
+/**
+ * The arguments of a sentence about a change to another branch.
+ * @param {Chain} chain
+ * @param {Reorganisation} change
+ */
+export const switchArguments = (chain, { old, head, depth }) => ({
+  depth,
+  name: chain.nameOf(old),
+  isLonger: chain.heightOf(head) > chain.heightOf(old),
+});
 
 /**
  * Correct miners leave a branch for another one. Those that give up the same blocks share an entry.
@@ -124,7 +145,7 @@ function switchEntries(run, chain) {
   const { header } = run.trace;
   const violated = new Set(run.report.violations.map(tickOf));
   const changes = chain.reorganisations.filter(({ node }) => !header.faulty.includes(node));
-  const alike = groupBy(changes, ({ old, depth, cause }) => `${old} ${depth} ${cause}`);
+  const alike = groupBy(changes, (change) => JSON.stringify(switchArguments(chain, change)));
   const switches = Array.from(alike.values(), (all) => {
     const told = all.find(({ tick }) => violated.has(tick)) ?? all[all.length - 1];
     const nodes = all.filter(({ tick }) => tick <= told.tick).map(({ node }) => node);
@@ -134,14 +155,12 @@ function switchEntries(run, chain) {
    * @param {(typeof switches)[number]} change
    * @returns {Entry}
    */
-  const entryOf = ({ tick, depth, cause, nodes, old }) => ({
-    tick,
+  const entryOf = (change) => ({
+    tick: change.tick,
     text: t('story-switch', {
-      nodes: nodesText(header, nodes),
-      count: nodes.length,
-      depth,
-      cause,
-      name: chain.nameOf(old),
+      ...switchArguments(chain, change),
+      nodes: nodesText(header, change.nodes),
+      count: change.nodes.length,
     }),
   });
   const harmless = switches.filter(({ tick }) => !violated.has(tick));
@@ -208,36 +227,45 @@ function settlementEntries(run) {
 }
 
 /**
+ * @param {Run} run
+ * @param {Chain} chain
+ * @param {number} tick
+ * @returns {string | false} false while the public chain is empty
+ */
+export function attackersShareText(run, chain, tick) {
+  const { publicTip, isOfAttacker } = minersOf(run);
+  const tip = publicTip(tick);
+  const blocks = chain.blocks.filter(({ position }) => chain.isAncestorOrSelf(position, tip));
+  const count = blocks.filter(isOfAttacker).length;
+  return blocks.length > 0 && t('blocks-share', { count, all: blocks.length });
+}
+
+/**
  * How a lottery ends. The newest blocks may still be on their way, so whether the chains are the
  * same is the verdict of the core.
  * @param {Run} run
  */
 export function chainsText(run) {
   const { ticks, byzantine } = run.trace.header;
-  const { hasCrash, everFaulty } = run.index.faults;
+  const { hasCrash } = run.index.faults;
   const { chain, ledger, network } = readersOf(run);
   if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
   if (!chain?.blocks.length) return t('story-chains.no-blocks');
-  const { same, nodeCount, height } = headsAt(run, chain, ticks);
+  const best = chain.best(ticks);
+  const nodeCount = network.correct.length;
+  const same = network.correct.filter((node) => chain.head(ticks, node) === best).length;
   const isAgreed = run.report.verdict.same_chain === 'held';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
-  const best = chain.blocks.filter(({ position }) =>
-    chain.isAncestorOrSelf(position, chain.best(ticks)),
-  );
-  const count = best.filter(({ miner }) => everFaulty(miner)).length;
-  const { ids, tip, isSecret } = minersOf(run);
-  const secret = ids.map((node) => tip(ticks, node)).find((block) => isSecret(ticks, block));
+  const { secrets, isSecret } = minersOf(run);
+  const count = [...secrets.keys()].filter((position) => isSecret(ticks, position)).length;
+  const share = byzantine.length > 0 && !ledger && attackersShareText(run, chain, ticks);
   const shipped = ledger?.entries(ticks).filter((entry) => entry.shipped) ?? [];
   const unpaid = shipped.filter((entry) => entry.unpaid).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return sentences(
-    t(`story-chains.${kind}`, { same, nodeCount, height, hasCrash }),
-    // With a secret chain, no one number would say how many blocks the attacker gets.
-    byzantine.length > 0 &&
-      shipped.length === 0 &&
-      secret === undefined &&
-      t('story-chains.attacker', { count }),
-    secret !== undefined && t('story-chains.secret', { height: chain.heightOf(secret) }),
+    t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
+    share && `${share}.`,
+    count > 0 && t('story-chains.secret', { count }),
     shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
   );
 }

@@ -1,27 +1,24 @@
 // What the block tree shows at a moment, without any sizes: the lane of each block, the miners by
-// the block that they extend, the payment that the merchant waits for, and the heights that matter.
+// the block that they extend, the payment that the merchant waits for, and the blocks that fit.
 
 import { groupBy, upperBound } from '../../../trace/binary-search.js';
 import { GENESIS } from '../chain.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { minersOf } from '../miners.js';
+import { VERSION } from '../payments.js';
 import { followedIn, readersOf } from '../readers.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
-import { faultOf, isCrashed, sum } from '../../../views/stage/scene.js';
+import { faultOf, sum } from '../../../views/stage/scene.js';
 
 /** @import { Chain } from '../chain.js' */
 /** @import { Entry } from '../ledger.js' */
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
-/**
- * Miners that extend the same block.
- * @typedef {{tip: number, share: number, hides: boolean, isPublic: boolean}} Team `hides` if one of
- *   them keeps its blocks secret, and `isPublic` if one does not
- */
+/** @typedef {{tip: number, share: number}} Team the miners that extend the same block */
 /**
  * The payment that is shown, the block that has it, and the end of the branch that confirms it.
- * @typedef {{entry: Entry, value: number | null, block: number | null, end: number}} Purchase
+ * @typedef {{entry: Entry, value: number, block: number | null, end: number}} Purchase
  */
 /** @typedef {ReturnType<typeof treeOf>} Tree */
 
@@ -95,25 +92,24 @@ export function treeOf(scene) {
   const chain = chainIn(scene);
   const lanes = lanesOf(scene.run);
   const mined = chain.blocks.slice(0, chain.countMinedUntil(scene.now));
-  const top = mined.reduce((most, { height }) => Math.max(most, height), 0);
   const teams = teamsOf(scene);
-  const honest = teams.find(({ isPublic }) => isPublic)?.tip ?? chain.best(scene.now);
-  const { isSecret } = minersOf(scene.run);
+  const { isSecret, publicTip } = minersOf(scene.run);
+  const best = publicTip(scene.now);
+  const tips = [...teams.map(({ tip }) => tip), best];
   const purchase = purchaseOf(scene);
   return {
+    chain,
     lanes,
     mined,
     teams,
     purchase,
-    /** The last block of the longest public chain that somebody extends. */
-    best: honest,
-    /** The heights that must stay visible, the most important first. */
-    heights: [top, ...pinnedHeights(scene, teams, purchase, lanes.secret === 0)],
+    best,
+    /** The blocks that must stay visible, the most important first. */
+    pinned: [...tips, ...pinnedBlocks(scene, purchase)],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
-      chain.heightOf(position) <= chain.heightOf(honest) &&
-      !chain.isAncestorOrSelf(position, honest) &&
-      !teams.some(({ tip }) => chain.isAncestorOrSelf(position, tip)),
+      chain.heightOf(position) <= chain.heightOf(best) &&
+      !tips.some((tip) => chain.isAncestorOrSelf(position, tip)),
     isAttacker: (/** @type {number} */ node) => faultOf(scene, node) === 'byzantine',
   };
 }
@@ -126,17 +122,13 @@ function teamsOf(scene) {
   const { now } = scene;
   const chain = chainIn(scene);
   const miners = minersOf(scene.run);
-  const active = miners.ids.filter((node) => !isCrashed(scene, node) && !miners.isRelay(now, node));
-  const total = sum(active.map((node) => miners.share(now, node))) || 1;
-  const hides = (/** @type {number} */ node) => miners.hides(now, node);
+  const active = miners.ids.filter((node) => miners.isMining(now, node));
+  const powerOf = (/** @type {number[]} */ nodes) =>
+    sum(nodes.map((node) => miners.share(now, node)));
+  const total = powerOf(active);
   return Array.from(
     groupBy(active, (node) => miners.tip(now, node)),
-    ([tip, nodes]) => ({
-      tip,
-      share: sum(nodes.map((node) => miners.share(now, node))) / total,
-      hides: nodes.some(hides),
-      isPublic: !nodes.every(hides),
-    }),
+    ([tip, nodes]) => ({ tip, share: powerOf(nodes) / total }),
   ).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
 }
 
@@ -159,67 +151,78 @@ function purchaseOf(scene) {
   if (!entry) return null;
   const end = entry.head;
   const found = chain.depthIn(entry.payment.id, end);
-  const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? null;
+  const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? VERSION.a;
   return { entry, value, block: found?.block ?? null, end };
 }
 
 /**
+ * The blocks with both versions of the merchant's payment, the end of its branch and of the branch
+ * that has replaced it, and the end of the last long branch that was given up.
  * @param {Scene} scene
- * @param {Team[]} teams
  * @param {Purchase | null} purchase
- * @param {boolean} hasNoSecrets no block of the run is secret
  */
-function pinnedHeights(scene, teams, purchase, hasNoSecrets) {
-  const { blocks, heightOf, isAncestorOrSelf, reorganisations, placements, countMinedUntil } =
-    chainIn(scene);
-  const heights = teams.map(({ tip }) => heightOf(tip));
-  let fork = teams[0]?.tip ?? GENESIS;
-  while (!teams.every(({ tip }) => isAncestorOrSelf(fork, tip))) fork = blocks[fork].parent;
-  if (purchase && purchase.block !== null) {
-    const first = heightOf(purchase.block);
-    const rivals = placements(purchase.entry.payment.id).filter(
-      ({ block, value }) => value !== purchase.value && block < countMinedUntil(scene.now),
-    );
-    const shipped = first + (readersOf(scene).ledger?.confirmations ?? 1) - 1;
-    heights.push(first, ...rivals.slice(0, 1).map(({ block }) => heightOf(block)));
-    if (purchase.entry.unpaid) heights.push(heightOf(purchase.end), heightOf(purchase.end) + 1);
-    heights.push(Math.min(shipped, heightOf(purchase.end)), hasNoSecrets ? first : first - 1);
-  }
-  heights.push(heightOf(fork) + 1, heightOf(fork));
-  const deep =
-    hasNoSecrets &&
-    reorganisations.findLast(({ tick, depth }) => tick <= scene.now && depth >= DEEP);
-  if (!deep) return heights;
-  const last = heightOf(deep.old);
-  return [...heights, last - deep.depth + 1, last - deep.depth, last, last + 1];
+function pinnedBlocks(scene, purchase) {
+  const { reorganisations, placements } = chainIn(scene);
+  const deep = reorganisations.findLast(({ tick, depth }) => tick <= scene.now && depth >= DEEP);
+  const rival =
+    purchase && placements(purchase.entry.payment.id).find(({ value }) => value !== purchase.value);
+  const winner = reorganisations.find(({ old }) => old === purchase?.end);
+  const blocks = [purchase?.block, rival?.block, purchase?.end, winner?.head, deep?.old];
+  return blocks.flatMap((one) => one ?? []);
 }
 
 /**
- * Chooses the heights that fit into some columns: the important ones, then the latest. Where
- * heights are left out, a gap takes half a column. If there is space, no gap hides a single height.
- * @param {number[]} important the top height, then other heights by descending priority
- * @param {number} capacity
+ * Where heights are left out, a gap takes half a column.
+ * @param {number[]} heights
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
-export function columnsOf(important, capacity) {
-  const [top] = important;
-  const latest = Array.from({ length: Math.min(top, Math.ceil(capacity)) }, (_, i) => top - 1 - i);
-  /** @param {number[]} heights */
-  const place = (heights) => {
-    const sorted = [...new Set(heights)].sort((a, b) => a - b);
-    let column = -1;
-    return sorted.map((height, i) => {
+function columnsOf(heights) {
+  const sorted = [...new Set(heights)].sort((a, b) => a - b);
+  let column = -1;
+  return new Map(
+    sorted.map((height, i) => {
       column += height === (sorted[i - 1] ?? -1) + 1 ? 1 : 1.5;
-      return /** @type {[number, number]} */ ([height, column]);
-    });
-  };
-  if (top + 1 <= capacity) return new Map(place([top, ...latest]));
-  const chosen = [top];
-  const add = (/** @type {number[]} */ ...more) => {
-    if ((place([...chosen, ...more]).at(-1)?.[1] ?? 0) + 1 <= capacity) chosen.push(...more);
-  };
-  for (const height of important) add(Math.min(height, top));
-  for (const height of chosen.filter((one) => chosen.includes(one + 2))) add(height + 1);
-  for (const height of latest) add(height, chosen.includes(height - 2) ? height - 1 : height);
-  return new Map(place(chosen));
+      return [height, column];
+    }),
+  );
+}
+
+/**
+ * Chooses the blocks that fit into some columns: the pinned ones, then the latest. A block is shown
+ * only together with the block at which its branch leaves the others.
+ * @param {Tree} tree
+ * @param {number} capacity
+ * @returns {{ shown: number[], columns: Map<number, number> }} the blocks in the order of mining
+ */
+export function fold({ chain, lanes, mined, pinned }, capacity) {
+  /** @type {Set<number>} */
+  const shown = new Set();
+  /** @type {Set<number>} */
+  const heights = new Set();
+  /** The shown blocks and their ancestors. */
+  const reached = new Set([GENESIS]);
+  /** @param {number} position */
+  function add(position) {
+    if (position >= mined.length) return;
+    const branch = [];
+    let fork = position;
+    for (; !reached.has(fork); fork = mined[fork].parent) branch.push(fork);
+    const added = shown.size > 0 ? [position, fork] : [position];
+    const columns = columnsOf([...heights, ...added.map(chain.heightOf)]);
+    if (Math.max(...columns.values()) + 1 > capacity) return;
+    for (const one of branch) reached.add(one);
+    for (const one of added) {
+      shown.add(one);
+      heights.add(chain.heightOf(one));
+    }
+  }
+  /** @param {number} height */
+  const addAll = (height) =>
+    height === 0 ? add(GENESIS) : lanes.byHeight.get(height)?.forEach((one) => add(one.position));
+  pinned.forEach(add);
+  for (const height of heights) if (heights.has(height + 2)) addAll(height + 1);
+  const top = Math.max(...heights);
+  for (let height = top; height > top - capacity; height--) addAll(height);
+  heights.forEach(addAll);
+  return { shown: [...shown].sort((a, b) => a - b), columns: columnsOf([...heights]) };
 }

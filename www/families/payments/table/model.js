@@ -2,7 +2,6 @@
 // between the stores of two nodes.
 
 import { VERSION } from '../payments.js';
-import { settlementOf } from '../counts.js';
 import { versionLetter } from '../names.js';
 import { readersOf } from '../readers.js';
 import { sum } from '../../../views/stage/scene.js';
@@ -52,7 +51,6 @@ export const ROWS_MAX = 120;
  */
 /**
  * @typedef {object} TableModel
- * @property {'before' | 'after'} stage
  * @property {Head[]} heads       of the visible columns
  * @property {Row[]} rows         of the visible nodes
  * @property {Cell[]} record      what the client itself holds of the visible columns
@@ -81,7 +79,6 @@ function windowOf(from, all, most) {
  */
 export function tableModel(run, tick, settings) {
   const { payments } = readersOf(run);
-  const stage = settlementOf(run) ? settings.stage : 'before';
   const made = payments.madeBy(tick);
   const columns = windowOf(settings.column, payments.list.length, COLUMNS_MAX);
   const nodes = windowOf(settings.row, payments.nodeCount, ROWS_MAX);
@@ -89,13 +86,12 @@ export function tableModel(run, tick, settings) {
   const byzantine = new Set(
     run.trace.header.faulty.filter((node) => run.index.faults.byzantine(tick, node)),
   );
-  const held = stage === 'after' ? payments.settled : payments.held;
+  const held = settings.stage === 'after' ? payments.settled : payments.held;
   const sums = sumsOf(payments, held, tick, made);
   const balance = run.trace.header.payments?.balance ?? 0;
   const scene = { list: payments.list, columns, made, show: settings.show, balance };
   const ids = Array.from({ length: nodes.to - nodes.from }, (_, i) => nodes.from + i);
   return {
-    stage,
     columns,
     nodes,
     record: cellsOf(scene, (payment) => payment.record),

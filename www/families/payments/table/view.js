@@ -1,19 +1,17 @@
-// The table view: which node holds which version of each payment at the moment shown, and what was
-// decided. It can also show balances, or two stores side by side in the order of arrival.
+// The table view: which node holds which version of each payment at the moment shown. For a lottery
+// it can also show the confirmed versions, and for gossip balances, or two stores side by side.
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../../draw/values.js';
-import { formatShortPercent, t } from '../../../i18n/index.js';
+import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
 import { upperBound } from '../../../trace/binary-search.js';
-import { settlementOf } from '../counts.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { readersOf } from '../readers.js';
 import { namesIn, nodeName, nodeNamesOf, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
 import * as icons from '../../../ui/icons.js';
 import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
-import { paymentResults } from './results.js';
 import {
   balanceAt,
   COLUMNS_MAX,
@@ -28,7 +26,6 @@ import {
 /** @import { Store } from '../../../store/store.js' */
 /** @import { Payment, Payments } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
-/** @import { PaymentResult } from './results.js' */
 /** @import { Cell, Head, Marked, Row, TableModel, TableSettings } from './model.js' */
 
 /**
@@ -41,44 +38,27 @@ const SHOWS = /** @type {TableSettings['show'][]} */ (['versions', 'balances', '
 /**
  * A row of buttons; the chosen one is pressed.
  * @template {string} T
- * @param {string} legend
+ * @param {'show' | 'stage'} setting
  * @param {T[]} choices
  * @param {T} chosen
- * @param {(choice: T) => string} name
  * @param {(choice: T) => void} choose
  */
-function choice(legend, choices, chosen, name, choose) {
-  return html`<div class="choices" role="group" aria-label=${legend}>${choices.map(
+function choice(setting, choices, chosen, choose) {
+  return html`<div class="choices" role="group" aria-label=${t(`table-${setting}-legend`)}>${choices.map(
     (one) => html`
     <button data-choice=${one} aria-pressed=${one === chosen}
-      @click=${() => choose(one)}>${name(one)}</button>`,
+      @click=${() => choose(one)}>${t(`table-${setting}.${one}`)}</button>`,
   )}</div>`;
 }
 
 /**
  * @param {State} state
  * @param {Run} run
- * @param {TableModel} model
  */
-function controls({ table, change: set }, run, model) {
-  return html`${choice(
-    t('table-show-legend'),
-    SHOWS,
-    table.show,
-    (one) => t(`table-show.${one}`),
-    (show) => set({ show }),
-  )}
-    ${
-      settlementOf(run) && table.show === 'versions'
-        ? choice(
-            t('table-stage-legend'),
-            /** @type {('before' | 'after')[]} */ (['before', 'after']),
-            model.stage,
-            (one) => t(`table-stage.${one}`),
-            (stage) => set({ stage }),
-          )
-        : null
-    }`;
+function controls({ table, change }, run) {
+  if (readersOf(run).chain)
+    return choice('stage', ['before', 'after'], table.stage, (stage) => change({ stage }));
+  return choice('show', SHOWS, table.show, (show) => change({ show }));
 }
 
 /**
@@ -134,9 +114,7 @@ function legend(run, model, { table }) {
   if (table.show !== 'versions') {
     return html`<p class="small quiet">${t(`table-legend.${table.show}`)}</p>`;
   }
-  return html`<p class="small quiet">${
-    model.stage === 'after' ? t('table-after') : t('table-legend.versions')
-  }</p>
+  return html`<p class="small quiet">${tFor(run.trace.header, 'table-versions', { stage: table.stage })}</p>
     <p class="small table-legend">${keysOf(model).map(
       ([style, letter, text]) => html`
       <span class="cell ${style}" aria-hidden="true">${letter}</span> ${text}`,
@@ -156,14 +134,13 @@ const isFollowed = ({ stage }, payment) => stage.follow === String(payment.id);
  * @param {Run} run
  * @param {Payment} payment
  */
-function cellSentence({ table, names, now }, run, payment) {
+function cellSentence({ table, now }, run, payment) {
   const { payments } = readersOf(run);
   if (!table.cell || table.cell.payment !== payment.id) return null;
   const { node } = table.cell;
-  const who = t('table-node', { name: nodeName(names, node) });
+  const who = capitalize(nodeNamesOf(run.trace.header).name(node));
   const name = paymentName(payment);
   const held = payments.held(now, node, payment.position);
-  const came = settlementOf(run)?.settled(now, node, payment.position) ?? null;
   const from = held?.from ?? null;
   const received = held
     ? t('table-cell-holds', {
@@ -176,15 +153,7 @@ function cellSentence({ table, names, now }, run, payment) {
         sender: from === null ? '' : nodeNamesOf(run.trace.header).name(from),
       })
     : t('table-cell-none', { who, payment: name });
-  const decided =
-    came &&
-    t('table-cell-settled', {
-      who,
-      payment: name,
-      version: versionMarkup(versionLetter(came.value)),
-      since: timeText(came.since),
-    });
-  return [received, decided].map((text) => text && html`<p>${coloredText(text)}</p>`);
+  return html`<p>${coloredText(received)}</p>`;
 }
 
 /**
@@ -202,17 +171,6 @@ function versionLine(payment, { value, amount, balance, hash }) {
   });
   return html`<li>${coloredText(text)}
     ${balance < 0 ? html`<b class="wrong">${t('table-overdrawn')}</b>` : null}</li>`;
-}
-
-/**
- * @param {PaymentResult['after']} counts
- * @returns {string} such as "A 3 · B 5 · none 1"
- */
-function versionCounts({ a, b, tampered, none }) {
-  const parts = [`${versionMarkup('a')} ${a}`, `${versionMarkup('b')} ${b}`];
-  if (tampered > 0) parts.push(`${versionMarkup('t')} ${tampered}`);
-  if (none > 0) parts.push(`${versionMarkup(null)} ${none}`);
-  return parts.join(' · ');
 }
 
 /**
@@ -235,35 +193,35 @@ function details(state, run) {
  * @param {State} state
  * @param {Run} run
  */
-function view(state, run) {
+export function view(state, run) {
   const model = tableModel(run, state.now, state.table);
+  const title = tFor(run.trace.header, 'table-title');
   const pair = state.table.show === 'stores' ? twoStores(state, run) : null;
   return html`<div class="table-section">
-    <h2>${t('table-title')}</h2>
-    ${controls(state, run, model)}
+    <h2>${title}</h2>
+    ${controls(state, run)}
     ${pair ? html`${pair.controls}${pair.notes}` : legend(run, model, state)}
-    <div class="grid-scroll" tabindex="0" role="region" aria-label=${t('table-title')}>${
-      pair ? pair.body : grid(state, model)
+    <div class="grid-scroll" tabindex="0" role="region" aria-label=${title}>${
+      pair ? pair.body : grid(state, run, model)
     }</div>
     ${pair ? null : pages(state, model)}
-    ${details(state, run)}
-    ${verdicts(state, run)}
+    ${readersOf(run).chain ? null : details(state, run)}
     </div>`;
 }
 
 /**
- * A key of everything that the table shows. It only changes with the time if a payment was made,
- * stored or settled.
- * @param {{ now: number, ticks: number }} state
+ * A key of everything that the table shows. In gossip it only changes with the time if a payment
+ * was made or stored, or if a node has changed sides.
+ * @param {{ now: number }} state
  * @param {Store} store
  */
-function contentKey({ now, ticks }, store) {
+function contentKey({ now }, store) {
   const run = store.run();
   if (!run) return '';
-  const { payments } = readersOf(run);
-  const settling = settlementOf(run) !== null;
-  const rows = settling ? upperBound(run.trace.events.time, now) : 0;
-  return [payments.stored(now), payments.madeBy(now), settling, rows, now >= ticks].join();
+  const { payments, chain } = readersOf(run);
+  if (chain) return upperBound(run.trace.events.time, now);
+  const faults = run.index.faults.all.filter(({ tick }) => tick <= now);
+  return [payments.stored(now), payments.madeBy(now), faults.length].join();
 }
 
 /**
@@ -308,8 +266,9 @@ export const mount = defineView((host) => {
     reads: ['stage', 'selection', 'hover', store.run, (state) => contentKey(state, store)],
     render(state) {
       const run = store.run();
-      if (run !== shown) [table, shown] = [{ ...DEFAULT_TABLE, show: table.show }, run];
       if (!run) return null;
+      const show = readersOf(run).chain ? 'versions' : table.show;
+      if (run !== shown) [table, shown] = [{ ...DEFAULT_TABLE, show }, run];
       const own = { ...state, table, change, names: namesIn(run.trace.header) };
       return html`<div @click=${onClick}>${view(own, run)}</div>`;
     },
@@ -367,15 +326,16 @@ function cellOf(state, { payment }, cell, node) {
 
 /**
  * @param {State} state
+ * @param {Run['trace']['header']} header
  * @param {TableModel} model
  * @param {Row} row
  */
-function line(state, model, { node, cells, falses, byzantine, balance }) {
+function line(state, header, model, { node, cells, falses, byzantine, balance }) {
   const { selection, hover, names, table } = state;
   const is = (/** @type {State['hover']} */ target) =>
     target?.kind === 'node' && target.id === node;
   const classes = classMap({ 'row-chosen': is(selection), 'row-near': is(hover) });
-  const mark = html`<span class="faulty-mark">${icons.mask}</span>${unseen(t('table-faulty'))}`;
+  const mark = html`<span class="faulty-mark">${icons.mask}</span>${unseen(tFor(header, 'stage-byzantine'))}`;
   const balanceCell = html`<td class="sum ${classMap({ 'cell-short': balance < 0 })}"
     >${formatAmount(balance)}</td>`;
   return html`<tr data-row-of=${node} class=${classes}>
@@ -412,9 +372,10 @@ function shareCell(share, made) {
 
 /**
  * @param {State} state
+ * @param {Run} run
  * @param {TableModel} model
  */
-function grid(state, model) {
+function grid(state, { trace: { header } }, model) {
   const { heads, rows, record } = model;
   const { show } = state.table;
   const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
@@ -428,13 +389,13 @@ function grid(state, model) {
   );
   const shares = heads.map(({ nones, made }) => shareCell(nones / Math.max(1, nodeCount), made));
   return html`<table class="cells">
-    <caption class="unseen">${t('table-caption', { what: t(`table-show.${show}`) })}</caption>
-    <thead><tr><th scope="col">${t('table-node-head')}</th><th scope="col">${t('table-falses')}</th>
+    <caption class="unseen">${t(`table-show.${show}`)}</caption>
+    <thead><tr><th scope="col">${tFor(header, 'table-node-head')}</th><th scope="col">${t('table-falses')}</th>
       ${show === 'balances' ? html`<th scope="col">${t('table-balance')}</th>` : null}
       ${heads.map((head) => columnHead(state, head))}</tr></thead>
     <tbody>
       <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${recorded}</tr>
-      ${rows.map((row) => line(state, model, row))}</tbody>
+      ${rows.map((row) => line(state, header, model, row))}</tbody>
     <tfoot>
       <tr data-sum="false"><th scope="row">${t('table-sum-false')}</th>${gap}${falseCounts}</tr>
       <tr data-sum="none"><th scope="row">${t('table-sum-none')}</th>${gap}${noneCounts}</tr>
@@ -517,7 +478,7 @@ function twoStores(state, run) {
     <caption class="unseen">${t('table-legend.stores')}</caption>
     <thead><tr><th scope="col" rowspan="2">#</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: one })}</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: other })}</th></tr>
       <tr>${[0, 1].map(
-        () => html`<th scope="col">${t('table-verdict-columns.payment')}</th>
+        () => html`<th scope="col">${t('table-payment-head')}</th>
         <th scope="col">${t('table-version-head')}</th><th scope="col">${t('table-since')}</th>
         <th scope="col">${t('table-marks')}</th>`,
       )}</tr></thead>
@@ -527,50 +488,4 @@ function twoStores(state, run) {
     )}
     </tbody></table>`,
   };
-}
-
-/**
- * @param {PaymentResult} verdict
- * @returns {string}
- */
-export function verdictSentence({ payment, state, value, held, after }) {
-  const correct = after.a + after.b + after.tampered + after.none;
-  if (state === 'split') return t('table-split', { counts: versionCounts(after) });
-  if (state === 'undecided') return t('table-end-open', { left: after.none });
-  if (state === 'open') return t('table-open', { left: after.none });
-  return t('table-agreed', {
-    version: versionMarkup(versionLetter(value)),
-    count: correct,
-    recorded: value === payment.record,
-    heldBy: held ?? 'most',
-  });
-}
-
-/**
- * @param {State} state
- * @param {Run} run
- */
-function verdicts(state, run) {
-  const { now } = state;
-  const found = paymentResults(run, now);
-  if (found.length === 0) return null;
-  const agreed = found.filter((one) => one.state === 'agreed');
-  const good = agreed.filter(({ value, payment }) => value === payment.record);
-  const open = found.filter((one) => one.state === 'open').length;
-  const sign = { agreed: '✓', split: '✗', undecided: '✗', open: '…' };
-  return html`<section class="part" data-verdicts><h3>${t('table-verdicts')}</h3>
-    <p>${t('table-verdict-sum', { agreed: agreed.length, all: found.length, good: good.length, open })}</p>
-    <div class="scroll-x" tabindex="0" role="region" aria-label=${t('table-verdicts')}>
-    <table class="tally verdict-table"><thead><tr>
-      <th scope="col">${t('table-verdict-columns.payment')}</th>
-      <th scope="col">${t('table-verdict-columns.before')}</th>
-      <th scope="col">${t('table-verdict-columns.verdict')}</th>
-    </tr></thead><tbody>${found.map(
-      (one) => html`<tr data-verdict=${one.state}
-      class=${classMap({ 'row-chosen': isFollowed(state, one.payment) })}>
-      <th scope="row">${paymentButton(one.payment)}</th>
-      <td>${coloredText(versionCounts(one.before))}</td>
-      <td class="verdict-words"><span class="verdict-${one.state}"
-        aria-hidden="true">${sign[one.state]}</span> ${coloredText(verdictSentence(one))}</td></tr>`,
-    )}</tbody></table></div></section>`;
 }

@@ -1,0 +1,39 @@
+// The assumptions of a lottery about computing power and forks. A run with a violation
+// states one if and only if it does not meet it.
+
+import { ticksIn } from '../../record.js';
+import { assumptionOracles } from '../shared/story.js';
+import { lotteryOf, sum } from './lottery.js';
+
+/** @import { RunRecord } from '../../record.js' */
+
+/** In the network of p2psimpy, a message between Ohio and Tokyo takes the longest. */
+const P2PSIMPY_DELAY = '78ms';
+
+/** @param {string} time such as `80ms` or `1s` */
+const ticksOf = (time) => ticksIn(parseFloat(time) * (time.endsWith('ms') ? 1 : 1000));
+
+/**
+ * As in the theorem, a miner that attacks at any time counts as an attacker for the whole run. One
+ * that stays crashed has no power. One that restarts violates another assumption.
+ * @param {RunRecord} run
+ */
+function lacksMajority(run) {
+  const [honest, attackers] = [run.correct, run.everChosen].map((nodes) =>
+    sum(nodes.map((node) => lotteryOf(run).powers[node])),
+  );
+  return run.everChosen.length > 0 && honest <= attackers + 1e-9;
+}
+
+/** @param {RunRecord} run */
+function hasFrequentForks({ settings, nodes }) {
+  if (settings.draw === 'slots' && Number(settings.winners) > 1) return true;
+  const gap = ticksOf(settings.block_time) / (settings.draw === 'normal' ? nodes.length : 1);
+  return gap < 10 * ticksOf(settings.network === 'ideal' ? settings.delay : P2PSIMPY_DELAY);
+}
+
+export const oracles = assumptionOracles(['lottery'], {
+  'Honest miners must have more than half of the computing power.': lacksMajority,
+  'Forks must be rare: one winner at a time, and on average ten message delays between blocks.':
+    hasFrequentForks,
+});

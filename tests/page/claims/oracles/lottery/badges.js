@@ -1,0 +1,101 @@
+// The badges of a lottery: the definitions of its properties, and the reasons of their violations.
+
+import { fact } from '../oracle.js';
+import { claim, isIn, isValid, lotteryOf, placeOf } from './lottery.js';
+
+/** @import { RunRecord } from '../../record.js' */
+/** @import { Block, Lottery } from './lottery.js' */
+
+/**
+ * The last block that a chain confirms.
+ * @type {(lottery: Lottery, head: Block) => Block}
+ */
+const confirmedIn = ({ needed }, head) => head.chain[Math.max(0, head.height + 1 - needed)];
+
+/**
+ * The miners that never fail. A property that holds must be true at least of them.
+ * @param {RunRecord} run
+ */
+const faultless = (run) =>
+  run.correct.filter((node) => !run.all('crash').some((one) => one.node === node));
+
+/**
+ * Each chain that some miners have had up to a tick.
+ * @param {RunRecord} run
+ * @param {number} tick
+ * @param {number[]} nodes
+ */
+function chainsOf(run, tick, nodes) {
+  const { genesis, block } = lotteryOf(run);
+  const changes = run.upTo(tick, 'head', 'reorganise').filter(({ node }) => nodes.includes(node));
+  return [genesis, ...changes.map(({ subject }) => block(subject))];
+}
+
+/**
+ * Whether the merchant's chain has got the other version of a payment after it had shipped.
+ * @param {RunRecord} run
+ * @param {number} tick
+ */
+const isSpentTwice = (run, tick) =>
+  run.upTo(tick, 'ship').some(({ node, row, subject, value }) =>
+    run
+      .upTo(tick, 'head', 'reorganise')
+      .filter((one) => one.node === node && one.row > row)
+      .map((one) => placeOf(lotteryOf(run).block(one.subject), subject))
+      .some((found) => found && found.version !== value),
+  );
+
+export const oracles = [
+  claim(
+    'In the end all honest miners that still run have the same confirmed blocks.',
+    ({ run, lottery, tick, verdict }) => {
+      const heads = faultless(run).map((node) => lottery.head(tick, node));
+      // The newest block does not count, because it may still be on its way.
+      const height = Math.max(
+        0,
+        ...heads.map((head) => head.height + 1 - Math.max(2, lottery.needed)),
+      );
+      return verdict !== 'held' || new Set(heads.map(({ chain }) => chain[height])).size <= 1;
+    },
+  ),
+  claim(
+    'No honest miner gives up a confirmed block, and no two confirm different blocks at one height.',
+    ({ run, lottery, tick, verdict }) => {
+      const confirmed = chainsOf(run, tick, faultless(run)).map((head) =>
+        confirmedIn(lottery, head),
+      );
+      const [highest] = confirmed.toSorted((one, other) => other.height - one.height);
+      return verdict !== 'held' || confirmed.every((block) => isIn(block, highest));
+    },
+  ),
+  claim(
+    'No chain has both versions of a payment, and the merchant’s chain never gets the other version after it has shipped.',
+    ({ run, lottery, tick, verdict }) =>
+      verdict !== 'held' ||
+      (chainsOf(run, tick, run.nodes).every(isValid) &&
+        !(faultless(run).includes(lottery.merchant) && isSpentTwice(run, tick))),
+  ),
+  claim(
+    '{node} and {node} did not confirm the same blocks.',
+    ({ run, lottery, tick }, ...nodes) => {
+      const [first, second] = nodes.map((node) =>
+        chainsOf(run, tick, [node]).map((head) => confirmedIn(lottery, head)),
+      );
+      const isForked = first.some((one) =>
+        second.some((other) => !isIn(one, other) && !isIn(other, one)),
+      );
+      return nodes[0] !== nodes[1] && (isForked || first.at(-1) !== second.at(-1));
+    },
+  ),
+  claim('{node} had confirmed it, and gave it up.', ({ lottery, tick }, node) =>
+    lottery.switches.some(
+      (one) => one.node === node && one.tick <= tick && one.depth >= lottery.needed,
+    ),
+  ),
+  claim('The merchant had already shipped.', ({ run, tick }) => isSpentTwice(run, tick)),
+  fact('only a run with a payment has a badge about double spending', (moment, run, expect) => {
+    const badges = moment.passages.filter(({ view }) => view === 'badge');
+    const isShown = badges.some(({ text }) => /double spend|spent twice/.test(text));
+    expect(isShown, run.all('produce').length > 0);
+  }),
+];

@@ -1,0 +1,223 @@
+// Details of a miner and of a message, and the description of a miner for screen readers.
+
+import { isTime, labels } from '../oracle.js';
+import { claim, isShare, isValid, lotteryOf, placeOf } from './lottery.js';
+
+/** @import { Context } from '../oracle.js' */
+/** @import { Lottery } from './lottery.js' */
+/** @typedef {Context & { lottery: Lottery }} LotteryContext */
+
+/** What Details calls each kind of message. */
+const MESSAGES = {
+  hello: 'A hello: it opens a connection',
+  ping: 'A ping: are you online?',
+  pong: 'A pong: the answer to a ping',
+  bye: 'A goodbye: it ends a connection',
+  item: 'A payment',
+  known: 'A list of the payments that the sender has',
+  news: 'A list of payments that the receiver does not have',
+  request: 'A request for payments',
+  response: 'An answer with payments',
+  block: 'A block',
+  block_request: 'A request for a block',
+};
+
+/**
+ * A claim about the node of a card or of a description.
+ * @param {string} pattern
+ * @param {(context: LotteryContext & { node: number }, ...values: any[]) => unknown} isTrue
+ */
+const ofNode = (pattern, isTrue) => claim(pattern, /** @type {any} */ (isTrue));
+
+/** @param {Context} context */
+const messageOf = ({ run, message = -1 }) => run.messages[message];
+
+/**
+ * The valid chains that a miner has got in full: its own, and those whose blocks it has all read.
+ * @param {LotteryContext} context
+ */
+function completeChains({ run, lottery, tick, node }) {
+  const known = new Set([lottery.genesis]);
+  const reads = run.upTo(
+    tick,
+    'head',
+    'reorganise',
+    run.settings.network === 'ideal' ? 'arrive' : 'handle',
+  );
+  for (const { subject, kind, messageKind, fields } of reads.filter((one) => one.node === node)) {
+    const { chain } = lottery.block(subject);
+    if (kind === 'head' || kind === 'reorganise') chain.forEach((block) => known.add(block));
+    else if (messageKind === 'block')
+      chain.slice(-1 - (fields.ancestors ?? 0)).forEach((block) => known.add(block));
+  }
+  return [...known].filter((end) => isValid(end) && end.chain.every((block) => known.has(block)));
+}
+
+const chain = [
+  ofNode(
+    'It follows the longest valid chain that it has got. That ends with block {block}, which {node} mined.',
+    (context, block, miner) =>
+      block === context.lottery.head(context.tick, context.node) &&
+      block.miner === miner &&
+      completeChains(context).every(({ height }) => height <= block.height),
+  ),
+  ofNode(
+    'Its chain is empty: it has not got a block that it could add.',
+    (context) => completeChains(context).length === 1,
+  ),
+  ofNode(
+    'Its chain is still secret, and ends with block {block}.',
+    ({ lottery, tick, node }, block) =>
+      block === lottery.tip(tick, node) && block.miner === node && lottery.isSecret(tick, block),
+  ),
+  ofNode(
+    'At {time} it changed to {a longer|an equally long} chain, and gave up [block {block}|{number} blocks].',
+    ({ lottery, tick, node }, time, kind, block, count = 1) => {
+      const last = lottery.switches.findLast((one) => one.node === node && one.tick <= tick);
+      if (!last || !isTime(time, last.tick)) return false;
+      const [old, next] = [last.tick - 1, last.tick].map((when) => lottery.head(when, node));
+      const left = old.chain.filter((one) => !next.chain.includes(one));
+      return (
+        left.length === count &&
+        old === (block ?? old) &&
+        Math.sign(next.height - old.height) === Number(kind === 'a longer')
+      );
+    },
+  ),
+  ofNode(
+    '[But it mines a branch of its own, on block {block}|It still mines on block {block}, which it chose when it began to wait].',
+    ({ run, lottery, tick, node }, own, chosen) => {
+      const { tick: since = NaN } =
+        run.changes.findLast(
+          (one) =>
+            one.node === node &&
+            one.tick <= tick &&
+            one.kind === 'timer_set' &&
+            one.name === 'mine',
+        ) ?? {};
+      const wasHead = [since - 1, since].some((when) => lottery.head(when, node) === chosen);
+      return (
+        lottery.mining(tick).includes(node) &&
+        lottery.tip(tick, node) === (own ?? chosen) &&
+        (own ? run.followsStrategy(tick, node) : wasHead)
+      );
+    },
+  ),
+  ofNode(
+    '[It only passes blocks on. Its power belongs to its pool.|gives its computing power to the pool[,|]]',
+    ({ lottery, tick, node }) => lottery.pool(tick).indexOf(node) > 0,
+  ),
+];
+
+const payment = [
+  ofNode(
+    'Its chain has version {value} of payment {number}, with {number} confirmation[s|].',
+    (context, version, number, depth) => {
+      const { lottery, tick, node } = context;
+      context.payment = lottery.payments[number - 1];
+      const found = placeOf(lottery.head(tick, node), context.payment);
+      return found?.version === version && found?.depth === depth;
+    },
+  ),
+  ofNode('Payment {number} is not in its chain.', (context, number) => {
+    const { run, lottery, tick, node } = context;
+    context.payment = lottery.payments[number - 1];
+    const isMade = number <= run.upTo(tick, 'produce').length;
+    return isMade && !placeOf(lottery.head(tick, node), context.payment);
+  }),
+  ofNode(
+    'As the merchant, it shipped the goods at {time}, when version {value} of payment {number} had enough confirmations.',
+    ({ lottery, tick, node }, time, version, number) => {
+      const shipment = lottery.shipment(tick, lottery.payments[number - 1]);
+      return shipment?.node === node && shipment.value === version && isTime(time, shipment.tick);
+    },
+  ),
+  ofNode(
+    'As the merchant, it ships the goods when the payment is in its chain with {number} confirmation[s|].',
+    ({ run, lottery, tick, node, payment: id }, count) =>
+      node === lottery.merchant &&
+      count === lottery.needed &&
+      !lottery.shipment(tick, id) &&
+      !run.isDown(tick, node),
+  ),
+  ofNode('That version has left its chain, so the goods are not paid for.', (context) =>
+    context.lottery.isUnpaid(context.tick, context.payment),
+  ),
+];
+
+const node = [
+  ofNode(
+    '[· |]merchant[,|]',
+    ({ run, lottery, node: id }) => id === lottery.merchant && run.clients > 0,
+  ),
+  ofNode('· offline', ({ run, tick, node: id }) => run.isDown(tick, id)),
+  ofNode('An attacker controls it.', ({ run, tick, node: id }) => run.followsStrategy(tick, id)),
+  ofNode('Client, does not vote', ({ run, node: id }) => id === run.nodes.length),
+  ofNode('Payments: {number} of {number}', ({ run, tick, node: id }, count, all) => {
+    const made = run.upTo(tick, 'produce');
+    const stored = run.upTo(tick, 'produce', 'store').filter((one) => one.node === id);
+    return all === made.length && count === stored.length;
+  }),
+  ofNode('Unread messages: {number}', ({ run, tick, node: id }, count) => {
+    const arrived = run.upTo(tick, 'arrive').filter((one) => one.node === id);
+    const isUnread = (/** @type {{ message: number }} */ { message }) =>
+      run.messages[message].events.some((one) => one.node === id && one.tick > tick);
+    return arrived.filter(isUnread).length === count;
+  }),
+  ofNode(
+    'has {percent} of the computing power[, mines on {block|its secret block} {block}|][,|]',
+    ({ lottery, tick, node: id }, share, kind, block) =>
+      isShare(share, lottery.share(tick, id)) &&
+      lottery.mining(tick).includes(id) === Boolean(block) &&
+      (!block ||
+        (block === lottery.tip(tick, id) && lottery.isSecret(tick, block) === (kind !== 'block'))),
+  ),
+];
+
+const message = [
+  claim(
+    `{${Object.values(MESSAGES)
+      .toSorted((a, b) => b.length - a.length)
+      .join('|')
+      .replace('?', '\\?')}}`,
+    (context, text) =>
+      MESSAGES[/** @type {keyof typeof MESSAGES} */ (messageOf(context).kind)] === text,
+  ),
+  claim('{Contains|Asks for}: block {block}', (context, verb, block) => {
+    const { kind, events } = messageOf(context);
+    return block.id === events[0].subject && (verb === 'Contains') === (kind === 'block');
+  }),
+  claim(
+    '{Contains|Lists}: {\\d+(?: [AB—])?(?: \\d+(?: [AB—])?)*}[ +{number}|]',
+    (context, verb, list, more = 0) => {
+      const { kind, value, events, from, outcome } = messageOf(context);
+      const { run } = context;
+      const { payments } = lotteryOf(run);
+      const ids = events[0].fields.payments ?? [events[0].subject];
+      /** @param {string} id */
+      const versionOf = (id) =>
+        kind === 'item'
+          ? outcome === 'withhold'
+            ? '—'
+            : value
+          : run.all('store').find((one) => one.node === from && one.subject === id)?.value;
+      const isCarried = kind === 'item' || kind === 'response';
+      const entries = list.toLowerCase().match(/\d+(?: \D)?/g);
+      return (
+        isCarried === (verb === 'Contains') &&
+        entries.length + more === ids.length &&
+        entries.every((/** @type {string} */ entry, /** @type {number} */ i) => {
+          const [number, version] = entry.split(' ');
+          return (
+            payments[Number(number) - 1] === ids[i] &&
+            (!isCarried || version === (versionOf(ids[i]) ?? version))
+          );
+        })
+      );
+    },
+  ),
+  claim('Hop: {number}', (context, hop) => messageOf(context).round === hop),
+  ...labels('Place: {word}'),
+];
+
+export const oracles = [...chain, ...payment, ...node, ...message];

@@ -1,0 +1,97 @@
+// The table of miners and payments.
+
+import { fact, labels } from '../oracle.js';
+import { claim, lotteryOf } from './lottery.js';
+
+/** @import { RunRecord } from '../../record.js' */
+
+/** The events that fill the cells in each form of the table. */
+const KINDS = { received: ['store'], confirmed: ['confirm', 'reverse'] };
+
+/**
+ * @param {RunRecord} run
+ * @param {number} tick
+ * @param {string} form
+ * @returns {string[][]} for each miner and each payment so far, the version and whether the client keeps it
+ */
+function cellsOf(run, tick, form) {
+  const events = run.upTo(tick, ...KINDS[/** @type {keyof typeof KINDS} */ (form)]);
+  return run.nodes.map((node) =>
+    run.upTo(tick, 'produce').map(({ subject }) => {
+      const last = events.findLast((one) => one.node === node && one.subject === subject);
+      if (!last || last.kind === 'reverse') return 'None';
+      return `${last.value.toUpperCase()} ${last.value === clientsVersion(run) ? 'True' : 'False'}`;
+    }),
+  );
+}
+
+/**
+ * A client that makes two versions keeps the second.
+ * @param {RunRecord} run
+ */
+const clientsVersion = (run) => (run.settings.client === 'conflicting' ? 'b' : 'a');
+
+/** @type {(cells: string[], word: string) => number} */
+const count = (cells, word) => cells.filter((cell) => cell.endsWith(word)).length;
+
+export const oracles = [
+  fact(
+    'the table has each miner’s version of each payment, and their sums',
+    (moment, run, expect) => {
+      const { tick } = moment;
+      const { payments } = lotteryOf(run);
+      expect(Object.keys(moment.tables).length > 0, payments.length > 0, 'a table');
+      for (const [form, table] of Object.entries(moment.tables)) {
+        const cells = cellsOf(run, tick, form);
+        const made = [...cells[0].keys()];
+        const columns = made.map((i) => cells.map((row) => row[i]));
+        const isOverdraft = (/** @type {number} */ i) =>
+          i in made && run.column('payments', 'balance_b')[i] < 0;
+        const expected = [
+          [
+            'Miner',
+            'False',
+            ...payments.map((_, i) => `${i + 1}${isOverdraft(i) ? '! overdraft' : ''}`),
+          ],
+          ['Client’s version', ...made.map(() => `${clientsVersion(run).toUpperCase()} True`)],
+          ...cells.map((row, node) => [
+            `${node}${run.followsStrategy(tick, node) ? ' attacker' : ''}`,
+            String(count(row, 'False')),
+            ...row,
+          ]),
+          ...['False', 'None'].map((word) => [
+            word,
+            ...columns.map((column) => String(count(column, word))),
+          ]),
+          [
+            'None, in percent',
+            ...columns.map(
+              (column) => `${Math.round((100 * count(column, 'None')) / column.length)} %`,
+            ),
+          ],
+        ];
+        expected.forEach((row, i) => expect(table[i].filter(Boolean), row, `row ${i} of ${form}`));
+      }
+    },
+  ),
+  claim(
+    'Of {number} cells, {number} [is|are] False and {number} [is|are] empty.',
+    (context, ...said) => {
+      const cells = cellsOf(context.run, context.tick, context.view).flat();
+      return String(said) === String([cells.length, count(cells, 'False'), count(cells, 'None')]);
+    },
+  ),
+  claim(
+    '{A|B} {True|False}',
+    ({ run }, letter, word) => (letter.toLowerCase() === clientsVersion(run)) === (word === 'True'),
+  ),
+  claim('The version that each miner has {received first|confirmed}.', ({ view }, what) =>
+    what.startsWith(view),
+  ),
+  ...labels(
+    'Which miner has which version?',
+    'Received first Confirmed',
+    'none yet',
+    'True: it is the client’s version.',
+  ),
+];

@@ -1,0 +1,199 @@
+// The sentences about single events of a lottery.
+
+import { isTime } from '../oracle.js';
+import { claim, forkOf, isIn, lotteryOf, placeOf } from './lottery.js';
+
+/** @import { Event, RunRecord } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+
+const VERSION = String.raw`(?:version \w|a forged version) of payment \d+`;
+const PAYMENTS = String.raw`(?:a list of|a request for|an answer with) \d+ (?:new )?payments?`;
+/** A placeholder for the content of any message. */
+const CONTENT = String.raw`{${VERSION}|${PAYMENTS}|(?:a request for )?block \w+|a (?:hello|ping|pong|goodbye)}`;
+
+/**
+ * How a sentence must name the payment of an event.
+ * @param {RunRecord} run
+ * @param {Event} event
+ */
+function versionIn(run, { subject, value, held, kind, message }) {
+  // What the schedule alters in the message of an attacker counts as the attacker's own lie.
+  const { isLie = false, value: lie = '' } = run.messages[message] ?? {};
+  const letter = kind === 'withhold' ? held : isLie ? lie : value;
+  const number = lotteryOf(run).payments.indexOf(subject) + 1;
+  return `${letter === 't' ? 'a forged version' : `version ${letter}`} of payment ${number}`;
+}
+
+/**
+ * How a sentence must name the message of an event.
+ * @param {RunRecord} run
+ * @param {Event} event
+ */
+function contentOf(run, event) {
+  const { messageKind, subject, fields } = event;
+  const count = fields.payments?.length;
+  const payments = count === 1 ? 'payment' : 'payments';
+  const block = `block ${lotteryOf(run).block(subject).name}`;
+  const contents = {
+    item: versionIn(run, event),
+    block,
+    block_request: `a request for ${block}`,
+    known: `a list of ${count} ${payments}`,
+    news: `a list of ${count} new ${payments}`,
+    request: `a request for ${count} ${payments}`,
+    response: `an answer with ${count} ${payments}`,
+    bye: 'a goodbye',
+  };
+  return contents[/** @type {keyof typeof contents} */ (messageKind)] ?? `a ${messageKind}`;
+}
+
+/**
+ * The events that a sentence may be about: that of its row, or in the Story those of its moment.
+ * @param {Context} context
+ * @param {string} kind
+ */
+const candidates = ({ run, row, tick }, kind) =>
+  run.at(tick, kind).filter((event) => event.row === (row ?? event.row));
+
+/**
+ * A sentence about one kind of event. The first placeholder that is a node is the event's node.
+ * @param {string} kind
+ * @param {string} pattern
+ * @param {(event: Event, run: RunRecord, ...values: any[]) => unknown} [isTrue] gets the other values
+ */
+const event = (kind, pattern, isTrue = () => true) =>
+  claim(pattern, (context, node, ...values) =>
+    candidates(context, kind).some(
+      (one) => one.node === node && isTrue(one, context.run, ...values),
+    ),
+  );
+
+/**
+ * A sentence about a message. `{from}`, `{to}` and `{content}` may have any order in its pattern.
+ * @param {string} kind
+ * @param {string} pattern
+ * @param {(event: Event, run: RunRecord, last: string) => unknown} [isTrue] gets the last value
+ */
+function message(kind, pattern, isTrue = () => true) {
+  const names = Array.from(pattern.matchAll(/\{(\w+)\}/g), ([, name]) => name);
+  const source = pattern.replace(/\{(from|to)\}/g, '{node}').replace('{content}', CONTENT);
+  const oracle = claim(source, (context, ...values) => {
+    const { run } = context;
+    const said = Object.fromEntries(names.map((name, i) => [name, values[i]]));
+    context.event = candidates(context, kind).find((one) => {
+      const { from, to } = run.messages[one.message];
+      return (
+        from === said.from &&
+        to === said.to &&
+        contentOf(run, one) === said.content.toLowerCase() &&
+        isTrue(one, run, values.at(-1))
+      );
+    });
+    return context.event;
+  });
+  return { ...oracle, name: pattern };
+}
+
+/** @type {(event: Event, run: RunRecord, said: string) => boolean} */
+const isVersion = (one, run, said) => versionIn(run, one) === said.toLowerCase();
+
+/** @type {(run: RunRecord, event: Event, column: string) => number} */
+const amountOf = (run, { subject }, column) =>
+  run.column('payments', column)[lotteryOf(run).payments.indexOf(subject)];
+
+/** @type {(event: Event, run: RunRecord, number: number) => boolean} */
+const isPayment = ({ subject }, run, number) => lotteryOf(run).payments[number - 1] === subject;
+
+const messages = [
+  message('send', '{from} sent {content} to {to}.'),
+  message('arrive', '{content} from {from} arrived at {to}.'),
+  message('lose', '{content} from {from} to {to} was lost.'),
+  message('miss', '{to} was down and missed {content} from {from}.', ({ tick, node }, run) =>
+    [tick - 1, tick].some((when) => run.isDown(when, node)),
+  ),
+  message('reject', '{to} rejected {content} from {from}, because it is not valid.'),
+  message('withhold', '{from} should have sent {to} {content}, but sent nothing.'),
+  message('cut', 'The run ended before {content} from {from} arrived at {to}.'),
+  message('refuse', '{to} was not connected to {from} and ignored {content}.'),
+  message(
+    'handle',
+    '{to} read {content} from {from}[, {time} after it arrived|].',
+    (one, run, time) => !time || isTime(time, one.tick - run.messages[one.message].ended),
+  ),
+  event(
+    'alter',
+    'The message from {node} to {node} was changed to ' + `{${VERSION}}.`,
+    (one, run, peer, said) => one.peer === peer && isVersion(one, run, said),
+  ),
+  event('link', '{node} connected to {node}.', (one, _, peer) => one.peer === peer),
+  event('unlink', '{node} ended its connection to {node}.', (one, _, peer) => one.peer === peer),
+];
+
+const payments = [
+  event(
+    'produce',
+    '{node} made payment {number}[ and paid {number}|].',
+    (one, run, number, amount = 0) =>
+      isPayment(one, run, number) && amountOf(run, one, 'amount_a') === amount,
+  ),
+  event(
+    'produce',
+    '{node} cheated: it made payment {number} in two versions. Version A pays {number}, version B pays {number}.',
+    (one, run, number, ...amounts) =>
+      isPayment(one, run, number) &&
+      run.settings.client === 'conflicting' &&
+      ['amount_a', 'amount_b'].every((column, i) => amountOf(run, one, column) === amounts[i]),
+  ),
+  event('skip', '{node} did not pay, because it had too little money.'),
+  event(
+    'store',
+    `{node} kept {${VERSION}} from {node}.`,
+    (one, run, said, peer) => isVersion(one, run, said) && one.peer === peer,
+  ),
+  event(
+    'confirm',
+    `{node} confirmed {${VERSION}}, with {number} confirmation[s|].`,
+    (one, run, said, count) => {
+      const { headBefore, needed } = lotteryOf(run);
+      const { depth } = placeOf(headBefore(one.row, one.node), one.subject) ?? {};
+      return isVersion(one, run, said) && depth === count && count >= needed;
+    },
+  ),
+  event(
+    'reverse',
+    `{node} had confirmed {${VERSION}}, but its new chain lacks it.`,
+    (one, run, said) => {
+      const { version } = placeOf(lotteryOf(run).headBefore(one.row, one.node), one.subject) ?? {};
+      return isVersion(one, run, said) && version !== one.value;
+    },
+  ),
+  event(
+    'ship',
+    `The merchant ({node}) shipped the goods for {${VERSION}}.`,
+    (one, run, said) => isVersion(one, run, said) && one.node === lotteryOf(run).merchant,
+  ),
+];
+
+const chains = [
+  event('mine', '{node} mined block {block}.', (one, _, block) => block.id === one.subject),
+  event(
+    'head',
+    'The chain of {node} grew to block {block}.',
+    (one, run, block) =>
+      block.id === one.subject && isIn(lotteryOf(run).headBefore(one.row, one.node), block),
+  ),
+  event(
+    'reorganise',
+    '{node} changed to another chain. {number} block[s|] of its old chain no longer count[s|].',
+    (one, run, count) => {
+      const { headBefore, block } = lotteryOf(run);
+      const old = headBefore(one.row, one.node);
+      return old.height - forkOf(old, block(one.subject)).height === count;
+    },
+  ),
+  event('corrupt', '{node} became an attacker.'),
+  event('restore', '{node} became honest.'),
+  event('request', '{node} got a request.'),
+];
+
+export const oracles = [...messages, ...payments, ...chains];

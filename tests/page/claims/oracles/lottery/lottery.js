@@ -1,0 +1,245 @@
+// What follows from the record of a lottery: the tree of blocks, each miner's chain and power, and
+// the merchant's sales. Only the contents of blocks, the amounts of payments and the block on which
+// a miner builds come from tables of the core. `tables.js` compares those with the events.
+
+import { sentence } from '../oracle.js';
+
+/** @import { Event, RunRecord } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+
+/**
+ * @typedef {object} Block
+ * @property {string} id as in the CSV
+ * @property {string} name as on the page
+ * @property {Block[]} chain from the genesis block to this one
+ * @property {number} height
+ * @property {number} miner
+ * @property {number} tick
+ * @property {number} row
+ * @property {number} sent when it or a descendant was first sent
+ * @property {[string, string][]} payments each with the letter of its version
+ */
+/** @typedef {ReturnType<typeof read>} Lottery */
+
+/** @param {number} number the id of a block or a payment in a table */
+export const idOf = (number) => `${number >>> 16}_${number & 0xffff}`;
+/** @param {number[]} numbers */
+export const sum = (numbers) => numbers.reduce((one, other) => one + other, 0);
+/** @type {(block: Block, tip: Block) => boolean} */
+export const isIn = (block, tip) => tip.chain[block.height] === block;
+/** @type {(one: Block, other: Block) => Block} the last block that two chains share */
+export const forkOf = (one, other) =>
+  /** @type {Block} */ (one.chain.findLast((block) => isIn(block, other)));
+/** @type {(said: number, share: number) => boolean} */
+export const isShare = (said, share) => Math.abs(said - share) < 0.00501;
+
+/**
+ * @param {Block} tip
+ * @param {string} payment
+ * @returns {{ block: Block, version: string, depth: number } | undefined}
+ */
+export function placeOf(tip, payment) {
+  for (const block of tip.chain)
+    for (const [id, version] of block.payments)
+      if (id === payment) return { block, version, depth: tip.height - block.height + 1 };
+  return undefined;
+}
+
+/** @param {Block} tip */
+export function isValid({ chain }) {
+  const ids = chain.flatMap(({ payments }) => payments.map(([id]) => id));
+  return new Set(ids).size === ids.length;
+}
+
+/**
+ * A block takes its parent's letter, unless an earlier block of its height has it. Then it takes
+ * the first free one. The only block of a height has no letter.
+ * @param {Block[]} blocks
+ */
+function nameBlocks(blocks) {
+  const alphabet = [...'abcdefghijklmnopqrstuvwxyz'];
+  const letters = ['', ...alphabet].flatMap((first) => alphabet.map((last) => first + last));
+  for (const block of blocks) {
+    const rivals = blocks.filter(({ height }) => height === block.height);
+    const inherited = block.chain.at(-2)?.name.match(/\D+/) ?? [];
+    const names = [...inherited, ...letters].map((letter) => block.height + letter);
+    const free = names.find((name) => rivals.every((rival) => rival.name !== name));
+    block.name = String(rivals.length > 1 ? free : block.height);
+  }
+}
+
+/**
+ * @param {RunRecord} run
+ * @returns {Map<string | null, Block>} in the order of mining; the genesis block has the key null
+ */
+function blocksOf(run) {
+  const [ids, starts, counts] = ['id', 'payments', 'count'].map((key) => run.column('blocks', key));
+  const versions = run.column('block_payments', 'value');
+  /** @type {Block['payments']} */
+  const contents = run
+    .column('block_payments', 'payment')
+    .map((id, row) => [idOf(id), 'ab'[versions[row]] ?? 't']);
+  const rows = new Map(ids.map((id, row) => [idOf(id), row]));
+  const start = { subject: null, parent: null, node: -1, tick: 0, row: -1 };
+  const blocks = new Map();
+  for (const { subject: id, parent, node: miner, tick, row } of [start, ...run.all('mine')]) {
+    const at = rows.get(id ?? '') ?? -1;
+    const payments = at < 0 ? [] : contents.slice(starts[at], starts[at] + counts[at]);
+    const chain = [...(blocks.get(parent)?.chain ?? [])];
+    const sent = Infinity;
+    const block = { id, name: '', chain, height: chain.length, miner, tick, row, sent, payments };
+    chain.push(block);
+    blocks.set(id, block);
+  }
+  for (const { subject, tick } of run.all('send').filter((one) => one.messageKind === 'block'))
+    for (const block of blocks.get(subject).chain) block.sent = Math.min(block.sent, tick);
+  nameBlocks([...blocks.values()]);
+  return blocks;
+}
+
+/**
+ * Each miner's own share of the computing power, as the settings give it.
+ * @param {RunRecord} run
+ */
+function powersOf({ nodes, settings, faultyAtStart: faulty }) {
+  const given = settings.power?.split(',').map(Number) ?? nodes.map(() => 1);
+  const weights = nodes.map((node) => {
+    const isFaulty = faulty.includes(node);
+    if (isFaulty && settings.leader === 'honest') return 0;
+    if (given.length === nodes.length) return given[node];
+    return isFaulty ? given[0] / faulty.length : (1 - given[0]) / (nodes.length - faulty.length);
+  });
+  return weights.map((weight) => weight / (sum(weights) || 1));
+}
+
+/**
+ * The members of the attacker's pool. The first mines for all.
+ * @param {RunRecord} run
+ * @param {number} tick
+ */
+function poolAt(run, tick) {
+  if (!['private', 'selfish'].includes(run.settings.strategy)) return [];
+  const joined = (/** @type {number} */ node) =>
+    run.upTo(tick, 'corrupt').findLast((one) => one.node === node && one.tick > 0)?.row ?? -1;
+  const members = run.nodes.filter((node) => run.followsStrategy(tick, node));
+  return members.sort((one, other) => joined(one) - joined(other));
+}
+
+/** @param {RunRecord} run */
+function read(run) {
+  const byId = blocksOf(run);
+  const blocks = [...byId.values()];
+  const [genesis] = blocks;
+  const powers = powersOf(run);
+  const merchant = run.nodes.find((node) => !run.faultyAtStart.includes(node)) ?? 0;
+  const [ticks, owners, tips] = ['tick', 'node', 'mines_on'].map((key) => run.column('tips', key));
+  /** @type {(id: string | null | undefined) => Block} */
+  const block = (id) => byId.get(id ?? null) ?? genesis;
+  /** @type {(row: number, node: number) => Block} the end of a miner's chain before an event */
+  const headBefore = (row, node) =>
+    block(
+      run.all('head', 'reorganise').findLast((one) => one.node === node && one.row < row)?.subject,
+    );
+  /** @type {(tick: number, node: number) => Block} */
+  const head = (tick, node) =>
+    block(run.upTo(tick, 'head', 'reorganise').findLast((one) => one.node === node)?.subject);
+  /** @type {(tick: number, node: number) => Block} the block on which a miner builds */
+  const tip = (tick, node) =>
+    block(idOf(tips[owners.findLastIndex((owner, row) => owner === node && ticks[row] <= tick)]));
+  /** @param {Block} one */
+  function isOfAttacker({ row, miner }) {
+    const last = run
+      .all('corrupt', 'restore')
+      .findLast((one) => one.node === miner && one.row < row);
+    return last ? last.kind === 'corrupt' : run.faultyAtStart.includes(miner);
+  }
+  /** @type {(tick: number, one: Block) => boolean} */
+  const isSecret = (tick, one) =>
+    tick < one.sent && isOfAttacker(one) && run.settings.strategy !== 'honest';
+  /** @type {(tick: number, node: number) => number} the share with which a miner mines */
+  function share(tick, node) {
+    const pool = poolAt(run, tick);
+    if (!pool.includes(node)) return powers[node];
+    return pool[0] === node ? sum(pool.map((member) => powers[member])) : 0;
+  }
+  /** @param {number} tick */
+  const mined = (tick) => blocks.filter((one) => one.tick <= tick);
+  /** @type {(tick: number, payment: string) => Event | undefined} */
+  const shipment = (tick, payment) => run.upTo(tick, 'ship').find((one) => one.subject === payment);
+  return {
+    blocks,
+    genesis,
+    powers,
+    merchant,
+    needed: Number(run.settings.confirmations),
+    block,
+    head,
+    headBefore,
+    tip,
+    share,
+    mined,
+    isOfAttacker,
+    isSecret,
+    shipment,
+    /** The ids of the payments. The page numbers them from 1. */
+    payments: run.all('produce').map(({ subject }) => subject),
+    /** @param {string} name */
+    named: (name) => blocks.find((one) => one.name === name),
+    /** @param {number} tick */
+    pool: (tick) => poolAt(run, tick),
+    /** @param {number} tick the miners that have power and have not crashed */
+    mining: (tick) => run.nodes.filter((node) => !run.isCrashed(tick, node) && share(tick, node)),
+    /** The ends of the longest valid chains that are not secret. */
+    longest(/** @type {number} */ tick, secretAt = tick) {
+      const open = mined(tick).filter((one) => !isSecret(secretAt, one) && isValid(one));
+      const height = Math.max(...open.map((one) => one.height));
+      return open.filter((one) => one.height === height);
+    },
+    /** Whether a block was won in a draw, which ends when its miner's timer fires. */
+    isWon({ miner, tick, row } = genesis) {
+      const draws = run.changes.filter(
+        (one) => one.tick === tick && one.node === miner && one.kind === 'timer_fired',
+      );
+      const later = run.at(tick, 'mine').filter((one) => one.node === miner && one.row > row);
+      return draws.filter(({ name }) => name === 'mine').length > later.length;
+    },
+    /** Whether the merchant has shipped for a version that its chain does not have. */
+    isUnpaid(/** @type {number} */ tick, /** @type {string} */ payment) {
+      const version = shipment(tick, payment)?.value;
+      return version !== undefined && placeOf(head(tick, merchant), payment)?.version !== version;
+    },
+    /** The changes of a miner to another branch, each with the chains before and after it. */
+    switches: run.all('reorganise').map(({ tick, row, node, subject }) => {
+      const [old, next] = [headBefore(row, node), block(subject)];
+      return { tick, node, old, next, depth: old.height - forkOf(old, next).height };
+    }),
+  };
+}
+
+/** @type {WeakMap<RunRecord, Lottery>} */
+const cache = new WeakMap();
+
+/** @param {RunRecord} run */
+export function lotteryOf(run) {
+  if (!cache.has(run)) cache.set(run, read(run));
+  return /** @type {Lottery} */ (cache.get(run));
+}
+
+/**
+ * A kind of sentence about a lottery. `{block}` in its pattern is the name of a block, and the
+ * predicate gets that block. A sentence about a block that the run does not have is false.
+ * @param {string} pattern
+ * @param {(context: Context & { lottery: Lottery }, ...values: any[]) => unknown} isTrue
+ */
+export function claim(pattern, isTrue) {
+  const slots = pattern.match(/\{[^}]*\}/g) ?? [];
+  const oracle = sentence(pattern.replaceAll('{block}', '{\\d+[a-z]*}'), (context, ...values) => {
+    const lottery = lotteryOf(context.run);
+    const isBlock = (/** @type {unknown} */ value, /** @type {number} */ i) =>
+      value && slots[i] === '{block}';
+    const parsed = values.map((value, i) => (isBlock(value, i) ? lottery.named(value) : value));
+    if (values.some((value, i) => isBlock(value, i) && !parsed[i])) return false;
+    return isTrue(Object.assign(context, { lottery }), ...parsed);
+  });
+  return { ...oracle, name: pattern };
+}

@@ -1,0 +1,169 @@
+// The miners on the stage, the messages between them, and the legend.
+
+import { colourOf, fact, labels, take } from '../oracle.js';
+import { claim, isShare, lotteryOf } from './lottery.js';
+import { drawnBlocks, kindOf, kindsOf } from './tree.js';
+
+/** @import { Mark, Moment } from '../../observe.js' */
+
+/** More miners are dots, which have no panels. */
+const PANELS_MAX = 8;
+
+/**
+ * The marks of a miner's disc and of its panel. Those of the panel are drawn after the disc, and
+ * before the next miner.
+ * @param {Moment} moment
+ * @param {number} node
+ */
+function marksOf({ pictures: { stage } }, node) {
+  const isMiner = (/** @type {Mark} */ { data }) => data.miner === node;
+  return {
+    disc: take(stage, /./, (mark) => isMiner(mark) && mark.data.node === node),
+    panel: take(stage, /./, (mark) => isMiner(mark) && mark.data.node === undefined),
+  };
+}
+
+/** @type {(marks: Mark[], style: string) => boolean} */
+const has = (marks, style) => marks.some((mark) => mark.style === style);
+
+const miners = [
+  fact(
+    'a miner has its number, a mask if it attacks, and a shop if it sells',
+    (moment, run, expect) => {
+      const { merchant, payments } = lotteryOf(run);
+      for (const node of run.nodes) {
+        const { disc } = marksOf(moment, node);
+        const isMerchant = node === merchant && payments.length > 0;
+        const isMasked = has(disc, 'mask') || has(disc, 'attacker');
+        expect(isMasked, run.followsStrategy(moment.tick, node), `the mask of ${node}`);
+        expect(has(disc, 'awning'), isMerchant, `the shop of ${node}`);
+        expect(disc[0].opacity < 1, run.isDown(moment.tick, node), `the faded ${node}`);
+        for (const { text } of disc) if (text) expect(text, String(node));
+      }
+    },
+  ),
+
+  fact('a panel has the miner’s share, and more dice for more power', (moment, run, expect) => {
+    if (run.nodes.length > PANELS_MAX) return;
+    const { share, pool, mining } = lotteryOf(run);
+    const { tick } = moment;
+    for (const node of run.nodes) {
+      const { panel } = marksOf(moment, node);
+      const [, id = node, said] =
+        panel[0].text?.match(/^(?:Miner (\d+) · )?(pool|[\d.]+ %)$/) ?? [];
+      const isRight =
+        said === 'pool'
+          ? pool(tick).indexOf(node) > 0
+          : isShare(parseFloat(said) / 100, share(tick, node));
+      expect([Number(id), isRight], [node, true], panel[0].text);
+      const dice = panel.filter(({ style }) => style === 'scroll' || style === 'die-won').length;
+      const wanted = mining(tick).includes(node) ? Math.max(1, 10 * share(tick, node)) : 0;
+      expect(Math.abs(dice - wanted) < 0.501, true, `${dice} dice of ${node}`);
+    }
+  }),
+
+  fact(
+    'a miner builds on the block in its panel, or on one of its colour',
+    (moment, run, expect) => {
+      const lottery = lotteryOf(run);
+      const { tick } = moment;
+      const drawn = drawnBlocks(moment, run);
+      for (const node of run.nodes) {
+        const { disc, panel } = marksOf(moment, node);
+        const tip = lottery.tip(tick, node);
+        const plate = [...disc, ...panel].find(({ style }) => /^(plate\.|block-)/.test(style));
+        const inTree = drawn.find(({ block }) => block === tip)?.marks[0];
+        if (plate && inTree) expect(plate.style, inTree.style, `the colour at ${node}`);
+        if (plate)
+          expect(
+            kindsOf(lottery, tick, tip).includes(kindOf(plate)),
+            true,
+            `${plate.style} at ${node}`,
+          );
+        if (run.nodes.length > PANELS_MAX) continue;
+        const name = panel.findLast(({ data }) => data.builds)?.text;
+        expect(name, lottery.mining(tick).includes(node) ? tip.name : undefined, `miner ${node}`);
+      }
+    },
+  ),
+
+  fact('an honest block has the colour of its miner', (moment, run, expect) => {
+    if (run.nodes.length > PANELS_MAX) return;
+    for (const { block, marks } of drawnBlocks(moment, run).filter((one) => one.block.height > 0)) {
+      const disc = marksOf(moment, block.miner).disc.find(({ style }) =>
+        style.startsWith('node-held'),
+      );
+      if (disc && kindOf(marks[0]) === 'honest')
+        expect(colourOf(marks[0]), colourOf(disc), block.name);
+    }
+  }),
+
+  fact('the stars are at the latest winners', (moment, run, expect) => {
+    const { mined, isWon, mining } = lotteryOf(run);
+    const { tick } = moment;
+    const wins = mined(tick).filter((block) => block.tick > 0 && isWon(block));
+    const lastWin = (/** @type {number} */ node) =>
+      wins.findLast(({ miner }) => miner === node)?.tick ?? -1;
+    const starred = run.nodes.filter((node) =>
+      has(Object.values(marksOf(moment, node)).flat(), 'die-won'),
+    );
+    const since = Math.min(tick, ...starred.map(lastWin));
+    expect(since >= 0, true, 'a star without a win');
+    for (const node of mining(tick))
+      expect(starred.includes(node), lastWin(node) >= since, `miner ${node}`);
+  }),
+];
+
+const messages = [
+  fact('a travelling block is that of a message in flight', ({ pictures, tick }, run, expect) => {
+    const { block } = lotteryOf(run);
+    const flying = run.inFlight(tick);
+    const blocks = flying.filter(({ kind }) => kind === 'block');
+    const chips = take(
+      pictures.stage,
+      /^(plate|block|cell-text|title)/,
+      ({ data }) => 'message' in data,
+    );
+    for (const { text, data } of chips.filter((mark) => mark.text)) {
+      const message = blocks.find(({ id }) => id === data.message);
+      expect(text, message && block(message.events[0].subject).name, `message ${data.message}`);
+    }
+    const specks = take(
+      pictures.stage,
+      /^plate\.[^u]/,
+      ({ data }) => Object.keys(data).length === 0,
+    );
+    expect(specks.length <= blocks.length, true, `${specks.length} specks`);
+    const dots = take(pictures.stage, /^(dot-faint|dot-related|speck)/);
+    expect(
+      dots.flatMap(({ points }) => points).length / 2 <= flying.length,
+      true,
+      'the number of dots',
+    );
+    for (const { data } of dots.filter((mark) => 'message' in mark.data))
+      expect(
+        flying.some(({ id }) => id === data.message),
+        true,
+        `the dot of ${data.message}`,
+      );
+  }),
+
+  fact('a cross marks a message that has failed to arrive', ({ pictures, tick }, run, expect) => {
+    const failed = run.upTo(tick, 'lose', 'refuse', 'miss', 'reject').map(({ message }) => message);
+    for (const { data } of take(pictures.stage, /^undelivered$/))
+      expect(failed.includes(data.undelivered), true, `message ${data.undelivered}`);
+  }),
+];
+
+const legend = [
+  ...labels(
+    'has just won',
+    'more power, more dice',
+    'a miner, in the colour of its branch',
+    '[secret|stale|confirmation]',
+    'Messages are not drawn.',
+  ),
+  claim('pays the [merchant|attacker]', ({ run }) => run.settings.strategy === 'private'),
+];
+
+export const oracles = [...miners, ...messages, ...legend];

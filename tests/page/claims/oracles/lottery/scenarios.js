@@ -1,0 +1,64 @@
+// Random lotteries: each strategy, draw, kind of gossip and network, with few or many miners.
+
+import { randomFaults } from '../../faults.js';
+
+/** @import { Pick } from '../../../support/random.js' */
+
+const STRATEGIES = ['private', 'private', 'private', 'selfish', 'withhold', 'silent', 'honest'];
+const SERVICES = ['push&ttl=1', 'pull', 'ranged', 'push_pull&ttl=1', 'direct', 'uniform_push'];
+
+/**
+ * @param {Pick} pick
+ * @param {number} n
+ * @param {number} t
+ */
+function randomDraw(pick, n, t) {
+  const weights = Array.from({ length: n }, (_, id) => pick(1, 2, 5, id > 0 ? 0 : 1));
+  const share = t > 0 && t < n ? `&power=${pick(0.3, 0.45, 0.5, 0.7)}` : '';
+  const power = pick('', share, share, n > 1 ? `&power=${weights.join()}` : '');
+  const slots = `&draw=slots&winners=${Math.min(n, pick(1, 1, 2, 3))}`;
+  return pick(power, power, power, power + slots, '&draw=normal');
+}
+
+/**
+ * @param {Pick} pick
+ * @param {number} n
+ */
+function randomNetwork(pick, n) {
+  if (n > 12) return `&graph=regular&delay=${pick(10, 60)}ms`;
+  const delay = `&delay=${pick(5, 10, 30, 80, 200)}ms`;
+  if (n > 5) return delay + pick('', '&graph=ring', '&graph=regular');
+  const service = `&gossip=${pick(...SERVICES)}`;
+  return pick(delay, delay, delay, `${delay}&graph=random`, delay + service, '&network=p2psimpy');
+}
+
+/** @param {Pick} pick */
+export function randomScenario(pick) {
+  const n = pick(2, 3, 3, 4, 4, 4, 5, 5, 8, 10, pick(1, 1, 6, 42));
+  const t = Math.min(n, pick(0, 1, 1, 1, 2, pick(1, 2, n)));
+  const strategy = pick(...STRATEGIES);
+  const blocks = n > 12 ? 3 : pick(2, 4, 6, 10, n > 5 ? 12 : 25);
+  const blockTime = pick(50, 100, 100, 300);
+  const client = strategy === 'private' ? 'honest' : pick('none', 'honest', 'conflicting');
+  const network = randomNetwork(pick, n);
+  // The client of p2psimpy begins after a second, and runs out of money after about 20 payments.
+  const isLong = client === 'conflicting' && n < 5 && pick(true, false, false, false);
+  const time = isLong ? 600 : network.includes('p2psimpy') ? 300 : blockTime;
+  const ms = Math.min(blocks * time, 6000);
+  const faults = randomFaults(pick, { n, ms, values: ['a', 'b'] });
+  const ofClient = pick('', '', '', `request-${n}-at-${ms / 2}ms`, `crash-${n}-at-${ms / 10}ms`);
+  return [
+    `v=2&alg=lottery&n=${n}&strategy=${strategy}&block_time=${time}ms&blocks=${blocks}`,
+    `&confirmations=${pick(1, 1, 2, 2, 3, 6)}&client=${client}`,
+    t === 1 ? pick('&t=1', '&t=1', '&faulty=0') : `&t=${t}`,
+    client === 'none' ? '' : `&payments=${isLong ? 30 : pick(1, 1, 1, 3)}`,
+    ['selfish', 'private', 'honest'].includes(strategy) ? pick('', '&gamma=0.5', '&gamma=1') : '',
+    pick('', '', '', '', '', '', '', '&leader=honest'),
+    randomDraw(pick, n, t),
+    network,
+    client !== 'none' && ofClient && !faults.includes('schedule') ? `&schedule=${ofClient}` : '',
+    faults,
+    // Without a limit, a run in which few blocks spread may take a hundred times as long.
+    faults.includes('until') ? '' : `&until=${3 * ms}ms`,
+  ].join('');
+}

@@ -1,0 +1,291 @@
+// The Story of a lottery, and the headline.
+
+import { ticksIn } from '../../record.js';
+import { areNodes, fact, labels } from '../oracle.js';
+import { claim, forkOf, isIn, isShare, isValid, lotteryOf, placeOf, sum } from './lottery.js';
+
+/** @import { RunRecord } from '../../record.js' */
+/** @import { Block, Lottery } from './lottery.js' */
+
+const PAYMENT = '[the payment|payment {number}]';
+
+/**
+ * "The payment" presupposes that there is only one.
+ * @param {Lottery} lottery
+ * @param {number} [number]
+ */
+const paymentOf = ({ payments }, number) =>
+  payments[number ? number - 1 : payments.length === 1 ? 0 : -1];
+
+/** @param {RunRecord} run */
+const attackersAtStart = (run) => run.nodes.filter((node) => run.followsStrategy(0, node));
+
+/** @type {(run: RunRecord, share: number) => boolean} */
+const isAttackersShare = (run, share) =>
+  isShare(share, sum(attackersAtStart(run).map((node) => lotteryOf(run).powers[node])));
+
+/** @type {(context: { run: RunRecord, tick: number }, node: number, block: Block) => boolean} */
+const hasJustWon = ({ run, tick }, node, block) =>
+  block.miner === node && block.tick === tick && lotteryOf(run).isWon(block);
+
+/**
+ * The chains of the correct miners in the end. They are the honest ones only if none has crashed.
+ * @param {RunRecord} run
+ * @param {string} word
+ */
+function finalChains(run, word) {
+  const isOff = run.faulty.some((node) => !run.everChosen.includes(node));
+  return word === 'honest' && isOff
+    ? null
+    : run.correct.map((node) => lotteryOf(run).head(run.end, node));
+}
+
+/** @param {Block[]} heads */
+const largestGroup = (heads) =>
+  Math.max(...heads.map((head) => heads.filter((one) => one === head).length));
+
+const start = [
+  ...labels('Chance decides who mines the next block.', 'The longest chain counts.'),
+  claim('{node} is the attacker.', ({ run }, node) => areNodes([node], attackersAtStart(run))),
+  claim('{nodes} are attackers.', ({ run }, nodes) => areNodes(nodes, attackersAtStart(run))),
+  claim(
+    '{nodes} are one attacker: a pool, in which {node} mines for all.',
+    ({ lottery }, nodes, node) => areNodes(nodes, lottery.pool(0)) && lottery.pool(0)[0] === node,
+  ),
+  claim(
+    'It has {percent} of the computing power[, and {tries to spend a coin twice|holds its blocks back to make those of others stale}|].',
+    ({ run }, share, aim) =>
+      isAttackersShare(run, share) &&
+      (!aim || run.settings.strategy === (aim.startsWith('tries') ? 'private' : 'selfish')),
+  ),
+  claim(
+    'Together they have {percent} of the computing power, but each mines for itself.',
+    ({ run, lottery }, share) => isAttackersShare(run, share) && lottery.pool(0).length === 0,
+  ),
+];
+
+const blocks = [
+  claim('{node} won block {block}.', hasJustWon),
+  claim(
+    '{node} won block {block}, and kept it secret.',
+    (context, node, block) =>
+      hasJustWon(context, node, block) && context.lottery.isSecret(context.tick, block),
+  ),
+  claim(
+    '{node} got a head start: the secret block {block}.',
+    ({ lottery }, node, block) =>
+      block.miner === node &&
+      block.tick === 0 &&
+      !lottery.isWon(block) &&
+      lottery.isSecret(0, block),
+  ),
+  claim(
+    '{node} won block {block} {before it knew of|beside} block {block} of {node}. The chain forked.',
+    (context, node, block, how, first, rival) => {
+      const { run, lottery } = context;
+      const isKnown = run
+        .all(run.settings.network === 'p2psimpy' ? 'handle' : 'arrive')
+        .filter((one) => one.node === node && one.row < block.row && one.messageKind === 'block')
+        .some(({ subject }) => lottery.block(subject) === first);
+      return (
+        hasJustWon(context, node, block) &&
+        first.miner === rival &&
+        first.row < block.row &&
+        first.chain.at(-2) === block.chain.at(-2) &&
+        (how === 'beside' || (!isKnown && rival !== node))
+      );
+    },
+  ),
+  claim('{node} published its secret chain up to block {block}.', (context, node, block) => {
+    const { lottery, tick } = context;
+    const published = lottery.blocks.filter((one) => one.miner === node && one.sent === tick);
+    context.block = block;
+    return (
+      published.includes(block) &&
+      lottery.isSecret(tick - 1, block) &&
+      !published.some((one) => one.height > block.height && lottery.isSecret(tick - 1, one))
+    );
+  }),
+  claim(
+    'The public chain had {number} block[s|].',
+    ({ lottery, tick }, count) => lottery.longest(tick, tick - 1)[0].height === count,
+  ),
+  claim('That is not valid: it has a payment twice.', ({ block }) => !isValid(block)),
+  claim(
+    '{nodes} changed to {a longer|an equally long} chain, and gave up [block {block}|{number} blocks].',
+    ({ lottery, tick }, nodes, kind, block, count = 1) => {
+      const fitting = lottery.switches.filter(
+        ({ old, next, depth }) =>
+          depth === count &&
+          old === (block ?? old) &&
+          Math.sign(next.height - old.height) === Number(kind === 'a longer'),
+      );
+      return fitting.some((last) => {
+        const alike = fitting.filter(({ old, tick: when }) => old === last.old && when <= tick);
+        const ids = new Set(alike.map(({ node }) => node));
+        const areAll = Array.isArray(nodes)
+          ? nodes.every((id) => ids.has(id))
+          : ids.size >= nodes.length;
+        return last.tick === tick && areAll;
+      });
+    },
+  ),
+];
+
+const merchant = [
+  claim(
+    `Block {block} has ${PAYMENT} to the merchant, {node}.`,
+    ({ lottery, tick }, block, number, node) => {
+      const id = paymentOf(lottery, number);
+      const found = placeOf(block, id);
+      return (
+        node === lottery.merchant &&
+        block.tick <= tick &&
+        found?.block === block &&
+        found?.version === lottery.shipment(Infinity, id)?.value
+      );
+    },
+  ),
+  claim(
+    `The merchant’s chain had {number} confirmation[s|] of ${PAYMENT}, so the merchant shipped the goods.`,
+    ({ lottery, tick }, count, number) => {
+      const shipment = lottery.shipment(tick, paymentOf(lottery, number));
+      return shipment?.tick === tick && shipment.round === count && count >= lottery.needed;
+    },
+  ),
+  claim(
+    `In the merchant’s new chain, ${PAYMENT} did not go to the merchant.`,
+    (context, number) => {
+      const { lottery, tick } = context;
+      const id = paymentOf(lottery, number);
+      return lottery.isUnpaid(tick, id) && !lottery.isUnpaid(tick - 1, id);
+    },
+  ),
+  claim(`The merchant changed to a chain in which it got ${PAYMENT} again.`, (context, number) => {
+    const { lottery, tick } = context;
+    const id = paymentOf(lottery, number);
+    return !lottery.isUnpaid(tick, id) && lottery.isUnpaid(tick - 1, id);
+  }),
+  claim(
+    'The merchant {is paid|lost a payment for a while, but is paid in the end}.',
+    ({ run, lottery: { payments, isUnpaid, switches } }, how) =>
+      run.all('ship').length > 0 &&
+      !payments.some((id) => isUnpaid(run.end, id)) &&
+      (how === 'is paid' || switches.some(({ tick }) => payments.some((id) => isUnpaid(tick, id)))),
+  ),
+  claim(
+    'The merchant is not paid for [its goods|{number} of {number} shipments].',
+    ({ run, lottery }, unpaid = 1, shipped = 1) =>
+      run.all('ship').length === shipped &&
+      lottery.payments.filter((id) => lottery.isUnpaid(run.end, id)).length === unpaid,
+  ),
+  claim(
+    `It took {number} mined block[s|] until all {honest|correct} miners kept version {value} of ${PAYMENT}.`,
+    ({ run, lottery, tick }, count, word, version, number) => {
+      const id = paymentOf(lottery, number);
+      const made = run.all('produce').find(({ subject }) => subject === id)?.tick ?? NaN;
+      const isKept = (/** @type {number} */ when) =>
+        run.correct.every((node) => placeOf(lottery.head(when, node), id)?.version === version);
+      const later = lottery.switches.map((one) => one.tick).filter((when) => when > tick);
+      return (
+        finalChains(run, word) &&
+        !isKept(tick - 1) &&
+        [tick, ...later].every(isKept) &&
+        lottery.mined(tick).filter((block) => block.tick > made).length === count
+      );
+    },
+  ),
+];
+
+const end = [
+  claim(
+    'There is no {honest|correct} miner.',
+    ({ run }, word) => finalChains(run, word)?.length === 0,
+  ),
+  claim('No block was mined.', ({ run }) => run.all('mine').length === 0),
+  claim(
+    'All {honest|correct} miners have the same chain, up to block {block}.',
+    ({ run }, word, block) => finalChains(run, word)?.every((head) => head === block),
+  ),
+  claim('The {honest|correct} miners agree on all but the newest blocks.', (context, word) => {
+    const heads = finalChains(context.run, word);
+    if (!heads || new Set(heads).size < 2) return false;
+    const shared = heads.reduce(forkOf).height;
+    return (
+      shared > 0 &&
+      heads.every(({ height }) => height - shared < Math.max(2, context.lottery.needed))
+    );
+  }),
+  claim(
+    '[Each {honest|correct} miner has a different chain|Of {number} {honest|correct} miners, at most {number} share a chain].',
+    ({ run }, each, count, word, most = 1) => {
+      const heads = finalChains(run, each ?? word) ?? [];
+      return (
+        heads.length === (count ?? heads.length) &&
+        most < heads.length &&
+        largestGroup(heads) === most
+      );
+    },
+  ),
+  claim(
+    'Attackers mined {number} of {number} block[s|] in the public chain[.|]',
+    ({ lottery, tick }, count, all) =>
+      lottery
+        .longest(tick)
+        .some(
+          ({ height, chain }) =>
+            height === all && chain.filter(lottery.isOfAttacker).length === count,
+        ),
+  ),
+  claim(
+    '{number} block[s|] stayed secret.',
+    ({ lottery, tick }, count) =>
+      lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,
+  ),
+  claim('The attacker’s chain may still replace confirmed blocks.', ({ run, lottery }) => {
+    const [attacker] = lottery.pool(run.end);
+    const tip = lottery.tip(run.end, attacker);
+    return (
+      run.report.limit?.code === 'race' &&
+      lottery.mining(run.end).includes(attacker) &&
+      run.correct.some((node) => !isIn(tip, lottery.head(run.end, node)))
+    );
+  }),
+  claim(
+    'The algorithm stops at {number} ms.',
+    ({ run, tick }, ms) =>
+      tick === run.end && ticksIn(ms) >= run.end && run.report.limit?.code !== 'until',
+  ),
+];
+
+const headline = [
+  claim(
+    'The longest public chain has {number} block[s|].',
+    ({ lottery, tick }, count) => lottery.longest(tick)[0].height === count,
+  ),
+  fact('the headline is not older than the newest public block', (moment, run, expect) => {
+    const { longest } = lotteryOf(run);
+    const { tick = 0 } = moment.passages.find(({ view }) => view === 'headline') ?? {};
+    expect(longest(tick)[0].height, longest(moment.tick)[0].height, 'the height');
+  }),
+  fact('the Story has times, and no rounds', ({ story }, _, expect) => {
+    for (const { label = '', text } of story)
+      expect(/ m?s$/.test(label) && !/\bround/.test(text), true, `${label}: ${text}`);
+  }),
+  fact(
+    'the Story reports the first public block, and an unpaid merchant',
+    (moment, run, expect) => {
+      const { blocks: all, payments, isUnpaid, isOfAttacker } = lotteryOf(run);
+      const isTold = (/** @type {string} */ words) =>
+        moment.story.some(({ text }) => text.includes(words));
+      const first = all.slice(1).find((block) => !isOfAttacker(block));
+      if (first && run.everChosen.length === 0)
+        expect(isTold(`won block ${first.name}.`), true, first.name);
+      const isLoss = payments.some((id) => isUnpaid(run.end, id));
+      if (isLoss) expect(isTold('did not go to the merchant'), true, 'the loss');
+      if (run.correct.length > 0) expect(isTold('is not paid'), isLoss, 'the end');
+    },
+  ),
+];
+
+export const oracles = [...start, ...blocks, ...merchant, ...end, ...headline];

@@ -1,0 +1,310 @@
+// The block tree on the stage: its blocks, their links and their labels.
+
+import { colourOf, fact, labels, take } from '../oracle.js';
+import { claim, forkOf, idOf, isIn, isShare, lotteryOf, placeOf, sum } from './lottery.js';
+
+/** @import { Mark, Moment } from '../../observe.js' */
+/** @import { RunRecord } from '../../record.js' */
+/** @import { Block, Lottery } from './lottery.js' */
+/**
+ * A block in the picture. `marks` are all that it consists of; the first is its plate.
+ * @typedef {{ block: Block, x: number, y: number, half: number, marks: Mark[] }} Drawn
+ */
+
+/**
+ * @param {Moment} moment
+ * @param {RunRecord} run
+ * @returns {Drawn[]}
+ */
+export function drawnBlocks({ pictures: { stage } }, run) {
+  const { block, genesis } = lotteryOf(run);
+  const isLoose = (/** @type {Mark} */ { data }) => Object.keys(data).length === 0;
+  const ids = [...new Set(stage.map(({ data }) => data.block))].filter((id) => id !== undefined);
+  const groups = [
+    { block: genesis, marks: take(stage, /^(plate\.u|cell-text)$/, isLoose) },
+    ...ids.map((id) => ({
+      block: block(idOf(id)),
+      marks: take(stage, /./, ({ data }) => data.block === id),
+    })),
+  ];
+  return groups
+    .filter(({ marks }) => marks.length > 0)
+    .map((group) => {
+      const [xs, ys] = /** @type {const} */ (['x', 'y']).map((axis) =>
+        group.marks[0].points.map((point) => point[axis]),
+      );
+      const [x, y] = [xs, ys].map((all) => (Math.min(...all) + Math.max(...all)) / 2);
+      return { ...group, x, y, half: Math.max(...xs) - x };
+    });
+}
+
+/**
+ * @param {Drawn[]} drawn
+ * @param {{ x: number, y: number }} point
+ * @param {number} side where the point is on a block: -1 on its left edge, and 1 on its right edge
+ */
+const blockAt = (drawn, point, side) =>
+  drawn.find(({ x, y, half }) => Math.hypot(x + side * half - point.x, y - point.y) < 0.5)?.block;
+
+/**
+ * How a block must look. Among equally long public chains on which nobody builds, any may be stale.
+ * @param {Lottery} lottery
+ * @param {number} tick
+ * @param {Block} block
+ */
+export function kindsOf({ mining, tip, longest, isSecret, isOfAttacker }, tick, block) {
+  const usual = isSecret(tick, block) ? 'secret' : isOfAttacker(block) ? 'attacker' : 'honest';
+  const ends = longest(tick);
+  const isAlive = mining(tick).some((node) => isIn(block, tip(tick, node)));
+  if (isAlive || block.height > ends[0].height || ends.every((end) => isIn(block, end)))
+    return [usual];
+  return ends.some((end) => isIn(block, end)) ? [usual, 'stale'] : ['stale'];
+}
+
+/** @param {Mark} plate */
+export const kindOf = ({ style }) => style.match(/^block-(\w+)/)?.[1] ?? 'honest';
+
+/**
+ * The payments that the merchant's line may be about, given what it says.
+ * @param {Moment} moment
+ * @param {RunRecord} run
+ */
+function purchasesIn({ pictures, tick }, run) {
+  const { payments, isUnpaid, shipment } = lotteryOf(run);
+  const line = pictures.stage.find(({ text }) => /merchant/.test(text ?? ''))?.text ?? '';
+  const number = line.match(/^Payment (\d+):/)?.[1];
+  if (number) return [payments[Number(number) - 1]];
+  const made = payments.slice(0, run.upTo(tick, 'produce').length);
+  if (line.includes('loses')) return made.filter((id) => isUnpaid(tick, id));
+  return made.filter((id) => !line || line.includes('shipped') === Boolean(shipment(tick, id)));
+}
+
+/**
+ * The version of a payment that goes to the merchant.
+ * @param {RunRecord} run
+ * @param {number} tick
+ * @param {string} id
+ */
+function merchantsVersion(run, tick, id) {
+  const { shipment, head, merchant } = lotteryOf(run);
+  const kept = run.upTo(tick, 'store').find((one) => one.node === merchant && one.subject === id);
+  return (
+    shipment(tick, id)?.value ?? placeOf(head(tick, merchant), id)?.version ?? kept?.value ?? 'a'
+  );
+}
+
+const blocks = [
+  fact('a block has been mined, and has its name and its miner', (moment, run, expect) => {
+    for (const { block, marks } of drawnBlocks(moment, run)) {
+      const [name = block.name, second] = marks.flatMap(({ text }) => text ?? []);
+      expect(block.tick <= moment.tick, true, block.name);
+      expect(name, block.name, 'the name');
+      if (second && block.payments.length === 0)
+        expect(
+          second.replace(/^(miner|by) /, ''),
+          block.height ? String(block.miner) : 'genesis',
+          name,
+        );
+    }
+  }),
+
+  fact('a block looks honest, secret, stale or like the attacker’s', (moment, run, expect) => {
+    for (const { block, marks } of drawnBlocks(moment, run)) {
+      const kinds = kindsOf(lotteryOf(run), moment.tick, block);
+      if (!kinds.includes(kindOf(marks[0]))) expect(kindOf(marks[0]), kinds, block.name);
+      else expect(true, true);
+    }
+  }),
+
+  fact(
+    'a block shows the versions of its payments, or who gets the coin',
+    (moment, run, expect) => {
+      for (const { block, marks } of drawnBlocks(moment, run)) {
+        if (!marks.some(({ style }) => style === 'ground-plain')) continue;
+        const versions = block.payments.map(([, version]) => version);
+        const payee = marks.find(({ style }) => style === 'mask' || style === 'awning');
+        if (payee) {
+          const isMerchants =
+            merchantsVersion(run, moment.tick, block.payments[0][0]) === versions[0];
+          expect(
+            [run.settings.strategy, versions.length],
+            ['private', 1],
+            `a payee in ${block.name}`,
+          );
+          expect(payee.style === 'awning', isMerchants, `the shop in ${block.name}`);
+          continue;
+        }
+        const signs = marks.filter(({ style }) => /^(dot|title-miner)\./.test(style));
+        const more = Number(marks.find(({ style }) => style === 'note')?.text ?? 0);
+        expect(signs.map(colourOf), versions.slice(0, versions.length - more), block.name);
+        if (signs[0]?.text) expect(signs[0].text.at(-1)?.toLowerCase(), versions[0], block.name);
+      }
+    },
+  ),
+
+  fact(
+    'a link joins a block to its last visible ancestor, and counts those in between',
+    (moment, run, expect) => {
+      const drawn = drawnBlocks(moment, run);
+      const links = take(
+        moment.pictures.stage,
+        /^(link-(honest|attacker|secret|stale)|block-gap)$/,
+      );
+      const counts = take(moment.pictures.stage, /^count$/);
+      const hidden = [];
+      for (const { block } of drawn.filter((one) => one.block.height > 0)) {
+        const own = links.filter(({ points }) => blockAt(drawn, points[1], -1) === block);
+        const earlier = block.chain
+          .slice(0, -1)
+          .findLast((one) => drawn.some((other) => other.block === one));
+        const gap = block.height - (earlier?.height ?? -1) - 1;
+        expect(
+          own.map(({ points }) => blockAt(drawn, points[0], 1)?.name),
+          [earlier?.name],
+          block.name,
+        );
+        expect(own[0]?.style === 'block-gap', gap > 0, `a gap before ${block.name}`);
+        if (earlier && gap > 0) hidden.push(`+${gap}`);
+      }
+      expect(counts.map(({ text }) => text).sort(), hidden.sort());
+    },
+  ),
+
+  fact('the block at which two visible branches part is visible', (moment, run, expect) => {
+    const visible = new Set(drawnBlocks(moment, run).map(({ block }) => block));
+    const forks = new Set(
+      [...visible].flatMap((one) => [...visible].map((other) => forkOf(one, other))),
+    );
+    expect(
+      [...forks].filter((fork) => !visible.has(fork)).map(({ name }) => name),
+      [],
+    );
+  }),
+
+  fact('the tree shows the highest block on which somebody builds', (moment, run, expect) => {
+    const { mining, tip } = lotteryOf(run);
+    const tips = mining(moment.tick).map((node) => tip(moment.tick, node));
+    const visible = drawnBlocks(moment, run).filter(({ block }) => tips.includes(block));
+    expect(
+      Math.max(...visible.map(({ block }) => block.height)),
+      Math.max(...tips.map(({ height }) => height)),
+    );
+  }),
+
+  fact('a share beside a block is that of the miners that build on it', (moment, run, expect) => {
+    const { tick } = moment;
+    const { mining, tip, share, named } = lotteryOf(run);
+    const power = (/** @type {number[]} */ nodes) => sum(nodes.map((node) => share(tick, node)));
+    const drawn = drawnBlocks(moment, run);
+    for (const { text = '', data, x, y } of take(moment.pictures.stage, /^remark$/)) {
+      const own = named(data.tip);
+      const builders = mining(tick).filter((node) => tip(tick, node) === own);
+      const said = Number(text.match(/^([\d.]+) %( build on it)?$/)?.[1]) / 100;
+      expect(isShare(said, power(builders) / power(mining(tick))), true, `${text} at ${data.tip}`);
+      const at = drawn.find((one) => one.block === own) ?? { x: NaN, y: NaN, half: 0 };
+      expect(
+        Math.hypot(at.x - x, at.y - y) < 2 * at.half + 90,
+        true,
+        `${text} is near ${data.tip}`,
+      );
+    }
+  }),
+];
+
+const payments = [
+  fact('the numbers on blocks count the confirmations of a payment', (moment, run, expect) => {
+    const { head, merchant, needed, isUnpaid, shipment } = lotteryOf(run);
+    const { tick } = moment;
+    const drawn = drawnBlocks(moment, run);
+    for (const number of take(moment.pictures.stage, /^title-merchant$/)) {
+      const below = drawn.filter(
+        ({ x, y, half }) => Math.abs(x + half - number.x) < 0.5 && y > number.y,
+      );
+      const [{ block }] = below.sort((one, other) => one.y - other.y);
+      const fits = purchasesIn(moment, run).some((id) => {
+        const { depth, version } = placeOf(block, id) ?? {};
+        const counts = isUnpaid(tick, id)
+          ? version === shipment(tick, id)?.value
+          : isIn(block, head(tick, merchant));
+        return counts && depth === Number(number.text) && depth <= needed;
+      });
+      expect(fits, true, `${number.text} on ${block.name}`);
+    }
+  }),
+
+  fact('a line joins two versions of one payment in different branches', (moment, run, expect) => {
+    const drawn = drawnBlocks(moment, run);
+    for (const { points } of take(moment.pictures.stage, /^same-coin$/)) {
+      const [one, other] = points.map((point) => {
+        const column = drawn.filter(({ x }) => Math.abs(x - point.x) < 0.5);
+        return column.sort((a, b) => Math.abs(a.y - point.y) - Math.abs(b.y - point.y))[0].block;
+      });
+      const isTwice = one.payments.some(([id, version]) =>
+        other.payments.some((rival) => rival[0] === id && rival[1] !== version),
+      );
+      expect(
+        [isTwice, isIn(one, other) || isIn(other, one)],
+        [true, false],
+        `${one.name}, ${other.name}`,
+      );
+    }
+  }),
+  ...labels('[the same coin, spent twice|same coin]'),
+
+  ofPurchase(
+    'The merchant waits[ for {number} confirmation[s|], has {number}|: {number} of {number}]',
+    ({ run, lottery, tick }, id, needed, depth, shortDepth, shortNeeded) =>
+      !run.isDown(tick, lottery.merchant) &&
+      !lottery.shipment(tick, id) &&
+      (needed ?? shortNeeded) === lottery.needed &&
+      (depth ?? shortDepth) === (placeOf(lottery.head(tick, lottery.merchant), id)?.depth ?? 0),
+  ),
+  ofPurchase('The merchant is down', ({ run, lottery, tick }) =>
+    run.isDown(tick, lottery.merchant),
+  ),
+  ofPurchase(
+    'The merchant has shipped[ after {number} confirmation[s|]|]',
+    ({ lottery, tick }, id, count) => {
+      const shipment = lottery.shipment(tick, id);
+      return (
+        shipment && !lottery.isUnpaid(tick, id) && shipment.round === (count ?? shipment.round)
+      );
+    },
+  ),
+  ofPurchase('[The payment was reversed: |]the merchant loses', ({ lottery, tick }, id) =>
+    lottery.isUnpaid(tick, id),
+  ),
+  fact('the stage shows that the merchant loses', ({ pictures, tick }, run, expect) => {
+    const { payments: ids, isUnpaid } = lotteryOf(run);
+    const isShown = pictures.stage.some(({ text }) => text?.endsWith('merchant loses'));
+    expect(
+      isShown,
+      ids.some((id) => isUnpaid(tick, id)),
+    );
+  }),
+];
+
+/**
+ * A sentence in the merchant's line. Without a number, it must be true of some payment so far.
+ * @param {string} pattern
+ * @param {(context: { run: RunRecord, lottery: Lottery, tick: number }, id: string, ...values: any[]) => unknown} isTrue
+ */
+function ofPurchase(pattern, isTrue) {
+  return claim(`[Payment {number}: |]${pattern}`, (context, number, ...values) => {
+    const made = context.run.upTo(context.tick, 'produce').map(({ subject }) => subject);
+    const ids = number ? made.slice(number - 1, number) : made;
+    return ids.some((id) => isTrue(context, id, ...values));
+  });
+}
+
+const race = claim(
+  'Secret chain: [as long as the public one|{leads|trails} by {number}][ ·|]',
+  ({ lottery: { tip, isSecret, longest, mining }, tick }, verb, count = 0) => {
+    const tips = mining(tick).map((node) => tip(tick, node));
+    const secret = [...new Set(tips)].filter((block) => isSecret(tick, block));
+    const lead = verb === 'trails' ? -count : count;
+    return secret.length === 1 && secret[0].height - longest(tick)[0].height === lead;
+  },
+);
+
+export const oracles = [...blocks, ...payments, race];
