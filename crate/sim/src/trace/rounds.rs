@@ -68,7 +68,8 @@ impl Trace {
         self.spans(&ends.chain([self.ticks]).collect::<Vec<_>>())
     }
 
-    fn spans(&self, ends: &[Tick]) -> Vec<RoundSpan> {
+    /// The rounds that end at the ticks `ends`, each beginning where the one before it ends.
+    pub fn spans(&self, ends: &[Tick]) -> Vec<RoundSpan> {
         let mut spans: Vec<RoundSpan> = Vec::new();
         for (&end, round) in ends.iter().zip(1..=Round::MAX) {
             let from = spans.last().map_or(0, |before| before.to);

@@ -17,7 +17,7 @@ use bivouac_sim::engine::{Observation, Observer};
 use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::network::topology::Neighbours;
 use bivouac_sim::rng::{Counter, DrawState};
-use bivouac_sim::trace::{EventKind, NONE, RoundSpan, Trace};
+use bivouac_sim::trace::{EventKind, NONE, Trace};
 use bivouac_sim::{NOTHING, NodeId, Round, Tick, Value};
 use std::ops::Range;
 
@@ -206,17 +206,6 @@ impl VoteEvaluation {
     /// What each node holds, in the form in which an engine gives it.
     pub(super) fn held_by_nodes(&self) -> Vec<Option<Value>> {
         self.held.iter().copied().map(Some).collect()
-    }
-
-    /// The period of each round so far.
-    pub(super) fn round_spans(&self) -> Vec<RoundSpan> {
-        let end_of = |round: Round| Tick::from(round) * self.observer.every;
-        let span = |round: Round| {
-            let from = end_of(round - 1);
-            let to = if round == self.round { self.now } else { end_of(round) };
-            RoundSpan { round, from, to, earliest: from }
-        };
-        (1..=self.round).map(span).collect()
     }
 
     /// Computes the next round, and says whether the vote is over.

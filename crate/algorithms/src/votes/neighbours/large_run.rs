@@ -1,7 +1,7 @@
 //! The run of a large vote among neighbours. It is evaluated, and its trace has no messages.
 
 use super::evaluation::VoteEvaluation;
-use super::{properties, report, turns};
+use super::{properties, report, turns, voter};
 use bivouac_protocol::encode::NamedColumn;
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
@@ -54,7 +54,7 @@ impl TracedRun for LargeRun {
         turns::turn_columns(&Vec::from_iter(&self.vote.turns), self.trace())
     }
 
-    fn rounds(&self, _scenario: &Scenario) -> Vec<RoundSpan> {
-        self.vote.round_spans()
+    fn rounds(&self, scenario: &Scenario) -> Vec<RoundSpan> {
+        voter::round_spans(scenario, self.trace())
     }
 }

@@ -117,7 +117,7 @@ impl Protocol for MajorityVote {
     }
 
     fn rounds(&self, scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
-        trace.rounds_of_nodes(scenario.config::<VotingConfig>().update != Update::Sync)
+        voter::round_spans(scenario, trace)
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {

@@ -4,10 +4,10 @@
 use super::evaluation::VoteEvaluation;
 use super::params::{NeighbourTie, Stop, VotingConfig};
 use super::vote_counts::VoteCounts;
-use super::voter::can_detect_cycles;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, listed};
 use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
+use bivouac_protocol::scenario::Strategy;
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
@@ -67,6 +67,15 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
     )
 }
 
+/// Whether later rounds depend on random numbers. A liar that flips its value uses none.
+fn uses_chance(scenario: &Scenario) -> bool {
+    let random = [Strategy::Random, Strategy::Equivocate, Strategy::Crash];
+    scenario.config::<VotingConfig>().tie == NeighbourTie::Random
+        || scenario.network.loss > 0
+        || scenario.network.churn.is_some()
+        || (random.contains(&scenario.strategy) && !scenario.faulty.is_empty())
+}
+
 /// Why the observer has ended the vote. `None` if another limit has ended it before.
 fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
     let voting: &VotingConfig = scenario.config();
@@ -74,10 +83,7 @@ fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
         Some((period, _)) => Some(RunEnd::Cycle { period }),
         None if seen.reached.is_some() => Some(RunEnd::Stop),
         None if seen.rounds < voting.rounds => None,
-        None => {
-            let chance = !can_detect_cycles(scenario) || voting.tie == NeighbourTie::Random;
-            Some(RunEnd::Rounds { rounds: seen.rounds, chance })
-        }
+        None => Some(RunEnd::Rounds { rounds: seen.rounds, chance: uses_chance(scenario) }),
     }
 }
 

@@ -13,7 +13,7 @@ use bivouac_sim::node::{Context, Message, Node, Timer};
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::Stream;
 use bivouac_sim::schedule::ScheduleEntry;
-use bivouac_sim::trace::Record;
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 
 /// The RNG stream for the order in which nodes vote.
@@ -140,7 +140,7 @@ fn constant_lies(scenario: &Scenario) -> bool {
 
 /// Whether a round without a random tie is determined by the one before. Then a repeated state is a
 /// cycle.
-pub(super) fn can_detect_cycles(scenario: &Scenario) -> bool {
+fn can_detect_cycles(scenario: &Scenario) -> bool {
     let constant = constant_lies(scenario) || scenario.faulty.is_empty();
     let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
     constant && is_steady
@@ -165,6 +165,15 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
         constant_lies: constant_lies(scenario),
         ..scenario.observer(every, voting.rounds)
     }
+}
+
+/// The rounds as the observer counts them; a voter that has restarted counts fewer. A round ends one
+/// tick before the observer looks, because the next one begins in the tick of the look. The last
+/// round ends with the run.
+pub(super) fn round_spans(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+    let Observer { first, every, .. } = observer(scenario);
+    let looks = (0..).map(|past| first + past * every).take_while(|&look| look < trace.ticks());
+    trace.spans(&looks.map(|look| look - 1).chain([trace.ticks()]).collect::<Vec<_>>())
 }
 
 impl Node for Voter {
