@@ -37,7 +37,7 @@ function* scenariosOf(randomScenario) {
 const checker = createChecker();
 
 for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
-  if (SCENARIO && !SCENARIO.includes(`alg=${name}`)) continue;
+  if (SCENARIO && !SCENARIO.replace('=majority', '=neighbours').includes(`alg=${name}`)) continue;
   test(`${name}: every claim has an oracle, and is true`, () => {
     for (const scenario of SCENARIO ? [SCENARIO] : scenariosOf(randomScenario))
       checker.check(scenario, [...oracles, ...shared.oracles]);

@@ -1,19 +1,16 @@
-// The field of a large vote among neighbours. What it shows is compared with the graph, with the
-// core's report, and with a full trace of the same run.
+// The field of a large vote among neighbours: its layout, painting, speed and controls.
+// claims.test.js checks that what it shows is true.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nodesUnder } from '../../www/families/votes/field/brush.js';
-import { heardBy, hearingText } from '../../www/families/votes/field/hearing.js';
-import { lastTurn } from '../../www/families/votes/turns.js';
-import { censusOf } from '../../www/families/votes/field/shares.js';
 import { field } from '../../www/families/votes/field/skin.js';
 import { setInputs } from '../../www/store/fault-schedule.js';
 import { playedFor } from '../../www/trace/playback-speed.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { selectionAfter } from '../../www/views/stage/view.js';
 import { parse, sample } from './support/core.js';
-import { draw, sceneAt } from './support/stage.js';
+import { sceneAt } from './support/stage.js';
 import { families, load, sentenceAt } from './support/store.js';
 
 /** @import { Family } from '../../www/store/family.js' */
@@ -37,20 +34,6 @@ function controlsOf(text) {
   return new Map(votes.controls(valid).map((control) => [control.name, control]));
 }
 
-test('on a grid and on a ring, the squares of neighbours touch', () => {
-  for (const keys of ['n=2500&update=sync', 'n=64', 'n=300', 'n=300&graph=ring']) {
-    const run = load(`v=2&alg=neighbours&${keys}`);
-    for (const size of SIZES) {
-      const { nodes, outline } = draw(sceneAt(run), size).layout;
-      const apart = run.trace.header.edges.filter(([one, other]) => {
-        const distance = Math.hypot(nodes[one].x - nodes[other].x, nodes[one].y - nodes[other].y);
-        return Math.abs(distance - 2 * outline.rx) > 1e-6;
-      });
-      assert.deepEqual(apart, keys.includes('ring') ? [[0, 299]] : [], keys);
-    }
-  }
-});
-
 test('the field and its panels are inside the stage, and do not cover each other', () => {
   for (const size of SIZES) {
     const { square, shares, hearing } = field.layOut(sceneAt(load(GRID)), size);
@@ -62,67 +45,6 @@ test('the field and its panels are inside the stage, and do not cover each other
     });
     assert.ok(square.width >= (2 / 3) * Math.min(size.width, size.height));
   }
-});
-
-test('the rectangles of the field have the value of each node', () => {
-  const run = load('v=2&alg=neighbours&n=1600&tie=random&values=3');
-  const now = run.index.votes.endOf(5);
-  const frame = draw(sceneAt(run, { now }), SIZES[1]);
-  /** @type {{ x: number, y: number, width: number, height: number, style?: string }[]} */
-  const rectangles = [];
-  const pen = {
-    /** @type {(...sides: number[]) => void} */
-    rect: (x, y, width, height) => void rectangles.push({ x, y, width, height }),
-    paint: (/** @type {string} */ style) => rectangles.forEach((one) => (one.style ??= style)),
-  };
-  frame.skin.drawNodes(/** @type {any} */ (pen), frame);
-  frame.layout.nodes.forEach(({ x, y }, node) => {
-    const over = rectangles.filter(
-      (box) => box.x < x && x < box.x + box.width && box.y < y && y < box.y + box.height,
-    );
-    const styles = over.map(({ style }) => style);
-    assert.deepEqual(styles, [`cell.${'abc'[run.index.votes.held(now, node) ?? -1]}`]);
-  });
-});
-
-test('the shares count the correct nodes after each round, and end as the report says', () => {
-  for (const keys of ['', '&update=sync', '&t=30&faulty=random&values=3&rounds=30']) {
-    const run = load(GRID + keys);
-    const { correct, heldAfter } = run.index.votes;
-    censusOf(run).forEach(({ counts, changed }, round) => {
-      const holders = (/** @type {number} */ value) =>
-        correct.filter((node) => heldAfter(round, node) === value).length;
-      assert.deepEqual(counts, [...counts.keys()].map(holders), `${keys} round ${round}`);
-      const others = correct.filter((id) => heldAfter(round, id) !== heldAfter(round - 1, id));
-      assert.equal(changed, others.length);
-    });
-    const most = Math.max(...(censusOf(run).at(-1)?.counts ?? []));
-    assert.equal(Math.round((1000 * most) / correct.length), run.report.measures.winner_pm);
-  }
-});
-
-// An entry that comes too late makes the engine run the same vote.
-test('a node hears what a full trace delivers to it, apart from lies', () => {
-  const text = `${GRID}&t=40&faulty=random&rounds=6`;
-  const [large, full] = [load(text), load(`${text}&schedule=heal-at-1000s`)];
-  assert.deepEqual([large.trace.messages.length, full.trace.header.has_messages], [0, true]);
-  const { faulty, ticks } = large.trace.header;
-  const bySender = (/** @type {ReturnType<typeof heardBy>} */ heard) =>
-    heard.toSorted((one, other) => one.from - other.from);
-  for (let node = 0; node < 400; node++) {
-    const delivered = bySender(heardBy(full, ticks, node));
-    const known = delivered.map((vote) => ({
-      ...vote,
-      value: faulty.includes(vote.from) ? null : vote.value,
-    }));
-    const tick = lastTurn(full, ticks, node)?.tick ?? 0;
-    assert.deepEqual(heardBy(large, tick, node), known, `node ${node}`);
-    const change = lastTurn(large, ticks, node);
-    if (change)
-      assert.deepEqual(change, { ...lastTurn(full, change.tick, node), heard: [], missing: [] });
-  }
-  const corner = load('v=2&alg=neighbours&n=400&faulty=1&shares=1,0');
-  assert.equal(hearingText(corner, 0, 0), 'It hears 1\u00a0×\u00a0A, 1 liar.');
 });
 
 test('a stroke changes the starting values under it, and no others', () => {
@@ -155,7 +77,7 @@ test('the last sentence names the limit that has ended the run', () => {
   const flipping = 'v=2&alg=neighbours&n=1000&graph=ring&update=sync&tie=random&stable=10000';
   for (const [text, words] of [
     [flipping, 'The run ends at the limit of 1,000,000 changes of values.'],
-    [`${GRID}&until=1s`, 'The run ends at its time limit of 1,000 ms. Still open:'],
+    [`${GRID}&until=1s`, 'The run ends at its time limit of 1,000 ms.'],
     [`${GRID}&rounds=3`, 'Not within 3 rounds.'],
     ['v=2&alg=ben-or&n=6&until=1ms', 'The run ends at its time limit of 1 ms.'],
   ]) {

@@ -1,41 +1,15 @@
-// The stage of a majority among neighbours. The votes that it shows are counted again here, and
-// must give the value that the core reports.
+// The stage of a majority among neighbours: what it chooses to show, and the edits that it offers.
+// claims.test.js checks that what it shows is true.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setInputs, toggleEdges } from '../../www/store/fault-schedule.js';
-import { nextTurn, turnAt } from '../../www/families/votes/turns.js';
-import { describeNode } from '../../www/views/stage/frame.js';
 import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load } from './support/store.js';
 
 const RING = 'v=2&alg=neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b';
 const GROUPS = 'v=2&alg=neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b';
-
-for (const update of ['sync', 'in_place']) {
-  for (const more of ['', '&t=3&stable=2', '&loss=0.3', '&stable=2', '&t=2&strategy=silent']) {
-    test(`what a node hears explains its value: ${update}${more}`, () => {
-      const run = load(
-        `v=2&alg=neighbours&n=14&graph=random&values=3&rounds=8&update=${update}${more}`,
-      );
-      const { votes } = run.index;
-      assert.ok(votes && votes.rounds > 1);
-      for (const node of votes.correct) {
-        let tick = 0;
-        for (let i = 0; i < votes.rounds; i++) {
-          tick = nextTurn(run, tick, node)?.tick ?? Infinity;
-          const { round, heard = [], before, after } = turnAt(run, tick, node) ?? {};
-          const values = heard.map((id) => run.trace.messages.value[id]);
-          const counts = values.map((value) => values.filter((one) => one === value).length);
-          const winner = values[counts.indexOf(Math.max(...counts))] ?? before;
-          assert.deepEqual([round, after], [i + 1, winner], `peer ${node}`);
-          assert.deepEqual([before, after], [votes.held(tick - 1, node), votes.held(tick, node)]);
-        }
-      }
-    });
-  }
-}
 
 test('a cycle, a fixed point and agreement are named, but only at the end', () => {
   const endings = { cycle: `${RING}&update=sync`, 'fixed-point': GROUPS, agreement: RING };
@@ -53,16 +27,6 @@ test('a fixed point is explained by a node between the groups, or by the selecte
   assert.match(draw(sceneAt(run, { now: tick })).text, /data-explains="2".*2 × A, 1 × B: keeps A/);
   const scene = sceneAt(run, { now: tick, selection: { kind: 'node', id: 4 } });
   assert.match(draw(scene).text, /data-heard="3".*data-heard="5".*data-explains="4"/);
-  assert.match(describeNode(scene, 4), /In round 2, node 4 hears 2 × B: keeps B$/);
-});
-
-test('among the arrows that explain a vote, only a lie is dashed', () => {
-  const lie = 'faulty=3&strategy=honest&schedule=alter-3-to-4-round-1-says-a';
-  const run = load(`${GROUPS}&${lie}&update=sync&rounds=1`);
-  const state = { now: run.trace.header.ticks, selection: { kind: 'node', id: 4 } };
-  const arrows = draw(sceneAt(run, state)).text.matchAll(/data-heard="(\d)".*?<\/g>/gs);
-  const dashed = [...arrows].map(([arrow, from]) => `${from} ${arrow.includes('dasharray')}`);
-  assert.deepEqual(dashed, ['3 true', '5 false']);
 });
 
 test('an edit changes one value or one edge, and nothing else', () => {

@@ -3,11 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { turnAt } from '../../www/families/votes/turns.js';
-import { tablesOf } from '../../www/families/payments/tables.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { groupBy } from '../../www/trace/binary-search.js';
 import { eventOf } from '../../www/ui/events.js';
 import { timeText } from '../../www/ui/names.js';
 import { parse } from './support/core.js';
@@ -64,19 +61,6 @@ function* reasons(settingsOf, runs = RUNS) {
   }
 }
 
-/**
- * @param {string} text
- * @returns {[number, string][]} who says what, by sender
- */
-function votesIn(text) {
-  const parts = text.replace(/^In round \d+/, '').matchAll(/([^;.]*) says? (\w+)/g);
-  /** @type {[number, string][]} */
-  const votes = [...parts].flatMap(([, who, value]) =>
-    (who.match(/commander|\d+/g) ?? []).map((name) => [Number(name) || 0, value[0].toLowerCase()]),
-  );
-  return votes.sort(([a], [b]) => a - b);
-}
-
 test('each of two generals names the message that it follows', () => {
   const met = coverage('has arrived', 'has not arrived', 'has decided', 'not decided');
   const cases = reasons(
@@ -90,81 +74,6 @@ test('each of two generals names the message that it follows', () => {
     assert.equal(text.match(/(?:decides to|has decided) ([ar])/)?.[1], decision, where);
     if (!text.includes('That message')) continue;
     assert.equal(text.match(/and says ([ar])/)?.[1] ?? 'r', decision, where);
-  }
-  met.check();
-});
-
-/**
- * The values that a node may hold after some votes.
- * @param {string[]} votes
- * @param {Record<string, string>} settings
- * @param {string} own
- */
-function winners(votes, { rule, tie }, own) {
-  const groups = [...groupBy(votes, String).values()];
-  const most = Math.max(0, ...groups.map(({ length }) => length));
-  const leaders = groups.filter(({ length }) => length === most).map(([value]) => value);
-  if (most === 0) return [own];
-  if (rule === 'strict') return 2 * most > votes.length ? leaders : [own];
-  if (rule === 'two_thirds') return 3 * most >= 2 * votes.length ? leaders : [own];
-  if (leaders.length === 1 || tie === 'random') return leaders;
-  return [{ first: leaders[0], lowest: leaders.toSorted()[0] }[tie] ?? own];
-}
-
-/** @param {Pick} pick */
-const voting = (pick) =>
-  `values=${pick(2, 3)}&rounds=6&t=${pick(0, 1, 2)}&stop=${pick('agreed', 'decided')}` +
-  `&strategy=${pick('random', 'silent', 'crash', 'split')}&` +
-  pick('rule=strict', 'rule=two_thirds', 'tie=first', 'tie=own', 'tie=random', 'tie=lowest');
-
-/**
- * Checks that a reason ends in the node's value, and that its votes lead there.
- * @param {{ run: Run, now: number, node: number, text: string, where: string }} reason
- */
-function checkVote({ run, now, node, text, where }) {
-  const { settings, values } = run.trace.header;
-  const [, was, is = was] =
-    text.match(/(?:it keeps|started with|from) ([A-H])(?: to (\w))?\./) ?? [];
-  const held = values[run.index.votes.held(now, node) ?? -1];
-  assert.equal(is?.toLowerCase(), held, where);
-  if (!text.startsWith('In round') || text.includes('does not record')) return;
-  const own = text.match(/Its own (\w)/)?.[1].toLowerCase() ?? [];
-  const votes = votesIn(text).map(([, value]) => value);
-  assert.ok(winners(votes.concat(own), settings, was.toLowerCase()).includes(held), where);
-  const [, count, all] = text.match(/votes: (\d+) of (\d+)/) ?? [];
-  if (!count) return;
-  assert.equal(Number(all), votes.concat(own).length, where);
-  assert.equal(Number(count), votes.concat(own).filter((vote) => vote === held).length, where);
-}
-
-test('the votes that a node names lead to its value, and are those on the stage', () => {
-  const met = coverage('a tie', 'no vote from', 'Its own', 'lied', 'has decided', 'No value has');
-  const cases = reasons((pick) => {
-    const graph = `alg=neighbours&graph=${pick('ring', 'grid', 'complete')}`;
-    const atOnce = `${pick('alg=majority', `${graph}&update=sync`)}&${faults(pick, 80)}`;
-    return `${pick(atOnce, `${graph}&${faults(pick, 500)}`)}&n=${pick(NODES, 7)}&${voting(pick)}`;
-  });
-  for (const reason of cases) {
-    const { run, now, node, text, where } = reason;
-    met.note(text);
-    checkVote(reason);
-    const { header, messages } = run.trace;
-    const turn = header.algorithm === 'neighbours' && turnAt(run, now, node);
-    if (!turn || !text.startsWith(`In round ${turn.round},`)) continue;
-    const drawn = turn.heard.map((id) => [messages.from[id], header.values[messages.value[id]]]);
-    assert.deepEqual(votesIn(text), drawn, where);
-  }
-  met.check();
-});
-
-test('in a run without messages, a node names the votes of its last change', () => {
-  const met = coverage('does not record', 'No vote has changed that.', 'most votes', 'a tie');
-  const settingsOf = (/** @type {Pick} */ pick) =>
-    `alg=neighbours&n=289&update=${pick('sync', 'in_place')}&` +
-    voting(pick).replace(/&t=\d/, pick('', '&faulty=3,18,24'));
-  for (const reason of reasons(settingsOf, RUNS / 4)) {
-    met.note(reason.text);
-    checkVote(reason);
   }
   met.check();
 });
@@ -210,53 +119,6 @@ test('a node of gossip names who gave it its version', () => {
     assert.ok(text.includes(` ${stored.peer}, at ${timeText(stored.tick)}`), where);
   }
   met.check();
-});
-
-test('a miner names its chain, the blocks that it gave up, and what the merchant has lost', () => {
-  const met = coverage('a longer', 'equally long', 'not paid', 'in full', 'not longer', 'ships');
-  const ofAttacker = coverage('of its own secret', 'published');
-  const cases = reasons(
-    (pick) =>
-      `alg=lottery&n=${NODES}&t=1&power=0.4&block_time=100ms&until=2s&confirmations=2&delay=30ms` +
-      `&client=honest&strategy=${pick('private', 'selfish&gamma=0.5', 'withhold')}&` +
-      faults(pick, 2000),
-    RUNS / 2,
-  );
-  for (const { run, node, text, events, where } of cases) {
-    met.note(text);
-    ofAttacker.note(text);
-    const { blocks } = tablesOf(run.trace);
-    /**
-     * @param {number | null | undefined} id
-     * @returns {number[]} the last block first
-     */
-    const chainTo = (id) => {
-      const at = blocks.id.indexOf(id ?? -1);
-      return at < 0 ? [] : [at, ...chainTo(blocks.parent[at])];
-    };
-    const heads = events('head', 'reorganise');
-    const isSecret = text.includes('of its own secret');
-    const chain = chainTo((isSecret ? events('mine') : heads).at(-1)?.about);
-    assert.equal(Number(text.match(/That has (\d+)/)?.[1] ?? 0), chain.length, where);
-    if (isSecret || text.includes('published')) {
-      assert.ok(run.trace.header.faulty.includes(node), where);
-      continue;
-    }
-    if (chain.length > 0) assert.ok(text.includes(`miner ${blocks.miner[chain[0]]} mined`), where);
-    const at = heads.findLastIndex(({ kind }) => kind === 'reorganise');
-    const [old, next] = [heads[at - 1], heads[at]].map((head) => chainTo(head?.about));
-    const [gaveUp, count = 1] = text.match(/gave up its last (\d+)?/) ?? [];
-    const left = old.filter((block) => !next.includes(block));
-    assert.equal(gaveUp ? Number(count) : 0, left.length, where);
-    const shipped = events('ship');
-    assert.equal(text.includes('it shipped'), shipped.length > 0, where);
-    const isFinal = (/** @type {typeof shipped[0]} */ { about, letter }) =>
-      events('confirm', 'reverse').findLast((one) => one.about === about && one.letter === letter)
-        ?.kind === 'confirm';
-    if (shipped.every(isFinal)) assert.doesNotMatch(text, /not paid/, where);
-  }
-  met.check();
-  ofAttacker.check();
 });
 
 test('of a program, the reason has only what it handled when it got its value', () => {

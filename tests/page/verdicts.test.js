@@ -173,7 +173,7 @@ test('the last sentence claims nothing about inputs that differ or are tied', ()
   assert.equal(sent.ending, 'All honest nodes agree on A.');
   const tied = open('v=2&alg=majority&n=6&t=0&inputs=a,a,a,b,b,b&rule=plurality&tie=lowest');
   assert.equal(tied.shown(tied.end).validity, 'held');
-  assert.match(tied.ending, /^All honest nodes agreed on A after 1 round\. An observer[^.]*\.$/);
+  assert.equal(tied.ending, 'All honest nodes agreed on A after 1 round.');
 });
 
 test('a mere limit leaves termination open, and a deadline after the last event decides it', () => {

@@ -3,19 +3,21 @@
 
 import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 import { clamp } from './clamp.js';
+import { withoutClients } from './clients.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { EventsByKind } from './events-by-kind.js' */
 
 /**
  * @typedef {Object} VoteHistory
- * @property {number[]} correct         the honest nodes
+ * @property {number[]} correct         the nodes that never lie, and are not crashed at the end
  * @property {number[]} deciders      those of them that have to decide: all but the sender of a
  *   broadcast
  * @property {number} rounds          the number of rounds
  * @property {boolean} hasRounds      if not, charts show the whole run as one round
  * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
  * @property {(tick: number) => number} roundAt    the number of rounds that are over at the tick
+ * @property {(tick: number) => number} roundOf    the round to which a tick belongs, 0 for tick 0
  * @property {(tick: number, node: number) => number | null} held  the value of a node
  * @property {(round: number, node: number) => number | null} heldAfter  round 0: at the start
  * @property {(round: number, node: number) => number | null} proposal  what the node proposed in
@@ -116,6 +118,8 @@ export function voteHistory(trace, kinds) {
     deciders: correct.filter((id) => id !== sender),
     endOf: (round) => ends[clamp(round, 0, ends.length - 1)],
     roundAt: (tick) => upperBound(ends, tick) - 1,
+    // The tick at which a round ends still belongs to it.
+    roundOf: (tick) => Math.min(upperBound(ends, tick - 1), ends.length - 1),
     held: (tick, node) => upTo(events.time, tick, node),
     heldAfter: (round, node) => upTo(rounds, round, node),
     proposal: phases > 1 ? proposals(trace) : () => null,
@@ -123,6 +127,16 @@ export function voteHistory(trace, kinds) {
     decidedIn: decisionRounds(trace, kinds.events('decide'), rounds),
   };
 }
+
+/**
+ * The nodes that neither lie nor are crashed at a tick. Pictures show them with their values.
+ * @param {Pick<import('./run.js').Run, 'trace' | 'index'>} run
+ * @param {number} tick
+ */
+export const runningHonest = ({ trace, index: { faults } }, tick) =>
+  [...Array(withoutClients(trace.header)).keys()].filter(
+    (node) => !faults.byzantine(tick, node) && !faults.crashed(tick, node),
+  );
 
 /**
  * Where node 0 sends its value to all, a node gets its value by its decision. The event of such a

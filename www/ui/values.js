@@ -4,6 +4,7 @@
 import { html } from 'lit';
 import { CORNERS, countedValue, valueStyle } from '../draw/values.js';
 import { capitalize, formatNumber, has, t } from '../i18n/index.js';
+import { groupBy } from '../trace/binary-search.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */
@@ -88,9 +89,10 @@ export function valueLabel(header, value) {
  * @param {(number | null)[]} values
  */
 export function countValues(header, values) {
-  const letters = values.map((value) => valueName(header, value));
+  const groups = [...groupBy(values, (value) => value)];
+  const counts = new Map(groups.map(([value, { length }]) => [valueName(header, value), length]));
   return [...new Set([...valueNames(header), 't', 'u'])]
-    .map((letter) => ({ letter, count: letters.filter((one) => one === letter).length }))
+    .map((letter) => ({ letter, count: counts.get(letter) ?? 0 }))
     .filter(({ count }) => count > 0);
 }
 

@@ -36,7 +36,19 @@ export function reasonText(header, violation) {
   if (!has(own)) return violationText({ ...violation, values });
   const names = violation.nodes.map(nodeNamesOf(header).name);
   const args = { first: names[0], last: names.at(-1), one: values[0], other: values.at(-1) };
-  return withEnd(t(own, args), violation);
+  return withEnd(t(own, { ...args, faulty: header.faulty.length }), violation);
+}
+
+/**
+ * A family may treat a violation as an ordinary outcome of a run without faulty nodes. The verdict
+ * stays, but nothing is red: the badge has this label, and the family's story gives the reason.
+ * @param {Header} header
+ * @param {Violation} violation
+ * @returns {string | false}
+ */
+export function neutralLabel(header, { reason }) {
+  const id = idFor(header, `neutral.${reason}`);
+  return header.faulty.length === 0 && has(id) && t(id);
 }
 
 /**
@@ -104,9 +116,12 @@ function summaryOf(all) {
 export function badges(run, tick) {
   const { header } = run.trace;
   const { output, property_error: error } = run.report;
-  const all = header.properties.map((property) => {
+  const shown = header.properties.filter(({ name }) => run.family.hasBadge?.(name, run) ?? true);
+  const all = shown.map((property) => {
     const { verdict, violation } = run.index.verdict(tick, property.name);
-    return badgeOf(property, verdict, violation && plainText(reasonText(header, violation)));
+    const badge = badgeOf(property, verdict, violation && plainText(reasonText(header, violation)));
+    const label = violation && neutralLabel(header, violation);
+    return label ? { ...badge, label, verdict: /** @type {const} */ ('vacuous') } : badge;
   });
   /**
    * @param {string} name

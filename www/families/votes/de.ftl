@@ -1,6 +1,7 @@
 ## Many runs.
 
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
+    .lasting = Wie oft einigen sich die ehrlichen Knoten und sind auch { $rounds } Runden später einig?
 runs-setting-values = Werte
 runs-setting-liars = Lügner
 runs-setting-degree = Nachbarn
@@ -52,24 +53,42 @@ details-no-messages =
 
 neighbours-hears = Runde { $round }: Knoten { $name } hört
 neighbours-nothing = nichts
-neighbours-was = war { $was }
+neighbours-flaw =
+    .lie =
+        { $count ->
+            [one] Lüge
+           *[other] Lügen
+        }: { $who }.
+    .altered =
+        { $count ->
+            [one] Veränderte oder gefälschte Stimme
+           *[other] Veränderte oder gefälschte Stimmen
+        }: { $who }.
+    .late =
+        { $count ->
+            [one] Verspätete Stimme
+           *[other] Verspätete Stimmen
+        }: { $who }.
+    .outdated =
+        { $count ->
+            [one] Veraltete Stimme
+           *[other] Veraltete Stimmen
+        }: { $who }.
 neighbours-keeps = bleibt bei { $is }
 neighbours-changes = wechselt von { $was } zu { $is }
 neighbours-tie =
-    .first = Gleichstand: Der Nachbar mit der kleinsten Nummer gewinnt
-    .own = Gleichstand: Der Knoten behält seinen Wert
-    .random = Gleichstand: Der Zufall entscheidet
-    .lowest = Gleichstand: Der erste Buchstabe gewinnt
-neighbours-too-few = kein Wert hat genug Stimmen
+    .first = Gleichstand: Der Nachbar mit der kleinsten Nummer gewinnt.
+    .own = Gleichstand: Der Knoten behält seinen Wert.
+    .random = Gleichstand: Der Zufall entscheidet.
+    .lowest = Gleichstand: Der erste Buchstabe gewinnt.
+neighbours-too-few = Es gibt keinen Wert mit { story-enough }.
+votes-said = was ein Lügner zuletzt sagte; ≠: nicht allen dasselbe
 neighbours-node = Knoten
 neighbours-start = Anfang
 neighbours-round = Runde { $round }
 neighbours-agreement = Einigung
-    .note = Alle { story-honest }en Knoten haben einen Wert.
 neighbours-fixed-point = Fixpunkt
-    .note = Uneinig, und nichts ändert sich mehr.
 neighbours-cycle = Zyklus der Periode 2
-    .note = Zwei Runden wiederholen sich ewig.
 neighbours-input = beginnt mit
 pick-edges = Kanten…
     .hint = Wähle die anderen Enden: Klick, oder Pfeile und Enter.
@@ -77,11 +96,18 @@ pick-edges = Kanten…
 
 field-shares = Anteil jedes Werts
     .short = Anteile
-field-hears = Er hört { $votes }.
-    .faulty = { $count } Lügner
-    .round = Runde { $round }: Er hörte { $votes }.
+field-neighbours =
+    { $count ->
+        [0] Er hat keine Nachbarn.
+       *[other] Seine Nachbarn: { $parts }.
+    }
+    .part =
+        { $state ->
+            [liar] { $count } Lügner
+            [crashed] { $count } ausgefallen
+           *[other] { $count } × { $letter }
+        }
 field-caption =
-    .square = { $columns } × { $columns } Knoten, je ein Quadrat
     .grid = jeder hört die neben sich
     .ring = der Ring wendet am Ende jeder Zeile
     .other = Nachbarn stehen nicht nebeneinander
@@ -100,19 +126,37 @@ story-rule =
     .ben-or =
         In jeder Runde schlägt jeder Knoten einen Wert vor, den er oft genug gehört hat. Schlagen zu
         wenige einen vor, wirft er eine Münze.
+story-running =
+    { $hasCrash ->
+        [true] die noch laufenden ehrlichen Knoten
+       *[false] die ehrlichen Knoten
+    }
 story-round =
     In Runde { $round } { $changed ->
-        [one] hat 1 { story-honest }er Knoten seinen Wert geändert.
-       *[other] haben { $changed } { story-honest }e Knoten ihren Wert geändert.
-    } Danach hielten die { story-honest }en Knoten { $counts }.
-story-frozen = Was jeder Knoten hört, lässt ihn bei seinem Wert bleiben.
-story-observer = Ein Beobachter sah das und beendete den Lauf.
-    .liars = Später könnte ein Lügner noch einen Knoten umstimmen.
+        [one] hat 1 ehrlicher Knoten seinen Wert geändert.
+       *[other] haben { $changed } ehrliche Knoten ihren Wert geändert.
+    } Danach hielten { story-running } { $counts }.
+story-votes =
+    In Runde { $round } halten { story-running } { $counts }.{ $decided ->
+        [0] { "" }
+        [one] { " " }1 von ihnen hat sich entschieden.
+       *[other] { " " }{ $decided } von ihnen haben sich entschieden.
+    }
+votes-event-unanimous =
+    Nach Runde { $round } sah ein Beobachter Einigkeit über { $value }. Er sagte es keinem Knoten.
 neighbours-story-faulty =
     { CAPITALIZE($nodes) } { $strategy ->
         [crash] { $count ->
             [one] kann ausfallen.
            *[other] können ausfallen.
+        }
+        [silent] { $count ->
+            [one] schweigt.
+           *[other] schweigen.
+        }
+        [honest] { $count ->
+            [one] ist fehlerhaft.
+           *[other] sind fehlerhaft.
         }
        *[other] { $count ->
             [one] ist ein Lügner.
@@ -129,16 +173,26 @@ neighbours-details-role =
     .faulty = Lügner
 neighbours-reason-faulty =
     Er ist ein Lügner: Er kann anderen etwas anderes sagen und muss nicht zustimmen.
-neighbours-event-corrupt = { CAPITALIZE($node) } wurde zum Lügner.
-neighbours-event-restore = { CAPITALIZE($node) } hörte auf zu lügen, zählt aber nicht als ehrlich.
+neighbours-event-corrupt =
+    { CAPITALIZE($node) } wurde { $strategy ->
+        [crash] fehlerhaft
+       *[other] zum Lügner
+    }.
+votes-event-restore = { CAPITALIZE($node) } wurde ehrlich, zählt aber weiter als fehlerhaft.
 neighbours-fault-edited =
     .corrupt = { CAPITALIZE($node) } wird zum Lügner
 neighbours-fault-make-now =
     .faulty = Jetzt zum Lügner machen
 neighbours-fault-make-start =
     .faulty = Zum Lügner machen
+votes-neutral =
+    .not_most_common = Der seltenere Wert gewann
 votes-violation =
-    .not_most_common = Am Anfang war { $other } unter ihnen häufiger als { $one }.
+    .not_most_common =
+        { $faulty ->
+            [0] { $one } gewann, obwohl mehr Knoten mit { $other } begannen.
+           *[other] { core-violation.not_most_common }
+        }
 
 reason-vote =
     Runde { $round }: { $count ->
@@ -146,33 +200,18 @@ reason-vote =
        *[other] { $votes }
     }.
     .silent = Nicht gehört hat er { $who }.
-    .unknown = Für { $who } zeichnet dieser Lauf keine Stimmen auf. Sie können gelogen sein.
     .own = Sein eigenes { $value } zählt auch als Stimme.
     .keeps = Also behält er { $is }.
     .changes = Also wechselt er von { $was } zu { $is }.
-    .not-yet = Er hat noch keine Stimmen gezählt.
-    .unchanged = Keine Abstimmung hat das geändert.
-    .last-change = Zuletzt ändert er seinen Wert in Runde { $round }.
-    .since = Seitdem hat keine Abstimmung das geändert.
-    .decided =
-        { $stable ->
-            [0] Er hat sich für diesen Wert entschieden.
-            [one] Nach 1 Runde ohne Änderung hat er sich für diesen Wert entschieden.
-           *[other] Nach { $stable } Runden ohne Änderung hat er sich für diesen Wert entschieden.
-        }
-    .old = Für { $who } zählt eine ältere Nachricht: Es kam keine neuere.
+    .unchanged = Keine Abstimmung hat seinen Anfangswert { $input } geändert.
+    .last-change = Zuletzt hat er seinen Wert in Runde { $round } geändert.
+    .decided = Er hat sich für diesen Wert entschieden.
 reason-rule =
     { $value } hat { $rule ->
         [strict] mehr als die Hälfte der Stimmen
         [two_thirds] mindestens zwei Drittel der Stimmen
        *[plurality] die meisten Stimmen
     }: { $count } von { $all }.
-    .too-few = Es gibt keinen Wert mit { story-enough }.
-reason-tie =
-    .first = Das ist ein Gleichstand. Unter diesen Werten gewinnt der Nachbar mit der kleinsten Nummer.
-    .own = Das ist ein Gleichstand, bei dem ein Knoten seinen Wert behält.
-    .random = Das ist ein Gleichstand, den der Zufall entscheidet.
-    .lowest = Das ist ein Gleichstand, bei dem der erste Buchstabe gewinnt.
 reason-proposals = In Runde { $round } zählt er die Vorschläge: { $proposals }.
     .value = { $count } für { $value }
     .empty = { $count } für keinen Wert

@@ -2,6 +2,7 @@
 
 import { t } from '../../i18n/index.js';
 import { messageRound, note } from '../../views/details/parts.js';
+import { isBenOr } from './form.js';
 import { reasonOf } from './reason.js';
 
 /** @type {import('../../views/details/parts.js').Details} */
@@ -10,5 +11,6 @@ export const details = {
     reason: reasonOf(run, state.now, node),
     sections: note(!run.trace.header.has_messages && t('details-no-messages')),
   }),
-  message: messageRound,
+  // A majority vote has only the observer's rounds, which a message does not carry.
+  message: (context, id) => (isBenOr(context.run) ? messageRound(context, id) : {}),
 };

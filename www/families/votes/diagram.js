@@ -7,7 +7,7 @@ import { sentences } from '../../ui/events.js';
 import { defineView, paint } from '../../ui/view.js';
 import { withLegend } from '../../views/stage/legend.js';
 import { sceneOf } from '../../views/stage/scene.js';
-import { isField } from './form.js';
+import { hasRoundTable } from './form.js';
 import { COUNTS, drawTable, labelWidth, nodeInTable, NOTE, roundInTable } from './table.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
 
@@ -34,13 +34,13 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const { n } = run.trace.header;
   const { rounds } = run.index.votes;
   const left = labelWidth(rounds);
-  const free = Math.max(60, width - left - (isField(run) ? 14 : COUNTS + 6));
+  // The stage of a larger vote has the counts as a bar or a chart.
+  const beside = hasRoundTable(run) ? 'counts' : null;
+  const free = Math.max(60, width - left - (beside ? COUNTS + 6 : 14));
   const stride = Math.ceil((n * COLUMN_MIN) / free);
   const nodes = [...Array(n).keys()].filter((node) => node % stride === 0);
   const cell = { width: Math.min(42, free / nodes.length), height: ROW_HEIGHT };
   const rows = Math.min(rounds + 1, rowsMax);
-  // The stage of a field has the counts as a chart.
-  const beside = isField(run) ? null : 'counts';
   return { nodes, rows, cell, left, top: TOP, width, beside, showsLater: true };
 }
 

@@ -1,6 +1,7 @@
 ## Many runs.
 
 runs-question-votes = How many rounds do the nodes need to agree?
+    .lasting = How often do the honest nodes agree, and also agree { $rounds } rounds later?
 runs-setting-values = values
 runs-setting-liars = liars
 runs-setting-degree = neighbours
@@ -53,24 +54,42 @@ details-no-messages =
 
 neighbours-hears = In round { $round }, node { $name } hears
 neighbours-nothing = nothing
-neighbours-was = was { $was }
+neighbours-flaw =
+    .lie =
+        { $count ->
+            [one] Lie
+           *[other] Lies
+        } from { $who }.
+    .altered =
+        { $count ->
+            [one] Altered or forged vote
+           *[other] Altered or forged votes
+        } from { $who }.
+    .late =
+        { $count ->
+            [one] Late vote
+           *[other] Late votes
+        } from { $who }.
+    .outdated =
+        { $count ->
+            [one] Outdated vote
+           *[other] Outdated votes
+        } from { $who }.
 neighbours-keeps = keeps { $is }
 neighbours-changes = changes from { $was } to { $is }
 neighbours-tie =
-    .first = a tie: the neighbour with the lowest number wins
-    .own = a tie: the node keeps its value
-    .random = a tie: chance decides
-    .lowest = a tie: the first letter wins
-neighbours-too-few = no value has enough votes
+    .first = A tie: the neighbour with the lowest number wins.
+    .own = A tie: the node keeps its value.
+    .random = A tie: chance decides.
+    .lowest = A tie: the first letter wins.
+neighbours-too-few = No value has { story-enough }.
+votes-said = what a liar last said; ≠ if not the same to all
 neighbours-node = node
 neighbours-start = start
 neighbours-round = round { $round }
 neighbours-agreement = Agreement
-    .note = All { story-honest } nodes hold one value.
 neighbours-fixed-point = Fixed point
-    .note = They disagree, and nobody changes.
 neighbours-cycle = Cycle of period 2
-    .note = Two rounds repeat for ever.
 neighbours-input = starts with
 pick-edges = Edges…
     .hint = Pick the other ends: click, or arrows and Enter.
@@ -80,15 +99,21 @@ pick-edges = Edges…
 
 field-shares = Share of each value
     .short = Shares
-field-hears = It hears { $votes }.
-    .faulty =
-        { $count ->
-            [one] 1 liar
-           *[other] { $count } liars
+field-neighbours =
+    { $count ->
+        [0] It has no neighbours.
+       *[other] Its neighbours: { $parts }.
+    }
+    .part =
+        { $state ->
+            [liar] { $count } { $count ->
+                [one] liar
+               *[other] liars
+            }
+            [crashed] { $count } crashed
+           *[other] { $count } × { $letter }
         }
-    .round = Round { $round }: it heard { $votes }.
 field-caption =
-    .square = { $columns } × { $columns } nodes, one square each
     .grid = each hears those beside it
     .ring = the ring turns at the end of each row
     .other = neighbours do not stand beside each other
@@ -110,17 +135,35 @@ story-rule =
     .ben-or =
         In each round, every node proposes a value that it heard often enough. If too few propose
         one, it tosses a coin.
+story-running =
+    { $hasCrash ->
+        [true] the honest nodes that still run
+       *[false] the honest nodes
+    }
 story-round =
     In round { $round }, { $changed ->
-        [one] 1 { story-honest } node changed its value.
-       *[other] { $changed } { story-honest } nodes changed their value.
-    } After it, the { story-honest } nodes held { $counts }.
-story-frozen = What each node hears lets it keep its value.
-story-observer = An observer saw that, and stopped the run.
-    .liars = In a longer run, a liar might still turn a node.
+        [one] 1 honest node changed its value.
+       *[other] { $changed } honest nodes changed their value.
+    } After it, { story-running } held { $counts }.
+story-votes =
+    In round { $round }, { story-running } hold { $counts }.{ $decided ->
+        [0] { "" }
+        [one] { " " }1 of them has decided.
+       *[other] { " " }{ $decided } of them have decided.
+    }
+votes-event-unanimous =
+    After round { $round }, an observer saw agreement on { $value }. It told no node.
 neighbours-story-faulty =
     { CAPITALIZE($nodes) } { $strategy ->
         [crash] may crash.
+        [silent] { $count ->
+            [one] is silent.
+           *[other] are silent.
+        }
+        [honest] { $count ->
+            [one] is faulty.
+           *[other] are faulty.
+        }
        *[other] { $count ->
             [one] is a liar.
            *[other] are liars.
@@ -139,16 +182,26 @@ neighbours-stage-byzantine = liar
 neighbours-details-role =
     .faulty = Liar
 neighbours-reason-faulty = It is a liar: it may tell others something else, and need not agree.
-neighbours-event-corrupt = { CAPITALIZE($node) } became a liar.
-neighbours-event-restore = { CAPITALIZE($node) } stopped lying, but does not count as honest.
+neighbours-event-corrupt =
+    { CAPITALIZE($node) } became { $strategy ->
+        [crash] faulty
+       *[other] a liar
+    }.
+votes-event-restore = { CAPITALIZE($node) } became honest, but still counts as faulty.
 neighbours-fault-edited =
     .corrupt = { CAPITALIZE($node) } becomes a liar
 neighbours-fault-make-now =
     .faulty = Make it a liar now
 neighbours-fault-make-start =
     .faulty = Make it a liar
+votes-neutral =
+    .not_most_common = The rarer value won
 votes-violation =
-    .not_most_common = At the start, { $other } was more common among them than { $one }.
+    .not_most_common =
+        { $faulty ->
+            [0] { $one } won, although more nodes started with { $other }.
+           *[other] { core-violation.not_most_common }
+        }
 
 ## Why a node holds its value
 
@@ -158,28 +211,13 @@ reason-vote =
        *[other] { $votes }
     }.
     .silent = It has no vote from { $who }.
-    .unknown = This run does not record what { $who } said, who may have lied.
     .own = Its own { $value } is a vote, too.
     .keeps = So it keeps { $is }.
     .changes = So it changes from { $was } to { $is }.
-    .not-yet = It has not counted any votes yet.
-    .unchanged = No vote has changed that.
-    .last-change = It last changes its value in round { $round }.
-    .since = No vote has changed that since.
-    .decided =
-        { $stable ->
-            [0] It has decided on this value.
-            [one] It has decided on this value, after 1 round without a change.
-           *[other] It has decided on this value, after { $stable } rounds without a change.
-        }
-    .old = For { $who }, an older message counts: no newer one has come.
+    .unchanged = No vote has changed its starting value { $input }.
+    .last-change = It last changed its value in round { $round }.
+    .decided = It has decided on this value.
 reason-rule = { $value } has { story-enough }: { $count } of { $all }.
-    .too-few = No value has { story-enough }.
-reason-tie =
-    .first = That is a tie. Among the tied values, the neighbour with the lowest number wins.
-    .own = That is a tie, in which a node keeps its value.
-    .random = That is a tie, which chance decides.
-    .lowest = That is a tie, in which the first letter wins.
 reason-proposals = In round { $round } it counts the proposals: { $proposals }.
     .value = { $count } for { $value }
     .empty = { $count } for no value

@@ -1,4 +1,4 @@
-// Which picture a vote has on the stage. That follows from its size.
+// Which pictures a vote has. That follows from its algorithm and its size.
 
 /** @import { Run } from '../../trace/run.js' */
 
@@ -6,6 +6,12 @@
 const COLUMNS_MAX = 60;
 /** With more nodes, the edges of any graph would hide them. */
 const DISCS_MAX = 256;
+
+/**
+ * Whether the run is Ben-Or, and not a majority vote.
+ * @param {Pick<Run, 'trace'>} run
+ */
+export const isBenOr = ({ trace }) => trace.header.algorithm === 'ben-or';
 
 /**
  * Whether the stage has the table of nodes by rounds.

@@ -1,5 +1,6 @@
 // The votes: majority among all, majority among neighbours, and Ben-Or.
 
+import { plainText } from '../../ui/values.js';
 import { dots } from '../../views/stage/dots/skin.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { actions } from './actions.js';
@@ -11,8 +12,9 @@ import { hearingText } from './field/hearing.js';
 import { field } from './field/skin.js';
 import { hasRoundTable, isField } from './form.js';
 import { manyRuns } from './many-runs.js';
-import { describeTurn, neighbours } from './neighbours/skin.js';
-import { event, story } from './story.js';
+import { neighbours } from './neighbours/skin.js';
+import { reasonOf } from './reason.js';
+import { event, status, story } from './story.js';
 import './pen-styles.js';
 
 /** @type {import('../../store/family.js').Family} */
@@ -53,11 +55,13 @@ export default {
   manyRuns,
   controls,
   skin: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dots),
-  describe: (scene, node) => [
-    ...describeValues(scene, node),
-    isField(scene) ? hearingText(scene.run, scene.now, node) : describeTurn(scene, node),
-  ],
+  describe(scene, node) {
+    const text = (isField(scene) ? hearingText : reasonOf)(scene.run, scene.now, node);
+    // The description is a list, in which other items may follow.
+    return [describeValues(scene, node)[0], plainText(text).replace(/\.$/, '')];
+  },
   story,
+  status,
   event,
   details,
   diagram: () => diagram.mount,

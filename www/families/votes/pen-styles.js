@@ -7,7 +7,6 @@ addStyles({
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'axis-end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
-  'cell-turn': { fill: 'surface' },
   'cell-faulty': { stroke: 'ink-2', width: 1 },
   'share-text': { fill: 'value', weight: 700 },
   // what a node hears from its neighbours

@@ -8,10 +8,9 @@ import { sentences } from '../../ui/events.js';
 import { nodesText } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { byValue, lastEvent, liesText, votesText } from '../../views/details/reason.js';
-import { heardBy, hearingText } from './field/hearing.js';
-import { lastTurn } from './turns.js';
+import { isBenOr } from './form.js';
+import { lastTurn, notesOn } from './turns.js';
 
-/** @import { Header } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Vote } from '../../views/details/reason.js' */
 /** @import { Turn } from './turns.js' */
@@ -27,97 +26,44 @@ const voteIn = ({ trace: { messages } }, id) => ({
 });
 
 /**
+ * The votes that a node has counted in a turn.
  * @param {Run} run
  * @param {number} node
- */
-const inputText = ({ trace: { header } }, node) =>
-  t('reason-input', { value: valueText(header, header.inputs[node]) });
-
-/**
- * What the rule of the run has made of the votes.
- * @param {Header} header
  * @param {Turn} turn
  */
-function resultText(header, { outcome, most, total, before, after }) {
-  const { rule, tie } = header.settings;
-  const was = valueText(header, before);
-  const is = valueText(header, after);
-  return sentences(
-    outcome === 'winner' && t('reason-rule', { rule, value: is, count: most, all: total }),
-    outcome === 'too-few' && t('reason-rule.too-few', { rule }),
-    outcome === 'tie' && t(`reason-tie.${tie}`),
-    t(before === after ? 'reason-vote.keeps' : 'reason-vote.changes', { was, is }),
-  );
-}
-
-/**
- * The last vote of a node up to a tick.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- */
-function lastVote(run, tick, node) {
+function countedText(run, node, turn) {
   const { header } = run.trace;
-  const turn = lastTurn(run, tick, node);
-  if (!turn) return sentences(inputText(run, node), t('reason-vote.not-yet'));
-  const neighbours = neighboursOf(header, node);
-  const silent = turn.missing.map((i) => neighbours[i]);
   const votes = turn.heard.map((id) => voteIn(run, id));
-  const { from, round } = run.trace.messages;
-  const outdated = turn.heard.filter((id) => round[id] < turn.round).map((id) => from[id]);
+  const silent = neighboursOf(header, node).filter((id) => votes.every(({ from }) => from !== id));
   return sentences(
     t('reason-vote', { round: turn.round, count: votes.length, votes: votesText(header, votes) }),
     votes.length > 0 &&
       silent.length > 0 &&
       t('reason-vote.silent', { who: nodesText(header, silent) }),
-    outdated.length > 0 && t('reason-vote.old', { who: nodesText(header, outdated) }),
     turn.total > votes.length && t('reason-vote.own', { value: valueText(header, turn.before) }),
-    resultText(header, turn),
-    liesText(run, turn.heard),
   );
 }
 
 /**
- * The last change of a node's value in a run without messages. It is not known what a faulty
- * neighbour said.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- */
-function lastChange(run, tick, node) {
-  const { header } = run.trace;
-  const turn = lastTurn(run, tick, node);
-  if (!turn)
-    return sentences(
-      inputText(run, node),
-      t('reason-vote.unchanged'),
-      hearingText(run, tick, node),
-    );
-  const { round } = turn;
-  const heard = heardBy(run, turn.tick - 1, node);
-  const votes = heard.flatMap(({ from, value }) => (value === null ? [] : { from, value }));
-  const unknown = heard.filter(({ value }) => value === null).map(({ from }) => from);
-  return sentences(
-    votes.length > 0
-      ? t('reason-vote', { round, count: votes.length, votes: votesText(header, votes) })
-      : t('reason-vote.last-change', { round }),
-    unknown.length > 0 && t('reason-vote.unknown', { who: nodesText(header, unknown) }),
-    resultText(header, turn),
-    t('reason-vote.since'),
-  );
-}
-
-/**
+ * The last turn of a node. A run without messages has only the turns that change a value.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
  */
 function majorityReason(run, tick, node) {
-  const { trace, index } = run;
-  const stable = Number(trace.header.settings.stable);
+  const { header } = run.trace;
+  const turn = lastTurn(run, tick, node);
+  const decided = run.index.decision(tick, node) !== null && t('reason-vote.decided');
+  const input = valueText(header, header.inputs[node]);
+  if (!turn) return sentences(t('reason-vote.unchanged', { input }), decided);
+  const { round, outcome, most: count, total: all, before, after } = turn;
+  const [was, is] = [before, after].map((value) => valueText(header, value));
   return sentences(
-    trace.header.has_messages ? lastVote(run, tick, node) : lastChange(run, tick, node),
-    index.decision(tick, node) !== null && t('reason-vote.decided', { stable }),
+    header.has_messages ? countedText(run, node, turn) : t('reason-vote.last-change', { round }),
+    ...notesOn(run, turn),
+    outcome === 'winner' && t('reason-rule', { rule: header.settings.rule, value: is, count, all }),
+    t(before === after ? 'reason-vote.keeps' : 'reason-vote.changes', { was, is }),
+    decided,
   );
 }
 
@@ -154,7 +100,8 @@ function benOrReason(run, tick, node) {
   const decision = lastEvent(run, tick, node, ['decide']);
   const last = decision ?? lastEvent(run, tick, node, ['hold', 'toss']);
   const open = decision === undefined && t('reason-undecided');
-  if (last === undefined || events.round[last] === 0) return sentences(inputText(run, node), open);
+  if (last === undefined || events.round[last] === 0)
+    return sentences(t('reason-input', { value: valueText(header, header.inputs[node]) }), open);
   const round = events.round[last];
   const { ids, votes } = proposalsBefore(run, last);
   const parts = byValue(votes).map(([value, { length: count }]) =>
@@ -172,13 +119,6 @@ function benOrReason(run, tick, node) {
   );
 }
 
-/**
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- * @returns {string}
- */
+/** @type {(run: Run, tick: number, node: number) => string} */
 export const reasonOf = (run, tick, node) =>
-  run.trace.header.algorithm === 'ben-or'
-    ? benOrReason(run, tick, node)
-    : majorityReason(run, tick, node);
+  (isBenOr(run) ? benOrReason : majorityReason)(run, tick, node);

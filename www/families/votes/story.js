@@ -1,8 +1,9 @@
-// The story of a vote, and the sentences about its events.
+// The story of a vote, its state at a moment, and the sentences about its events.
 
 import { t } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
 import {
@@ -14,85 +15,104 @@ import {
   silenceEntries,
 } from '../../views/story/decisions.js';
 import { firstEvent, tell } from '../../views/story/entries.js';
-import { censusOf } from './field/shares.js';
+import { neutralLabel, reasonText } from '../../views/verdicts.js';
+import { isBenOr } from './form.js';
+import { roundsOver } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
-/** About so many rounds are told. */
-const ROUNDS_TOLD = 5;
+/** Of the rounds in which values change, the story reports these, and the last one. */
+const REPORTED = [1, 2, 3, 10, 100, 1000];
 
 export const story = memoizeWeak((/** @type {Run} */ run) => {
-  const { algorithm, settings } = run.trace.header;
-  const { events } = byKind(run.trace);
+  const { header, events } = run.trace;
+  const { algorithm, settings } = header;
+  const kinds = byKind(run.trace);
   // Whether nodes decide by themselves. If not, an observer ends the vote.
-  const decides = algorithm === 'ben-or' || settings.stop === 'decided';
-  const unanimous = events('unanimous');
+  const decides = isBenOr(run) || settings.stop === 'decided';
   const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
+  const unanimous = kinds.events('unanimous');
   return tell(run, {
     start: inputsText(run),
     events: [
       { tick: 0, text: t(`story-rule.${algorithm}`, { rule: settings.rule }) },
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
-      ...(algorithm === 'ben-or' ? firstEvent(run, events('toss')) : []),
+      ...(isBenOr(run) ? firstEvent(run, kinds.events('toss')) : []),
       ...roundEntries(run),
-      ...firstEvent(run, unanimous, names),
-      ...(decides ? decisionEntries(run, decisionsOf(run)) : []),
+      // The observer looks one tick after the round that the entry is about.
+      ...firstEvent(run, unanimous, names).map((entry) => ({
+        ...entry,
+        tick: run.index.votes.endOf(events.round[unanimous[0]]),
+      })),
+      ...decisionEntries(run, decisionsOf(run)),
     ],
-    end: endText(run, decides),
+    end: sentences(
+      agreementText(run),
+      ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
+    ),
   });
 });
 
 /**
+ * The arguments of a sentence about the values of some nodes.
  * @param {Run} run
- * @param {boolean} decides whether the nodes decide by themselves
+ * @param {number} tick
+ * @param {number[]} nodes
  */
-function endText(run, decides) {
-  const { faulty, ticks, settings } = run.trace.header;
-  const agreement = agreementText(run);
-  if (!agreement) return run.report.violations.some(isFrozen) ? t('story-frozen') : '';
-  if (decides || run.report.limit) return agreement;
-  const mayLie = !['silent', 'honest'].includes(settings.strategy);
-  const hasLiars = mayLie && faulty.some((node) => run.index.faults.byzantine(ticks, node));
-  return sentences(agreement, t('story-observer'), hasLiars && t('story-observer.liars'));
+function censusOf({ trace, index: { votes, faults } }, tick, nodes) {
+  const values = nodes.map((node) => votes.held(tick, node));
+  const counts = countsText(trace.header, values);
+  return { round: votes.roundOf(tick), counts, hasCrash: faults.hasCrash };
 }
 
-/** @param {import('../../pkg/types.js').Violation} violation */
-const isFrozen = ({ end }) => end?.code === 'cycle' && end.period === 1;
+/** @type {NonNullable<import('../../store/family.js').Family['status']>} */
+export function status(run, tick) {
+  const nodes = runningHonest(run, tick);
+  const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
+  return nodes.length > 0 ? t('story-votes', { ...censusOf(run, tick, nodes), decided }) : '';
+}
 
 /**
- * The first round in which values change, the last one, and some between them. Most happens early,
- * so each gap is a multiple of the one before.
+ * Some of the finished rounds in which values change. Most happens early.
  * @param {Run} run
  * @returns {Entry[]}
  */
 function roundEntries(run) {
-  const { correct, endOf, held } = run.index.votes;
-  const { hasCrash } = run.index.faults;
-  const census = censusOf(run);
-  const changing = [...census.keys()].filter((round) => round > 0 && census[round].changed > 0);
-  const positions = Array.from({ length: ROUNDS_TOLD }, (_, i) =>
-    Math.max(i + 1, Math.round(changing.length ** (i / (ROUNDS_TOLD - 1)))),
+  const { endOf, roundOf, held } = run.index.votes;
+  const { header, events } = run.trace;
+  const { time, node } = events;
+  const holds = byKind(run.trace)
+    .events('hold')
+    .filter((event) => !run.index.faults.byzantine(time[event], node[event]));
+  const changing = [...new Set(holds.map((event) => roundOf(time[event])))].filter(
+    (round) => round > 0 && round <= roundsOver(run, Infinity),
   );
-  const told = changing.filter((_, i) => positions.includes(i + 1) || i === changing.length - 1);
-  return told.map((round) => {
-    const tick = endOf(round);
-    const values = correct.map((node) => held(tick, node));
-    const counts = countsText(run.trace.header, values);
-    return {
-      tick,
-      text: t('story-round', { round, changed: census[round].changed, counts, hasCrash }),
-    };
-  });
+  return changing
+    .filter((_, i) => REPORTED.includes(i + 1) || i === changing.length - 1)
+    .flatMap((round) => {
+      const tick = endOf(round);
+      const nodes = runningHonest(run, tick);
+      // A node that crashes at tick 0 takes its starting value only when it restarts.
+      const before = (/** @type {number} */ id) => held(endOf(round - 1), id) ?? header.inputs[id];
+      const changed = nodes.filter((id) => held(tick, id) !== before(id)).length;
+      const text = t('story-round', { ...censusOf(run, tick, nodes), changed });
+      return changed > 0 ? { tick, text } : [];
+    });
 }
 
 /**
- * The messages of phase 2 are proposals.
+ * In Ben-Or, the messages of phase 2 are proposals, and each node counts its own rounds. A majority
+ * vote has the rounds of its observer, even for a node that has missed some.
  * @type {NonNullable<import('../../store/family.js').Family['event']>}
  */
-export const event = ({ trace }, { message, letter }) => ({
+export const event = (run, { kind, tick, message, letter }) => ({
   variants: [
-    trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),
+    run.trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),
   ],
+  args: {
+    strategy: run.trace.header.settings.strategy,
+    ...(!isBenOr(run) && kind !== 'unanimous' && { round: run.index.votes.roundOf(tick) || 1 }),
+  },
 });

@@ -2,7 +2,7 @@
 // It names how the run ends: in agreement, in a fixed point, or in a cycle. The stage has the
 // latest rounds, and the diagram has more.
 
-import { rect, roundedRect } from '../../draw/figures.js';
+import { cross, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
@@ -12,7 +12,8 @@ import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
 import { highlightOf } from '../../views/stage/scene.js';
-import { lastRound, nextTurn } from './turns.js';
+import { isBenOr } from './form.js';
+import { lastSaid, lastTurn, roundsOver } from './turns.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
@@ -28,19 +29,19 @@ import { lastRound, nextTurn } from './turns.js';
  * @property {'note' | 'counts' | null} beside what stands to the right of the cells
  * @property {boolean} [showsLater] it has the rounds after the playhead too, pale
  */
-/** @typedef {{ node: number, round: number, box: Box }} Cell */
+/** @typedef {ReturnType<typeof stateAfter> & { box: Box }} Cell */
 
 /** The width of the column of counts, in px. */
 export const COUNTS = 90;
 /** The width of the note beside the table, and its height under the table, in px. */
-export const NOTE = { width: 190, height: 32 };
+export const NOTE = { width: 170, height: 32 };
 /**
  * The room for the labels of the rows, in px.
  * @param {number} rounds
  */
 export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
-/** From this width on, a cell has room for the turn of its node. */
-const TURNS_FROM = 36;
+/** Notes are beside the table only if that leaves columns of this width. */
+const COLUMN_MIN = 20;
 const LATER_OPACITY = 0.25;
 /** A lower stage has no room for the table below the network. */
 const TABLE_BELOW_FROM = 330;
@@ -52,12 +53,6 @@ const HIGH_ROWS_FROM = 480;
 const NARROW_CELL_MAX = 14;
 /** A narrower cell has no room for its letter. */
 const LETTER_FROM = 10;
-
-/**
- * Whether the run is Ben-Or. The table then shows decisions, and labels no fixed point or cycle.
- * @param {Scene} scene
- */
-const hasCoins = ({ trace }) => trace.header.algorithm === 'ben-or';
 
 /**
  * The table is under the network, or beside it on a low stage. `rest` is left for the network.
@@ -74,10 +69,9 @@ export function layOutTable(scene, { width, height }) {
   const isBeside =
     height < TABLE_BELOW_FROM && width >= TABLE_BESIDE_FROM && margins + 12 * n <= 0.56 * width;
   const whole = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
-  const least = scene.trace.header.settings.update === 'in_place' && n < 10 ? TURNS_FROM : 20;
-  const wanted = hasCoins(scene) ? 'counts' : 'note';
-  const aside = hasCoins(scene) ? COUNTS : NOTE.width;
-  const beside = whole - labelWidth(0) - aside >= least * n ? wanted : null;
+  const wanted = isBenOr(scene) ? 'counts' : 'note';
+  const aside = isBenOr(scene) ? COUNTS : NOTE.width;
+  const beside = whole - labelWidth(0) - aside >= COLUMN_MIN * n ? wanted : null;
   const free = Math.max(2 * n, whole - label - (beside ? aside : 14));
   const cell = { width: free / n, height: height >= HIGH_ROWS_FROM ? 22 : 18 };
   const note = beside === 'note' ? 8 : NOTE.height + 4;
@@ -98,10 +92,10 @@ export function layOutTable(scene, { width, height }) {
  * @param {number} node
  * @returns {number} the rounds that it has finished
  */
-function roundOf(scene, node) {
-  const { run, index, now } = scene;
-  const decided = index.decision(now, node) === null ? null : scene.index.votes.decidedIn(node);
-  return Math.max(lastRound(run, now, node), index.votes.roundAt(now), decided ?? 0);
+function roundOf({ run, index, now }, node) {
+  const hasDecided = isBenOr(run) && index.decision(now, node) !== null;
+  const own = hasDecided ? index.votes.decidedIn(node) : lastTurn(run, now, node)?.round;
+  return Math.max(own ?? 0, roundsOver(run, now));
 }
 
 /**
@@ -149,6 +143,7 @@ export function drawTable(pen, scene, table, marked) {
   const { current, rounds } = roundsIn(scene, table);
   const gap = cell.width > NARROW_CELL_MAX ? 1.5 : 0.5;
   const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
+  const finished = nodes.map((node) => roundOf(scene, node));
   const cells = rounds.flatMap((round, row) =>
     nodes.map((node, column) => {
       const box = {
@@ -156,103 +151,89 @@ export function drawTable(pen, scene, table, marked) {
         y: top + cell.height * row + gap,
         ...size,
       };
-      return { node, round, box, isOver: round <= roundOf(scene, node) };
+      const isOver = round <= finished[column];
+      const tick = Math.min(isOver ? scene.now : Infinity, scene.index.votes.endOf(round));
+      return { ...stateAfter(scene, node, round, tick), round, box, isOver };
     }),
   );
   const [over, later] = [true, false].map((is) => cells.filter(({ isOver }) => isOver === is));
   drawCells(pen, scene, over);
-  if (cell.width >= TURNS_FROM && scene.trace.header.n < 10) drawTurns(pen, scene, over);
   if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
   rounds.forEach((round, row) => {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
     const y = top + cell.height * (row + 0.5) + 4;
     pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
-    if (table.beside === 'counts' && round <= current)
-      drawCounts(pen, scene, round, left + cell.width * nodes.length + 16, y);
+    const counted = over.filter((one) => one.round === round && one.isHonest);
+    if (table.beside === 'counts')
+      drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
   });
   drawColumns(pen, scene, table, rounds.length, marked);
-  (hasCoins(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
+  (isBenOr(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
 }
 
 /**
- * A node that has decided may go on voting for the others. Its decision is what counts.
+ * The state of a node at the end of a round. In Ben-Or each node ends it at its own time, and a node
+ * that has decided goes on voting for the others; its decision is what counts.
  * @param {Scene} scene
  * @param {number} node
  * @param {number} round
+ * @param {number} tick at which the round ends, or the playhead if that is earlier
  */
-function stateAfter(scene, node, round) {
-  const { heldAfter, decidedIn } = scene.index.votes;
-  const hasDecided = (decidedIn(node) ?? Infinity) <= round;
-  const value = hasDecided ? scene.index.decision(Infinity, node) : heldAfter(round, node);
-  return { value, hasDecided };
+function stateAfter({ run, index: { votes, faults, decision } }, node, round, tick) {
+  const decided = isBenOr(run)
+    ? decision((votes.decidedIn(node) ?? Infinity) <= round ? Infinity : -1, node)
+    : decision(tick, node);
+  const isCrashed = faults.crashed(tick, node);
+  const isLiar = faults.byzantine(tick, node);
+  return {
+    value: decided ?? (isBenOr(run) ? votes.heldAfter(round, node) : votes.held(tick, node)),
+    said: isLiar ? lastSaid(run, tick, node) : null,
+    hasDecided: decided !== null,
+    isTossed: votes.toss(round, node) !== null,
+    isCrashed,
+    isHonest: !isLiar && !isCrashed,
+  };
 }
 
 /**
- * A value from a coin is a circle, a decision has a frame, and a faulty node only an outline.
+ * A value from a coin is a circle, and a decision has a frame. A faulty node has only an outline,
+ * around a cross or around what it last said.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Cell[]} cells
  */
 function drawCells(pen, scene, cells) {
-  const { toss, endOf } = scene.index.votes;
-  const { faults } = scene.index;
-  for (const { node, round, box } of cells) {
-    const { value, hasDecided } = stateAfter(scene, node, round);
-    const name = valueName(scene.trace.header, value) ?? 'u';
-    const tick = Math.min(scene.now, endOf(round));
-    const isFaulty = faults.faulty(tick, node) || faults.crashed(tick, node);
+  for (const { value, said, hasDecided, isTossed, isCrashed, isHonest, box } of cells) {
+    const name = isHonest ? valueName(scene.trace.header, value) : said;
     const x = box.x + box.width / 2;
     const y = box.y + box.height / 2;
-    if (isFaulty || hasDecided || toss(round, node) === null) rect(pen, box);
-    else pen.ellipse(x, y, Math.min(box.width, box.height) / 2);
-    pen.paint(isFaulty ? 'cell-faulty' : `cell.${name}`);
-    if (!isFaulty && hasDecided)
+    const r = Math.min(box.width, box.height) / 2;
+    if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
+    else rect(pen, box);
+    pen.paint(isHonest ? `cell.${name ?? 'u'}` : 'cell-faulty');
+    if (isHonest && hasDecided)
       rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
-    const { letter } = valueStyle(name);
-    if (box.width >= LETTER_FROM && value !== null)
-      pen.text(letter, x, y + 4, isFaulty ? 'cell-text-faulty' : 'cell-text');
+    if (isCrashed) pen.group({ x, y }, () => cross(pen, r / 2).paint('crashed', { width: r / 5 }));
+    else if (name && box.width >= LETTER_FROM)
+      pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'cell-text-faulty');
   }
 }
 
 /**
- * How many honest nodes hold the two most common values.
- * @param {Pen} pen
- * @param {Scene} scene
- * @param {number} round
- * @param {number} x
- * @param {number} y
- */
-function drawCounts(pen, scene, round, x, y) {
-  const { correct } = scene.index.votes;
-  const done = correct.filter((node) => round <= roundOf(scene, node));
-  const counts = countValues(
-    scene.trace.header,
-    done.map((node) => stateAfter(scene, node, round).value),
-  ).sort((a, b) => b.count - a.count);
-  const room = done.length < 100 ? 2 : 1;
-  counts.slice(0, room).forEach(({ letter, count }, i) => {
-    const text = `${count}×${valueStyle(letter).letter}`;
-    pen.text(text, x + (i * (COUNTS - 12)) / 2, y, `share-text.${letter}`);
-  });
-}
-
-/**
- * Where nodes take turns, each cell says when. The order is that of the first round. A cell has
- * room for only one digit.
+ * How often the two most common values occur in the cells of a row.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Cell[]} cells
+ * @param {number} x
+ * @param {number} y
  */
-function drawTurns(pen, { run }, cells) {
-  const ticks = Array.from(
-    { length: run.trace.header.n },
-    (_, node) => nextTurn(run, 0, node)?.tick ?? Infinity,
-  );
-  if (new Set(ticks).size < ticks.length) return;
-  for (const { node, round, box } of cells) {
-    const turn = ticks.filter((tick) => tick <= ticks[node]).length;
-    if (round > 0) pen.text(`${turn}.`, box.x + 1, box.y + 11, 'cell-turn');
-  }
+function drawCounts(pen, scene, cells, x, y) {
+  const values = cells.map(({ value }) => value);
+  const counts = countValues(scene.trace.header, values).sort((a, b) => b.count - a.count);
+  counts.slice(0, 2).forEach(({ letter, count }, i) => {
+    const text = `${count}×${valueStyle(letter).letter}`;
+    pen.text(text, x + (i * (COUNTS - 12)) / 2, y, `share-text.${letter}`);
+  });
 }
 
 /**
@@ -294,10 +275,10 @@ function drawKey(pen, _, { rows, cell, left, top, width }) {
  * @returns {{id: string, since: number} | null} how it ends, once it has
  */
 function endingOf({ run, trace, index, now }) {
-  if (now < trace.header.ticks) return null;
+  if (now < trace.header.ticks || index.votes.correct.length === 0) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
-  const agrees = index.verdict(now, 'convergence').verdict === 'held' && !lost;
-  if (agrees) return { id: 'agreement', since: run.report.rounds };
+  if (lost === 0 && run.report.verdict.convergence === 'held')
+    return { id: 'agreement', since: run.report.rounds };
   return period === undefined ? null : { id: period === 1 ? 'fixed-point' : 'cycle', since };
 }
 
@@ -307,7 +288,7 @@ function endingOf({ run, trace, index, now }) {
  * @param {Table} table
  * @param {number[]} rounds shown
  */
-function drawEnding(pen, scene, { nodes, cell, left, top, beside, width }, rounds) {
+function drawEnding(pen, scene, { nodes, cell, left, top, beside }, rounds) {
   const ending = endingOf(scene);
   if (!ending) return;
   const { id, since } = ending;
@@ -321,17 +302,7 @@ function drawEnding(pen, scene, { nodes, cell, left, top, beside, width }, round
     .line(x + 6, to - 2)
     .line(x, to - 2)
     .paint('route-strong');
-  const title = t(`neighbours-${id}`);
-  const note = t(`neighbours-${id}.note`, { hasCrash: scene.index.faults.hasCrash });
   const style = id === 'agreement' ? 'remark-merchant' : 'remark-attacker';
-  const isBeside = beside === 'note';
-  const whole = textWidth(note, 12) <= width - 8 ? [note] : [];
-  const lines = isBeside ? wrapText(note, Math.min(NOTE.width, width - x) - 18, 12) : whole;
-  const at = isBeside
-    ? { x: x + 14, y: Math.min((from + to) / 2 + 4 - 7 * lines.length, to - 2 - 14 * lines.length) }
-    : { x: Math.max(4, Math.min(left, width - 4 - textWidth(note, 12))), y: to + 15 };
-  pen.group({ ...at, data: { ending: id } }, () => {
-    pen.text(title, 0, 0, style, { size: isBeside ? 14 : 12 });
-    lines.forEach((line, i) => pen.text(line, 0, 14 * (i + 1), 'remark', { size: 12 }));
-  });
+  const at = beside === 'note' ? { x: x + 14, y: (from + to) / 2 + 4 } : { x: left, y: to + 15 };
+  pen.group({ ...at, data: { ending: id } }, () => pen.text(t(`neighbours-${id}`), 0, 0, style));
 }

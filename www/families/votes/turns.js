@@ -2,9 +2,13 @@
 // result. The core states them: crate/algorithms/src/votes/neighbours/turns.rs. A run without
 // messages has only the turns that change a value, and no ballots.
 
-import { itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
-import { present, readTables } from '../../trace/decode.js';
+import { t } from '../../i18n/index.js';
+import { groupBy, groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
+import { absent, readTables } from '../../trace/decode.js';
+import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { valueName } from '../../trace/votes.js';
+import { nodesText } from '../../ui/names.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -12,18 +16,20 @@ import { memoizeWeak } from '../../trace/memoize.js';
 /**
  * @typedef {object} Turn
  * @property {number} tick
- * @property {number} round
+ * @property {number} round of the observer
  * @property {number[]} heard the messages that count, by sender
- * @property {number[]} missing the neighbours without a vote, as indices into all its neighbours
  * @property {number} before its value
- * @property {number | null} after null while it still collects votes
+ * @property {number} after
  * @property {(typeof OUTCOMES)[number]} outcome
  * @property {number} most the votes for the most common value
  * @property {number} total all votes
  */
 
+/** Stands for the values of a liar that has told its neighbours different ones. */
+export const MIXED = '≠';
+
 const COLUMNS = {
-  turns: ['tick', 'node', 'round', 'before', 'after', 'outcome', 'most', 'total', 'ballots'],
+  turns: ['tick', 'node', 'before', 'after', 'outcome', 'most', 'total', 'ballots'],
   ballots: ['message'],
 };
 const OUTCOMES = /** @type {const} */ (['no-votes', 'winner', 'tie', 'too-few']);
@@ -34,20 +40,31 @@ const tablesOf = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * @param {Trace} trace
- * @param {number | undefined} row
- * @returns {Turn | null}
+ * How many rounds are over at a tick. A limit of time or of messages cuts the last round short.
+ * @param {Run} run
+ * @param {number} tick
  */
-function turnIn(trace, row) {
+export function roundsOver({ index: { votes }, report: { limit } }, tick) {
+  const isCutShort = limit && limit.code !== 'rounds';
+  return Math.min(votes.roundAt(tick), votes.rounds - (isCutShort ? 1 : 0));
+}
+
+/**
+ * The last turn of a node up to a tick.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {Turn | null} null before the first
+ */
+export function lastTurn({ trace, index }, tick, node) {
+  const { turns, ballots, rows } = tablesOf(trace);
+  const row = lastUpTo(rows, node, turns.tick, tick);
   if (row === undefined) return null;
-  const { turns, ballots } = tablesOf(trace);
   const own = ballots.message.subarray(turns.ballots[row], turns.ballots[row + 1]);
-  const messages = Array.from(own, (_, i) => present(own, i));
   return {
     tick: turns.tick[row],
-    round: turns.round[row],
-    heard: messages.filter((id) => id !== null),
-    missing: [...messages.keys()].filter((i) => messages[i] === null),
+    round: index.votes.roundOf(turns.tick[row]) || 1,
+    heard: [...own].filter((id) => id !== absent(own)),
     before: turns.before[row],
     after: turns.after[row],
     outcome: OUTCOMES[turns.outcome[row]],
@@ -57,51 +74,58 @@ function turnIn(trace, row) {
 }
 
 /**
- * The last turn of a node up to a tick; null before the first.
+ * Why a vote that was counted in a turn may differ from the value of its sender.
  * @param {Run} run
- * @param {number} tick
- * @param {number} node
+ * @param {Turn} turn
+ * @param {number} id a message
  */
-export function lastTurn({ trace }, tick, node) {
-  const { turns, rows } = tablesOf(trace);
-  return turnIn(trace, lastUpTo(rows, node, turns.tick, tick));
+export function flawOf({ trace: { messages }, index }, turn, id) {
+  if (index.isFalse(id)) return index.isLie(id) ? 'lie' : 'altered';
+  if (index.faults.to(id).some(({ kind }) => kind !== 'alter')) return 'late';
+  const present = index.votes.held(turn.tick - 1, messages.from[id]);
+  return messages.value[id] === present ? null : 'outdated';
 }
 
 /**
- * The round of `lastTurn`, or 0. It is faster.
+ * What was unusual about a turn: a tie, too few votes, and a sentence for each kind of flaw among the
+ * votes, such as "Late vote from node 2."
  * @param {Run} run
- * @param {number} tick
- * @param {number} node
- * @returns {number}
+ * @param {Turn} turn
  */
-export function lastRound({ trace }, tick, node) {
-  const { turns, rows } = tablesOf(trace);
-  return turns.round[lastUpTo(rows, node, turns.tick, tick) ?? -1] ?? 0;
-}
-
-/**
- * The first turn of a node after a tick; null after the last.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- */
-export function nextTurn({ trace }, tick, node) {
-  const { turns, rows } = tablesOf(trace);
-  const past = itemsUpTo(rows, node, turns.tick, tick);
-  return turnIn(trace, itemsUpTo(rows, node, turns.tick, Infinity)[past.length]);
-}
-
-/**
- * The turn that the stage shows: the last one. Where all vote at once, it is the next one as soon as
- * a message for it has arrived.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- * @returns {Turn | null}
- */
-export function turnAt(run, tick, node) {
+export function notesOn(run, turn) {
   const { header, messages } = run.trace;
-  const next = header.settings.update === 'sync' ? nextTurn(run, tick, node) : null;
-  const heard = next?.heard.filter((id) => messages.arrived[id] <= tick);
-  return next && heard?.length ? { ...next, heard, after: null } : lastTurn(run, tick, node);
+  const { tie, rule } = header.settings;
+  const flaws = [...groupBy(turn.heard, (id) => flawOf(run, turn, id))].map(([flaw, ids]) => {
+    const senders = ids.map((id) => messages.from[id]);
+    const args = { who: nodesText(header, senders), count: ids.length };
+    return flaw && t(`neighbours-flaw.${flaw}`, args);
+  });
+  return [
+    ...flaws,
+    turn.outcome === 'tie' && t(`neighbours-tie.${tie}`),
+    turn.outcome === 'too-few' && t('neighbours-too-few', { rule }),
+  ].flatMap((note) => note || []);
+}
+
+/** The messages that nodes have sent by themselves, by sender. */
+const sentBy = memoizeWeak((/** @type {Run} */ { trace, index }) => {
+  const own = byKind(trace)
+    .messages('send')
+    .filter((id) => !index.faults.isExtra(id));
+  return groupItems(own, trace.messages.from, trace.header.n);
+});
+
+/**
+ * What a node said when it last sent messages. A liar shows this in place of its value.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {string | null} the name of a value, or `MIXED`; null if it has been silent
+ */
+export function lastSaid(run, tick, node) {
+  const { header, messages } = run.trace;
+  const ids = itemsUpTo(sentBy(run), node, messages.queued, tick);
+  const latest = ids.filter((id) => messages.queued[id] === messages.queued[ids[ids.length - 1]]);
+  const [said, ...others] = new Set(Array.from(latest, (id) => messages.value[id]));
+  return others.length > 0 ? MIXED : valueName(header, said);
 }

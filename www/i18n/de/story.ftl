@@ -22,7 +22,7 @@ story-honest =
         [true] korrekt
        *[false] ehrlich
     }
-story-inputs = Die { story-honest }en Knoten begannen mit { $counts }.
+story-inputs = Die ehrlichen Knoten begannen mit { $counts }.
 story-moment =
     { $round ->
         [0] Start
@@ -48,7 +48,9 @@ story-assumption = Der Lauf erfüllt die Annahmen des Algorithmus nicht.
     .enough_nodes = f = { $f } braucht mindestens { $needed } Knoten.
     .no_liars = Diese Variante verträgt nur Abstürze.
     .honest_majority = Ehrliche Miner müssen mehr als die Hälfte der Rechenleistung haben.
-    .rare_forks = Zwischen zwei Blöcken müssen im Mittel mindestens zehn Nachrichtenlaufzeiten liegen.
+    .rare_forks =
+        Forks müssen selten sein: nur ein Gewinner zugleich, und im Mittel zehn Laufzeiten einer
+        Nachricht zwischen zwei Blöcken.
     .connected = Keine Verbindung darf fehlen oder getrennt sein.
     .online = Niemand darf zeitweise offline sein.
     .no_loss = Keine Nachricht darf verloren gehen.
@@ -66,8 +68,3 @@ story-agreed =
         [true] Alle { story-honest }en Knoten waren sich nach { story-rounds } einig: { $value }.
        *[false] Alle { story-honest }en Knoten sind sich einig: { $value }.
     }
-    .lost =
-        In { $rounds } späteren { $rounds ->
-            [one] Runde
-           *[other] Runden
-        } hielten einige von ihnen einen anderen Wert.

@@ -28,7 +28,7 @@ story-honest =
         [true] correct
        *[false] honest
     }
-story-inputs = The { story-honest } nodes started with { $counts }.
+story-inputs = The honest nodes started with { $counts }.
 story-moment =
     { $round ->
         [0] start
@@ -55,7 +55,8 @@ story-assumption = The run does not meet the algorithm’s assumptions.
     .enough_nodes = f = { $f } needs at least { $needed } nodes.
     .no_liars = This variant tolerates only crashes.
     .honest_majority = Honest miners must have more than half of the computing power.
-    .rare_forks = Blocks must be at least ten message delays apart, on average.
+    .rare_forks =
+        Forks must be rare: one winner at a time, and on average ten message delays between blocks.
     .connected = No connection may be missing or cut.
     .online = Nobody may be offline for a while.
     .no_loss = No message may be lost.
@@ -73,8 +74,3 @@ story-agreed =
         [true] All { story-honest } nodes agreed on { $value } after { story-rounds }.
        *[false] All { story-honest } nodes agree on { $value }.
     }
-    .lost =
-        In { $rounds } later { $rounds ->
-            [one] round
-           *[other] rounds
-        } some of them held another value.

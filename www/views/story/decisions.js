@@ -4,6 +4,7 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
 import { byKind } from '../../trace/events-by-kind.js';
+import { runningHonest } from '../../trace/votes.js';
 import { eventText, sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
@@ -19,13 +20,12 @@ const CHOSEN_LIES_MAX = 6;
 
 /** @param {Run} run */
 export function inputsText(run) {
-  const { correct, heldAfter } = run.index.votes;
-  const { hasCrash } = run.index.faults;
-  const inputs = correct.map((node) => heldAfter(0, node));
-  const counts = countsText(run.trace.header, inputs);
+  const { header } = run.trace;
+  // Faults of the schedule come after the start, even at tick 0.
+  const inputs = runningHonest(run, -1).map((node) => run.index.votes.heldAfter(0, node));
   return sentences(
     participantsText(run),
-    correct.length > 0 && t('story-inputs', { counts, hasCrash }),
+    inputs.length > 0 && t('story-inputs', { counts: countsText(header, inputs) }),
   );
 }
 
@@ -105,19 +105,20 @@ export function decidedText({ trace: { header, events } }, decisions) {
 }
 
 /**
- * The common value, if the verdicts say that there is one.
+ * The common value, if the verdicts say that there is one. The sentence names a round only if the
+ * nodes have kept that value ever since.
  * @param {Run} run
  */
-export function agreementText(run) {
-  const { header } = run.trace;
-  const { votes, faults } = run.index;
-  const { verdict, decisions, rounds, measures } = run.report;
+export function agreementText({ trace: { header }, index: { votes, faults }, report }) {
+  const { verdict, decisions, rounds, measures, limit } = report;
   const { termination, convergence = termination, agreement = convergence } = verdict;
   const decision = decisions.find((one, node) => one !== null && !header.faulty.includes(node));
   if (convergence !== 'held' || agreement !== 'held' || !decision) return '';
-  const value = valueText(run.trace.header, header.values.indexOf(decision));
-  return sentences(
-    t('story-agreed', { value, rounds, hasRounds: votes.hasRounds, hasCrash: faults.hasCrash }),
-    measures.lost_rounds > 0 && t('story-agreed.lost', { rounds: measures.lost_rounds }),
-  );
+  return t('story-agreed', {
+    value: valueText(header, header.values.indexOf(decision)),
+    rounds,
+    hasRounds: votes.hasRounds && !measures.lost_rounds && !limit,
+    // “All honest nodes” would include a node that has crashed or has stopped lying.
+    hasCrash: header.faulty.some((node) => !faults.byzantine(header.ticks, node)),
+  });
 }

@@ -9,7 +9,7 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { eventText, failureText, sentences } from '../../ui/events.js';
 import { nodesText } from '../../ui/names.js';
-import { labelOf, neutralText, reasonText } from '../verdicts.js';
+import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
 
 /** @import { Header, Violation } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -67,7 +67,7 @@ export function tell(run, { start, events, end }) {
     const entry = entries.findLast((one) => one.tick === tick);
     if (entry && entry.text.length + wrong.length <= JOINED_MAX)
       Object.assign(entry, { wrong, names: [...(entry.names ?? []), VIOLATION] });
-    else entries.push({ tick, text: '', wrong, names: [VIOLATION] });
+    else entries.push({ tick, round: entry?.round, text: '', wrong, names: [VIOLATION] });
   }
   entries.sort(earlierFirst);
   const names = violations.length > 0 ? ['last-decision', VIOLATION] : ['last-decision'];
@@ -102,7 +102,7 @@ function joined(entries) {
  */
 function violationsOf(run) {
   const { header } = run.trace;
-  const violations = run.report.violations.filter((one) => !neutralText(header, one));
+  const violations = run.report.violations.filter((one) => !neutralLabel(header, one));
   const byTick = groupBy(violations, (one) => Math.min(tickOf(one), header.ticks));
   return Array.from(byTick, ([tick, all]) => {
     const labels = all.map(({ property }) => `${labelOf(header, property, 'violated')}.`);

@@ -22,9 +22,7 @@ export const entryText = ({ text, wrong }) =>
 function momentText(run, { tick, round }) {
   if (round !== undefined) return t('story-moment', { round });
   if (!run?.index.votes.hasRounds) return timeText(tick);
-  const { roundAt, rounds } = run.index.votes;
-  // The tick at which a round ends still belongs to it.
-  return t('story-moment', { round: Math.min(roundAt(tick - 1) + 1, rounds) });
+  return t('story-moment', { round: run.index.votes.roundOf(tick) });
 }
 
 /**

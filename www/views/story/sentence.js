@@ -4,6 +4,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
+import { memoizeLast } from '../../trace/memoize.js';
 import { coloredText, plainText } from '../../ui/values.js';
 import { messageCount, refusalOf } from '../../ui/cost.js';
 import { eventText, sentences } from '../../ui/events.js';
@@ -60,6 +61,13 @@ function stepText({ isStep, now, lesson }, run) {
   return event === undefined ? null : eventText(run, event);
 }
 
+/** One for the entry and one for the playhead. Counting 10,000 nodes takes a part of a frame. */
+const STATUS_CACHES = [0, 1].map(() =>
+  memoizeLast((/** @type {Run} */ run, /** @type {number} */ tick) =>
+    run.family.status?.(run, tick),
+  ),
+);
+
 /**
  * The state of the run, if it has changed since an entry. While the run plays, the player names the
  * entry in `state.entry` until there has been time to read it.
@@ -70,7 +78,7 @@ function stepText({ isStep, now, lesson }, run) {
 function statusText(state, run, entry) {
   const isBeingRead = state.playing && state.entry !== null;
   if (!entry || entry.isRemark || isBeingRead || state.lesson?.runs.length) return null;
-  const [then, now] = [entry.tick, state.now].map((tick) => run.family.status?.(run, tick));
+  const [then, now] = [entry.tick, state.now].map((tick, i) => STATUS_CACHES[i](run, tick));
   return then === now ? null : now;
 }
 

@@ -8,6 +8,7 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { valueNames } from '../../../trace/votes.js';
 import { clamp } from '../../../trace/clamp.js';
 import { sum } from '../../../views/stage/scene.js';
+import { roundsOver } from '../turns.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -21,17 +22,13 @@ const POINTS_MAX = 100;
 /** A band that is lower at its end has no label. */
 const LABEL_HEIGHT_MIN = 14;
 
-/** For the start and for each round: how many correct nodes hold each value after it, and how many
- * have changed in it. */
-export const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
+/** For the start and for each round: how many correct nodes hold each value after it. */
+const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   const { header, events } = trace;
   const faulty = new Set(header.faulty);
   const holds = byKind(trace).events('hold');
   const held = new Int8Array(header.n).fill(-1);
   const counts = header.values.map(() => 0);
-  // A node that has restarted is in an earlier round than the others.
-  const changes = new Uint32Array(index.votes.rounds + 1);
-  for (const event of holds) if (!faulty.has(events.node[event])) changes[events.round[event]] += 1;
   let next = 0;
   return Array.from({ length: index.votes.rounds + 1 }, (_, round) => {
     for (; events.time[holds[next]] <= index.votes.endOf(round); next++) {
@@ -41,7 +38,7 @@ export const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
       held[node] = events.value[holds[next]];
       counts[held[node]] += 1;
     }
-    return { counts: [...counts], changed: changes[round] };
+    return [...counts];
   });
 });
 
@@ -51,15 +48,15 @@ export const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
  * @param {Scene} scene
  * @param {Box} box
  */
-export function drawShares(pen, { run, trace, index, now }, box) {
+export function drawShares(pen, { run, trace, now }, box) {
   const census = censusOf(run);
-  const round = index.votes.roundAt(now);
-  const total = sum(census[round].counts);
+  const round = roundsOver(run, now);
+  const total = sum(census[round]);
   if (total === 0) return;
   const steps = clamp(round, 1, POINTS_MAX);
   const points = Array.from({ length: steps + 1 }, (_, step) => ({
     x: box.x + (box.width * step) / steps,
-    counts: census[Math.round((round * step) / steps)].counts,
+    counts: census[Math.round((round * step) / steps)],
   }));
   const height = box.height - TITLE_HEIGHT - AXIS_HEIGHT;
   const bottom = box.y + TITLE_HEIGHT + height;
@@ -76,7 +73,7 @@ export function drawShares(pen, { run, trace, index, now }, box) {
     for (const { x, counts } of points) pen.line(x, edge(counts, value));
     pen.line(right, bottom).close().paint(`cell.${name}`);
   }
-  const { counts } = census[round];
+  const counts = census[round];
   for (const [value, name] of bands) {
     const share = counts[value] / total;
     if (height * share < LABEL_HEIGHT_MIN) continue;

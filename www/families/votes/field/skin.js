@@ -1,14 +1,13 @@
 // The stage of many neighbours: a field with one square for each node. Beside it are the shares of
-// the values, and what one node hears.
+// the values, and the neighbours of one node.
 
 import { t } from '../../../i18n/index.js';
-import { valueNames } from '../../../trace/votes.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
 import { dots } from '../../../views/stage/dots/skin.js';
 import { entry, MARGIN, NARROW } from '../../../views/stage/legend.js';
-import { faultOf, isCrashed } from '../../../views/stage/scene.js';
+import { faultOf } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
-import { drawHearing } from './hearing.js';
+import { drawHearing, stateOf } from './hearing.js';
 import { drawShares } from './shares.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
@@ -20,6 +19,8 @@ import { drawShares } from './shares.js';
 const PANEL = { least: 96, most: 300, gap: 14 };
 /** From this side on, a square is drawn by itself, with its letter. */
 const LETTER_SIDE_MIN = 15;
+/** @type {Record<string, string>} */
+const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
 
 /** @type {Skin<ReturnType<typeof layOut>>} */
 export const field = {
@@ -40,19 +41,14 @@ export const field = {
   },
   legend(frame) {
     const { n, settings, faulty } = frame.trace.header;
-    const { columns } = frame.layout;
     const hasLiars = faulty.some((node) => faultOf(frame, node) === 'byzantine');
     const liar = entry(t('neighbours-stage-byzantine'), (pen) =>
       pen.rect(-6, -6, 12, 12).paint('field-liar'),
     );
     const graph = ['grid', 'ring'].includes(settings.graph) ? settings.graph : 'other';
-    const isSquare = graph === 'grid' && n === columns ** 2;
     return {
       entries: [hasLiars && liar],
-      captions: [
-        isSquare ? t('field-caption.square', { columns }) : t('stage-squares', { count: n }),
-        t(`field-caption.${graph}`),
-      ],
+      captions: [t('stage-squares', { count: n }), t(`field-caption.${graph}`)],
       isWhole: true,
     };
   },
@@ -135,28 +131,21 @@ function layOut({ trace: { header } }, size) {
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */
-function drawRegions(pen, frame) {
-  const { trace, index, now } = frame;
-  const { nodes, r, columns } = frame.layout;
-  const byValue = valueNames(trace.header).map((name) => `cell.${name}`);
-  const styles = nodes.map((_, id) => byValue[index.votes.held(now, id) ?? -1] ?? 'ground');
-  for (const id of trace.header.faulty) {
-    if (faultOf(frame, id) === 'byzantine') styles[id] = 'field-liar';
-    else if (isCrashed(frame, id)) styles[id] = 'ground';
-  }
-  for (const style of new Set(styles)) {
-    for (let first = styles.indexOf(style); first >= 0;) {
+function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
+  const states = nodes.map((_, id) => stateOf(run, now, id));
+  for (const state of new Set(states)) {
+    for (let first = states.indexOf(state); first >= 0;) {
       let last = first;
-      while ((last + 1) % columns > 0 && styles[last + 1] === style) last += 1;
+      while ((last + 1) % columns > 0 && states[last + 1] === state) last += 1;
       const left = Math.min(nodes[first].x, nodes[last].x) - r;
       // Whole pixels leave no seam between two rectangles.
       const x = Math.round(left);
       const y = Math.round(nodes[first].y - r);
       const right = Math.round(left + 2 * r * (last - first + 1));
       pen.rect(x, y, right - x, Math.round(nodes[first].y + r) - y);
-      first = styles.indexOf(style, last + 1);
+      first = states.indexOf(state, last + 1);
     }
-    pen.paint(style);
+    pen.paint(FAULTY_STYLES[state] ?? `cell.${state}`);
   }
 }
 

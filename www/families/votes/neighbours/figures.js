@@ -11,9 +11,11 @@ import { valueStyle } from '../../../draw/values.js';
  * @param {number} x
  * @param {number} y
  * @param {number} r
+ * @param {boolean} [isFlawed] it gets a red ring
  */
-export function drawVote(pen, value, x, y, r) {
+export function drawVote(pen, value, x, y, r, isFlawed) {
   pen.ellipse(x, y, r).paint(`decided.${value}`);
+  if (isFlawed) pen.ellipse(x, y, r + 3).paint('flag-lie');
   const size = Math.max(TEXT_MIN, 1.2 * r);
   if (2 * r > size) pen.text(valueStyle(value).letter, x, y + 0.35 * size, 'disc-letter', { size });
 }

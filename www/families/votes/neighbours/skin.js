@@ -15,14 +15,16 @@ import {
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { lastTurn, turnAt } from '../turns.js';
-import { valueName } from '../../../trace/votes.js';
+import { flawOf, lastSaid, lastTurn, MIXED, notesOn } from '../turns.js';
+import { runningHonest, valueName } from '../../../trace/votes.js';
+import { sentences } from '../../../ui/events.js';
 import { nodeName } from '../../../ui/names.js';
 import { countValues } from '../../../ui/values.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/skin.js';
+import { entry } from '../../../views/stage/legend.js';
 import { straightRoute } from '../../../views/stage/route.js';
-import { faultOf, isCrashed } from '../../../views/stage/scene.js';
+import { faultOf } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
 import { drawVote } from './figures.js';
 
@@ -38,9 +40,9 @@ const BUBBLE_FROM = { width: 520, height: 280 };
 /** Among more nodes, the bubble would cover some. */
 const BUBBLE_NODES_MAX = 12;
 /** The distance between two votes in the bubble, in px. */
-const VOTE = 24;
-/** The bubble shows more votes only as numbers. */
-const VOTES_MAX = 12;
+const VOTE = 28;
+/** The height of a line of the bubble's notes. */
+const NOTE_HEIGHT = 16;
 /** The height of a line of the caption. */
 const LINE = 14;
 /** Up to so many arrows have labels. */
@@ -49,10 +51,6 @@ const FLAGS_MAX = 16;
 
 /** How far the bubble may be from its node, in px. */
 const GAPS = [4, 16, 32, 64, 100, 150, 220];
-/** On a narrower stage, the caption does not fit into one line. */
-const ONE_LINE_FROM = 640;
-/** Below a node of a smaller radius, there is no room for its old value. */
-const OLD_VALUE_FROM = 16;
 
 /** @type {Skin<ReturnType<typeof layOut>>} */
 export const neighbours = {
@@ -65,7 +63,8 @@ export const neighbours = {
       bubble && name.box && overlap(name.box, bubble.box) ? { ...name, box: null } : name,
     );
     dots.drawNodes(pen, { ...frame, layout: { ...frame.layout, names } });
-    if (focus) drawSenders(pen, frame, focus, bubble?.box);
+    drawClaims(pen, frame);
+    if (focus) drawFocus(pen, frame, focus);
   },
   drawMessage(pen, frame, message, box) {
     const { focus, bubble } = explanationOf(frame);
@@ -81,26 +80,18 @@ export const neighbours = {
     const { focus, bubble } = explanationOf(frame);
     drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
-    // The sentence above the stage tells whose turn it is, and what it hears.
-    else if (focus && (frame.selection || !areNodesTakingTurns(frame)))
-      drawCaption(pen, frame, focus);
+    else if (focus) drawCaption(pen, frame, focus);
+  },
+  legend(frame) {
+    const { entries, captions } = dots.legend(frame);
+    const mixed = entry(t('votes-said'), (pen) => drawVote(pen, MIXED, 0, 0, 8));
+    return { entries: [...entries, frame.index.lies.length > 0 && mixed], captions };
   },
   targetAt({ layout }, x, y) {
     const id = nodeInTable(layout.table, x, y);
     return id === null ? null : { kind: 'node', id };
   },
 };
-
-/**
- * What a node hears, for screen readers.
- * @param {Scene} scene
- * @param {number} node
- */
-export function describeTurn(scene, node) {
-  const turn =
-    isNeighbourVote(scene) && isVoting(scene, node) && turnAt(scene.run, scene.now, node);
-  return turn ? sentenceOf(scene, { node, turn }) : '';
-}
 
 /**
  * @param {Scene} scene
@@ -112,7 +103,7 @@ function layOut(scene, size) {
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
   // The caption also stands in for a bubble that finds no room.
-  const lines = !isNeighbourVote(scene) ? 0 : size.width < ONE_LINE_FROM ? 2 : 1;
+  const lines = isNeighbourVote(scene) ? 2 : 0;
   const top = LINE * lines + 4;
   // The table takes the place of the tally.
   const network = layOutDots(scene, rest, { top, hasTally: false });
@@ -133,25 +124,6 @@ const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
 const isNeighbourVote = ({ trace }) => trace.header.algorithm === 'neighbours';
 
 /**
- * Whether the nodes are taking turns now.
- * @param {Scene} scene
- */
-const areNodesTakingTurns = ({ trace: { header }, now }) =>
-  header.settings.update === 'in_place' && now < header.ticks;
-
-/**
- * Whether a node follows the rule now.
- * @param {Scene} scene
- * @param {number} node
- */
-function isVoting(scene, node) {
-  const { decidedIn, roundAt } = scene.index.votes;
-  const hasStopped = (decidedIn(node) ?? Infinity) <= roundAt(scene.now) - 1;
-  const isFaulty = faultOf(scene, node) === 'byzantine' || isCrashed(scene, node);
-  return !hasStopped && !isFaulty;
-}
-
-/**
  * The node whose vote is explained: the selected one, or the one whose turn it is. Otherwise one
  * that changes in this round, or else the one that hears most other values.
  * @param {Scene} scene
@@ -159,20 +131,19 @@ function isVoting(scene, node) {
  */
 function focusOf(scene) {
   const { run, now, selection, trace } = scene;
-  const { held } = scene.index.votes;
-  const voters = [...Array(trace.header.n).keys()].filter((node) => isVoting(scene, node));
+  const voters = runningHonest(scene, now);
+  const areTakingTurns = trace.header.settings.update === 'in_place' && now < trace.header.ticks;
   /** @param {number} node */
   const interest = (node) => {
     const last = lastTurn(run, now, node);
-    if (areNodesTakingTurns(scene)) return last?.tick ?? -1;
-    const others = trace.header.edges
-      .filter((edge) => edge.includes(node))
-      .filter(([a, b]) => held(now, a) !== held(now, b));
-    return last && last.before !== last.after ? trace.header.n : others.length;
+    if (!last) return -1;
+    if (areTakingTurns) return last.tick;
+    const others = last.heard.filter((id) => trace.messages.value[id] !== last.after);
+    return last.before === last.after ? others.length : trace.header.n;
   };
   const scores = selection?.kind === 'node' ? null : voters.map(interest);
   const node = scores ? voters[scores.indexOf(Math.max(...scores))] : (selection?.id ?? -1);
-  const turn = voters.includes(node) && turnAt(run, now, node);
+  const turn = voters.includes(node) && lastTurn(run, now, node);
   return turn ? { node, turn } : null;
 }
 
@@ -187,43 +158,29 @@ const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
  * @param {Scene} scene
  * @param {Focus} focus
  */
-function textsOf(scene, { node, turn: { round, heard, before, after, outcome } }) {
+function textsOf(scene, { node, turn }) {
+  const { round, heard, before, after } = turn;
   const { header, messages } = scene.trace;
   const values = heard.map((id) => messages.value[id]);
   const counts = countValues(header, values).sort((a, b) => b.count - a.count);
   const list = counts.map(({ letter, count }) => `${count} × ${valueStyle(letter).letter}`);
   const [was, is] = [before, after].map((value) => valueStyle(nameOf(scene, value)).letter);
-  const reason =
-    outcome === 'tie'
-      ? t(`neighbours-tie.${header.settings.tie}`)
-      : outcome === 'too-few' && t('neighbours-too-few');
   return {
     heading: t('neighbours-hears', { round, name: nodeName(scene.names, node) }),
     votes: list.join(', ') || t('neighbours-nothing'),
-    result:
-      after === null
-        ? ''
-        : t(before === after ? 'neighbours-keeps' : 'neighbours-changes', { was, is }),
-    reason: (after !== null && reason) || '',
+    result: t(before === after ? 'neighbours-keeps' : 'neighbours-changes', { was, is }),
+    notes: notesOn(scene.run, turn),
   };
 }
 
 /**
- * @param {Scene} scene
- * @param {Focus} focus
- */
-function sentenceOf(scene, focus) {
-  const { heading, votes, result, reason } = textsOf(scene, focus);
-  return `${heading} ${votes}${result && `: ${result}`}${reason && ` (${reason})`}`;
-}
-
-/**
- * An arrow from each neighbour, with the value that it sent.
+ * An arrow from each neighbour, with the vote that was counted.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
  */
-function drawHeard(pen, frame, { node, turn: { heard } }) {
+function drawHeard(pen, frame, { node, turn }) {
+  const { heard } = turn;
   const { nodes, r } = frame.layout;
   const { from, value } = frame.trace.messages;
   const to = nodes[node];
@@ -231,45 +188,46 @@ function drawHeard(pen, frame, { node, turn: { heard } }) {
   for (const id of heard) {
     const name = nameOf(frame, value[id]);
     const start = nodes[from[id]];
-    const isLie = frame.index.isLie(id);
+    const style = frame.index.isFalse(id) ? 'lie-strong' : `ripple.${name}`;
+    const flaw = flawOf(frame.run, turn, id);
     const isLong = distanceBetween(to, start) > 5 * r;
     pen.group({ data: { heard: from[id] } }, () => {
       const route = straightRoute(start, to, 1.3 * r, to, 0);
-      drawArrow(pen, { from: start, to: route.to }, isLie ? 'lie-strong' : `ripple.${name}`, {
-        width,
-      });
+      drawArrow(pen, { from: start, to: route.to }, style, { width });
       const { x, y } = pointBetween(to, start, 0.6);
-      if (heard.length <= FEW && isLong) drawVote(pen, name, x, y, Math.min(11, r * 0.6));
+      if (flaw || (heard.length <= FEW && isLong))
+        drawVote(pen, name, x, y, Math.min(11, r * 0.6), flaw !== null);
     });
   }
 }
 
 /**
- * Marks the node, and the neighbours that have changed since they sent. If the reader has selected
- * the node, all others are pale.
+ * Beside the mask of each liar, what it last said.
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ */
+function drawClaims(pen, frame) {
+  const { nodes, r } = frame.layout;
+  nodes.forEach(({ x, y }, node) => {
+    const said = faultOf(frame, node) === 'byzantine' && lastSaid(frame.run, frame.now, node);
+    if (!said) return;
+    pen.group({ data: { node } }, () => drawVote(pen, said, x + 0.8 * r, y + 0.8 * r, r / 2));
+  });
+}
+
+/**
+ * Marks the node that is explained. If the reader has selected it, all nodes that it has not heard
+ * are pale.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
- * @param {Box} [bubble]
  */
-function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
-  const { nodes, r } = frame.layout;
-  const { from, value } = frame.trace.messages;
-  if (frame.selection?.kind === 'node') {
-    const involved = [node, ...heard.map((id) => from[id])];
+function drawFocus(pen, { layout: { nodes, r }, trace, selection }, { node, turn }) {
+  if (selection?.kind === 'node') {
+    const involved = [node, ...turn.heard.map((id) => trace.messages.from[id])];
     nodes.forEach(({ x, y }, id) => involved.includes(id) || pen.ellipse(x, y, r * 1.3));
     pen.paint('veil');
   } else pen.ellipse(nodes[node].x, nodes[node].y, r * 1.3).paint('selected');
-  if (heard.length > FEW || r < OLD_VALUE_FROM) return;
-  for (const id of heard) {
-    const { x, y } = nodes[from[id]];
-    if (!isVoting(frame, from[id]) || frame.index.votes.held(frame.now, from[id]) === value[id])
-      continue;
-    const was = valueStyle(nameOf(frame, value[id])).letter;
-    const isCovered = bubble && overlap(bubble, boxAround({ x, y: y + r + 10 }, 22, 8));
-    if (!frame.index.isLie(id) && !isCovered)
-      pen.text(t('neighbours-was', { was }), x, y + r + 15, 'name');
-  }
 }
 
 /**
@@ -278,17 +236,17 @@ function drawSenders(pen, frame, { node, turn: { heard } }, bubble) {
  * @param {Focus} focus
  */
 function drawCaption(pen, frame, focus) {
-  const { heading, votes, result } = textsOf(frame, focus);
-  const shorter = [`${heading} ${votes}: ${result}`, `${heading} …: ${result}`];
-  const options = [sentenceOf(frame, focus), ...(result ? shorter : [`${heading} …`])].map((text) =>
-    wrapText(text, frame.layout.size.width - 16, 13),
+  const { heading, votes, result, notes } = textsOf(frame, focus);
+  const sentence = `${heading} ${votes}: ${result}.`;
+  const options = [sentences(sentence, ...notes), sentence, `${heading} …: ${result}.`].map(
+    (text) => wrapText(text, frame.layout.size.width - 16, 13),
   );
   const lines = options.find(({ length }) => length <= frame.layout.lines) ?? [];
   lines.forEach((line, i) => pen.text(line, 10, LINE * (i + 1), 'remark-honest', { size: 12 }));
 }
 
 /**
- * A place near a node that covers no node, and if possible no arrow.
+ * A place near a node that covers no node and no arrow.
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
  * @param {Size} size
@@ -305,13 +263,8 @@ function bubbleBox({ layout: { nodes, r, table }, trace }, { node, turn }, size)
     { ...table.rest, width: table.rest.width - GAPS[0] },
     GAPS,
   );
-  const clearOf = (/** @type {typeof nodes} */ points) =>
-    placeLabel(
-      candidates,
-      points.map((point) => boxAround(point, r)),
-      table.rest,
-    );
-  return clearOf([...nodes, ...arrows]) ?? clearOf(nodes);
+  const taken = [...nodes, ...arrows].map((point) => boxAround(point, r));
+  return placeLabel(candidates, taken, table.rest);
 }
 
 /**
@@ -319,18 +272,18 @@ function bubbleBox({ layout: { nodes, r, table }, trace }, { node, turn }, size)
  * @param {Focus} focus
  */
 function bubbleOf(frame, focus) {
-  const { heading, votes, result, reason } = textsOf(frame, focus);
-  const values = focus.turn.heard.map((id) => nameOf(frame, frame.trace.messages.value[id])).sort();
-  const shown = values.length <= VOTES_MAX ? values : [];
-  const line = result ? `${votes}: ${result}` : votes;
-  const widths = [textWidth(heading, 12), textWidth(line, 15, 700), textWidth(reason, 12)];
-  const row = shown.length > 0 ? 28 : 0;
+  const { heading, votes, result, notes } = textsOf(frame, focus);
+  const { heard } = focus.turn;
+  const { value } = frame.trace.messages;
+  const shown = heard.toSorted((one, other) => value[one] - value[other]);
+  const line = `${votes}: ${result}`;
+  const widths = [heading, ...notes].map((text) => textWidth(text, 12));
   const size = {
-    width: 16 + Math.max(...widths, VOTE * shown.length),
-    height: 50 + row + (reason ? 16 : 0),
+    width: 16 + Math.max(...widths, textWidth(line, 15, 700), VOTE * heard.length),
+    height: 78 + NOTE_HEIGHT * notes.length,
   };
   const box = bubbleBox(frame, focus, size);
-  return box && { node: focus.node, box, heading, shown, row, line, reason };
+  return box && { ...focus, box, heading, shown, line, notes };
 }
 
 /**
@@ -338,11 +291,8 @@ function bubbleOf(frame, focus) {
  * @param {NeighbourFrame} frame
  * @param {NonNullable<ReturnType<typeof bubbleOf>>} bubble
  */
-function drawBubble(
-  pen,
-  { layout: { nodes, r } },
-  { node, box, heading, shown, row, line, reason },
-) {
+function drawBubble(pen, frame, { node, turn, box, heading, shown, line, notes }) {
+  const { nodes, r } = frame.layout;
   const at = nodes[node];
   const x = box.x + box.width / 2;
   const angle = Math.atan2(box.y + box.height / 2 - at.y, x - at.x);
@@ -351,10 +301,14 @@ function drawBubble(
   pen.group({ data: { explains: node } }, () => {
     roundedRect(pen, box, 8).paint('bubble');
     pen.text(heading, x, box.y + 18, 'axis-text', { size: 12 });
-    shown.forEach((value, i) =>
-      drawVote(pen, value, x + VOTE * (i - (shown.length - 1) / 2), box.y + 37, 11),
+    shown.forEach((id, i) => {
+      const name = nameOf(frame, frame.trace.messages.value[id]);
+      const offset = VOTE * (i - (shown.length - 1) / 2);
+      drawVote(pen, name, x + offset, box.y + 37, 11, flawOf(frame.run, turn, id) !== null);
+    });
+    pen.text(line, x, box.y + 67, 'title-honest', { size: 15 });
+    notes.forEach((note, i) =>
+      pen.text(note, x, box.y + 84 + NOTE_HEIGHT * i, 'axis-text', { size: 12 }),
     );
-    pen.text(line, x, box.y + 39 + row, 'title-honest', { size: 15 });
-    if (reason) pen.text(reason, x, box.y + 56 + row, 'axis-text', { size: 12 });
   });
 }

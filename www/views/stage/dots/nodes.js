@@ -5,7 +5,6 @@ import { glyph, mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../../draw/values.js';
-import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
 import { faultOf, highlightOf, isCrashed, nodeOpacity } from '../scene.js';
@@ -77,10 +76,9 @@ function drawDiscs(pen, frame, look) {
     const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
       if (highlight) pen.ellipse(0, 0, r * 1.5 + 2).paint(highlight);
-      if (isUp && frame.index.faults.offline(frame.now, id)) {
+      if (isUp && frame.index.faults.offline(frame.now, id))
         pen.group({ data: { offline: id } }, () => drawOffline(pen, r, body));
-        if (highlight) pen.text(t('stage-offline'), 0, -r * 1.5 - 6, 'label-lie');
-      } else body();
+      else body();
       if (isUp && fault === 'crash') pen.ellipse(0, 0, r * RING).paint('may-crash');
       look.marks(pen, frame, id);
     });

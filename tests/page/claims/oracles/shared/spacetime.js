@@ -30,9 +30,6 @@ const inDiagram = (name, check) =>
     if (moment.pictures.spacetime) check(moment.pictures.spacetime, moment, run, expect);
   });
 
-/** @type {(marks: Mark[]) => number | undefined} */
-const playheadIn = (marks) => marks.find(({ style }) => style === 'playhead')?.y;
-
 export const oracles = [
   inDiagram('an arrow leads from sender to receiver, with its value', (marks, _, run, expect) => {
     const nodeAt = lanesIn(marks);
@@ -129,16 +126,6 @@ export const oracles = [
       arrows.length,
       run.messages.filter(({ departed }) => departed < Infinity).length,
     ]);
-  }),
-  inDiagram('a band has the round of the values that change in it', (marks, _, run, expect) => {
-    const bands = take(marks, /^band-text$/, () => 'stop' in run.settings);
-    const rounds = bands.map(({ text = '' }) => Number(text.match(/\d+/)));
-    if (bands.length === 0 || playheadIn(marks) === undefined) return;
-    expect(
-      rounds,
-      rounds.toSorted((a, b) => a - b),
-    );
-    expect(Math.max(...rounds) <= Math.max(1, ...run.events.map(({ round }) => round)), true);
   }),
   sentence(
     'About {number} message[s|], [too many to draw. Zoom in to see arrows|not drawn: there are too many nodes].',

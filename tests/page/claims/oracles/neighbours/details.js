@@ -1,0 +1,168 @@
+// What is said about one node of a majority vote: in Details, for screen readers, and in the bubble
+// or caption that explains its turn.
+
+import { areCounts, areNodes, countOf, fact, labels, sentence } from '../oracle.js';
+import {
+  countsIn,
+  decisionAt,
+  ENOUGH,
+  flawOf,
+  isTieBroken,
+  isWithoutMessages,
+  lastTurn,
+  lookOf,
+  neighboursOf,
+  roundAt,
+  ruleIn,
+  turnsOf,
+  valueAt,
+  winnerOf,
+} from './vote.js';
+
+/** @import { Context } from '../oracle.js' */
+/** @import { Turn } from './vote.js' */
+
+const NEIGHBOURS = String.raw`\d+ (?:× [a-h?]|liars?|crashed)`;
+const FLAWS = ['lie', 'altered or forged vote', 'late vote', 'outdated vote'];
+
+/**
+ * The node that a passage is about. Each line of a bubble is a passage of its own.
+ * @param {Context} context
+ * @returns {number}
+ */
+const nodeOf = ({ node, mark }) => node ?? mark?.data.explains;
+
+/** @param {Context} context */
+const lastChange = ({ run, tick, node = -1 }) =>
+  turnsOf(run, node).findLast((turn) => turn.tick <= tick && turn.before !== turn.after);
+
+/**
+ * A sentence about the last turn of the node. It is false if there has been none.
+ * @param {string} pattern
+ * @param {(turn: Turn, context: Context, ...values: any[]) => unknown} isTrue
+ */
+const aboutTurn = (pattern, isTrue) =>
+  sentence(pattern, (context, ...values) => {
+    context.turn ??= lastTurn(context.run, context.tick, nodeOf(context));
+    return context.turn && isTrue(context.turn, context, ...values);
+  });
+
+/** @type {(turn: Turn, context: Context, round: number) => boolean} */
+const isInRound = (turn, { run }, round) => Math.max(1, roundAt(run, turn.tick)) === round;
+
+const reasons = [
+  sentence('No vote has changed its starting value {value}[.|,|]', (context, value) => {
+    return context.run.inputs[nodeOf(context)] === value && !lastChange(context);
+  }),
+  sentence('It last changed its value in round {number}.', (context, round) => {
+    context.turn = lastChange(context);
+    return context.turn && isInRound(context.turn, context, round);
+  }),
+  aboutTurn('In round {number},', isInRound),
+  aboutTurn('it hears nobody.', ({ votes }) => votes.length === 0),
+  aboutTurn('{nodes} say[s|] {value}{[;.]}', ({ votes }, context, nodes, value, end) => {
+    const senders = votes.filter((vote) => vote.value === value).map(({ from }) => from);
+    context.listed = (context.listed ?? 0) + senders.length;
+    return areNodes(nodes, senders) && (end === '.') === (context.listed === votes.length);
+  }),
+  aboutTurn('It has no vote from {nodes}.', ({ node, votes }, { run }, nodes) => {
+    const silent = neighboursOf(run, node).filter((one) => votes.every(({ from }) => from !== one));
+    return areNodes(nodes, silent);
+  }),
+  aboutTurn('Its own {value} is a vote, too.', ({ before }, { run }, value) => {
+    return run.algorithm === 'majority' && before === value;
+  }),
+  aboutTurn(
+    `{value} has ${ENOUGH}: {number} of {number}.`,
+    ({ values, after }, _, value, enough, count, all) =>
+      winnerOf(ruleIn(enough), values) === value &&
+      after === value &&
+      count === countOf(value, values) &&
+      all === values.length,
+  ),
+  aboutTurn(`No value has ${ENOUGH}.`, ({ values, before, after }, _, enough) => {
+    return values.length > 0 && !winnerOf(ruleIn(enough), values) && before === after;
+  }),
+  aboutTurn('[So it |]keeps {value}[.|,|]', ({ before, after }, _, value) => {
+    return before === value && after === value;
+  }),
+  aboutTurn('[So it |]changes from {value} to {value}[.|,|]', ({ before, after }, _, was, is) => {
+    return before === was && after === is && was !== is;
+  }),
+  aboutTurn(`{${FLAWS.join('|')}}[s|] from {nodes}.`, (turn, { run }, flaw, nodes) => {
+    const votes = turn.votes.filter((vote) => flawOf(run, turn, vote) === flaw.toLowerCase());
+    const senders = votes.map(({ from }) => from);
+    return areNodes(nodes, senders);
+  }),
+  fact('Details name each vote that is a lie, altered or late', (moment, run, expect) => {
+    if (isWithoutMessages(run)) return;
+    for (const { view, node, text } of moment.passages) {
+      const turn = view === 'details' && node !== undefined && lastTurn(run, moment.tick, node);
+      if (!turn) continue;
+      const flaws = turn.votes.map((vote) => flawOf(run, turn, vote));
+      for (const flaw of FLAWS)
+        expect(new RegExp(`${flaw}s? from`, 'i').test(text), flaws.includes(flaw), text);
+    }
+  }),
+  sentence('It has decided on this value[.|,|]', ({ run, tick, node = -1 }) => {
+    const decision = decisionAt(run, tick, node);
+    return decision && decision === valueAt(run, tick, node);
+  }),
+  sentence(
+    '[It is a liar: it may tell others something else, and need not agree|It is faulty, so its value does not count, and it may tell others something else].',
+    ({ run, tick, node = -1 }) => run.isByzantine(tick, node),
+  ),
+  sentence('So large a run records only the values of the nodes.', ({ run }) =>
+    isWithoutMessages(run),
+  ),
+  ...labels(
+    'To see messages and lies, or to add faults and search for them, choose at most 256 nodes.',
+  ),
+];
+
+const explanations = [
+  sentence('In round {number}, node {number} hears', (context, round, node) => {
+    context.turn = lastTurn(context.run, context.tick, node);
+    const isAboutNode = (nodeOf(context) ?? node) === node;
+    return isAboutNode && context.turn && isInRound(context.turn, context, round);
+  }),
+  aboutTurn('{nothing|…|\\d+ × [a-h](?:, \\d+ × [a-h])*}:', ({ values }, _, list) => {
+    return list === '…' || areCounts(countsIn(list), values);
+  }),
+  ...Object.entries({
+    first: 'the neighbour with the lowest number wins',
+    own: 'the node keeps its value',
+    random: 'chance decides',
+    lowest: 'the first letter wins',
+  }).map(([tie, text]) =>
+    aboutTurn(`A tie: ${text}.`, (turn, { run }) => isTieBroken(run, turn, tie)),
+  ),
+  sentence(
+    `Its neighbours: {${NEIGHBOURS}(?:, ${NEIGHBOURS})*}[.|,|]`,
+    ({ run, tick, node = -1 }, list) => {
+      const looks = neighboursOf(run, node).flatMap((one) => lookOf(run, tick, one) ?? []);
+      const faulty = Array.from(list.matchAll(/(\d+) (liar|crashed)/g), ([, count, look]) => [
+        look,
+        Number(count),
+      ]);
+      return areCounts({ ...countsIn(list), ...Object.fromEntries(faulty) }, looks);
+    },
+  ),
+  sentence(
+    'It has no neighbours[.|,|]',
+    ({ run, node = -1 }) => neighboursOf(run, node).length === 0,
+  ),
+];
+
+const descriptions = [
+  sentence('[Faulty|Byzantine,]', ({ run, tick, node = -1 }) => run.isByzantine(tick, node)),
+  sentence('holds {value}[,|]', ({ run, tick, node = -1 }, value) => {
+    return valueAt(run, tick, node) === value;
+  }),
+  sentence('holds no value yet[,|]', ({ run, tick, node = -1 }) => !valueAt(run, tick, node)),
+  sentence('decided: {value}[,|]', ({ run, tick, node = -1 }, value) => {
+    return decisionAt(run, tick, node) === value;
+  }),
+];
+
+export const oracles = [...reasons, ...explanations, ...descriptions];

@@ -1,0 +1,55 @@
+// Random majority votes: every rule, graph, strategy and kind of fault, in each form of the stage.
+
+import { randomFaults } from '../../faults.js';
+
+/** @import { Pick } from '../../../support/random.js' */
+
+const STRATEGIES = 'honest same random equivocate flip alternate split crash crash silent';
+/** The time between two turns, in ms. */
+const SLOT = 20;
+
+/**
+ * Most votes are small. One in seven has no table on the stage, but dots or a field.
+ * @param {Pick} pick
+ */
+function networkOf(pick) {
+  const small = () => {
+    const graph = pick('ring', 'ring', 'grid', 'grid', 'random', 'random', 'complete');
+    return { n: pick(3, 4, 4, 5, 6, 6, 7, 9, pick(1, 2), pick(12, 16)), graph: `&graph=${graph}` };
+  };
+  const large = () =>
+    pick(
+      { n: 62, graph: '&graph=regular&degree=3' },
+      { n: pick(64, 66), graph: '&graph=grid' },
+      {
+        n: pick(289, 289, 260, 900),
+        graph: `&graph=${pick('grid', 'grid', 'ring', 'regular&degree=3')}`,
+      },
+    );
+  return pick(small, small, small, small, small, small, large)();
+}
+
+/** @param {Pick} pick */
+export function randomScenario(pick) {
+  const isAmongAll = pick(true, ...Array(7).fill(false));
+  const { n, graph } = isAmongAll ? { n: pick(2, 3, 4, 5, 7), graph: '' } : networkOf(pick);
+  const isSync = isAmongAll || pick(true, false);
+  const values = ['a', 'b', 'c'].slice(0, pick(2, 2, 3));
+  const rounds = n > 60 ? pick(1, 2, 3) : pick(1, 4, 6, 6, 9);
+  const t = Math.min(n, pick(0, 0, 0, 1, 1, 2, Math.ceil(n / 4), n > 4 ? 1 : n));
+  const ms = SLOT * (isSync ? 1 : n) * Math.min(rounds, 3);
+  /** @type {(from: number, to: number) => string} */
+  const injection = (from, to) => `inject-${from}-to-${to}-round-1-says-${pick(...values)}`;
+  const faults = randomFaults(pick, { n, ms, values, injection });
+  return [
+    `v=2&alg=${isAmongAll ? 'majority' : 'neighbours'}&n=${n}${graph}`,
+    `&values=${values.length}&rounds=${rounds}`,
+    isAmongAll ? '' : `&update=${isSync ? 'sync' : 'in_place'}`,
+    pick('&rule=strict', '&rule=two_thirds', '', '&tie=own', '&tie=random', '&tie=lowest'),
+    pick('', '', '', '&stable=3', '&stable=3', `&stop=decided&stable=${pick(0, 1, 2)}`),
+    t > 0 ? `&t=${t}${pick('', '&faulty=random')}` : '',
+    t > 0 || faults.includes('corrupt') ? `&strategy=${pick(...STRATEGIES.split(' '))}` : '',
+    // A vote of more than 256 nodes has messages only if it has faults.
+    n > 256 && !faults.startsWith('&until') && (n > 300 || pick(true, true, false)) ? '' : faults,
+  ].join('');
+}

@@ -1,0 +1,115 @@
+// The network on the stage of a majority vote: its discs, its messages, the arrows and the bubble
+// that explain one turn, and the bar that counts the values.
+
+import { areCounts, colourOf, fact, labels, sentence, take } from '../oracle.js';
+import { isFalse } from '../shared/stage.js';
+import { isField } from './field.js';
+import { decisionAt, flawOf, lastSaid, lastTurn, runningAt, valueAt, valuesAt } from './vote.js';
+
+/** @import { Mark } from '../../observe.js' */
+
+/** With more nodes, a liar has only its mask. */
+const TABLE_NODES_MAX = 60;
+
+/** @type {(marks: Mark[]) => (string | undefined)[]} the values of their colours and letters */
+const valuesIn = (marks) => [
+  ...new Set(marks.map((mark) => mark.text?.toLowerCase() ?? colourOf(mark))),
+];
+
+const discs = fact('a disc has the state of its node', (moment, run, expect) => {
+  if (isField(moment)) return;
+  const { tick, pictures } = moment;
+  for (const node of run.nodes) {
+    /** @param {RegExp} style */
+    const own = (style) => take(pictures.stage, style, ({ data }) => data.node === node);
+    const isLiar = run.isByzantine(tick, node);
+    const said = run.nodes.length <= TABLE_NODES_MAX ? lastSaid(run, tick, node) : undefined;
+    const value = isLiar ? said?.toLowerCase() : valueAt(run, tick, node);
+    const shown = valuesIn(own(/^(disc\.|dot\.|decided\.|disc-letter)/));
+    expect(shown.filter((one) => one !== 'u').join(), value ?? '', `the value of node ${node}`);
+    expect(own(/^disc-faulty/).length > 0, isLiar, `the mask of node ${node}`);
+    const hasDecided = !isLiar && Boolean(decisionAt(run, tick, node));
+    expect(own(/^badge$/).length > 0, hasDecided, `the check mark of node ${node}`);
+    const isUp = !run.isCrashed(tick, node);
+    const mayCrash = isUp && !isLiar && run.followsStrategy(tick, node);
+    expect(own(/^may-crash/).length > 0, mayCrash, `the ring of node ${node}`);
+    const isOffline = isUp && run.isDown(tick, node);
+    expect(own(/^disc-off/).length > 0, isOffline, `the stroke through node ${node}`);
+  }
+  for (const { text, x, y } of take(pictures.stage, /^disc-name/)) {
+    // The name of the selected node is drawn even if there is no room for it.
+    if (moment.selection?.id === Number(text)) continue;
+    const distances = moment.nodes.map((point) => Math.hypot(point.x - x, point.y - y + 4));
+    expect(distances[Number(text)] <= 1.5 * Math.min(...distances), true, `the name ${text}`);
+  }
+});
+
+const messages = fact('a flag or a dot has the value of a message', (moment, run, expect) => {
+  const flying = run.inFlight(moment.tick);
+  /** @param {Mark} mark */
+  const isMessage = ({ data, isTaken }) => !isTaken && data.node === undefined;
+  for (const mark of take(moment.pictures.stage, /^(flag\.|flag-text|dot\.|dot-lie)/, isMessage)) {
+    const meant = flying.filter(({ id }) => id === (mark.data.message ?? id));
+    const [value] = valuesIn([mark]);
+    const fitting = meant.filter((one) => one.value === value);
+    expect(fitting.length > 0, true, `${mark.style} of message ${mark.data.message}`);
+    if (!mark.style.startsWith('dot')) continue;
+    const isMarked = mark.style.startsWith('dot-lie');
+    const fits = fitting.some((one) => isFalse(one) === isMarked);
+    expect(fits, true, mark.style);
+  }
+});
+
+const arrows = fact('arrows and bubble have the votes of a turn', (moment, run, expect) => {
+  const { stage } = moment.pictures;
+  const heard = take(stage, /./, ({ data }) => data.heard !== undefined);
+  if (heard.length === 0) return;
+  const tip = heard[0].points[1];
+  const distances = moment.nodes.map(({ x, y }) => Math.hypot(x - tip.x, y - tip.y));
+  const bubble = stage.find(({ data }) => data.explains !== undefined);
+  const node = bubble?.data.explains ?? distances.indexOf(Math.min(...distances));
+  const turn = lastTurn(run, moment.tick, node);
+  if (!turn) return expect('arrows', 'none', `node ${node} before its first turn`);
+  const senders = turn.votes.map(({ from }) => from);
+  expect([...new Set(heard.map(({ data }) => data.heard))], senders, `the senders of ${node}`);
+  /** @type {(marks: Mark[]) => number} */
+  const ringsIn = (marks) => marks.filter(({ style }) => style === 'flag-lie').length;
+  const flawed = turn.votes.filter((vote) => flawOf(run, turn, vote));
+  for (const vote of turn.votes) {
+    const marks = heard.filter(({ data }) => data.heard === vote.from);
+    const shown = valuesIn(marks).filter(Boolean);
+    if (shown.length > 0) expect(shown, [vote.value], `the arrow from ${vote.from}`);
+    expect(marks[0]?.style === 'lie-strong', isFalse(vote), `the dashes from ${vote.from}`);
+    expect(ringsIn(marks) > 0, flawed.includes(vote), `the mark of ${vote.from}`);
+  }
+  const inside = take(stage, /^(decided|disc-letter|flag-lie)/, ({ data }) => 'explains' in data);
+  const values = inside.filter(({ style }) => style.startsWith('decided')).map(colourOf);
+  if (values.length === 0) return;
+  expect(values.toSorted(), turn.values.toSorted(), 'the bubble');
+  expect(ringsIn(inside), flawed.length, 'the marks in the bubble');
+});
+
+const tally = fact('the bar counts the values of the honest nodes', (moment, run, expect) => {
+  const segments = take(moment.pictures.stage, /^(cell\.|bar-text)/, ({ data }) => data.tally);
+  if (segments.length === 0) return;
+  const values = valuesAt(run, moment.tick, runningAt(run, moment.tick));
+  const bars = segments.filter(({ text }) => !text);
+  const counts = Object.fromEntries(bars.map((bar) => [colourOf(bar), bar.data.count]));
+  expect(areCounts(counts, values), true, JSON.stringify(counts));
+  for (const { text, data } of segments.filter((one) => one.text))
+    expect(text, `${data.tally.toUpperCase()} ×${data.count}`);
+});
+
+export const oracles = [
+  discs,
+  arrows,
+  tally,
+  messages,
+  sentence('decided', ({ run, view }) => view === 'legend' && run.all('decide').length > 0),
+  sentence('offline', ({ run }) => run.all('offline').length > 0),
+  sentence('Byzantine', ({ run, tick }) => run.nodes.some((node) => run.isByzantine(tick, node))),
+  ...labels('what a liar last said; ≠ if not the same to all'),
+  sentence('values of the {number} honest node[s|][ still running|]', ({ run, tick }, count) => {
+    return count === runningAt(run, tick).length;
+  }),
+];

@@ -1,0 +1,229 @@
+// The Story of a majority vote, its headline, its badges, and the sentences about its events.
+
+import { ticksIn } from '../../record.js';
+import { areCounts, areNodes, countOf, fact, labels, sentence } from '../oracle.js';
+import {
+  decisionAt,
+  endOf,
+  ENOUGH,
+  honestAt,
+  isFinished,
+  leadersOf,
+  roundAt,
+  ruleIn,
+  runningAt,
+  valueAt,
+  valuesAt,
+} from './vote.js';
+
+/** @import { RunRecord } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
+
+const GROUP = '{honest nodes that still run|honest nodes|correct nodes}';
+
+/**
+ * @param {RunRecord} run
+ * @param {number} tick
+ * @param {string} words of `GROUP`
+ */
+function groupAt(run, tick, words) {
+  if (words.includes('correct')) return run.correct;
+  return words.includes('still run') ? runningAt(run, tick) : honestAt(run, tick);
+}
+
+/** @type {(values: string[], value: string) => boolean} */
+const areAll = (values, value) => values.length > 0 && values.every((one) => one === value);
+
+/** @type {(context: Context, kind: string, node: number, value: string) => boolean} */
+const hasHappened = ({ run, tick }, kind, node, value) =>
+  run.at(tick, kind).some((event) => event.node === node && event.value === value);
+
+/** @type {(run: RunRecord, winner: string, other: string) => boolean} */
+function hasRarerWon(run, winner, other) {
+  const inputs = run.correct.map((node) => run.inputs[node]);
+  const hasWon = areAll(valuesAt(run, run.end, run.correct), winner);
+  return hasWon && countOf(other, inputs) > countOf(winner, inputs);
+}
+
+/** @type {(context: Context, property: string) => boolean} */
+const isViolated = ({ run, tick }, property) =>
+  run.verdicts.findLast((one) => one.property === property && Math.min(one.tick, run.end) <= tick)
+    ?.verdict === 'violated';
+
+const start = [
+  sentence('{nodes} may crash.', ({ run }, nodes) => {
+    return run.settings.strategy === 'crash' && areNodes(nodes, run.faultyAtStart);
+  }),
+  sentence('{nodes} [is a liar|are liars].', ({ run }, nodes) => {
+    const mayLie = !['crash', 'silent', 'honest'].includes(run.settings.strategy);
+    return mayLie && areNodes(nodes, run.faultyAtStart);
+  }),
+  sentence('{nodes} [is|are] silent.', ({ run }, nodes) => {
+    return run.settings.strategy === 'silent' && areNodes(nodes, run.faultyAtStart);
+  }),
+  sentence('{nodes} [is|are] faulty.', ({ run }, nodes) => areNodes(nodes, run.faultyAtStart)),
+  sentence(`The ${GROUP} started with {counts}.`, ({ run }, group, counts) => {
+    const started = run.all('hold').filter(({ round }) => round === 0);
+    const nodes = groupAt(run, -1, group);
+    const inputs = started.filter(({ node }) => nodes.includes(node)).map(({ value }) => value);
+    return areCounts(counts, inputs);
+  }),
+  sentence(
+    `In each round, every node hears {all others|only its neighbours}, and takes the value with ${ENOUGH}.`,
+    ({ run }, whom, enough) =>
+      (whom === 'all others') === (run.algorithm === 'majority') &&
+      ruleIn(enough) === run.settings.rule,
+  ),
+];
+
+const rounds = [
+  sentence(
+    'In round {number}, {number} {honest|correct} node[s|] changed [its|their] value.',
+    (context, round, count, kind) => {
+      const { run, tick } = context;
+      const [from, to] = [endOf(run, round - 1), endOf(run, round)];
+      const changed = (kind === 'honest' ? runningAt(run, to) : run.correct).filter(
+        (node) => valueAt(run, to, node) !== (valueAt(run, from, node) ?? run.inputs[node]),
+      );
+      context.round = round;
+      return count > 0 && count === changed.length && roundAt(run, tick) === round;
+    },
+  ),
+  sentence(`After it, the ${GROUP} held {counts}.`, ({ run, round }, group, counts) => {
+    const tick = endOf(run, round);
+    const values = valuesAt(run, tick, groupAt(run, tick, group));
+    return isFinished(run, round) && areCounts(counts, values);
+  }),
+  sentence(`In round {number}, the ${GROUP} hold {counts}.`, (context, round, group, counts) => {
+    const { run, tick } = context;
+    context.group = groupAt(run, tick, group);
+    const values = valuesAt(run, tick, context.group);
+    return round === roundAt(run, tick) && values.length > 0 && areCounts(counts, values);
+  }),
+  sentence('{number} of them [has|have] decided.', ({ run, tick, group }, count) => {
+    /** @type {number[]} */
+    const nodes = group;
+    return count === nodes.filter((node) => decisionAt(run, tick, node)).length;
+  }),
+  fact('an entry of the Story has the round of the observer', ({ story, tick }, run, expect) => {
+    for (const entry of tick === run.end ? story : []) {
+      const round = roundAt(run, entry.tick);
+      expect(entry.label, round === 0 ? 'start' : `round ${round}`, entry.text);
+    }
+  }),
+  fact('the headline has the round and the values of the picture', (moment, run, expect) => {
+    /** @param {number} tick */
+    const stateAt = (tick) => {
+      const nodes = runningAt(run, tick);
+      const decided = nodes.filter((node) => decisionAt(run, tick, node)).length;
+      const values = valuesAt(run, tick, nodes).sort().join('');
+      return values && { round: roundAt(run, tick), values, decided };
+    };
+    const headline = moment.passages.find(({ view }) => view === 'headline');
+    const now = stateAt(moment.tick);
+    if (headline && now) expect(stateAt(headline.tick), now, headline.text);
+  }),
+];
+
+const events = [
+  sentence('{node} started with value {value}.', (context, node, value) => {
+    return hasHappened(context, 'hold', node, value) && context.run.inputs[node] === value;
+  }),
+  sentence('{node} changed to value {value} in round {number}.', (context, node, value, round) => {
+    const { run, tick } = context;
+    return hasHappened(context, 'hold', node, value) && round === Math.max(1, roundAt(run, tick));
+  }),
+  sentence('{node} decided {value} in round {number}.', (context, node, value, round) => {
+    const { run, tick } = context;
+    return hasHappened(context, 'decide', node, value) && round === Math.max(1, roundAt(run, tick));
+  }),
+  sentence('{node} became {a liar|faulty}.', ({ run, tick }, node, role) => {
+    const isCorrupted = run.at(tick, 'corrupt').some((one) => one.node === node);
+    return isCorrupted && (role === 'faulty' || run.settings.strategy !== 'crash');
+  }),
+  sentence('{node} became honest, but still counts as faulty.', ({ run, tick }, node) => {
+    return run.at(tick, 'restore').some((one) => one.node === node) && run.faulty.includes(node);
+  }),
+  sentence(
+    'After round {number}, an observer saw agreement on {value}. It told no node.',
+    ({ run, tick }, round, value) => {
+      const end = endOf(run, round);
+      const watched = runningAt(run, end).filter((node) => !run.everChosen.includes(node));
+      const isUnanimous = valuesAt(run, end, watched).every((one) => one === value);
+      const isSeen = run.all('unanimous').some((one) => one.round === round && one.value === value);
+      return isSeen && isUnanimous && end <= tick;
+    },
+  ),
+];
+
+const ending = [
+  sentence(
+    `All ${GROUP} agreed on {value} after {number} round[s|].`,
+    ({ run }, group, value, count) => {
+      const nodes = groupAt(run, run.end, group);
+      /** @param {number} tick */
+      const agree = (tick) => {
+        const running = nodes.filter((node) => !run.isCrashed(tick, node));
+        return valuesAt(run, tick, running).every((one) => one === value);
+      };
+      const isKept = areAll(valuesAt(run, run.end, nodes), value);
+      return isFinished(run, count) && agree(endOf(run, count)) && isKept;
+    },
+  ),
+  sentence(`All ${GROUP} agree on {value}.`, ({ run, tick }, group, value) =>
+    areAll(valuesAt(run, tick, groupAt(run, tick, group)), value),
+  ),
+  sentence(
+    '{value} won, although more nodes started with {value}.',
+    ({ run, tick }, winner, other) =>
+      run.faulty.length === 0 && tick === run.end && hasRarerWon(run, winner, other),
+  ),
+  sentence(
+    'The correct nodes hold {value}, but {value} was more common among them at the start.',
+    ({ run }, winner, other) => hasRarerWon(run, winner, other),
+  ),
+  sentence('The rarer value won:', (context) => {
+    const isNeutral = context.verdict !== 'violated' && context.run.faulty.length === 0;
+    return isNeutral && isViolated(context, 'validity');
+  }),
+  sentence('Validity is violated[.|:]', (context) => {
+    const isRed = (context.verdict ?? 'violated') === 'violated';
+    return isRed && isViolated(context, 'validity') && context.run.faulty.length > 0;
+  }),
+  sentence('{node} holds {value}, and {node} holds {value}.', ({ run, tick }, ...said) => {
+    const [one, value, other, otherValue] = said;
+    const areCorrect = run.correct.includes(one) && run.correct.includes(other);
+    const values = valuesAt(run, tick, [one, other]);
+    return areCorrect && value !== otherValue && String(values) === String([value, otherValue]);
+  }),
+  sentence('{node} has decided {value}, and {node} has decided {value}.', (context, ...said) => {
+    const { run, tick } = context;
+    const [one, value, other, otherValue] = said;
+    const decisions = [one, other].map((node) => decisionAt(run, tick, node));
+    return value !== otherValue && String(decisions) === String([value, otherValue]);
+  }),
+  sentence('The run uses chance, so this is no proof for more rounds.', ({ run }) => {
+    const { tie, loss, churn, strategy } = run.settings;
+    const liesAtRandom = run.faulty.length > 0 && /random|equivocate|crash/.test(strategy);
+    return tie === 'random' || Number(loss) > 0 || Number(churn) > 0 || liesAtRandom;
+  }),
+  sentence('The algorithm stops at {number} ms.', ({ run }, ms) => {
+    const haveDecided = run.correct.every((node) => decisionAt(run, run.end, node));
+    return ticksIn(ms) === run.end && (haveDecided || run.settings.stop === 'agreed');
+  }),
+  fact('the Story says if the rarer value has won', ({ story, tick }, run, expect) => {
+    const [winner, ...others] = new Set(valuesAt(run, run.end, run.correct));
+    const leaders = leadersOf(run.correct.map((node) => run.inputs[node]));
+    if (tick < run.end || run.report.limit || !winner || others.length > 0) return;
+    const isTold = /won, although|more common/.test(story[story.length - 1].text);
+    expect(isTold, !leaders.includes(winner));
+  }),
+];
+
+const definitions = labels(
+  'In the end all honest nodes that still run hold the same value.',
+  'The honest nodes that still run converge on a value that was most common among them at the start.',
+  'No two honest nodes decide differently, even if one of them crashes later.',
+);
+
+export const oracles = [...start, ...rounds, ...events, ...ending, ...definitions];

@@ -1,0 +1,145 @@
+// The table of nodes by rounds, on the stage and as the diagram. A cell gets its node and its round
+// from the labels of its column and its row. The space-time diagram has the same rounds as bands.
+
+import { colourOf, countOf, fact, sentence, take } from '../oracle.js';
+import {
+  decisionAt,
+  endOf,
+  isFinished,
+  lastSaid,
+  lastTurn,
+  leadersOf,
+  lookOf,
+  roundAt,
+  valuesAt,
+} from './vote.js';
+
+/** @import { Mark } from '../../observe.js' */
+/** @import { RunRecord } from '../../record.js' */
+/** @import { Expect } from '../oracle.js' */
+
+/** How far the baseline of a text is below the middle of its row, in px. */
+const BASELINE = 4;
+/** How far the label of a band may be below the start of the band, in px. */
+const LABEL_DEPTH = 32;
+
+/**
+ * The rows of the table in a picture, each with the marks of its cells by node.
+ * @param {Mark[]} marks
+ */
+function rowsIn(marks) {
+  const [corner] = take(marks, /^axis-end$/, ({ text }) => text === 'node');
+  if (!corner) return [];
+  const columns = take(marks, /^axis-text$/, ({ y }) => y === corner.y);
+  const [first, last] = [columns[0], columns[columns.length - 1]];
+  const step = (last.x - first.x) / Number(last.text) || Infinity;
+  return take(marks, /^axis-end/, ({ x, y }) => x === corner.x && y > corner.y).map((label) => {
+    /** @param {Mark} mark */
+    const isInRow = ({ x, y }) => x > label.x && Math.abs(y - label.y + BASELINE / 2) <= BASELINE;
+    /** @type {Map<number, Mark[]>} */
+    const cells = new Map();
+    for (const mark of take(marks, /^(cell|crashed|decision)/, isInRow)) {
+      const node = Math.abs(Math.round((mark.x - first.x) / step));
+      cells.set(node, [...(cells.get(node) ?? []), mark]);
+    }
+    const round = Number(label.text?.match(/\d+/) ?? 0);
+    return { round, label, cells, counts: take(marks, /^share-text/, isInRow) };
+  });
+}
+
+/**
+ * @param {Mark[]} marks of one cell
+ * @param {{ run: RunRecord, tick: number, node: number }} shown
+ * @param {Expect} expect
+ * @param {string} where
+ */
+function checkCell(marks, { run, tick, node }, expect, where) {
+  /** @param {RegExp} style */
+  const find = (style) => marks.find((mark) => style.test(mark.style));
+  const coloured = find(/^cell\./);
+  const look = lookOf(run, tick, node);
+  const shown = find(/^crashed/) ? 'crashed' : coloured ? colourOf(coloured) : 'liar';
+  expect(shown, look ?? 'u', where);
+  const isHonest = look !== 'liar' && look !== 'crashed';
+  expect(Boolean(find(/^decision/)), isHonest && Boolean(decisionAt(run, tick, node)), where);
+  const letter = look === 'liar' ? lastSaid(run, tick, node) : isHonest && look?.toUpperCase();
+  const text = find(/^cell-text/)?.text;
+  if (text) expect(text, letter, `the letter of ${where}`);
+}
+
+const cells = fact('a cell of the table has the state after its round', (moment, run, expect) => {
+  for (const view of ['stage', 'diagram']) {
+    for (const { round, label, cells, counts } of rowsIn(moment.pictures[view] ?? [])) {
+      const where = `${view}, round ${round}`;
+      expect(round <= Math.max(1, roundAt(run, run.end)), true, `${where} exists`);
+      /** @type {string[]} */
+      const values = [];
+      for (const [node, marks] of cells) {
+        // Pale cells show what is still to come.
+        const isLater = marks[0].opacity < 1;
+        const tick = isLater ? endOf(run, round) : Math.min(moment.tick, endOf(run, round));
+        checkCell(marks, { run, tick, node }, expect, `${where}, node ${node}`);
+        if (isLater) continue;
+        values.push(...marks.filter(({ style }) => style.startsWith('cell.')).map(colourOf));
+        if (endOf(run, round) <= moment.tick && isFinished(run, round)) continue;
+        const turn = lastTurn(run, tick, node);
+        expect(turn && Math.max(1, roundAt(run, turn.tick)), round, `${where}, turn of ${node}`);
+      }
+      const current = Math.max(1, roundAt(run, moment.tick));
+      if (label.style.endsWith('strong'))
+        expect([current - 1, current].includes(round), true, `${where} is current`);
+      for (const { text = '' } of counts) {
+        const value = text.slice(-1).toLowerCase();
+        expect(parseInt(text), countOf(value, values), `${where}, count of ${value}`);
+      }
+      if (counts.length > 0) expect(leadersOf(values).includes(colourOf(counts[0])), true, where);
+    }
+  }
+});
+
+/**
+ * Whether the correct nodes hold the same after the last round as some rounds before it.
+ * @param {RunRecord} run
+ * @param {number} period
+ */
+function repeats(run, period) {
+  const last = roundAt(run, run.end);
+  const [then, now] = [last - period, last].map((round) =>
+    String(valuesAt(run, endOf(run, round), run.correct)),
+  );
+  return last >= period && isFinished(run, last) && then === now;
+}
+
+/** @type {(run: RunRecord, nodes: number[]) => number} */
+const distinctAtEnd = (run, nodes) => new Set(valuesAt(run, run.end, nodes)).size;
+
+/** @type {(context: import('../oracle.js').Context) => boolean} */
+const isFixed = ({ run, tick }) =>
+  tick === run.end && repeats(run, 1) && distinctAtEnd(run, run.correct) > 1;
+/** @type {(context: import('../oracle.js').Context) => boolean} */
+const isCycle = ({ run, tick }) => tick === run.end && repeats(run, 2) && !repeats(run, 1);
+
+const bands = fact(
+  'space-time: the playhead is in the band of its round',
+  (moment, run, expect) => {
+    const marks = moment.pictures.spacetime ?? [];
+    const playhead = marks.find(({ style }) => style === 'playhead')?.y ?? NaN;
+    for (const { text = '', y } of take(marks, /^band-text$/)) {
+      const later = Number(text.match(/\d+/)) - Math.max(1, roundAt(run, moment.tick));
+      if (y < playhead) expect(later <= 0, true, `${text}, above the playhead`);
+      if (y > playhead + LABEL_DEPTH) expect(later >= 0, true, `${text}, below the playhead`);
+    }
+  },
+);
+
+export const oracles = [
+  cells,
+  bands,
+  fact('the table is headed “Agreement” only once the nodes agree', (moment, run, expect) => {
+    const titles = take(Object.values(moment.pictures).flat(), /^remark-merchant$/);
+    for (const { text } of titles)
+      expect([text, moment.tick, distinctAtEnd(run, run.correct)], ['Agreement', run.end, 1]);
+  }),
+  sentence('[Fixed point|No value changes any more.]', isFixed),
+  sentence('[Cycle of period 2|The values repeat every 2 rounds.]', isCycle),
+];
