@@ -363,10 +363,10 @@ function foot({ step, phase, guess }, steps, control, store) {
  * @param {State} state
  * @param {LessonControl} control
  */
-function runsPart(sets, { opened }, { watch }) {
-  if (sets.length === 0) return nothing;
-  const part = withRetry(() => import('../views/many-runs/runs.js')).then(({ questionRuns }) =>
-    questionRuns(sets, opened?.text ?? '', watch),
+function runsPart([runs], { opened }, { watch }) {
+  if (!runs) return nothing;
+  const part = withRetry(() => import('../views/many-runs/runs.js')).then((view) =>
+    view.runsPart('', runs, { shown: opened?.text ?? '', open: watch }),
   );
   return html`<div class="lesson-runs">${until(part)}</div>`;
 }

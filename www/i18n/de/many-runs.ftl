@@ -76,4 +76,3 @@ runs-none =
     .impossible = Dieses Szenario ist nicht möglich oder zu groß
     .error = haben einen Fehler im Programm oder in einer Eigenschaft
 runs-formula = nach der Formel
-runs-compared = Zum Vergleich der andere Fall: { $figure }

@@ -76,4 +76,3 @@ runs-none =
     .impossible = This scenario is not possible, or too large
     .error = have an error in the program or in a property
 runs-formula = by the formula
-runs-compared = For comparison, the other case: { $figure }

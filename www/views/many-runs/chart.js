@@ -5,7 +5,7 @@ import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html } from 'lit';
 import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
 import { lineSymbol, withLegend } from '../stage/legend.js';
-import { extentOf, figure, savedChart, steps } from './figure.js';
+import { extentOf, figure, savedChart, steps, widthOf } from './figure.js';
 import { positionsOf } from './plan.js';
 import { isWrong } from './runs.js';
 import {
@@ -34,12 +34,9 @@ const LOGARITHMIC_FROM = 100;
 
 /** A setting has a logarithmic axis from this ratio on. Its small values would be crowded. */
 const LOGARITHMIC_AXIS_FROM = 8;
-/** About so many characters fit along an axis. */
-const AXIS_CHARACTERS = 50;
 
 /**
- * Marks stand at the index of their value, and the scale moves them to their true position. A cell
- * reaches halfway to its neighbours.
+ * The true scale of a setting: linear, or logarithmic and labelled so.
  * @param {Axis} axis
  */
 export function scaleOf(axis) {
@@ -47,25 +44,12 @@ export function scaleOf(axis) {
   const last = values.length - 1;
   const isLog = values[0] > 0 && values[last] >= LOGARITHMIC_AXIS_FROM * values[0];
   const amounts = isLog ? values.map(Math.log) : values;
-  const places = amounts.map(
-    (it) => (last * (it - amounts[0])) / (amounts[last] - amounts[0] || 1),
+  const range = amounts[last] - amounts[0] || 1;
+  return steps(
+    values.map((_, i) => axisValue(axis, i)),
+    isLog ? t('runs-logarithmic', { label }) : label,
+    amounts.map((amount) => (last * (amount - amounts[0])) / range),
   );
-  /** @param {number} i the outer edges have no neighbour, and stay where they are */
-  const transform = (i) => (places[Math.floor(i)] + places[Math.ceil(i)]) / 2 || i;
-  /** @param {number} place */
-  const tickFormat = (place) => axisValue(axis, places.indexOf(place));
-  /** @param {number} place */
-  const reach = (place) => ((tickFormat(place).length + 0.5) * values.length) / AXIS_CHARACTERS / 2;
-  /** @type {number[]} those whose labels do not overlap */
-  const ticks = [];
-  for (const place of places)
-    if (ticks.every((tick) => tick + reach(tick) <= place - reach(place))) ticks.push(place);
-  return {
-    ...steps(values.map(String), isLog ? t('runs-logarithmic', { label }) : label),
-    transform,
-    ticks,
-    tickFormat,
-  };
 }
 
 /**
@@ -205,8 +189,10 @@ function heatMap(plan, cells) {
   const x = scaleOf(across);
   /** @param {Cell} cell a narrow one has only its shade */
   function label(cell) {
-    const characters = (extentOf(x, cell.x) * AXIS_CHARACTERS) / across.values.length;
-    return signOf(cell) ?? (figureText(cell).length <= characters ? figureText(cell) : '');
+    const short = figureText(cell);
+    return (
+      signOf(cell) ?? (widthOf(short, across.values.length) <= extentOf(x, cell.x) ? short : '')
+    );
   }
   const marks = [
     rect(cells, {
@@ -288,7 +274,7 @@ export function chartFigure(plan, results) {
   // The axes of a heat map do not say what its cells show.
   const subject =
     plan.axes.length > 1 ? [{ text: shownName(plan.sweep.fact, plan.sweep.marked) }] : [];
-  const settings = settingsText(plan) ? [{ text: settingsText(plan) }] : [];
+  const settings = [{ text: settingsText(plan) }].filter(({ text }) => text);
   return withLegend(savedChart(optionsOf(plan, cells)), [...subject, ...entries, ...settings]);
 }
 

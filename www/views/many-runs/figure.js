@@ -22,6 +22,8 @@ import { TEXT_MIN } from '../../draw/text-layout.js';
 /** The style sheet scales the chart, and leaves the same margins around the radio buttons. */
 const FRAME = { width: 400, marginTop: 24, marginRight: 8, marginBottom: 44, marginLeft: 48 };
 const SAVED_WIDTH = 560;
+/** About so many characters fit along an axis. */
+const AXIS_CHARACTERS = 52;
 
 /**
  * @param {string} name of its group
@@ -32,19 +34,40 @@ export const radio = (name, { label, isChosen, choose }, style = '') =>
     .checked=${live(isChosen)} @click=${choose}>`;
 
 /**
- * A scale with equally wide steps. A mark for step `i` stands at `i`.
+ * Marks stand at the index of their step, and this scale moves them to its place. A step reaches
+ * halfway to its neighbours. A label is left out if it would overlap the next one.
  * @param {string[]} labels of the steps
  * @param {string} label
+ * @param {number[]} places of the steps, from 0 to the last index
  */
-export const steps = (labels, label) => ({
-  label,
-  labelArrow: /** @type {const} */ (true),
-  domain: [-0.5, labels.length - 0.5],
-  ticks: [...labels.keys()].filter((i) => labels[i]),
-  tickFormat: (/** @type {number} */ i) => labels[i],
-  tickSize: 0,
-  tickPadding: 6,
-});
+export function steps(labels, label, places = [...labels.keys()]) {
+  /** @param {number} place */
+  const tickFormat = (place) => labels[places.indexOf(place)];
+  /** @param {number} place */
+  const reach = (place) => widthOf(`${tickFormat(place)} `, labels.length) / 2;
+  /** @type {number[]} */
+  const ticks = [];
+  for (const place of places.toReversed())
+    if (ticks.every((tick) => place + reach(place) <= tick - reach(tick))) ticks.push(place);
+  return {
+    label,
+    labelArrow: /** @type {const} */ (true),
+    domain: [-0.5, labels.length - 0.5],
+    /** @param {number} i the outer edges have no neighbour, and stay where they are */
+    transform: (i) => (1 - (i % 1)) * places[Math.floor(i)] + (i % 1) * places[Math.ceil(i)] || i,
+    ticks,
+    tickFormat,
+    tickSize: 0,
+    tickPadding: 6,
+  };
+}
+
+/**
+ * @param {string} text
+ * @param {number} count of the steps of an axis
+ * @returns {number} the width of the text, in steps of equal width
+ */
+export const widthOf = (text, count) => (text.length * count) / AXIS_CHARACTERS;
 
 /**
  * @param {PlotOptions['x']} scale

@@ -12,7 +12,6 @@ import { expectedText, factName, letterOf, resultText, summaryOf } from './texts
 
 /**
  * @typedef {object} Watching
- * @property {string} name of the group of radio buttons
  * @property {string} shown the scenario that was opened last
  * @property {(scenario: string) => void} open
  */
@@ -20,8 +19,6 @@ import { expectedText, factName, letterOf, resultText, summaryOf } from './texts
 
 /** More bars would be too narrow to touch. */
 const BARS_MAX = 10;
-/** About so many characters fit under the bars. */
-const AXIS_CHARACTERS = 44;
 /** @type {Record<string, string | undefined>} */
 const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
 
@@ -44,14 +41,14 @@ const scenarioOf = ({ scenario, seeds }, index) => withParams(scenario, { seed: 
  * @param {RunSet} runs
  * @param {Watching} watching
  */
-function squares(runs, { name, shown, open }) {
+function squares(runs, { shown, open }) {
   const all = runs.values.map((value, i) => {
     const scenario = scenarioOf(runs, i);
     const label = t('runs-square', { run: i + 1, result: resultText(runs.fact, value) });
     const tone = isWrong(runs, value) ? 'wrong' : value === 'held' ? 'held' : nothing;
     const sign = SIGNS[value] ?? (tone === 'wrong' ? SIGNS.violated : letterOf(value));
     return html`<label data-tone=${tone}>
-      ${radio(name, { label, isChosen: scenario === shown, choose: () => open(scenario) })}
+      ${radio('runs', { label, isChosen: scenario === shown, choose: () => open(scenario) })}
       <span aria-hidden="true">${sign}</span>
     </label>`;
   });
@@ -98,16 +95,14 @@ const sameRuns = (runs, { open }) =>
  * @param {RunSet} runs
  * @param {Watching} watching
  */
-function histogram(runs, { name, shown, open }) {
+function histogram(runs, { shown, open }) {
   const bars = barsOf(runs.values);
   const choices = bars.map(({ value, runs: own }) => ({
     label: t('runs-bar', { result: resultText(runs.fact, value), count: own.length }),
     isChosen: own.some((index) => scenarioOf(runs, index) === shown),
     choose: own.length > 0 ? () => open(scenarioOf(runs, own[0])) : null,
   }));
-  const longest = Math.max(...bars.map(({ tick }) => tick.length));
-  const stride = Math.ceil((bars.length * (longest + 1)) / AXIS_CHARACTERS);
-  const ticks = bars.map(({ value, tick }, i) => (i % stride === 0 || SIGNS[value] ? tick : ''));
+  const ticks = bars.map(({ tick }) => tick);
   const half = Math.min(0.46, bars.length / 16);
   const marks = [
     rectY(bars, {
@@ -121,7 +116,7 @@ function histogram(runs, { name, shown, open }) {
   const most = Math.max(...bars.map((bar) => bar.runs.length));
   const y = { label: t('runs-axis'), ticks: Math.min(3, most), tickFormat: 'd' };
   const options = { height: 170, x: steps(ticks, factName(runs.fact)), y, marks };
-  return figure(options, name, t('runs-heading', { count: runs.values.length }), [choices]);
+  return figure(options, 'runs', t('runs-heading', { count: runs.values.length }), [choices]);
 }
 
 /** @param {RunSet} runs */
@@ -164,17 +159,4 @@ export function runsPart(title, runs, watching) {
     ${values.length > 0 ? FORMS[form](runs, watching) : nothing}
     ${figures(runs)}
     ${formula && html`<p class="quiet small">${t(`runs-formula-${formula.name}.note`)}</p>`}</section>`;
-}
-
-/**
- * The runs behind a question of a lesson, and those with which it compares them.
- * @param {readonly RunSet[]} sets
- * @param {string} shown
- * @param {Watching['open']} open
- */
-export function questionRuns([runs, other], shown, open) {
-  const comparison = () =>
-    html`<details><summary>${t('runs-compared', { figure: summaryOf(other)[0] })}</summary>
-      ${runsPart('', other, { name: 'other-runs', shown, open })}</details>`;
-  return [runsPart('', runs, { name: 'runs', shown, open }), other ? comparison() : nothing];
 }

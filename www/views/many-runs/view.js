@@ -158,7 +158,7 @@ export const mount = defineView(({ update }, { commands }) => {
     const runs = cells[chosen];
     return html`${chart(plan, cells, chosen, pick)}
       <p class="quiet small">${settingsText(plan)}</p>
-      ${runs ? runsPart(name, runs, { name: 'runs', shown: opened?.text ?? '', open }) : nothing}`;
+      ${runs ? runsPart(name, runs, { shown: opened?.text ?? '', open }) : nothing}`;
   }
 
   return {
