@@ -60,10 +60,14 @@ test('the remark appears after the answer, and follows the playhead', async ({ p
   await expect(page.locator('#narration')).not.toContainText('the longest of the 500 runs');
 });
 
-test('the 100 runs say that the picture shows one of them', async ({ page }) => {
+test('the picture shows one of the 100 runs only after the reader has picked it', async ({
+  page,
+}) => {
   await page.goto('./#lesson=ben-or.2');
   await page.getByRole('button', { name: 'In all' }).click();
   await expect(page.locator('.lesson-runs')).toContainText('100 of 100');
+  await expect(page.locator('.run-set')).toContainText('Choose one to watch it');
+  await page.getByRole('radio', { name: 'Run 2:' }).click();
   await expect(page.locator('.run-set')).toContainText('one of these 100 runs');
 });
 
