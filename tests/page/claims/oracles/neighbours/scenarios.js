@@ -23,7 +23,7 @@ function networkOf(pick) {
       { n: pick(64, 66), graph: '&graph=grid' },
       {
         n: pick(289, 289, 260, 900),
-        graph: `&graph=${pick('grid', 'grid', 'ring', 'regular&degree=3')}`,
+        graph: `&graph=${pick('grid', 'grid', 'ring', 'random&p=0.008')}`,
       },
     );
   return pick(small, small, small, small, small, small, large)();
@@ -40,7 +40,11 @@ export function randomScenario(pick) {
   const ms = SLOT * (isSync ? 1 : n) * Math.min(rounds, 3);
   /** @type {(from: number, to: number) => string} */
   const injection = (from, to) => `inject-${from}-to-${to}-round-1-says-${pick(...values)}`;
-  const faults = randomFaults(pick, { n, ms, values, injection });
+  // Few random entries hit a vote that is then counted, so these affect all messages of one link.
+  const onLink = pick('delay-1-to-0-by-25ms', 'duplicate-0-to-1-by-25ms', 'alter-1-to-0-says-b');
+  const faults =
+    randomFaults(pick, { n, ms, values, injection }) ||
+    (n > 1 ? pick('', `&schedule=${onLink}`) : '');
   return [
     `v=2&alg=${isAmongAll ? 'majority' : 'neighbours'}&n=${n}${graph}`,
     `&values=${values.length}&rounds=${rounds}`,

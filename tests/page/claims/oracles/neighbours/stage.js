@@ -64,10 +64,11 @@ const arrows = fact('arrows and bubble have the votes of a turn', (moment, run, 
   const { stage } = moment.pictures;
   const heard = take(stage, /./, ({ data }) => data.heard !== undefined);
   if (heard.length === 0) return;
-  const tip = heard[0].points[1];
-  const distances = moment.nodes.map(({ x, y }) => Math.hypot(x - tip.x, y - tip.y));
-  const bubble = stage.find(({ data }) => data.explains !== undefined);
-  const node = bubble?.data.explains ?? distances.indexOf(Math.min(...distances));
+  const ring = stage.find(({ style, data }) => style === 'selected' && data.node === undefined);
+  const node =
+    moment.selection?.kind === 'node'
+      ? moment.selection.id
+      : moment.nodes.findIndex(({ x, y }) => ring && Math.hypot(x - ring.x, y - ring.y) < 1);
   const turn = lastTurn(run, moment.tick, node);
   if (!turn) return expect('arrows', 'none', `node ${node} before its first turn`);
   const senders = turn.votes.map(({ from }) => from);
@@ -77,6 +78,12 @@ const arrows = fact('arrows and bubble have the votes of a turn', (moment, run, 
   const flawed = turn.votes.filter((vote) => flawOf(run, turn, vote));
   for (const vote of turn.votes) {
     const marks = heard.filter(({ data }) => data.heard === vote.from);
+    const [start, tip] = marks[0]?.points ?? [];
+    const [from, to] = [vote.from, node].map((id) => moment.nodes[id]);
+    // The arrow starts at the sender, and lies on the line to the receiver.
+    const offset = (tip?.x - start?.x) * (to.y - from.y) - (tip?.y - start?.y) * (to.x - from.x);
+    const isPlaced = start?.x === from.x && start.y === from.y && Math.abs(offset) < 1;
+    expect(isPlaced, true, `the place of the arrow from ${vote.from}`);
     const shown = valuesIn(marks).filter(Boolean);
     if (shown.length > 0) expect(shown, [vote.value], `the arrow from ${vote.from}`);
     expect(marks[0]?.style === 'lie-strong', isFalse(vote), `the dashes from ${vote.from}`);

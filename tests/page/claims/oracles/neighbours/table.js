@@ -9,6 +9,7 @@ import {
   lastSaid,
   lastTurn,
   leadersOf,
+  lookAfter,
   lookOf,
   roundAt,
   valuesAt,
@@ -103,7 +104,10 @@ const cells = fact('a cell of the table has the state after its round', (moment,
  * @param {number} period
  */
 function repeats(run, period) {
-  const last = roundAt(run, run.end);
+  // A round in which nothing is sent has no events, but the timers of the nodes still fire.
+  const lastTick = run.changes.at(-1)?.tick ?? run.end;
+  let last = roundAt(run, run.end);
+  while (lookAfter(run, last) < lastTick) last += 1;
   const [then, now] = [last - period, last].map((round) =>
     String(valuesAt(run, endOf(run, round), run.correct)),
   );
