@@ -82,7 +82,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
         page.locator('#actions').getByRole('button', { name, exact: true });
       const sentence = page.locator('#narration');
       await page.goto('./#v=2&alg=om&n=4&t=1&messengers=each&at=1s');
-      await expect(sentence).toContainText('as the commander ordered');
+      await expect(sentence).toContainText('as the commander wanted');
       await reader.choose(2);
       await reader.press(action('Make it a traitor'));
       await addressHas(page, 'faulty=2,3');

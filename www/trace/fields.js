@@ -23,7 +23,7 @@ export function kindOf({ header, messages }, id) {
 
 /**
  * Whether the messages of a run say values. If not, their kinds have classes, such as `control`.
- * @param {Trace} trace
+ * @param {Pick<Trace, 'header'>} trace
  */
 export const hasValues = ({ header }) => header.message_kinds.every((kind) => !kind.class);
 

@@ -2,6 +2,7 @@
 // or changed them. A message is in flight while departed <= tick < arrived.
 
 import { absent } from './decode.js';
+import { hasValues } from './fields.js';
 import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
@@ -122,14 +123,19 @@ function isReturning(tick, departed, arrived, never) {
  * @param {Faults} faults
  * @returns {Provenance}
  */
-function provenance({ header, messages, hops, signatures }, departures, injected, { faulty }) {
+function provenance({ header, messages, hops, signatures }, departures, injected, { faulty, to }) {
   const { value, held, outcome, path, round, from, queued } = messages;
   const silent = header.outcomes.indexOf('withheld');
-  const differs = (/** @type {number} */ id) => outcome[id] !== silent && value[id] !== held[id];
+  // A block has no value, so it stays the same even if the schedule gives it one.
+  const canDiffer = (/** @type {number} */ id) =>
+    hasValues({ header }) || held[id] !== absent(held);
+  const differs = (/** @type {number} */ id) =>
+    outcome[id] !== silent && value[id] !== held[id] && canDiffer(id);
   const isFalse = (/** @type {number} */ id) => differs(id) || injected.has(id);
-  // A node changes sides after all other events of a tick, except at the start.
+  // A node changes sides after all other events of a tick, except at the start. If no fault has
+  // touched a message, only its sender can have made it differ.
   const isLie = (/** @type {number} */ id) =>
-    differs(id) && faulty(Math.max(queued[id] - 1, 0), from[id]);
+    differs(id) && (faulty(Math.max(queued[id] - 1, 0), from[id]) || to(id).length === 0);
   const falseMessages = departures.filter(isFalse);
   return {
     isFalse,

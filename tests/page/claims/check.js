@@ -39,7 +39,9 @@ function visitsOf(run, pick) {
   const [one, other, third] = [0, 1, 2].map(() => someEvent()?.tick ?? 0);
   const next = run.events.find(({ tick }) => tick > third)?.tick ?? run.end;
   return [0, one, other, Math.floor((third + next) / 2), run.end].map((tick) => {
-    const nodes = some(SAMPLE.nodes, () => oneOf(run.nodes));
+    const nodes = some(SAMPLE.nodes, () =>
+      oneOf([...Array(run.nodes.length + run.clients).keys()]),
+    );
     const flying = oneOf(run.inFlight(tick))?.id;
     const messages = [flying ?? [], some(SAMPLE.messages - 1, () => someEvent()?.message)].flat();
     /** @type {Visit['selection'][]} */

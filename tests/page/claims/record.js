@@ -182,6 +182,9 @@ function messagesOf(events, isByzantine) {
 export function recordOf(scenario) {
   const header = headerOf(scenario);
   const events = eventsOf(scenario, header.schedule);
+  // In a lottery, only a single payment can be altered. Other messages stay what they were.
+  if (header.algorithm === 'lottery')
+    for (const event of events) if (event.messageKind !== 'item') event.held = event.value;
   const changes = changesOf(scenario);
   const nodes = [...Array(header.n - header.clients).keys()];
 

@@ -24,6 +24,8 @@ import { tablesOf } from './tables.js';
  * @property {Map<number, Secret>} secrets by position
  * @property {(tick: number, position: number) => boolean} isSecret
  * @property {(block: Block) => boolean} isOfAttacker its miner was an attacker when it mined it
+ * @property {(block: Block) => boolean} isHeadStart an attacker that spends twice gets this block
+ *   without a draw when it starts, which a crash may delay
  * @property {(tick: number, secretAt?: number) => number} publicTip the last block of the longest
  *   valid chain that is not secret; of equally long chains the newest
  */
@@ -32,7 +34,7 @@ const MILLION = 1e6;
 
 /** @type {(run: Run) => Miners} of a run with blocks */
 export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
-  const { n, clients } = trace.header;
+  const { n, clients, settings } = trace.header;
   const { powers, tips, secrets: table } = tablesOf(trace);
   const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
   const { positionOf, tipRow } = chain;
@@ -58,11 +60,13 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     share,
     tip: (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS,
     isMining: (tick, node) => share(tick, node) > 0 && !faults.crashed(tick, node),
-    isRelay: (tick, node) => tips.relay[tipRow(tick, node)] === 1,
+    isRelay: (tick, node) => tips.relay[tipRow(tick, node)] === 1 && share(tick, node) === 0,
     secrets,
     isSecret,
     // Within a tick, miners win before the schedule acts. Only the start is different.
     isOfAttacker: ({ tick, miner }) => faults.faulty(Math.max(0, tick - 1), miner),
+    isHeadStart: ({ tick, miner }) =>
+      settings.strategy === 'private' && (tick === 0 || faults.crashed(tick - 1, miner)),
     publicTip: (tick, secretAt = tick) =>
       candidates.findLast((block) => block.tick <= tick && !isSecret(secretAt, block.position))
         ?.position ?? GENESIS,

@@ -115,6 +115,8 @@ export function reasonOf(run, tick, node, followed) {
   const { chain, network } = readersOf(run);
   if (node >= network.nodeCount) return '';
   if (!chain) return gossipReason(run, tick, node, followed);
+  // A miner that crashes while it sends may have changed its chain without any event.
+  if (run.index.faults.crashed(tick, node)) return '';
   const { tip, isSecret, isMining, isRelay } = minersOf(run);
   const own = tip(tick, node);
   if (isSecret(tick, own)) return t('reason-chain.secret', { name: chain.nameOf(own) });

@@ -841,6 +841,6 @@ core-limit =
     .changes = Der Lauf endet an der Grenze von { $max } Wertänderungen.
     .churn = Der Lauf endet an der Grenze dafür, wie oft Knoten offline gehen dürfen.
     .blocks = Der Lauf endet an seiner Grenze für die Zahl der Blöcke.
-    .race = Der Lauf endet an seiner Grenze für die Zahl der Blöcke. Die Kette des Angreifers
-        kann bestätigte Blöcke noch ersetzen.
+    .race = Der Lauf endet an seiner Grenze für die Zahl der Blöcke. Der Angreifer hat noch
+        eine eigene Kette.
     .draws = Der Lauf endet an der Grenze dafür, wie oft ein Miner an der Lotterie teilnehmen darf.

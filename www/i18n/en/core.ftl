@@ -791,6 +791,5 @@ core-limit =
     .changes = The run ends at the limit of { $max } changes of values.
     .churn = The run ends at the limit of how often nodes may go offline.
     .blocks = The run ends at its limit of blocks.
-    .race = The run ends at its limit of blocks. The attacker’s chain may still replace
-        confirmed blocks.
+    .race = The run ends at its limit of blocks. The attacker still has a chain of its own.
     .draws = The run ends at the limit of how often a miner may take part in the lottery.

@@ -34,8 +34,10 @@ export function drawMiners(pen, tree) {
   const { scene, mined } = tree;
   const { nodes, form, r } = scene.layout;
   const since = Math.max(0, scene.now - WIN_MS * playbackSpeedAt(scene.trace, scene.now));
-  const winners = new Set(mined.slice(tree.chain.countMinedUntil(since)).map(({ miner }) => miner));
-  for (const node of minersOf(scene.run).ids) {
+  const { ids, isHeadStart } = minersOf(scene.run);
+  const wins = mined.slice(tree.chain.countMinedUntil(since)).filter((one) => !isHeadStart(one));
+  const winners = new Set(wins.map(({ miner }) => miner));
+  for (const node of ids) {
     const isOnline = !scene.index.faults.offline(scene.now, node);
     const highlight = highlightOf(scene, 'node', node);
     pen.group({ opacity: isOnline ? 1 : 0.4, data: { miner: node } }, () => {

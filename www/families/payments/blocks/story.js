@@ -47,12 +47,11 @@ export function minersText(run) {
  * @returns {Entry[]}
  */
 export function chainEntries(run, chain) {
-  const { secrets, isSecret } = minersOf(run);
+  const { secrets, isSecret, isHeadStart } = minersOf(run);
   const secret = chain.blocks.filter(({ position }) => secrets.has(position));
   const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
   const open = chain.blocks.filter(({ position }) => !secrets.has(position));
   const { name } = nodeNamesOf(run.trace.header);
-  const hasHeadStart = kept[0]?.tick === 0 && run.trace.header.settings.strategy === 'private';
   /**
    * @param {string} id
    * @returns {(block: Block) => Entry}
@@ -65,7 +64,9 @@ export function chainEntries(run, chain) {
       names: ['first-block'],
     });
   return [
-    ...kept.slice(0, 1).map(mined(hasHeadStart ? 'story-block.given' : 'story-block.secret')),
+    ...kept
+      .slice(0, 1)
+      .map((one) => mined(`story-block.${isHeadStart(one) ? 'given' : 'secret'}`)(one)),
     ...open.slice(0, 1).map(mined('story-block')),
     ...forkEntries(run, chain, open),
     ...publicationEntries(run, chain, secret),

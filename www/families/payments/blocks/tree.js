@@ -220,7 +220,8 @@ export function fold({ chain, lanes, mined, pinned }, capacity) {
   const addAll = (height) =>
     height === 0 ? add(GENESIS) : lanes.byHeight.get(height)?.forEach((one) => add(one.position));
   pinned.forEach(add);
-  for (const height of heights) if (heights.has(height + 2)) addAll(height + 1);
+  // If there is room, no gap hides a single height.
+  for (const height of [-1, ...heights]) if (heights.has(height + 2)) addAll(height + 1);
   const top = Math.max(...heights);
   for (let height = top; height > top - capacity; height--) addAll(height);
   heights.forEach(addAll);

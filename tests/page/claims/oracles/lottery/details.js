@@ -1,7 +1,7 @@
 // Details of a miner and of a message, and the description of a miner for screen readers.
 
 import { isTime, labels } from '../oracle.js';
-import { claim, isShare, isValid, lotteryOf, placeOf } from './lottery.js';
+import { claim, forkOf, isShare, isValid, lotteryOf, placeOf } from './lottery.js';
 
 /** @import { Context } from '../oracle.js' */
 /** @import { Lottery } from './lottery.js' */
@@ -75,12 +75,12 @@ const chain = [
     ({ lottery, tick, node }, time, kind, block, count = 1) => {
       const last = lottery.switches.findLast((one) => one.node === node && one.tick <= tick);
       if (!last || !isTime(time, last.tick)) return false;
-      const [old, next] = [last.tick - 1, last.tick].map((when) => lottery.head(when, node));
-      const left = old.chain.filter((one) => !next.chain.includes(one));
-      return (
-        left.length === count &&
-        old === (block ?? old) &&
-        Math.sign(next.height - old.height) === Number(kind === 'a longer')
+      // Of several changes within one tick, the sentence may describe the last, or all together.
+      return [last.old, lottery.head(last.tick - 1, node)].some(
+        (old) =>
+          old.height - forkOf(old, last.next).height === count &&
+          old === (block ?? old) &&
+          Math.sign(last.next.height - old.height) === Number(kind === 'a longer'),
       );
     },
   ),

@@ -114,7 +114,6 @@ const messages = [
   message('reject', '{to} rejected {content} from {from}, because it is not valid.'),
   message('withhold', '{from} should have sent {to} {content}, but sent nothing.'),
   message('cut', 'The run ended before {content} from {from} arrived at {to}.'),
-  message('refuse', '{to} was not connected to {from} and ignored {content}.'),
   message(
     'handle',
     '{to} read {content} from {from}[, {time} after it arrived|].',

@@ -195,13 +195,20 @@ function read(run) {
       const height = Math.max(...open.map((one) => one.height));
       return open.filter((one) => one.height === height);
     },
-    /** Whether a block was won in a draw, which ends when its miner's timer fires. */
-    isWon({ miner, tick, row } = genesis) {
-      const draws = run.changes.filter(
-        (one) => one.tick === tick && one.node === miner && one.kind === 'timer_fired',
+    /**
+     * Whether a block was won in a draw, which ends when its miner's timer fires. The first block of
+     * an attacker that spends twice may instead be there from the moment at which that miner starts.
+     */
+    isWon(one = genesis) {
+      const own = run.changes.filter(({ node }) => node === one.miner);
+      const isFirst = blocks.find(({ miner }) => miner === one.miner) === one;
+      const isAtStart = isFirst && own[0]?.tick === one.tick && isOfAttacker(one);
+      return (
+        !(isAtStart && run.settings.strategy === 'private') &&
+        own.some(
+          ({ tick, kind, name }) => tick === one.tick && kind === 'timer_fired' && name === 'mine',
+        )
       );
-      const later = run.at(tick, 'mine').filter((one) => one.node === miner && one.row > row);
-      return draws.filter(({ name }) => name === 'mine').length > later.length;
     },
     /** Whether the merchant has shipped for a version that its chain does not have. */
     isUnpaid(/** @type {number} */ tick, /** @type {string} */ payment) {

@@ -29,7 +29,14 @@ function randomNetwork(pick, n) {
   const delay = `&delay=${pick(5, 10, 30, 80, 200)}ms`;
   if (n > 5) return delay + pick('', '&graph=ring', '&graph=regular');
   const service = `&gossip=${pick(...SERVICES)}`;
-  return pick(delay, delay, delay, `${delay}&graph=random`, delay + service, '&network=p2psimpy');
+  return pick(
+    delay,
+    delay,
+    delay,
+    `${delay}&graph=random`,
+    delay + service,
+    pick('&network=p2psimpy', '&network=p2psimpy&graph=complete'),
+  );
 }
 
 /** @param {Pick} pick */
@@ -47,6 +54,7 @@ export function randomScenario(pick) {
   const ms = Math.min(blocks * time, 6000);
   const faults = randomFaults(pick, { n, ms, values: ['a', 'b'] });
   const ofClient = pick('', '', '', `request-${n}-at-${ms / 2}ms`, `crash-${n}-at-${ms / 10}ms`);
+  const own = client !== 'none' && ofClient;
   return [
     `v=2&alg=lottery&n=${n}&strategy=${strategy}&block_time=${time}ms&blocks=${blocks}`,
     `&confirmations=${pick(1, 1, 2, 2, 3, 6)}&client=${client}`,
@@ -56,7 +64,7 @@ export function randomScenario(pick) {
     pick('', '', '', '', '', '', '', '&leader=honest'),
     randomDraw(pick, n, t),
     network,
-    client !== 'none' && ofClient && !faults.includes('schedule') ? `&schedule=${ofClient}` : '',
+    own && !faults.includes('schedule') ? `&schedule=${own}` : '',
     faults,
     // Without a limit, a run in which few blocks spread may take a hundred times as long.
     faults.includes('until') ? '' : `&until=${3 * ms}ms`,

@@ -73,11 +73,11 @@ const blocks = [
   ),
   claim(
     '{node} got a head start: the secret block {block}.',
-    ({ lottery }, node, block) =>
+    ({ lottery, tick }, node, block) =>
       block.miner === node &&
-      block.tick === 0 &&
+      block.tick === tick &&
       !lottery.isWon(block) &&
-      lottery.isSecret(0, block),
+      lottery.isSecret(tick, block),
   ),
   claim(
     '{node} won block {block} {before it knew of|beside} block {block} of {node}. The chain forked.',
@@ -242,12 +242,12 @@ const end = [
     ({ lottery, tick }, count) =>
       lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,
   ),
-  claim('The attacker’s chain may still replace confirmed blocks.', ({ run, lottery }) => {
+  claim('The attacker still has a chain of its own.', ({ run, lottery }) => {
     const [attacker] = lottery.pool(run.end);
     const tip = lottery.tip(run.end, attacker);
     return (
       run.report.limit?.code === 'race' &&
-      lottery.mining(run.end).includes(attacker) &&
+      tip.miner === attacker &&
       run.correct.some((node) => !isIn(tip, lottery.head(run.end, node)))
     );
   }),
