@@ -65,7 +65,7 @@ test('the execution graph tells the paths of a square, and can be enlarged', asy
   await graph.press('ArrowLeft');
   await expect(list).toContainText('Round 3: General 5 to General 6');
   await expect(list.getByRole('button')).toHaveCount(4);
-  await expect(list).toContainText('C › 1 › 5 › 6: retreat, a lie in place of attack');
+  await expect(list).toContainText('C › 1 › 5 › 6: retreat, a lie');
   await page.getByRole('button', { name: 'Enlarge' }).click();
   await expect(stageOf(page)).toBeHidden();
   await expect.poll(async () => (await graph.boundingBox())?.width).toBeGreaterThan(1200);

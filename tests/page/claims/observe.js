@@ -9,6 +9,7 @@ import { DEFAULT_TABLE } from '../../../www/families/payments/table/model.js';
 import { view as paymentTable } from '../../../www/families/payments/table/view.js';
 import * as votes from '../../../www/families/votes/diagram.js';
 import { eventText } from '../../../www/ui/events.js';
+import { titleOf } from '../../../www/ui/names.js';
 import { plainText } from '../../../www/ui/values.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
@@ -31,7 +32,7 @@ import { markupOf } from '../support/template.js';
 /**
  * One or more sentences that are shown together.
  * @typedef {object} Passage
- * @property {string} view `story`, `headline`, `badge`, `event`, `details`, `description` (for screen
+ * @property {string} view `title`, `story`, `headline`, `badge`, `event`, `details`, `description` (for screen
  *   readers), `legend`, or the name of a picture
  * @property {string} text
  * @property {number} tick the moment that it speaks of
@@ -265,6 +266,7 @@ export function open(scenario) {
     const tables = Object.fromEntries(forms.map(({ form, cells }) => [form, cells]));
     const passages = [
       headlineIn(store),
+      passage('title', titleOf(state)),
       ...badges(run, tick).map(({ label, help, verdict }) =>
         passage('badge', `${label}: ${help}`, { verdict }),
       ),

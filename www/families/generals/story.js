@@ -5,6 +5,7 @@ import { groupBy } from '../../trace/binary-search.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { present } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
@@ -36,11 +37,8 @@ export const story = memoizeWeak((/** @type {Run} */ run) =>
  * @type {NonNullable<Family['status']>}
  */
 export function status(run, tick) {
-  const { faults, decision } = run.index;
-  const loyal = [...Array(run.trace.header.n).keys()].filter(
-    (node) => node !== COMMANDER && !faults.byzantine(tick, node) && !faults.crashed(tick, node),
-  );
-  const count = loyal.filter((node) => decision(tick, node) !== null).length;
+  const loyal = runningHonest(run, tick).filter((node) => node !== COMMANDER);
+  const count = loyal.filter((node) => run.index.decision(tick, node) !== null).length;
   return isOral(run) ? t('story-generals.status', { count, all: loyal.length }) : '';
 }
 

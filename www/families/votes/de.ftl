@@ -163,11 +163,6 @@ neighbours-story-faulty =
            *[other] sind Lügner.
         }
     }
-neighbours-name-run =
-    { $algorithm }: { $n } Knoten{ $faulty ->
-        [0] { "" }
-       *[other] , { $faulty } Lügner
-    }
 neighbours-stage-byzantine = Lügner
 neighbours-details-role =
     .faulty = Lügner

@@ -169,15 +169,6 @@ neighbours-story-faulty =
            *[other] are liars.
         }
     }
-neighbours-name-run =
-    { $algorithm }: { $n } { $n ->
-        [one] node
-       *[other] nodes
-    }{ $faulty ->
-        [0] { "" }
-        [one] , 1 liar
-       *[other] , { $faulty } liars
-    }
 neighbours-stage-byzantine = liar
 neighbours-details-role =
     .faulty = Liar

@@ -92,7 +92,17 @@ const endsAt = ({ run, tick }, code, fits = () => true) =>
 /** @type {(run: RunRecord, event: Event) => boolean} */
 const isLie = (run, { message }) => run.messages[message].isLie;
 
+/** @type {(context: Context, count: number, faulty?: number) => boolean} */
+const isTitle = ({ run }, count, faulty = 0) =>
+  count === run.nodes.length && faulty === run.faultyAtStart.length;
+
 export const oracles = [
+  sentence('{number} generals, [no|{number}] traitor[s|]', isTitle),
+  sentence('Majority of [all nodes|neighbours]: {number} node[s|][, {number} faulty|]', isTitle),
+  sentence(
+    'Blockchain: {number} miner[s|][, with {an} attacker|, with {number} attackers|]',
+    (context, count, one, several) => isTitle(context, count, one ? 1 : several),
+  ),
   sentence(
     'There [is|are] {number} [general|node|miner][s|].',
     ({ run }, count) => count === run.nodes.length,
