@@ -76,11 +76,15 @@ const chain = [
       const last = lottery.switches.findLast((one) => one.node === node && one.tick <= tick);
       if (!last || !isTime(time, last.tick)) return false;
       // Of several changes within one tick, the sentence may describe the last, or all together.
-      return [last.old, lottery.head(last.tick - 1, node)].some(
-        (old) =>
-          old.height - forkOf(old, last.next).height === count &&
-          old === (block ?? old) &&
-          Math.sign(last.next.height - old.height) === Number(kind === 'a longer'),
+      const olds = [last.old, lottery.head(last.tick - 1, node)];
+      const nexts = [last.next, lottery.head(last.tick, node)];
+      return olds.some((old) =>
+        nexts.some(
+          (next) =>
+            old.height - forkOf(old, next).height === count &&
+            old === (block ?? old) &&
+            Math.sign(next.height - old.height) === Number(kind === 'a longer'),
+        ),
       );
     },
   ),

@@ -153,9 +153,19 @@ function read(run) {
       .findLast((one) => one.node === miner && one.row < row);
     return last ? last.kind === 'corrupt' : run.faultyAtStart.includes(miner);
   }
+  /**
+   * After its publication, an attacker that spends twice adds each block to its public chain at
+   * once. Such a block is no secret, even if the miner is offline and cannot send it.
+   * @param {Block} one
+   */
+  const isMinedOpenly = ({ row, miner, chain }) =>
+    run.settings.strategy === 'honest' ||
+    (run.settings.strategy === 'private' &&
+      run.events[row + 1]?.kind === 'head' &&
+      run.events[row + 1].node === miner &&
+      headBefore(row, miner) === chain.at(-2));
   /** @type {(tick: number, one: Block) => boolean} */
-  const isSecret = (tick, one) =>
-    tick < one.sent && isOfAttacker(one) && run.settings.strategy !== 'honest';
+  const isSecret = (tick, one) => tick < one.sent && isOfAttacker(one) && !isMinedOpenly(one);
   /** @type {(tick: number, node: number) => number} the share with which a miner mines */
   function share(tick, node) {
     const pool = poolAt(run, tick);

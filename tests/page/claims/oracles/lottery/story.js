@@ -244,11 +244,12 @@ const end = [
   ),
   claim('The attacker still has a chain of its own.', ({ run, lottery }) => {
     const [attacker] = lottery.pool(run.end);
-    const tip = lottery.tip(run.end, attacker);
+    const own = [lottery.tip, lottery.head]
+      .flatMap((endOf) => endOf(run.end, attacker).chain)
+      .filter(({ miner }) => miner === attacker);
     return (
       run.report.limit?.code === 'race' &&
-      tip.miner === attacker &&
-      run.correct.some((node) => !isIn(tip, lottery.head(run.end, node)))
+      own.some((block) => run.correct.some((node) => !isIn(block, lottery.head(run.end, node))))
     );
   }),
   claim(
