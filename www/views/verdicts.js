@@ -119,7 +119,12 @@ export function badges(run, tick) {
   const shown = header.properties.filter(({ name }) => run.family.hasBadge?.(name, run) ?? true);
   const all = shown.map((property) => {
     const { verdict, violation } = run.index.verdict(tick, property.name);
-    const badge = badgeOf(property, verdict, violation && plainText(reasonText(header, violation)));
+    const soFar = verdict === 'held' && tick < header.ticks ? t('verdict-here.so-far') : '';
+    const badge = badgeOf(
+      property,
+      verdict,
+      violation ? plainText(reasonText(header, violation)) : soFar,
+    );
     const label = violation && neutralLabel(header, violation);
     return label ? { ...badge, label, verdict: /** @type {const} */ ('vacuous') } : badge;
   });

@@ -33,7 +33,7 @@ import { markupOf } from '../support/template.js';
  * One or more sentences that are shown together.
  * @typedef {object} Passage
  * @property {string} view `title`, `story`, `headline`, `badge`, `event`, `details`, `description` (for screen
- *   readers), `legend`, or the name of a picture
+ *   readers), `legend`, `caption`, or the name of a picture
  * @property {string} text
  * @property {number} tick the moment that it speaks of
  * @property {number} [node] that it is about
@@ -41,7 +41,7 @@ import { markupOf } from '../support/template.js';
  * @property {number} [row] of the event that it is about
  * @property {string} [label] beside an entry of the Story: its round or time
  * @property {string} [verdict] the colour of a badge
- * @property {Mark} [mark] in a picture
+ * @property {Mark} [mark] in a picture; in a legend, the first mark of its symbol
  */
 /**
  * A text or a painted path. Its position is that of the text, or the middle of the path.
@@ -277,7 +277,12 @@ export function open(scenario) {
       ...nodes.map((id) => passage('description', describeNode(scene, id), { node: id })),
       ...messages.map((id) => details('message', id)),
       ...forms.map(({ form, text }) => passage(form, text)),
-      ...legendOf(frame).map((entry) => passage('legend', entry.text)),
+      ...legendOf(frame).map((entry) =>
+        passage('legend', entry.text, { mark: entry.draw && marksOf(entry.draw)[0] }),
+      ),
+      ...(scene.trace.header.family === 'votes'
+        ? [passage('caption', votes.noteText(run, PANEL.width))]
+        : []),
       passage('inbox', text, { node }),
       ...(scene.trace.header.algorithm === 'om' ? messages : []).map((id) =>
         passage('diagram', textIn(markupOf(graph.messageItem(scene, id))), { message: id }),

@@ -176,7 +176,7 @@ graph-round = Runde { $number }
         }
     .count =
         { $isEven ->
-            [true] { $count } Nachrichten je Feld
+            [true] Nachrichten je Feld: { $count }
            *[false] bis zu { $count } je Feld
         }
 graph-from = von
@@ -267,11 +267,6 @@ reason-om =
             [one] war nicht zu hören. Das zählt
            *[other] waren nicht zu hören. Jeder zählt
         } als Rückzug.
-    .missing =
-        In den Zweigen { $count ->
-            [one] zählt 1 fehlende Nachricht
-           *[other] zählen { $count } fehlende Nachrichten
-        } als Rückzug.
     .branch =
         Ein Zweig ist das, was ein General den anderen gesagt hat, nach den meisten ihrer Berichte.
     .flat = Er zählt jeden Bericht als eine Stimme.
@@ -335,4 +330,9 @@ story-vote =
         [true] Das war ein Gleichstand, also
        *[false] Also
     } entschied er sich für { $value }.
+    .missing =
+        { $count ->
+            [one] 1 fehlender Bericht zählt
+           *[other] { $count } fehlende Berichte zählen
+        } als Rückzug.
     .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $r }.

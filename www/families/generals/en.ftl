@@ -177,8 +177,8 @@ graph-round = Round { $number }
         }
     .count =
         { $isEven ->
-            [true] { $count } messages a square
-           *[false] up to { $count } a square
+            [true] messages per square: { $count }
+           *[false] up to { $count } per square
         }
 graph-from = from
 graph-to = to { $name }
@@ -278,11 +278,6 @@ reason-om =
             [one] was not heard. That counts
            *[other] were not heard. Each counts
         } as retreat.
-    .missing =
-        In the branches, { $count ->
-            [one] 1 missing message counts
-           *[other] { $count } missing messages count
-        } as retreat.
     .branch = A branch is what one general has told the others, according to most of their reports.
     .flat = It counts each report as a vote.
     .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.
@@ -344,4 +339,9 @@ story-vote =
         [true] That was a tie, so it
        *[false] So it
     } decided to { $value }.
+    .missing =
+        { $count ->
+            [one] 1 missing report counts
+           *[other] { $count } missing reports count
+        } as retreat.
     .no-order = No order arrived, so { $node } counts it as { $r }.

@@ -51,6 +51,17 @@ export function orderHeld(run, tick, node) {
 }
 
 /**
+ * The events up to a tick in which a general notices that a message is missing.
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {number} tick
+ * @param {number} node
+ */
+export const silencesOf = ({ trace: { header, events }, index }, tick, node) =>
+  [...index.nodeEvents(node, 0, tick)].filter(
+    (event) => header.kinds[events.kind[event]] === 'silence',
+  );
+
+/**
  * The lieutenant whose report a lesson traces to the followed general, in the arrows and the tree.
  * @param {import('../../views/stage/scene.js').Scene} scene
  * @returns {number | null}

@@ -5,7 +5,7 @@ import { sentences } from '../../ui/events.js';
 import { LISTED_MAX, namesIn, nodeName, nodesText } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import { liesText, programReason, votesText } from '../../views/details/reason.js';
-import { COMMANDER, isFlat, isOral, orderHeld, reportOf } from './orders.js';
+import { COMMANDER, isFlat, isOral, orderHeld, reportOf, silencesOf } from './orders.js';
 import { votesOf } from './votes.js';
 
 /** @import { Header } from '../../pkg/types.js' */
@@ -32,16 +32,13 @@ function branchesText(header, ids) {
  * @param {number} node
  */
 function recursiveTexts({ trace, index }, tick, node) {
-  const { header, events } = trace;
+  const { header } = trace;
   const isDeep = Number(header.settings.m) > 1;
   const votes = votesOf(trace).list(tick, node);
   const silent = votes.filter(({ isMissing }) => isMissing).map(({ from }) => from);
   const given = votes.filter(({ isMissing }) => !isMissing);
   const said = votesText(header, given, isDeep ? branchesText : nodesText);
-  const silences = index
-    .nodeEvents(node, 0, tick)
-    .filter((event) => header.kinds[events.kind[event]] === 'silence');
-  const missing = silences.length - silent.length;
+  const missing = silencesOf({ trace, index }, tick, node).length - silent.length;
   const text = sentences(
     said && `${capitalize(said)}.`,
     silent.length > 0 &&
@@ -49,7 +46,7 @@ function recursiveTexts({ trace, index }, tick, node) {
   );
   const remark = sentences(
     isDeep && t('reason-om.branch'),
-    missing > 0 && t('reason-om.missing', { count: missing }),
+    missing > 0 && t('story-vote.missing', { count: missing }),
   );
   return { text, remark };
 }

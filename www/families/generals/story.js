@@ -17,7 +17,7 @@ import {
   silenceEntries,
 } from '../../views/story/decisions.js';
 import { eventEntry, participantsText, tell } from '../../views/story/entries.js';
-import { COMMANDER, isOral, reportOf } from './orders.js';
+import { COMMANDER, isFlat, isOral, reportOf, silencesOf } from './orders.js';
 import { votesOf } from './votes.js';
 
 /** @import { Family } from '../../store/family.js' */
@@ -120,8 +120,7 @@ function orderEntries(run) {
 function voteText(run, event) {
   const { header, events } = run.trace;
   const node = events.node[event];
-  const { tally, list } = votesOf(run.trace);
-  const [retreat, attack] = tally(events.time[event], node);
+  const [retreat, attack] = votesOf(run.trace).tally(events.time[event], node);
   const args = {
     node: nodeNamesOf(header).name(node),
     attack,
@@ -131,10 +130,13 @@ function voteText(run, event) {
     isTie: attack === retreat,
     value: valueText(header, events.value[event]),
   };
-  const lacksOrder = list(events.time[event], node).some(
-    ({ from, isMissing }) => from === COMMANDER && isMissing,
+  const silences = isFlat(run) ? [] : silencesOf(run, events.time[event], node);
+  const count = silences.filter((one) => events.round[one] > 1).length;
+  return sentences(
+    silences.length > count && t('story-vote.no-order', args),
+    t('story-vote', args),
+    count > 0 && t('story-vote.missing', { count }),
   );
-  return sentences(lacksOrder && t('story-vote.no-order', args), t('story-vote', args));
 }
 
 /** @param {Run} run */

@@ -143,7 +143,7 @@ lottery-table-versions =
     Die Version, die jeder Miner { $stage ->
         [after] bestätigt
        *[before] zuerst erhalten
-    } hat. Wahr: Es ist die Version des Clients.
+    } hat. Wahr: Der Client hat sich diese Version notiert, gleich welche er gesendet hat.
 table-legend =
     .balances =
         Wie viel Geld der Client nach jeder Zahlung noch hat, wenn die Versionen dieses Knotens
@@ -152,7 +152,7 @@ table-legend =
 table-node-head = Knoten
 lottery-table-node-head = Miner
 table-falses = Falsch
-table-record = Version des Clients
+table-record = Notiz des Clients
 table-balance = Guthaben
 table-sum-false = Falsch
 table-sum-none = Keine
@@ -164,7 +164,10 @@ table-empty = Keine
 table-empty-key = noch keine
 table-overdraft-mark = überzogen
 table-totals =
-    Von { $cells } Feldern { $falses ->
+    Von { $cells } { $cells ->
+        [one] Feld
+       *[other] Feldern
+    } { $falses ->
         [one] ist
        *[other] sind
     } { $falses } falsch und { $nones } leer.
@@ -254,8 +257,7 @@ blocks-race =
     .equal = Geheime Kette: so lang wie die öffentliche
     .ahead = Geheime Kette: Vorsprung { $count }
     .behind = Geheime Kette: Rückstand { $count }
-blocks-twice = dasselbe Geld, zweimal ausgegeben
-    .short = dasselbe Geld
+blocks-twice = dasselbe Geld
 blocks-confirmations =
     { $confirmations ->
         [one] 1 Bestätigung

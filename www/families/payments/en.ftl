@@ -141,7 +141,7 @@ lottery-table-versions =
     The version that each miner has { $stage ->
         [after] confirmed
        *[before] received first
-    }. True: it is the client’s version.
+    }. True: the client keeps this version in its own record, whichever it has sent.
 table-legend =
     .balances =
         How much money the client has left after each payment, if the versions of this node are
@@ -150,7 +150,7 @@ table-legend =
 table-node-head = Node
 lottery-table-node-head = Miner
 table-falses = False
-table-record = Client’s version
+table-record = Client’s record
 table-balance = Balance
 table-sum-false = False
 table-sum-none = None
@@ -162,7 +162,10 @@ table-empty = None
 table-empty-key = none yet
 table-overdraft-mark = overdraft
 table-totals =
-    Of { $cells } cells, { $falses } { $falses ->
+    Of { $cells } { $cells ->
+        [one] cell
+       *[other] cells
+    }, { $falses } { $falses ->
         [one] is
        *[other] are
     } False and { $nones } { $nones ->
@@ -257,8 +260,7 @@ blocks-race =
     .equal = Secret chain: as long as the public one
     .ahead = Secret chain: leads by { $count }
     .behind = Secret chain: trails by { $count }
-blocks-twice = the same coin, spent twice
-    .short = same coin
+blocks-twice = same coin
 blocks-confirmations =
     { $confirmations ->
         [one] 1 confirmation

@@ -2,6 +2,7 @@
 
 import { t } from '../../i18n/index.js';
 import { kindOf } from '../../trace/fields.js';
+import { neighboursOf } from '../../trace/run.js';
 import { timeText } from '../../ui/names.js';
 import { markedValue } from '../../ui/values.js';
 import { paymentsIn } from './messages.js';
@@ -19,7 +20,7 @@ const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
  * Here a value is a version of a payment.
  * @type {NonNullable<Family['event']>}
  */
-export function event(run, { kind, tick, message, about, letter, held }) {
+export function event(run, { kind, tick, node, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;
   const type = message === null ? '' : kindOf(trace, message);
@@ -27,9 +28,11 @@ export function event(run, { kind, tick, message, about, letter, held }) {
   const payment = isBlock ? null : readersOf(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
+  // A client with one link can send only one version.
+  const hasSeveralLinks = kind === 'produce' && neighboursOf(header, node).length > 1;
   const waited = message === null ? 0 : tick - messages.arrived[message];
   return {
-    variants: [type, payment?.versions.length === 2 && 'conflict'],
+    variants: [type, payment?.versions.length === 2 && hasSeveralLinks && 'conflict'],
     args: {
       payment: name,
       value: t('event-version', {

@@ -22,6 +22,7 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
         haben. Klicke auf ein Feld, um dorthin zu springen.
     .without-counts =
         Der Wert jedes Knotens nach jeder Runde. Klicke auf ein Feld, um dorthin zu springen.
+    .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
     .some = Es ist nur Platz für { $count } der { $n } Knoten.
 
 ## The controls above the stage.

@@ -63,12 +63,13 @@ export function picture(store, { width }, rowsMax = ROWS_MAX) {
  * @param {Run | null} run
  * @param {number} width
  */
-function noteText(run, width) {
+export function noteText(run, width) {
   if (!run) return '';
   const { nodes, beside } = layOutDiagram(run, width);
   const { n } = run.trace.header;
   return sentences(
     t(beside ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
+    run.index.lies.length > 0 && t('votes-diagram.liars'),
     nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
   );
 }

@@ -74,7 +74,8 @@ export function lastTurn({ trace, index }, tick, node) {
 }
 
 /**
- * Why a vote that was counted in a turn may differ from the value of its sender.
+ * Why a vote that was counted in a turn may differ from the value of its sender, or comes from a
+ * sender that is down.
  * @param {Run} run
  * @param {Turn} turn
  * @param {number} id a message
@@ -83,7 +84,8 @@ export function flawOf({ trace: { messages }, index }, turn, id) {
   if (index.isFalse(id)) return index.isLie(id) ? 'lie' : 'altered';
   if (index.faults.to(id).some(({ kind }) => kind !== 'alter')) return 'late';
   const present = index.votes.held(turn.tick - 1, messages.from[id]);
-  return messages.value[id] === present ? null : 'outdated';
+  const isDown = index.faults.offline(turn.tick - 1, messages.from[id]);
+  return isDown || messages.value[id] !== present ? 'outdated' : null;
 }
 
 /**

@@ -30,6 +30,10 @@ story-moment =
     }
 story-followed = Du siehst nur die Nachrichten an { INFLECT($node, "den") }.
 story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $value } statt { $held }.
+    .undelivered = Diese Nachricht kam nie an.
+story-more = Dasselbe geschieht zwischen ihnen noch { $count }-mal.
+    .lose = Im ganzen Lauf gehen { $count } Nachrichten verloren.
+    .offline = Im ganzen Lauf geht { $count }-mal ein Knoten offline.
 story-assumption = Der Lauf erfüllt die Annahmen des Algorithmus nicht.
     .recursive_rule = Die Generäle müssen nach der Regel von OM entscheiden, statt jede Nachricht zu zählen.
     .few_traitors =

@@ -25,6 +25,7 @@ verdict-here =
         [vacuous] Von diesem Lauf verlangt das nichts.
        *[other] Hier ist das noch offen.
     }
+    .so-far = Bisher stimmt das.
 
 property-generals-agreement = Alle loyalen Leutnants entscheiden gleich.
 property-generals-validity = Die loyalen Leutnants gehorchen einem loyalen Befehlshaber.

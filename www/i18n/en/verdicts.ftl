@@ -27,6 +27,7 @@ verdict-here =
         [vacuous] It demands nothing of this run.
        *[other] Here this is still open.
     }
+    .so-far = So far this is true.
 
 ## The definitions of the properties. An attribute takes the place of verdict-here.
 

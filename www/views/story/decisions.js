@@ -42,12 +42,15 @@ export function lieEntries(run, lies) {
   return Array.from(lies.subarray(0, count), (id) => ({
     // At the start, no message can be seen yet.
     tick: messages.departed[id] || Math.min(messages.arrived[id], header.ticks) >> 1,
-    text: tFor(header, 'story-lie', {
-      node: name(messages.from[id]),
-      peer: name(messages.to[id]),
-      held: valueText(header, messages.held[id]),
-      value: valueText(header, messages.value[id]),
-    }),
+    text: sentences(
+      tFor(header, 'story-lie', {
+        node: name(messages.from[id]),
+        peer: name(messages.to[id]),
+        held: valueText(header, messages.held[id]),
+        value: valueText(header, messages.value[id]),
+      }),
+      header.outcomes[messages.outcome[id]] !== 'delivered' && t('story-lie.undelivered'),
+    ),
     names: ['first-lie'],
     message: id,
   }));

@@ -46,7 +46,7 @@ const JOINED_MAX = 150;
  * @returns {Entry[]} by time
  */
 export function tell(run, { start, events, end }) {
-  const { ticks } = run.trace.header;
+  const { ticks, settings } = run.trace.header;
   const faults = faultsOf(run);
   // Within a tick, a message is sent before a fault hits it, and a crash ends what its node does.
   const isLate = (/** @type {(typeof faults)[0]} */ { kind, message }) =>
@@ -56,9 +56,9 @@ export function tell(run, { start, events, end }) {
       run,
       faults.filter((fault) => !isLate(fault)),
     ),
-    ...firstEvent(run, byKind(run.trace).events('offline'), ['first-crash']),
+    ...firstOfMany(run, 'offline', ['first-crash']),
     ...events,
-    ...lossEntries(run),
+    ...(Number(settings.loss) > 0 ? firstOfMany(run, 'lose') : []),
     ...faultEntries(run, faults.filter(isLate)),
   ];
   const entries = joined(all.map((entry) => ({ ...entry, tick: Math.min(entry.tick, ticks) })));
@@ -189,19 +189,27 @@ function faultEntries(run, faults) {
   const alike = groupBy(others, ({ event, kind, node, peer, message }) =>
     message === null ? event : `${kind} ${node} ${peer}`,
   );
-  const firsts = Array.from(alike.values(), ([first]) => first);
-  return [...groupBy(firsts, ({ kind }) => kind).values()]
+  return [...groupBy(alike.values(), ([{ kind }]) => kind).values()]
     .flatMap((some) => some.slice(0, FAULTS_MAX))
-    .map(({ event }) => eventEntry(run, event));
+    .map(([{ event }, ...more]) => {
+      const rest = more.length > 0 && t('story-more', { count: more.length });
+      return eventEntry(run, event, sentences(eventText(run, event), rest));
+    });
 }
 
 /**
- * The messages that are lost by chance.
+ * The first event of a kind that chance causes, and how many there are in the whole run.
  * @param {Run} run
+ * @param {'lose' | 'offline'} kind
+ * @param {string[]} [names]
  */
-function lossEntries(run) {
-  const isLossy = Number(run.trace.header.settings.loss) > 0;
-  return isLossy ? firstEvent(run, byKind(run.trace).events('lose')) : [];
+function firstOfMany(run, kind, names) {
+  const events = byKind(run.trace).events(kind);
+  const total = events.length > 1 && t(`story-more.${kind}`, { count: events.length });
+  return firstEvent(run, events, names).map((one) => ({
+    ...one,
+    text: sentences(one.text, total),
+  }));
 }
 
 /**

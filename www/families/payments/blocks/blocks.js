@@ -122,7 +122,17 @@ export function drawTree(pen, tree) {
     const x = at.x - 0.75 * grid.pitch;
     pen.text(t('blocks-more', { count: hidden }), x, at.y - 6, 'count');
   }
-  for (const [position, at] of tree.blocks) drawBlock(pen, tree, position, at);
+  for (const [position, at] of tree.blocks) {
+    // A branch whose end is folded away must not look as if it ended here.
+    const isLastShown =
+      latestFirst.find(([other]) => chain.isAncestorOrSelf(position, other))?.[0] === position;
+    if (isLastShown && chain.blocks[position]?.children[0] < tree.mined.length)
+      pen
+        .move(at.x + half, at.y)
+        .line(at.x + grid.pitch / 2, at.y)
+        .paint('block-gap');
+    drawBlock(pen, tree, position, at);
+  }
   return boxes;
 }
 

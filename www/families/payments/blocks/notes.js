@@ -185,5 +185,5 @@ function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block, va
     .line(to.x, to.y - half)
     .paint('same-coin');
   const at = { x: Math.max(from.x, to.x) + 4, y: (from.y + to.y - TEXT_MIN) / 2 };
-  writeLine(write, [t('blocks-twice'), t('blocks-twice.short')], 'same-coin-text', at);
+  writeLine(write, [t('blocks-twice')], 'same-coin-text', at);
 }

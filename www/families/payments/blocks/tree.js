@@ -97,6 +97,10 @@ export function treeOf(scene) {
   const best = publicTip(scene.now);
   const tips = [...teams.map(({ tip }) => tip), best];
   const purchase = purchaseOf(scene);
+  const highest = mined.reduce(
+    (top, { position, height }) => (height > chain.heightOf(top) ? position : top),
+    GENESIS,
+  );
   return {
     chain,
     lanes,
@@ -105,7 +109,7 @@ export function treeOf(scene) {
     purchase,
     best,
     /** The blocks that must stay visible, the most important first. */
-    pinned: [...tips, ...pinnedBlocks(scene, purchase)],
+    pinned: [...tips, ...pinnedBlocks(scene, purchase), highest],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
       chain.heightOf(position) <= chain.heightOf(best) &&

@@ -22,13 +22,16 @@ const LETTER_SIDE_MIN = 15;
 /** @type {Record<string, string>} */
 const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
 
+/** @param {FieldFrame} frame */
+const hasLetters = ({ layout }) => 2 * layout.r >= LETTER_SIDE_MIN;
+
 /** @type {Skin<ReturnType<typeof layOut>>} */
 export const field = {
   ...dots,
   layOut,
   obstacles: () => [],
   drawNodes(pen, frame) {
-    if (2 * frame.layout.r >= LETTER_SIDE_MIN) dots.drawNodes(pen, frame);
+    if (hasLetters(frame)) dots.drawNodes(pen, frame);
     else drawRegions(pen, frame);
     drawStroke(pen, frame);
   },
@@ -43,7 +46,7 @@ export const field = {
     const { n, settings, faulty } = frame.trace.header;
     const hasLiars = faulty.some((node) => faultOf(frame, node) === 'byzantine');
     const liar = entry(t('neighbours-stage-byzantine'), (pen) =>
-      pen.rect(-6, -6, 12, 12).paint('field-liar'),
+      pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'field-liar'),
     );
     const graph = ['grid', 'ring'].includes(settings.graph) ? settings.graph : 'other';
     return {

@@ -20,33 +20,17 @@ pub(super) struct Tip {
     /// The parent of its next block. It differs from `head` in a private chain, and with
     /// `draw=normal`.
     pub(super) mines_on: BlockId,
-    pub(super) keeps_secrets: bool,
     /// Whether another member of its pool mines for it.
     pub(super) is_relay: bool,
-    pub(super) cause: Cause,
     /// How many blocks of its old chain it has given up.
     pub(super) replaced: u32,
 }
 
 impl Tip {
     pub(super) fn differs_from(&self, old: &Self) -> bool {
-        let state = |tip: &Self| (tip.head, tip.mines_on, tip.keeps_secrets, tip.is_relay);
+        let state = |tip: &Self| (tip.head, tip.mines_on, tip.is_relay);
         state(self) != state(old)
     }
-}
-
-/// Why the head of a miner has changed. The numbers are part of the table's format.
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Cause {
-    Unchanged = 0,
-    /// Its chain has grown.
-    Extended = 1,
-    /// It has got a longer branch.
-    Longer = 2,
-    /// It has changed to the attacker's branch, which is equally long (`gamma`).
-    Tie = 3,
-    /// It has published its private chain.
-    Published = 4,
 }
 
 /// The state of a payment for which the merchant has shipped, from a tick on.
@@ -79,9 +63,7 @@ pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
         ("tips", "node", Cells::Nodes(each(&tips, |tip| tip.node))),
         ("tips", "head", Cells::Numbers(each(&tips, |tip| tip.head))),
         ("tips", "mines_on", Cells::Numbers(each(&tips, |tip| tip.mines_on))),
-        ("tips", "keeps_secrets", Cells::Bytes(each(&tips, |tip| tip.keeps_secrets.into()))),
         ("tips", "relay", Cells::Bytes(each(&tips, |tip| tip.is_relay.into()))),
-        ("tips", "cause", Cells::Bytes(each(&tips, |tip| tip.cause as u8))),
         ("tips", "replaced", Cells::Numbers(each(&tips, |tip| tip.replaced))),
         ("sales", "tick", Cells::of_ticks(sales.iter().map(|sale| sale.tick), trace)),
         ("sales", "payment", Cells::Numbers(each(sales, |sale| sale.payment))),

@@ -7,13 +7,13 @@
 mod selfish;
 
 use super::chain::{Added, Chain};
-use super::facts::{Cause, Tip};
+use super::facts::Tip;
 use super::merchant::Merchant;
 use super::params::{Mining, PAYMENTS_PER_BLOCK_MAX};
 use super::pool::Pool;
 use super::time;
 use crate::payments::gossip::{BlockProducer, Content, GossipMessage, Service, Store, WIN};
-use crate::payments::ledger::{self, Block, BlockId, GENESIS, NTH_MAX, Payment, creator, number};
+use crate::payments::ledger::{self, Block, BlockId, GENESIS, NTH_MAX, Payment, number};
 use crate::payments::lottery::params::LotteryConfig;
 use crate::payments::lottery::time::LOTTERY_DRAWS;
 use bivouac_protocol::Scenario;
@@ -130,7 +130,7 @@ impl Miner {
         !matches!(self.policy, Policy::Publish | Policy::Relay)
     }
 
-    /// Adds an entry to `tips` if its chain, its tip or its policy has changed.
+    /// Adds an entry to `tips` if its chain, its tip or its role in a pool has changed.
     fn record_tip(&mut self, tick: Tick) {
         if !self.lottery.is_recorded {
             return;
@@ -138,25 +138,12 @@ impl Miner {
         let head = self.chain.head();
         let old_head = self.tips.last().map_or(GENESIS, |last| last.head);
         let replaced = self.chain.reorg_depth(old_head);
-        let cause = if head == old_head {
-            Cause::Unchanged
-        } else if replaced == 0 {
-            Cause::Extended
-        } else if creator(head) == self.me {
-            Cause::Published
-        } else if self.chain.height() > self.chain.height_of(old_head) {
-            Cause::Longer
-        } else {
-            Cause::Tie
-        };
         let new = Tip {
             tick,
             node: self.me,
             head,
             mines_on: self.tip(),
-            keeps_secrets: self.keeps_secrets(),
             is_relay: self.policy == Policy::Relay,
-            cause,
             replaced,
         };
         if self.tips.last().is_none_or(|last| new.differs_from(last)) {

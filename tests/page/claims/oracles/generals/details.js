@@ -96,10 +96,6 @@ const reason = [
         silences.filter(({ round }) => round === 1 || depthOf(run) === 1).map(({ peer }) => peer),
       ),
   ),
-  aboutGeneral(
-    'In the branches, {number} missing message[ counts|s count] as retreat.',
-    ({ silences }, count) => silences.filter(({ round }) => round > 1).length === count,
-  ),
   aboutGeneral('It counts each report as a vote.', ({ run }) => isFlat(run)),
   aboutGeneral(
     'That makes {number} for attack and {number} for retreat.',

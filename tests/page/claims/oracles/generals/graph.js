@@ -195,13 +195,18 @@ export const oracles = [
       ['the order', '“C told', '“… says', 'passed'].findIndex((start) => text.startsWith(start)) ===
       Math.min(mark?.data.round, 4) - 1,
   ),
-  sentence('[up to {number}|{number} messages] a square', ({ run, mark }, most, each) => {
-    const links = run.messages
-      .filter(({ round }) => round === mark?.data.round)
-      .map(({ from, to }) => `${from}-${to}`);
-    const sizes = links.map((link) => countOf(link, links));
-    return most === undefined ? sizes.every((size) => size === each) : Math.max(...sizes) === most;
-  }),
+  sentence(
+    '[up to {number} per square|messages per square: {number}]',
+    ({ run, mark }, most, each) => {
+      const links = run.messages
+        .filter(({ round }) => round === mark?.data.round)
+        .map(({ from, to }) => `${from}-${to}`);
+      const sizes = links.map((link) => countOf(link, links));
+      return most === undefined
+        ? sizes.every((size) => size === each)
+        : Math.max(...sizes) === most;
+    },
+  ),
   aboutMessage(
     '{C(?: › \\d+)+}: [did not arrive|{value}{, a lie|, changed|}]',
     (message, _, path, value, remark) =>

@@ -2,7 +2,7 @@
 
 import { areCounts, areNodes, fact, isTime, labels, sentence } from '../oracle.js';
 import { happened, isSent, ofNode, ofPair, valueSent } from '../shared/events.js';
-import { assumptionOracles } from '../shared/story.js';
+import { assumptionOracles, isLieReported } from '../shared/story.js';
 import {
   COMMANDER,
   decisionOf,
@@ -112,13 +112,17 @@ const rounds = [
   sentence(
     '{node} lied: it had to pass on {value}, but told {node} {value}.',
     (context, from, held, to, value) =>
-      context.run.messages.some(
-        (one) =>
-          one.isLie &&
-          one.departed === context.tick &&
-          isLabelled(context, one.round) &&
-          String([one.from, one.held, one.to, one.value]) === String([from, held, to, value]),
+      isLieReported(
+        context,
+        [from, to, value, held],
+        (one) => one.departed === context.tick && isLabelled(context, one.round),
       ),
+  ),
+  sentence(
+    '{number} missing report[ counts|s count] as retreat.',
+    ({ run, tick, node }, count) =>
+      !isFlat(run) &&
+      reportsOf(run, tick, node).silences.filter(({ round }) => round > 1).length === count,
   ),
   sentence(
     'No order arrived, so {node} counts it as retreat.',

@@ -53,7 +53,7 @@ export const oracles = [
             'False',
             ...payments.map((_, i) => `${i + 1}${isOverdraft(i) ? '! overdraft' : ''}`),
           ],
-          ['Client’s version', ...made.map(() => `${clientsVersion(run).toUpperCase()} True`)],
+          ['Client’s record', ...made.map(() => `${clientsVersion(run).toUpperCase()} True`)],
           ...cells.map((row, node) => [
             `${node}${run.followsStrategy(tick, node) ? ' attacker' : ''}`,
             String(count(row, 'False')),
@@ -75,7 +75,7 @@ export const oracles = [
     },
   ),
   claim(
-    'Of {number} cells, {number} [is|are] False and {number} [is|are] empty.',
+    'Of {number} cell[s|], {number} [is|are] False and {number} [is|are] empty.',
     (context, ...said) => {
       const cells = cellsOf(context.run, context.tick, context.view).flat();
       return String(said) === String([cells.length, count(cells, 'False'), count(cells, 'None')]);
@@ -92,6 +92,6 @@ export const oracles = [
     'Which miner has which version?',
     'Received first Confirmed',
     'none yet',
-    'True: it is the client’s version.',
+    'True: the client keeps this version in its own record, whichever it has sent.',
   ),
 ];

@@ -140,7 +140,12 @@ const payments = [
     '{node} cheated: it made payment {number} in two versions. Version A pays {number}, version B pays {number}.',
     (one, run, number, ...amounts) =>
       isPayment(one, run, number) &&
-      run.settings.client === 'conflicting' &&
+      run
+        .all('send')
+        .some(
+          ({ node, subject, held }) =>
+            node === one.node && subject === one.subject && held !== one.value,
+        ) &&
       ['amount_a', 'amount_b'].every((column, i) => amountOf(run, one, column) === amounts[i]),
   ),
   event('skip', '{node} did not pay, because it had too little money.'),

@@ -170,6 +170,26 @@ const blocks = [
     },
   ),
 
+  fact(
+    'a dashed line follows the last visible block of a branch that goes on',
+    (moment, run, expect) => {
+      const drawn = drawnBlocks(moment, run);
+      const mined = lotteryOf(run).blocks.filter(({ tick }) => tick <= moment.tick);
+      const stubs = moment.pictures.stage.filter(
+        ({ style, points }) => style === 'block-gap' && !blockAt(drawn, points[1], -1),
+      );
+      for (const { block } of drawn.filter((one) => one.block.height > 0)) {
+        const later = mined.filter((other) => other !== block && isIn(block, other));
+        const goesOnUnseen = later.length > 0 && !drawn.some((one) => later.includes(one.block));
+        expect(
+          stubs.some(({ points }) => blockAt(drawn, points[0], 1) === block),
+          goesOnUnseen,
+          block.name,
+        );
+      }
+    },
+  ),
+
   fact('the block at which two visible branches part is visible', (moment, run, expect) => {
     const visible = new Set(drawnBlocks(moment, run).map(({ block }) => block));
     const forks = new Set(
@@ -249,7 +269,7 @@ const payments = [
       );
     }
   }),
-  ...labels('[the same coin, spent twice|same coin]'),
+  ...labels('same coin'),
 
   ofPurchase(
     'The merchant waits[ for {number} confirmation[s|], has {number}|: {number} of {number}]',

@@ -69,6 +69,11 @@ const squares = fact('a square of the field has the state of its node', (moment,
     const letter = letters.find(({ x, y }) => x === point.x && y > point.y && y < point.y + 8);
     if (letter) expect(letter.text?.toLowerCase(), look, `the letter of node ${node}`);
   });
+  const symbol = moment.passages.find(
+    ({ view, text }) => view === 'legend' && text === 'liar',
+  )?.mark;
+  for (const { style } of marks.filter((mark) => /liar|faulty/.test(mark.style)))
+    if (symbol) expect(style, symbol.style, 'a liar and its symbol in the legend');
   const touch = moment.passages.some(({ text }) => /each hears those|the ring turns/.test(text));
   expect(doNeighboursTouch(run, moment), touch, 'neighbours touch');
 });

@@ -1,7 +1,7 @@
 // The table of nodes by rounds, on the stage and as the diagram. A cell gets its node and its round
 // from the labels of its column and its row. The space-time diagram has the same rounds as bands.
 
-import { colourOf, countOf, fact, sentence, take } from '../oracle.js';
+import { colourOf, countOf, fact, labels, sentence, take } from '../oracle.js';
 import {
   decisionAt,
   endOf,
@@ -17,7 +17,7 @@ import {
 
 /** @import { Mark } from '../../observe.js' */
 /** @import { RunRecord } from '../../record.js' */
-/** @import { Expect } from '../oracle.js' */
+/** @import { Expect, fact, labels, sentence } from '../oracle.js' */
 
 /** How far the baseline of a text is below the middle of its row, in px. */
 const BASELINE = 4;
@@ -137,6 +137,21 @@ const bands = fact(
 );
 
 export const oracles = [
+  ...labels(
+    'The value of each node after each round[, and how many honest nodes hold the most common values|]. Click a cell to go there.',
+  ),
+  sentence('A cell without a colour shows what a liar last said, not its value.', ({ run }) =>
+    run.messages.some(({ isLie }) => isLie),
+  ),
+  sentence(
+    'There is room for only {number} of the {number} nodes.',
+    ({ run }, count, all) => count < all && all === run.nodes.length,
+  ),
+  fact('the caption of the diagram explains the cells of liars', ({ passages }, run, expect) => {
+    const caption = passages.find(({ view }) => view === 'caption')?.text ?? '';
+    if (run.messages.some(({ isLie, departed }) => isLie && departed < Infinity))
+      expect(/liar/.test(caption), true);
+  }),
   cells,
   bands,
   fact('the table is headed “Agreement” only once the nodes agree', (moment, run, expect) => {

@@ -4,7 +4,7 @@
 import { ticksIn } from '../../record.js';
 import { fact, labels, sentence } from '../oracle.js';
 
-/** @import { Event, RunRecord } from '../../record.js' */
+/** @import { Event, Message, RunRecord } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
 
 /**
@@ -92,6 +92,25 @@ const endsAt = ({ run, tick }, code, fits = () => true) =>
 /** @type {(run: RunRecord, event: Event) => boolean} */
 const isLie = (run, { message }) => run.messages[message].isLie;
 
+/** @param {Message} message */
+const hasArrived = ({ outcome }) => ['arrive', 'handle'].includes(outcome);
+
+/**
+ * Whether a lie has been sent, and has arrived unless the passage says that it has not.
+ * @param {Context} context
+ * @param {unknown[]} said its sender, its receiver, its value, and the value that it should have
+ * @param {(message: Message) => boolean} [fits]
+ */
+export function isLieReported(context, said, fits = () => true) {
+  const { run, tick, text } = context;
+  /** @type {Message[]} */
+  const lies = run.messages
+    .filter((one) => one.isLie && one.events[0].tick <= tick && fits(one))
+    .filter((one) => String([one.from, one.to, one.value, one.held]) === String(said));
+  context.lies = lies;
+  return lies.some((one) => hasArrived(one) || text.includes('never arrived'));
+}
+
 /** @type {(context: Context, count: number, faulty?: number) => boolean} */
 const isTitle = ({ run }, count, faulty = 0) =>
   count === run.nodes.length && faulty === run.faultyAtStart.length;
@@ -107,15 +126,36 @@ export const oracles = [
     'There [is|are] {number} [general|node|miner][s|].',
     ({ run }, count) => count === run.nodes.length,
   ),
+  sentence('{node} lied: it told {node} {value} instead of {value}.', (context, ...said) =>
+    isLieReported(context, said),
+  ),
+  sentence('That message never arrived.', ({ lies }) =>
+    lies.some((/** @type {Message} */ one) => !hasArrived(one)),
+  ),
+  sentence('The same happens to {number} more between them.', ({ run, event }, count) => {
+    const alike = run
+      .all(event.kind)
+      .filter(({ node, peer }) => node === event.node && peer === event.peer);
+    return alike.filter((one) => one.kind !== 'alter' || !isLie(run, one)).length === count + 1;
+  }),
   sentence(
-    '{node} lied: it told {node} {value} instead of {value}.',
-    ({ run, tick }, from, to, value, held) =>
-      run.messages.some(
-        (one) =>
-          one.isLie &&
-          one.events[0].tick <= tick &&
-          String([one.from, one.to, one.value, one.held]) === String([from, to, value, held]),
-      ),
+    'In the whole run, {number} messages are lost.',
+    ({ run }, count) => run.all('lose').length === count,
+  ),
+  sentence(
+    'In the whole run, nodes go offline {number} times.',
+    ({ run }, count) => run.all('offline').length === count,
+  ),
+  fact(
+    'the Story does not give the first of many random faults as the only one',
+    ({ story }, run, expect) => {
+      const text = story.map((entry) => entry.text).join(' ');
+      expect(
+        /messages are lost/.test(text),
+        Number(run.settings.loss) > 0 && run.all('lose').length > 1,
+      );
+      expect(/nodes go offline/.test(text), run.all('offline').length > 1);
+    },
   ),
   sentence('The run ends at its time limit of {number} ms.', (context, ms) =>
     endsAt(context, 'until', (limit) => limit.ms === ms && context.run.end <= ticksIn(ms)),

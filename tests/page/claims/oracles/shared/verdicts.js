@@ -57,9 +57,11 @@ export const oracles = [
     );
   }),
   sentence(
-    'Here this is {true|still open}.',
-    ({ verdict }, word) => verdict === (word === 'true' ? 'held' : 'open'),
+    'Here this is true.',
+    ({ run, tick, verdict }) => verdict === 'held' && tick === run.end,
   ),
+  sentence('So far this is true.', ({ verdict }) => verdict === 'held'),
+  sentence('Here this is still open.', ({ verdict }) => verdict === 'open'),
   ...labels('It demands nothing of this run.'),
 
   fact('the Story reports every violation at its moment', ({ story }, run, expect) => {
