@@ -81,8 +81,9 @@ test('a general that becomes a traitor lies from then on, and the playhead stays
   expect(await playhead(page)).toBe(tick);
   await expect(page.locator('#narration')).toContainText('General 1 becomes a traitor');
   await expect(page.locator('[data-node="1"] .role')).toContainText('Traitor');
-  // The first step back leads to the event of the same moment.
-  await page.getByRole('button', { name: 'Previous event' }).click({ clickCount: 2 });
+  // The first steps back lead to the entries of the same moment.
+  while ((await playhead(page)) === tick)
+    await page.getByRole('button', { name: 'Previous event' }).click();
   await expect(page.locator('[data-node="1"] .role')).toContainText('Loyal');
 });
 

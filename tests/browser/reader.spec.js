@@ -93,7 +93,9 @@ test('Details shows what a general has heard so far', async ({ page }) => {
     const [retreat, attack] = index.heard(tick, node);
     await expect(page.locator(`[data-heard="${node}"]`)).toHaveText(`${attack} / ${retreat}`);
     await page.locator('.node-choice').selectOption(`${node}`);
-    await expect(page.locator('.reason')).toContainText(`So far it has ${attack + retreat}.`);
+    await expect(page.locator('.reason')).toContainText(
+      `So far, ${attack + retreat} messages have`,
+    );
     await page.keyboard.press('Escape');
   }
 });

@@ -75,6 +75,11 @@ neighbours-flaw =
             [one] Veraltete Stimme
            *[other] Veraltete Stimmen
         }: { $who }.
+neighbours-down =
+    { CAPITALIZE($who) } { $count ->
+        [one] war ausgefallen, also zählte seine letzte Stimme.
+       *[other] waren ausgefallen, also zählten ihre letzten Stimmen.
+    }
 neighbours-keeps = bleibt bei { $is }
 neighbours-changes = wechselt von { $was } zu { $is }
 neighbours-tie =

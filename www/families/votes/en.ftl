@@ -76,6 +76,11 @@ neighbours-flaw =
             [one] Outdated vote
            *[other] Outdated votes
         } from { $who }.
+neighbours-down =
+    { CAPITALIZE($who) } { $count ->
+        [one] was down, so its last vote counted.
+       *[other] were down, so their last votes counted.
+    }
 neighbours-keeps = keeps { $is }
 neighbours-changes = changes from { $was } to { $is }
 neighbours-tie =

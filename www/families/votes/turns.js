@@ -74,8 +74,7 @@ export function lastTurn({ trace, index }, tick, node) {
 }
 
 /**
- * Why a vote that was counted in a turn may differ from the value of its sender, or comes from a
- * sender that is down.
+ * Why a vote that was counted in a turn may differ from the value of its sender.
  * @param {Run} run
  * @param {Turn} turn
  * @param {number} id a message
@@ -84,13 +83,12 @@ export function flawOf({ trace: { messages }, index }, turn, id) {
   if (index.isFalse(id)) return index.isLie(id) ? 'lie' : 'altered';
   if (index.faults.to(id).some(({ kind }) => kind !== 'alter')) return 'late';
   const present = index.votes.held(turn.tick - 1, messages.from[id]);
-  const isDown = index.faults.offline(turn.tick - 1, messages.from[id]);
-  return isDown || messages.value[id] !== present ? 'outdated' : null;
+  return messages.value[id] === present ? null : 'outdated';
 }
 
 /**
- * What was unusual about a turn: a tie, too few votes, and a sentence for each kind of flaw among the
- * votes, such as "Late vote from node 2."
+ * What was unusual about a turn: a tie, too few votes, senders that were down, and each kind of flaw
+ * among the votes, such as "Late vote from node 2."
  * @param {Run} run
  * @param {Turn} turn
  */
@@ -102,8 +100,14 @@ export function notesOn(run, turn) {
     const args = { who: nodesText(header, senders), count: ids.length };
     return flaw && t(`neighbours-flaw.${flaw}`, args);
   });
+  // A turn that comes after the last event of the run has the tick of that event.
+  const before = turn.tick < header.ticks ? turn.tick - 1 : turn.tick;
+  const down = turn.heard
+    .map((id) => messages.from[id])
+    .filter((node) => run.index.faults.offline(before, node));
   return [
     ...flaws,
+    down.length > 0 && t('neighbours-down', { who: nodesText(header, down), count: down.length }),
     turn.outcome === 'tie' && t(`neighbours-tie.${tie}`),
     turn.outcome === 'too-few' && t('neighbours-too-few', { rule }),
   ].flatMap((note) => note || []);

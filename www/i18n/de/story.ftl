@@ -32,6 +32,7 @@ story-followed = Du siehst nur die Nachrichten an { INFLECT($node, "den") }.
 story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $value } statt { $held }.
     .undelivered = Diese Nachricht kam nie an.
 story-more = Dasselbe geschieht zwischen ihnen noch { $count }-mal.
+    .omitted = Von dieser Art fehlen hier noch { $count }.
     .lose = Im ganzen Lauf gehen { $count } Nachrichten verloren.
     .offline = Im ganzen Lauf geht { $count }-mal ein Knoten offline.
 story-assumption = Der Lauf erfüllt die Annahmen des Algorithmus nicht.

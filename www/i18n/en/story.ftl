@@ -38,6 +38,7 @@ story-followed = Only the messages to { $node } are shown.
 story-lie = { CAPITALIZE($node) } lied: it told { $peer } { $value } instead of { $held }.
     .undelivered = That message never arrived.
 story-more = The same happens to { $count } more between them.
+    .omitted = The Story leaves out { $count } more of this kind.
     .lose = In the whole run, { $count } messages are lost.
     .offline = In the whole run, nodes go offline { $count } times.
 story-assumption = The run does not meet the algorithm’s assumptions.

@@ -189,12 +189,17 @@ function faultEntries(run, faults) {
   const alike = groupBy(others, ({ event, kind, node, peer, message }) =>
     message === null ? event : `${kind} ${node} ${peer}`,
   );
-  return [...groupBy(alike.values(), ([{ kind }]) => kind).values()]
-    .flatMap((some) => some.slice(0, FAULTS_MAX))
-    .map(([{ event }, ...more]) => {
-      const rest = more.length > 0 && t('story-more', { count: more.length });
-      return eventEntry(run, event, sentences(eventText(run, event), rest));
-    });
+  return [...groupBy(alike.values(), ([{ kind }]) => kind).values()].flatMap((ofKind) =>
+    ofKind.slice(0, FAULTS_MAX).map(([{ event }, ...more], i) => {
+      const omitted = i === FAULTS_MAX - 1 ? ofKind.slice(FAULTS_MAX).flat().length : 0;
+      const text = sentences(
+        eventText(run, event),
+        more.length > 0 && t('story-more', { count: more.length }),
+        omitted > 0 && t('story-more.omitted', { count: omitted }),
+      );
+      return eventEntry(run, event, text);
+    }),
+  );
 }
 
 /**

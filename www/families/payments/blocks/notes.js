@@ -63,7 +63,9 @@ export function drawNotes(pen, tree, links) {
     pen.group({ data: { tip: tree.chain.nameOf(tip) } }, () =>
       write(texts, 'remark', (width) => [
         { ...right, width, height: TEXT_MIN },
-        ...boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2]).slice(0, 2),
+        ...boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2])
+          .slice(0, 2)
+          .map((box) => ({ ...box, x: Math.max(box.x, grid.margin) })),
       ]),
     );
   }

@@ -32,6 +32,10 @@ const FLAWS = ['lie', 'altered or forged vote', 'late vote', 'outdated vote'];
  */
 const nodeOf = ({ node, mark }) => node ?? mark?.data.explains;
 
+/** @type {(run: Context['run'], turn: Turn) => number[]} */
+const downSenders = (run, { votes, tick }) =>
+  votes.map(({ from }) => from).filter((node) => run.isDown(tick - 1, node));
+
 /** @param {Context} context */
 const lastChange = ({ run, tick, node = -1 }) =>
   turnsOf(run, node).findLast((turn) => turn.tick <= tick && turn.before !== turn.after);
@@ -94,16 +98,24 @@ const reasons = [
     const senders = votes.map(({ from }) => from);
     return areNodes(nodes, senders);
   }),
-  fact('Details name each vote that is a lie, altered or late', (moment, run, expect) => {
-    if (isWithoutMessages(run)) return;
-    for (const { view, node, text } of moment.passages) {
-      const turn = view === 'details' && node !== undefined && lastTurn(run, moment.tick, node);
-      if (!turn) continue;
-      const flaws = turn.votes.map((vote) => flawOf(run, turn, vote));
-      for (const flaw of FLAWS)
-        expect(new RegExp(`${flaw}s? from`, 'i').test(text), flaws.includes(flaw), text);
-    }
-  }),
+  aboutTurn(
+    '{nodes} [was down, so its last vote|were down, so their last votes] counted.',
+    (turn, { run }, nodes) => areNodes(nodes, downSenders(run, turn)),
+  ),
+  fact(
+    'Details name each vote that is a lie, altered, late or from a node that is down',
+    (moment, run, expect) => {
+      if (isWithoutMessages(run)) return;
+      for (const { view, node, text } of moment.passages) {
+        const turn = view === 'details' && node !== undefined && lastTurn(run, moment.tick, node);
+        if (!turn) continue;
+        const flaws = turn.votes.map((vote) => flawOf(run, turn, vote));
+        expect(/ down, so/.test(text), downSenders(run, turn).length > 0, text);
+        for (const flaw of FLAWS)
+          expect(new RegExp(`${flaw}s? from`, 'i').test(text), flaws.includes(flaw), text);
+      }
+    },
+  ),
   sentence('It has decided on this value[.|,|]', ({ run, tick, node = -1 }) => {
     const decision = decisionAt(run, tick, node);
     return decision && decision === valueAt(run, tick, node);

@@ -12,6 +12,7 @@ import {
   lookAfter,
   lookOf,
   roundAt,
+  runningAt,
   valuesAt,
 } from './vote.js';
 
@@ -73,15 +74,13 @@ const cells = fact('a cell of the table has the state after its round', (moment,
     for (const { round, label, cells, counts } of rowsIn(moment.pictures[view] ?? [])) {
       const where = `${view}, round ${round}`;
       expect(round <= Math.max(1, roundAt(run, run.end)), true, `${where} exists`);
-      /** @type {string[]} */
-      const values = [];
+      const values = valuesAt(run, endOf(run, round), runningAt(run, endOf(run, round)));
       for (const [node, marks] of cells) {
         // Pale cells show what is still to come.
         const isLater = marks[0].opacity < 1;
         const tick = isLater ? endOf(run, round) : Math.min(moment.tick, endOf(run, round));
         checkCell(marks, { run, tick, node }, expect, `${where}, node ${node}`);
         if (isLater) continue;
-        values.push(...marks.filter(({ style }) => style.startsWith('cell.')).map(colourOf));
         if (endOf(run, round) <= moment.tick && isFinished(run, round)) continue;
         const turn = lastTurn(run, tick, node);
         expect(turn && Math.max(1, roundAt(run, turn.tick)), round, `${where}, turn of ${node}`);
@@ -93,7 +92,8 @@ const cells = fact('a cell of the table has the state after its round', (moment,
         const value = text.slice(-1).toLowerCase();
         expect(parseInt(text), countOf(value, values), `${where}, count of ${value}`);
       }
-      if (counts.length > 0) expect(leadersOf(values).includes(colourOf(counts[0])), true, where);
+      if (counts.length === 0) continue;
+      expect(leadersOf(values).includes(colourOf(counts[0])), true, where);
     }
   }
 });

@@ -232,8 +232,7 @@ export function followsRule(run, turn) {
 export function flawOf(run, turn, vote) {
   if (isFalse(vote)) return vote.isLie ? 'lie' : 'altered or forged vote';
   if (vote.faults.some((kind) => ['delay', 'duplicate'].includes(kind))) return 'late vote';
-  const isCurrent = vote.value === valueAt(run, turn.tick - 1, vote.from);
-  return isCurrent && !run.isDown(turn.tick - 1, vote.from) ? undefined : 'outdated vote';
+  return vote.value === valueAt(run, turn.tick - 1, vote.from) ? undefined : 'outdated vote';
 }
 
 /** The words for each setting of `rule`, as a placeholder of a pattern. */

@@ -139,6 +139,11 @@ export const oracles = [
     return alike.filter((one) => one.kind !== 'alter' || !isLie(run, one)).length === count + 1;
   }),
   sentence(
+    'The Story leaves out {number} more of this kind.',
+    ({ run, event }, count) =>
+      run.all(event.kind).filter(({ row }) => row > event.row).length === count,
+  ),
+  sentence(
     'In the whole run, {number} messages are lost.',
     ({ run }, count) => run.all('lose').length === count,
   ),
