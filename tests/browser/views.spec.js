@@ -61,7 +61,7 @@ test('Details begins with a general, whose tree grows with time and selects mess
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(/The commander to General 2/);
 });
 
-test('the space-time view has three time scales and zoom, and a click moves the playhead', async ({
+test('the space-time view has time scales and zoom, and a click moves the playhead', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 900 });
@@ -76,7 +76,9 @@ test('the space-time view has three time scales and zoom, and a click moves the 
   await expect.poll(seen).toBeGreaterThan(near);
   const ticks = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuemax');
   await expect.poll(seen).toBe(Number(ticks));
-  for (const way of ['rounds', 'milliseconds', 'events']) {
+  // The rounds of OM(m) overlap, so they are no time scale.
+  await expect(page.getByRole('radio', { name: 'rounds' })).toHaveCount(0);
+  for (const way of ['milliseconds', 'events']) {
     await page.getByRole('radio', { name: way }).check({ force: true });
     await expect(page.getByRole('radio', { name: way })).toBeChecked();
   }

@@ -247,9 +247,9 @@ impl Protocol for InPython {
         faults: &RunFaults,
     ) -> Vec<Assumption> {
         let config: &ProgramConfig = scenario.config();
-        let (f, faulty) = (config.f, faults.count());
-        let is_broken = faulty > f && config.program.attributes().contains("f");
-        Vec::from_iter(is_broken.then_some(Assumption::FewFaulty { f, faulty }))
+        let (f, count) = (config.f, faults.count());
+        let is_broken = count > f && config.program.attributes().contains("f");
+        Vec::from_iter(is_broken.then_some(Assumption::FewFaulty { f, faulty: count }))
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

@@ -108,11 +108,11 @@ impl Protocol for BenOr {
     ) -> Vec<Assumption> {
         let &BenOrConfig { f, variant, .. } = scenario.config();
         let enough = self.conditions(scenario)[0];
-        let faulty = faults.count();
+        let count = faults.count();
         let has_liars = faults.byzantine.contains(&true) && scenario.strategy != Strategy::Crash;
         faults.broken(&[
             (Assumption::EnoughNodes { f, needed: enough.right as u32 }, enough.holds),
-            (Assumption::FewFaulty { f, faulty }, faulty <= f),
+            (Assumption::FewFaulty { f, faulty: count }, count <= f),
             (Assumption::NoLiars, variant != Variant::Crash || !has_liars),
         ])
     }

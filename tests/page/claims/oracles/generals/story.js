@@ -120,7 +120,7 @@ const rounds = [
   ),
   sentence(
     '{number} missing report[ counts|s count] as retreat.',
-    ({ run, tick, node }, count) =>
+    ({ run, tick, node = -1 }, count) =>
       !isFlat(run) &&
       reportsOf(run, tick, node).silences.filter(({ round }) => round > 1).length === count,
   ),

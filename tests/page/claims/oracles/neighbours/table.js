@@ -18,7 +18,7 @@ import {
 
 /** @import { Mark } from '../../observe.js' */
 /** @import { RunRecord } from '../../record.js' */
-/** @import { Expect, fact, labels, sentence } from '../oracle.js' */
+/** @import { Expect } from '../oracle.js' */
 
 /** How far the baseline of a text is below the middle of its row, in px. */
 const BASELINE = 4;
