@@ -16,6 +16,14 @@ import {
 /** @import { Message, RunRecord } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
 
+/**
+ * The Story reports a message when it leaves. One that leaves at the start is reported on its way,
+ * where it can be seen.
+ * @type {(message: import('../../record.js').Message, tick: number) => boolean}
+ */
+const isShownAt = ({ departed, ended }, tick) =>
+  departed === tick || (departed === 0 && tick < ended);
+
 /** @param {RunRecord} run */
 const correctLieutenants = ({ correct }) => correct.filter((node) => node !== COMMANDER);
 
@@ -115,7 +123,7 @@ const rounds = [
       isLieReported(
         context,
         [from, to, value, held],
-        (one) => one.departed === context.tick && isLabelled(context, one.round),
+        (one) => isShownAt(one, context.tick) && isLabelled(context, one.round),
       ),
   ),
   sentence(
@@ -168,7 +176,7 @@ const rounds = [
           expect(
             run.events.some(
               (one) => one.tick === tick && one.path.length > 0 && `round ${one.round}` === label,
-            ),
+            ) || run.messages.some((one) => isShownAt(one, tick) && `round ${one.round}` === label),
             true,
             text,
           );
@@ -239,10 +247,6 @@ const end = [
       order !== value &&
       !context.run.faultyAtStart.includes(COMMANDER) &&
       hasDecided(context, node, value),
-  ),
-  sentence(
-    '{node} has not decided.',
-    ({ run, tick }, node) => run.correct.includes(node) && !decisionOf(run, tick, node),
   ),
 ];
 

@@ -62,11 +62,12 @@ const candidates = ({ run, row, tick }, kind) =>
  * @param {(event: Event, run: RunRecord, ...values: any[]) => unknown} [isTrue] gets the other values
  */
 const event = (kind, pattern, isTrue = () => true) =>
-  claim(pattern, (context, node, ...values) =>
-    candidates(context, kind).some(
+  claim(pattern, (context, node, ...values) => {
+    context.event = candidates(context, kind).find(
       (one) => one.node === node && isTrue(one, context.run, ...values),
-    ),
-  );
+    );
+    return context.event;
+  });
 
 /**
  * A sentence about a message. `{from}`, `{to}` and `{content}` may have any order in its pattern.

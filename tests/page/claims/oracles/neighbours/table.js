@@ -74,11 +74,12 @@ const cells = fact('a cell of the table has the state after its round', (moment,
     for (const { round, label, cells, counts } of rowsIn(moment.pictures[view] ?? [])) {
       const where = `${view}, round ${round}`;
       expect(round <= Math.max(1, roundAt(run, run.end)), true, `${where} exists`);
-      const values = valuesAt(run, endOf(run, round), runningAt(run, endOf(run, round)));
+      const shown = Math.min(moment.tick, endOf(run, round));
+      const values = valuesAt(run, shown, runningAt(run, shown));
       for (const [node, marks] of cells) {
         // Pale cells show what is still to come.
         const isLater = marks[0].opacity < 1;
-        const tick = isLater ? endOf(run, round) : Math.min(moment.tick, endOf(run, round));
+        const tick = isLater ? endOf(run, round) : shown;
         checkCell(marks, { run, tick, node }, expect, `${where}, node ${node}`);
         if (isLater) continue;
         if (endOf(run, round) <= moment.tick && isFinished(run, round)) continue;

@@ -175,13 +175,6 @@ export const oracles = [
   sentence('The run ends at its limit of blocks.', (context) =>
     ['blocks', 'race'].some((code) => endsAt(context, code)),
   ),
-  sentence('The run ends at its deadline, at {number} ms.', (context, ms) =>
-    endsAt(context, 'until', (limit) => limit.ms === ms),
-  ),
-  sentence(
-    'The run ends because nothing is left to do.',
-    ({ run, tick }) => tick === run.end && run.inFlight(tick).length === 0,
-  ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
   ...labels('The run does not meet the algorithm’s assumptions.'),
   ...assumptionOracles(['om', 'lottery'], NETWORK_ASSUMPTIONS),
