@@ -163,9 +163,10 @@ export function drawTable(pen, scene, table, marked) {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
     const y = top + cell.height * (row + 0.5) + 4;
     pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
-    const counted = cells.filter((one) => one.round === round && one.isHonest);
+    const ofRound = cells.filter((one) => one.round === round);
+    const counted = ofRound.filter(({ isHonest }) => isHonest);
     // Counts of a part of the nodes would show a lead that may not exist.
-    if (table.beside === 'counts' && counted.every(({ isOver }) => isOver))
+    if (table.beside === 'counts' && ofRound.every(({ isOver }) => isOver))
       drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
   });
   drawColumns(pen, scene, table, rounds.length, marked);
