@@ -18,6 +18,30 @@ const positionOf = (page, node) =>
   page.locator('#stage').evaluate((el, id) => Reflect.get(el, 'nodes')[id], node);
 
 /**
+ * Drags the mouse or a finger over some nodes.
+ * @param {Page} page
+ * @param {'click' | 'tap'} verb
+ * @param {number[]} nodes
+ */
+async function drag(page, verb, nodes) {
+  const { x = 0, y = 0 } = (await stageOf(page).boundingBox()) ?? {};
+  const positions = await Promise.all(nodes.map((node) => positionOf(page, node)));
+  const points = positions.map((at) => ({ x: x + at.x, y: y + at.y }));
+  if (verb === 'click') {
+    await page.mouse.move(points[0].x, points[0].y);
+    await page.mouse.down();
+    for (const point of points) await page.mouse.move(point.x, point.y);
+    return page.mouse.up();
+  }
+  const session = await page.context().newCDPSession(page);
+  for (const [i, point] of points.entries()) {
+    const type = i === 0 ? 'touchStart' : 'touchMove';
+    await session.send('Input.dispatchTouchEvent', { type, touchPoints: [point] });
+  }
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
+/**
  * @param {Page} page
  * @param {'click' | 'tap'} verb
  */
@@ -28,6 +52,7 @@ function pointer(page, verb) {
     choose,
     pick: choose,
     press: (/** @type {Locator} */ button) => button[verb](),
+    connect: (/** @type {number} */ from, /** @type {number} */ to) => drag(page, verb, [from, to]),
     /**
      * @param {Locator} slider
      * @param {number} fromEnd positions
@@ -56,14 +81,24 @@ const keyboard = (page) => ({
   async press(button) {
     await button.waitFor();
     await stageOf(page).focus();
-    for (let tabs = 0; tabs < 5 && !(await button.evaluate((el) => el.matches(':focus'))); tabs++)
+    for (let tabs = 0; tabs < 60 && !(await button.evaluate((el) => el.matches(':focus'))); tabs++)
       await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
+  },
+  async connect(from, to) {
+    await stageOf(page).press('Escape');
+    await this.choose(from);
+    await this.press(page.getByRole('button', { name: 'Edges…' }));
+    await this.pick(to - from);
+    await this.press(page.getByRole('button', { name: 'Add or remove' }));
   },
   async slide(slider, fromEnd) {
     for (const key of ['End', ...Array(fromEnd).fill('ArrowLeft')]) await slider.press(key);
   },
 });
+
+// The runs wait after each change, so that the sentence about the change can be read.
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const READERS = {
@@ -86,7 +121,6 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await reader.choose(2);
       await reader.press(action('Make it a traitor'));
       await addressHas(page, 'faulty=2,3');
-      await expect(page.locator('.tool-play')).toHaveAccessibleName('Pause');
 
       await openAlgorithm(page, 'lottery');
       await expect(sentence).toContainText('dice');
@@ -113,26 +147,82 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await reader.slide(page.getByRole('slider', { name: 'Its power' }), 2);
       await addressHas(page, 'power=21.778,16.333,10.889,51');
     });
+
+    /**
+     * Opens the first scene of an algorithm. On a phone, it also shows all controls.
+     * @param {Page} page
+     * @param {string} algorithm
+     */
+    async function firstScene(page, algorithm) {
+      await page.goto('./#v=2&alg=gossip&n=3');
+      await openAlgorithm(page, algorithm);
+      await expect(page).toHaveURL(new RegExp(`alg=${algorithm}`));
+      await expect(page.locator('.tool-play')).toBeEnabled();
+      return readerOf(page);
+    }
+
+    test('in three actions the commander tells General 1 something else', async ({ page }) => {
+      const reader = await firstScene(page, 'om');
+      await reader.choose(0);
+      await reader.press(page.getByRole('button', { name: 'Make it a traitor', exact: true }));
+      await reader.press(page.getByRole('button', { name: 'General 1 retreat' }));
+      await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/attack/, /retreat/, /retreat/]);
+    });
+
+    test('in three actions a node of the grid always says B', async ({ page }) => {
+      const reader = await firstScene(page, 'neighbours');
+      await reader.choose(1);
+      await reader.press(page.getByRole('button', { name: 'Make it a liar', exact: true }));
+      await reader.press(page.locator('#actions [data-input=b]'));
+      await addressHas(page, 'faulty=1&strategy=stubborn');
+      await expect(page.locator('[data-lie=all]').first()).toHaveText('To all B');
+    });
+
+    test('three drags add three edges, and no node moves, also after a reload', async ({
+      page,
+    }) => {
+      const reader = await firstScene(page, 'neighbours');
+      const nodes = () => page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes'));
+      const before = await nodes();
+      for (const [from, to] of [
+        [0, 4],
+        [1, 5],
+        [2, 4],
+      ]) {
+        await reader.connect(from, to);
+        await expect(page).toHaveURL(new RegExp(`,${from}-${to}&`));
+      }
+      expect(await nodes()).toEqual(before);
+      await page.reload();
+      await expect.poll(nodes).toEqual(before);
+    });
+
+    test('in two actions OM(1) stands beside OM(0)', async ({ page }) => {
+      const reader = await firstScene(page, 'om');
+      if (name === 'touch') await reader.press(page.getByRole('button', { name: 'More controls' }));
+      await page.getByLabel('Rule').selectOption('OM(0)');
+      await reader.press(page.getByRole('button', { name: 'Compare' }));
+      await expect(page.locator('.world-title b')).toHaveText(['Rule: OM(1)', 'Rule: OM(0)']);
+    });
+
+    test('in two actions a chart says how many confirmations are enough', async ({ page }) => {
+      await page.goto('./#v=2&alg=lottery&n=4&t=1&strategy=private&power=0.3');
+      const tab = page.getByRole('tab', { name: 'Many runs' });
+      if (name === 'keyboard') await page.getByRole('slider', { name: 'Time' }).press('4');
+      else await readerOf(page).press(tab);
+      await page.locator('select[name=against]').selectOption('confirmations');
+      await expect(page.locator('.runs-status')).toContainText('below 1 % at 20 confirmations');
+    });
   });
 }
 
 test.describe('on a phone', () => {
   test.use(PHONE);
 
-  test('a vertical stroke paints', async ({ page, context }) => {
+  test('a vertical stroke paints', async ({ page }) => {
     await page.goto('./#v=2&alg=neighbours&n=100&shares=1,0');
     await page.locator('.brush [data-input=b]').tap();
-    const { x = 0, y = 0 } = (await stageOf(page).boundingBox()) ?? {};
-    const session = await context.newCDPSession(page);
-    for (const node of [52, 42, 32, 22]) {
-      const at = await positionOf(page, node);
-      const type = node === 52 ? 'touchStart' : 'touchMove';
-      await session.send('Input.dispatchTouchEvent', {
-        type,
-        touchPoints: [{ x: x + at.x, y: y + at.y }],
-      });
-    }
-    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await drag(page, 'tap', [52, 42, 32, 22]);
     await expect(page.locator('#narration')).toHaveText('4 painted nodes start with B.');
   });
 });

@@ -146,8 +146,15 @@ const STATES = {
     await choose(page, 2);
     await page.locator('.card > header[data-node="2"]').waitFor();
     await page.locator('[data-fault=turn]').click();
-    await page.locator('.lie-forms summary').click();
-    await page.locator('[data-action=undo]').waitFor();
+    await page.locator('[data-lie]').first().click();
+    await page.locator('[data-chosen]').first().waitFor();
+  },
+  'with a comparison': async (page) => {
+    await open(page, 'v=2&alg=om&n=4&t=1');
+    await page.locator('#control-rule').selectOption('0');
+    await page.locator('[data-action=compare]').click();
+    await page.locator('.tool-end').click();
+    await page.locator('.world-held').first().waitFor();
   },
   'with cards, and the actions of a node': async (page) => {
     await open(page, 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms');

@@ -113,18 +113,19 @@ test('a message can be lost, delayed and changed, and each has a sentence', asyn
 test('a traitor sends each general the value that the reader chooses', async ({ page }) => {
   await open(page, SEVEN);
   await choose(page, 6);
-  await page.locator('.lie-forms summary').click();
-  await page.locator('#lie-6-to-1-round-2').selectOption('a');
-  await expect.poll(() => address(page)).toContain('schedule=alter-6-to-1-round-2-says-a');
-  await page.locator('#lie-6-to-2-round-2').selectOption('x');
+  const toggle = (/** @type {string} */ name) => page.locator(`[data-lie="${name}"]`);
+  await toggle('6-to-1-round-2').click();
+  await toggle('6-to-2-round-2').dblclick();
   await expect
     .poll(() => address(page))
     .toContain('schedule=alter-6-to-1-round-2-says-a,drop-6-to-2-round-2');
-  await expect(page.locator('#lie-6-to-1-round-2')).toBeVisible();
-  await page.locator('#lie-all-0-6').selectOption('r');
+  await expect(toggle('6-to-2-round-2')).toHaveText('General 2 nothing');
+  await toggle('all').click();
   await expect.poll(() => address(page)).toMatch(/schedule=(alter-6-to-\d-round-2-says-r,?){5}/);
-  await page.locator('#lie-all-0-6').selectOption('');
-  await expect.poll(() => address(page)).not.toContain('schedule=');
+  await page.getByRole('combobox', { name: 'Round' }).selectOption('Round 3');
+  await toggle('6-to-2-via-0-1-6').click();
+  await expect.poll(() => address(page)).toContain('alter-6-to-2-via-0-1-6-says-a');
+  await expect(toggle('6-to-2-via-0-1-6')).toBeFocused();
 });
 
 test('by keyboard alone a node is made faulty, a link is cut, and both are undone', async ({
@@ -134,9 +135,10 @@ test('by keyboard alone a node is made faulty, a link is cut, and both are undon
   await page.locator('.stage-canvas').focus();
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-node="2"]')).toBeVisible();
-  await act(page, 'turn').focus();
+  await act(page, 'turn-now').focus();
   await page.keyboard.press('Enter');
   await expect.poll(() => address(page)).toMatch(/schedule=corrupt-2-at-6ms/);
+  await page.locator('.more-faults summary').press('Enter');
   await page.locator('#cut-peer').focus();
   await page.keyboard.press('ArrowDown');
   await act(page, 'cut').focus();

@@ -20,8 +20,9 @@ fn is_accepted(scenario: &Scenario) -> bool {
 }
 
 #[rustfmt::skip]
-const STRATEGIES_OF_VOTERS: [&str; 9] = [
+const STRATEGIES_OF_VOTERS: [&str; 10] = [
     "honest", "same", "random", "equivocate", "flip", "alternate", "split", "crash", "silent",
+    "stubborn",
 ];
 
 /// Random rules and a random strategy. All combinations are allowed.

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EXAMPLES } from '../../www/store/examples.js';
-import { addFault, setInputs, toggleFaulty } from '../../www/store/fault-schedule.js';
+import { addFault, setInputs, toggleFaulty, turnNow } from '../../www/store/fault-schedule.js';
 import { paramsOf } from '../../www/trace/scenario.js';
 import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -40,7 +40,7 @@ for (const scenario of SCENARIOS) {
   test(`at the end a fault applies from the start, and its cure at once: ${scenario}`, () => {
     const end = momentOf(scenario);
     const split = addFault(end, { kind: 'isolate', nodes: [0, 1] });
-    assert.deepEqual([split.edit.tick, split.plays], [0, true]);
+    assert.equal(split.edit.tick, 0);
     const apart = momentOf(split.text);
     assert.ok(apart.run.index.faults.isCut(0, 1, 2));
     const healed = momentOf(addFault(apart, { kind: 'heal' }).text).run.index.faults;
@@ -90,10 +90,10 @@ test('a message that has arrived can still be lost, from the moment when it was 
   assert.equal(edit.tick, messages.queued[4]);
 });
 
-test('a new traitor reports the later crash that it drops, and keeps it at the end', () => {
+test('a traitor from now on drops a later crash, and one from the start keeps it', () => {
   const end = momentOf('v=2&alg=om&n=7&t=1&schedule=crash-1-at-50ms');
-  assert.equal(toggleFaulty({ ...end, now: 1000 }, 2).dropped, 1);
-  assert.equal(paramsOf(toggleFaulty(end, 2).text).schedule, 'crash-1-at-50ms');
+  assert.equal(turnNow({ ...end, now: 1000 }, 2).dropped, 1);
+  assert.equal(paramsOf(toggleFaulty({ ...end, now: 1000 }, 2).text).schedule, 'crash-1-at-50ms');
 });
 
 test('painting in mid-run starts from what is shown', () => {

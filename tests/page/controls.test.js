@@ -148,9 +148,8 @@ test('quick changes build on each other, and the stage is never empty', async ()
   const phases = new Set();
   page.store.subscribe(({ phase }) => phases.add(page.store.run() && phase));
   await Promise.all([page.move('n', '10'), page.move('t', '3'), page.anotherRun()]);
-  const { scenario, now, ticks } = page.store.state();
-  assert.equal(scenario, 'v=2&alg=om&n=10&t=3&seed=2');
-  assert.equal(now, ticks, 'the result is shown');
+  const { scenario, now, playing } = page.store.state();
+  assert.deepEqual([scenario, now, playing], ['v=2&alg=om&n=10&t=3&seed=2', 0, true]);
   assert.deepEqual([...phases], ['ready']);
 });
 

@@ -9,9 +9,9 @@ import {
   removeFault,
   setInputs,
   toggleCrashed,
-  toggleEdges,
   toggleFaulty,
 } from '../../www/store/fault-schedule.js';
+import { toggleEdges } from '../../www/families/votes/actions.js';
 import { newestScenario } from '../../www/store/history.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { applyFault, menuOf } from '../../www/ui/fault-menus.js';
@@ -61,7 +61,7 @@ const AMONG_NEIGHBOURS = {
   ...INPUTS,
   'start 0 with b': (page) =>
     page.editRun(({ run, scenario }) => setInputs(run, scenario, [0], 'b')),
-  'edge 0-2': (page) => page.editRun(({ run, scenario }) => toggleEdges(run, scenario, [0, 2])),
+  'edge 0-2': (page) => page.editRun((moment) => toggleEdges(moment, [0, 2])),
 };
 
 /**

@@ -5,15 +5,17 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { paramsOf } from '../../www/trace/scenario.js';
 import {
-  pendingMessages,
+  faultyMessages,
   addFault,
   isInTransit,
   removeFault,
   setLies,
   toggleFaulty,
+  turnNow,
 } from '../../www/store/fault-schedule.js';
 import { decode } from '../../www/trace/decode.js';
 import { upperBound } from '../../www/trace/binary-search.js';
+import { stepLies } from '../../www/ui/lies.js';
 import { parse, run as compute } from './support/core.js';
 import { runOf } from './support/store.js';
 
@@ -83,12 +85,12 @@ function opened(now, { text }) {
 
 test('a general becomes a traitor at the playhead, not earlier', () => {
   const now = at(SEVEN, 25000);
-  const turned = opened(now, toggleFaulty(now, 3));
+  const turned = opened(now, turnNow(now, 3));
   const { faulty } = turned.run.index.faults;
   assert.deepEqual([faulty(0, 3), faulty(25000, 3), faulty(25000, 4)], [false, true, false]);
   assert.equal(turned.run.report.nodes[3].correct, false);
   assert.deepEqual(turned.run.trace.header.faulty, [3, 5]);
-  const back = opened(turned, toggleFaulty(turned, 3));
+  const back = opened(turned, turnNow(turned, 3));
   assert.equal(back.run.index.faults.faulty(25000, 3), false);
   assert.equal(paramsOf(back.scenario).schedule?.split(',').length, 2);
 });
@@ -157,9 +159,9 @@ test('a crash and a cut work in a network, and a fork drops later faults', () =>
   assert.equal(edited.dropped, 2);
 });
 
-test('the reader can change only those messages of a traitor that are not yet sent', () => {
+test('the reader chooses what a traitor says, or that it is silent', () => {
   const now = at(SEVEN, 0);
-  const groups = pendingMessages(now.run, 5, 0);
+  const groups = faultyMessages(now.run, 5);
   assert.deepEqual(groups[0].path, [0, 5]);
   assert.deepEqual(
     groups[0].lines.map(({ says }) => says),
@@ -170,7 +172,7 @@ test('the reader can change only those messages of a traitor that are not yet se
   const edited = setLies(first, 5, [targets[1]], 'x');
   assert.equal(paramsOf(edited.text).schedule, 'alter-5-to-1-round-2-says-a,drop-5-to-2-round-2');
   const told = at(edited.text, 0);
-  const heard = pendingMessages(told.run, 5, 0)[0].lines;
+  const heard = faultyMessages(told.run, 5)[0].lines;
   assert.deepEqual(
     heard.map(({ says }) => says),
     ['a', 'x', 'r', 'r', 'r'],
@@ -179,14 +181,28 @@ test('the reader can change only those messages of a traitor that are not yet se
     heard.map(({ isChosen }) => isChosen),
     [true, true, false, false, false],
   );
-  assert.deepEqual(pendingMessages(told.run, 5, told.run.trace.header.ticks), []);
-  const undone = setLies(told, 5, targets, null);
-  assert.equal(paramsOf(undone.text).schedule, undefined);
+});
+
+test('a toggle first says another value, then steps through every value and silence', () => {
+  for (const [text, node, expected] of /** @type {[string, number, string][]} */ ([
+    ['v=2&alg=om&n=4&t=1&strategy=retreat', 3, 'axrax'],
+    ['v=2&alg=om&n=4&t=1&strategy=attack', 3, 'raxra'],
+    ['v=2&alg=om&n=4&t=1&strategy=silent', 3, 'raxra'],
+    ['v=2&alg=neighbours&n=3&values=3&faulty=0&inputs=c,a,b&strategy=stubborn', 0, 'abcxa'],
+  ])) {
+    let now = at(text, 0);
+    const first = () => faultyMessages(now.run, node)[0].lines[0];
+    const said = Array.from(expected, () => {
+      now = at(stepLies(now, node, [first().target])?.text ?? '', 0);
+      return first().says;
+    });
+    assert.equal(said.join(''), expected, text);
+  }
 });
 
 test('from round 3 on a lie names its path, and it stays when a fault is added earlier', () => {
   const now = at(SEVEN, 0);
-  const group = pendingMessages(now.run, 5, 0).find(({ path }) => path.join() === '0,1,5');
+  const group = faultyMessages(now.run, 5).find(({ path }) => path.join() === '0,1,5');
   const told = at(setLies(now, 5, [group?.lines[0].target ?? ''], 'a').text, 1000);
   const { schedule } = paramsOf(addFault(told, { kind: 'crash', node: 6 }).text);
   assert.equal(schedule, 'alter-5-to-2-via-0-1-5-says-a,crash-6-at-1ms');
@@ -194,7 +210,7 @@ test('from round 3 on a lie names its path, and it stays when a fault is added e
 
 test('the reader chooses lies by round', () => {
   const now = at(VOTES, 0);
-  const groups = pendingMessages(now.run, 6, 0);
+  const groups = faultyMessages(now.run, 6);
   assert.equal(groups[0].lines.length, 6);
   assert.equal(groups[0].lines[0].target, '6-to-0-round-1');
   assert.ok(parse(setLies(now, 6, ['6-to-0-round-1'], 'b').text).ok);
@@ -202,7 +218,7 @@ test('the reader chooses lies by round', () => {
 
 test('removing a fault keeps the others', () => {
   const now = at(SEVEN, 25000);
-  const once = opened(now, toggleFaulty(now, 3));
+  const once = opened(now, turnNow(now, 3));
   const twice = opened(once, addFault(once, { kind: 'crash', node: 1 }));
   assert.equal(at(removeFault(twice, 'crash-1-at-25ms')?.text ?? '', 0).scenario, once.scenario);
   assert.equal(

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodesUnder } from '../../www/families/votes/field/brush.js';
+import { nodesUnder } from '../../www/families/votes/dragging.js';
 import { field } from '../../www/families/votes/field/skin.js';
 import { setInputs } from '../../www/store/fault-schedule.js';
 import { playedFor } from '../../www/trace/playback-speed.js';

@@ -58,8 +58,8 @@ test('(4, 2) has the notebook’s 15 messages in 3 rounds, its names and its cou
 
 test('(9, 3) is a matrix for each round, with the notebook’s counts', () => {
   const { texts } = graphAt(scenarios().get('notebook-9-3') ?? '');
-  assert.match(texts[2], /Round 3 6 messages/);
-  assert.match(texts[3], /Round 4 30 messages/);
+  assert.match(texts[2], /Round 3 messages per square: 6/);
+  assert.match(texts[3], /Round 4 messages per square: 30/);
   assert.match(texts[4], /A (41 ){5}(86 ){3}463 R (219 ){5}(174 ){3}1,617 decides( retreat){5}$/);
 });
 

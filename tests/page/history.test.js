@@ -44,7 +44,7 @@ test('an edit of the faults keeps the playhead, and undo returns to where the us
   assert.ok(sameRun(edited.scenario, CRASHED) && !edited.scenario.includes('&d='));
   assert.deepEqual(
     [edited.now, edited.selection, edited.playing],
-    [40, { kind: 'node', id: 1 }, false],
+    [40, { kind: 'node', id: 1 }, true],
   );
   store.dispatch({ type: 'seek', now: 60 });
   await undo();

@@ -168,7 +168,9 @@ for (const [alg, generate] of Object.entries(GENERATORS)) {
           if (wrong.length > 0 || valid.cost.band !== 'draw') continue;
           for (const [axis, { key, values, unit }] of plan.axes.entries()) {
             const value = values[position[axis]];
-            if (unit !== 'ms') assert.equal(Number(valid.values[key]), value, key);
+            const [first, ...rest] = String(valid.values[key]).split(',').map(Number);
+            const given = key === 'shares' ? first / rest.reduce((a, b) => a + b, first) : first;
+            if (unit !== 'ms') assert.ok(Math.abs(given - value) < 1e-9, key);
           }
           assertNamesOverrides(plan, page, valid);
           assertNumbers(plan, page, cells[i]);
@@ -181,3 +183,39 @@ for (const [alg, generate] of Object.entries(GENERATORS)) {
     assert.ok(checked > 2 * scenarios, `${checked} cells`);
   });
 }
+
+/**
+ * The chance of a double spend as a random walk, without the closed form of the core. The attacker
+ * starts one block ahead, and must get ahead again once the merchant has its confirmations.
+ * @param {number} q its share of the power, below a half
+ * @param {number} confirmations
+ */
+function risk(q, confirmations) {
+  /** The chance that it has mined so many blocks when the others have mined those so far. */
+  let mined = Array.from({ length: 2000 }, (_, blocks) => Number(blocks === 0));
+  for (let honest = 0; honest < confirmations; honest++) {
+    let passing = 0;
+    mined = mined.map((chance) => (1 - q) * (passing = chance + q * passing));
+  }
+  const catchesUp = (/** @type {number} */ blocks) =>
+    (q / (1 - q)) ** Math.max(0, confirmations - blocks);
+  return mined.reduce((sum, chance, blocks) => sum + chance * catchesUp(blocks), 0);
+}
+
+test('the confirmations double until the risk is below 1 %, and the chart says where that is', () => {
+  for (let percent = 1; percent <= 70; percent++) {
+    const q = percent / 100;
+    const { valid } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);
+    const offer = families.payments.manyRuns(valid);
+    const { note, axes } = planOf(valid.scenario, valid, offer, {
+      ...offer.first,
+      keys: ['confirmations'],
+    });
+    const counts = Array.from({ length: 96 }, (_, i) => i + 1);
+    const safe = q < 0.5 ? counts.find((count) => risk(q, count) < 0.01) : undefined;
+    const said = safe ? `below 1 % at ${safe} conf` : q < 0.5 ? 'even 96 conf' : 'no number';
+    assert.match(note.replace(/\s+/g, ' '), new RegExp(`^Against ${percent} ?% .*${said}`));
+    const most = [6, 12, 24, 48].find((count) => count >= (safe ?? 96)) ?? 96;
+    assert.equal(axes[0].values.at(-1), most, `${percent} %`);
+  }
+});

@@ -169,7 +169,7 @@ test('a link that a chat changed opens with a notice, and is the shared run', as
 test('the old run goes while a slow one is computed, also if that reports no progress', async () => {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   const client = { ...engine };
-  const { openRun } = createOpenRun(store, client, loadFamily, async () => {});
+  const { openRun } = createOpenRun(store, client, loadFamily, { wait: async () => {} });
   await openRun(TEXT);
   client.run = () => new Promise(() => {});
   openRun('v=2&alg=om&n=5', { from: 'controls' });

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
-import { lieEntry, pendingMessages } from '../../www/store/fault-schedule.js';
+import { lieEntry, faultyMessages } from '../../www/store/fault-schedule.js';
 import { changedLesson } from '../../www/store/lesson-state.js';
 import { paramsOf, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { MS } from '../../www/trace/time.js';
@@ -225,7 +225,7 @@ test('whoever follows the advice prevents a decision, and each prepare has a hig
 test('none of the 64 choices of the lying primary keeps the others from deciding one value', () => {
   const { goal } = lessonOf('pbft').steps[5];
   const plain = scenarioOf('pbft', 6);
-  const targets = pendingMessages(load(plain), 0, 0)
+  const targets = faultyMessages(load(plain), 0)
     .filter(({ tick }) => tick <= (goal?.until ?? Infinity))
     .flatMap(({ lines }) => lines.map(({ target }) => target));
   const choices = 2 ** targets.length;

@@ -33,6 +33,7 @@ import * as verdicts from '../views/verdicts.js';
 import * as narration from '../views/story/sentence.js';
 import * as actions from '../views/stage/actions.js';
 import * as stage from '../views/stage/view.js';
+import { worlds } from '../views/index.js';
 import * as placeholder from '../views/placeholder.js';
 import * as timeline from '../views/timeline.js';
 
@@ -90,10 +91,11 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
   verdicts.mount(byId('verdicts'), store);
   check.mount(byId('find-failure'), store, commands);
   timeline.mount(byId('timeline'), store, commands);
-  timeline.speed(byId('speed'), store);
+  timeline.speed(byId('speed'), store, commands);
   header.frameLink(byId('frame-link'), store, href);
   undo.mount(byId('undo'), store, { commands });
   panel.mount(byId('panel'), store, { commands });
+  worlds(byId('worlds'), store);
   // The stage gets the room that the other parts leave, so it is drawn after them.
   stage.mount(byId('stage'), store, { commands });
   dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
@@ -138,6 +140,7 @@ export function createPage(options) {
     programDrafts: documents.programs,
     loadFamily,
     familyOfWorld,
+    reducesMotion,
     openLesson: (text) => lessons.openFile(text),
   });
   startPlayer(store, scheduler, reducesMotion);

@@ -3,6 +3,7 @@
 // the story: the run slows down, so that it does not reach the next entry too early.
 
 import { playedFor, startOf } from '../trace/playback-speed.js';
+import { longestRun } from '../store/state.js';
 import { sentences } from '../ui/events.js';
 import { plainText } from '../ui/values.js';
 import { currentEntry, storyOf } from '../views/story/shown.js';
@@ -79,7 +80,7 @@ export function startPlayer(store, scheduler, reducedMotion) {
   /** @param {number} now */
   function update(now) {
     const state = store.state();
-    const run = store.run();
+    const run = longestRun(store);
     if (!state.playing || !run) {
       last = 0;
       return;

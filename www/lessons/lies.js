@@ -1,19 +1,16 @@
-// The task “Be the traitor”: each message of the traitors is a button that makes it a lie, or true
-// again.
+// The task “Be the traitor”. Here a toggle only makes its message a lie, or true again.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { fullName } from '../ui/names.js';
-import { valueLabel } from '../ui/values.js';
-import { lieEntry, pendingMessages } from '../store/fault-schedule.js';
-import { subjectOf } from '../ui/fault-menus.js';
-import { answerButton } from './templates.js';
+import { lieEntry, faultyMessages } from '../store/fault-schedule.js';
+import { lieToggles, roundText, subjectOf } from '../ui/lies.js';
 import { lieIn, listOf } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { MessageGroup, PendingMessage } from '../store/fault-schedule.js' */
+/** @import { MessageGroup, FaultyMessage } from '../store/fault-schedule.js' */
 /** @import { LessonControl } from './control.js' */
 /** @import { Goal } from './parse.js' */
 
@@ -32,7 +29,7 @@ export function createLies(store, control) {
   /**
    * The run may not have the newest lies yet, so those come from the lesson's settings.
    * @param {Run} run
-   * @param {PendingMessage} message
+   * @param {FaultyMessage} message
    */
   function flip({ trace: { header } }, { target, says, isChosen }) {
     const lies = listOf(store.state().lesson?.settings.schedule);
@@ -47,17 +44,9 @@ export function createLies(store, control) {
    * @param {MessageGroup} group
    */
   function messages(run, group) {
-    const name = (/** @type {number} */ node) => fullName(store.state(), node);
-    const { header } = run.trace;
-    const buttons = group.lines.map((line) => {
-      const label = html`<span>${name(line.to)}</span> ${valueLabel(header, header.values.indexOf(line.says))}`;
-      return answerButton(label, { value: line.target, isChosen: line.isChosen }, () =>
-        flip(run, line),
-      );
-    });
-    return html`<fieldset class="lie-form">
-      <legend>${name(group.path[group.path.length - 1])} · ${subjectOf(run, group)}</legend>
-      <ul class="answers">${buttons}</ul></fieldset>`;
+    const sender = fullName(store.state(), group.path[group.path.length - 1]);
+    const legend = `${sender} · ${subjectOf(run, group) || roundText(run, group)}`;
+    return lieToggles(run, legend, group, ([line]) => flip(run, line));
   }
 
   return (state, { until = Infinity }) => {
@@ -67,7 +56,7 @@ export function createLies(store, control) {
     const { settings } = state.lesson;
     const lies = listOf(settings.schedule);
     const groups = run.trace.header.faulty
-      .flatMap((node) => pendingMessages(run, node, 0))
+      .flatMap((node) => faultyMessages(run, node))
       .filter(({ tick }) => tick <= until);
     return html`<div class="lies">${groups.map((group) => messages(run, group))}</div>
       <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}</p>`;

@@ -1,12 +1,12 @@
-// Shows what a step chooses: its worlds or its view in place of the animation, or beside it what
-// the family of the run shows there.
+// Shows what a step chooses: its view in place of the animation, or beside it what the family of the
+// run shows there. views/worlds.js shows its worlds.
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { t } from '../i18n/index.js';
 import { defineView, switchView } from '../ui/view.js';
 import { VIEWS, viewTitle } from '../views/index.js';
-import * as worlds from '../views/worlds.js';
+import { violationIn } from '../views/worlds.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { FamilyView } from '../store/family.js' */
@@ -24,7 +24,7 @@ function chosenView(state) {
   const { lesson, family } = state;
   if (!lesson) return '';
   const { view, worlds: all } = lesson.show;
-  if (all.length > 0) return 'worlds';
+  if (all.length > 0) return '';
   if (!ON_STAGE.includes(view) && lesson.phase !== 'asking') return view;
   return family?.beside?.(state) ? 'beside' : '';
 }
@@ -33,7 +33,7 @@ function chosenView(state) {
 const content = switchView((state) => {
   const name = chosenView(state);
   if (name === 'beside') return state.family?.beside?.(state);
-  return name === 'worlds' ? worlds.mount : VIEWS[name]?.mount;
+  return VIEWS[name]?.mount;
 });
 
 /**
@@ -44,7 +44,9 @@ function pictureNames(state) {
   const { lesson, family } = state;
   if (chosenView(state) === 'beside')
     return [t('lesson-picture.stage'), t(`lesson-picture-${family?.name}`)];
-  return lesson?.show.worlds.map((_, i) => t('worlds-number', { world: i + 1 })) ?? [];
+  // Two worlds are stacked, so they need no choice.
+  const worlds = lesson?.show.worlds ?? [];
+  return worlds.length > 2 ? worlds.map((_, i) => t('worlds-number', { world: i + 1 })) : [];
 }
 
 /**
@@ -59,7 +61,7 @@ function mainPicture(store) {
   if (lesson.runs.length > 0)
     return Math.max(
       0,
-      lesson.runs.findIndex((run) => worlds.violationIn(run, now) !== null),
+      lesson.runs.findIndex((run) => violationIn(run, now) !== null),
     );
   const end = store.run()?.trace.header.ticks ?? Infinity;
   return lesson.show.follow !== null && now >= end ? 1 : 0;
@@ -100,9 +102,7 @@ export function mount(el, store, commands) {
     if (name === el.dataset.shows) return;
     el.dataset.shows = name;
     body.className = VIEWS[name] ? `step-body panel-body panel-${name}` : 'step-body';
-    body.ariaLabel = VIEWS[name]
-      ? viewTitle(store.state(), name)
-      : name && t(`lesson-view.${name}`);
+    body.ariaLabel = VIEWS[name] ? viewTitle(store.state(), name) : name && t('lesson-beside');
   }
   label();
   const unsubscribe = store.subscribe(label);

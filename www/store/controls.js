@@ -11,6 +11,7 @@ import { MS, SECOND } from '../trace/time.js';
 /**
  * @typedef {object} Control
  * @property {string} name
+ * @property {string} [key] the setting that it shows, if that is not its name
  * @property {'stepper' | 'select' | 'slider'} form
  * @property {string} label
  * @property {string} value that of the scenario; a link may have one that is no position

@@ -26,6 +26,8 @@
  * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]}
  *   controls above the stage: seven at most beside the seed
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
+ * @property {(valid: import('../pkg/types.js').Valid) => string | false} [firstStrategy] that of the
+ *   first node that the user makes faulty on the stage, if it is not the default
  * @property {(scene: Scene) => Skin<any>} skin how the stage draws a run
  * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for
  *   screen readers
@@ -74,6 +76,8 @@
  * @property {string} label
  * @property {number[]} values
  * @property {'share' | 'ms'} [unit]
+ * @property {(value: number) => string} [written] a value as the scenario has it, if that is no number
+ * @property {string} [note] what is known about the answer without the runs
  * @property {number} [current] the value of the run on the page, if it is not that of the key
  * @property {(value: number) => Record<string, number>} [tied] settings that vary with it. Then
  *   there is no second axis

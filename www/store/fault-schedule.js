@@ -1,17 +1,10 @@
-// Edits the faults of a run: its schedule, and who is faulty from the start. An edit keeps what
-// happened before the playhead, and drops later faults. At the end of a run, a new fault applies
-// from the start, and all others stay.
+// Edits the faults of a run: its schedule, and who is faulty from the start. A new fault keeps what
+// happened before the playhead, and drops later faults. At the end of a run, it applies from the
+// start, and all others stay. A change to the set-up, such as a role or a lie, always applies from
+// the start.
 
 import { programKindOf } from '../trace/fields.js';
-import {
-  keysOf,
-  lieIn,
-  listOf,
-  paramsOf,
-  withoutLies,
-  withoutParams,
-  withParams,
-} from '../trace/scenario.js';
+import { lieIn, listOf, paramsOf, withoutLies, withParams } from '../trace/scenario.js';
 import { tickOf, writeTime } from '../trace/time.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
@@ -37,9 +30,8 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  *   nodes?: number[], count?: number }} FaultEdit
  */
 /**
- * `text` is its scenario. `dropped` counts the later entries of the schedule that it lacks. It is
- * shown from the tick of its edit, and with `plays` it plays from there.
- * @typedef {{ text: string, edit: FaultEdit, dropped?: number, plays?: boolean }} EditedRun
+ * `text` is its scenario. `dropped` counts the later entries of the schedule that it lacks.
+ * @typedef {{ text: string, edit: FaultEdit, dropped?: number }} EditedRun
  */
 
 /**
@@ -140,7 +132,6 @@ export function addFault(moment, fault) {
     }),
     edit: { ...fault, ...ends, tick },
     dropped: countDropped(latest),
-    plays: isOver(moment),
   };
 }
 
@@ -166,11 +157,13 @@ export const heal = (moment) =>
  * @param {string} entry as the run's report writes it
  * @returns {EditedRun | null} null if the schedule does not have the entry
  */
-export function removeFault({ run, scenario, now }, entry) {
-  const entries = (run.report.schedule ?? []).map(({ text }) => text);
-  if (!entries.includes(entry)) return null;
-  const schedule = entries.toSpliced(entries.lastIndexOf(entry), 1);
-  return { text: withParams(scenario, { schedule }), edit: { kind: 'remove', tick: now } };
+export function removeFault({ run, scenario }, entry) {
+  const entries = run.report.schedule ?? [];
+  const index = entries.findLastIndex(({ text }) => text === entry);
+  if (index < 0) return null;
+  const schedule = entries.toSpliced(index, 1).map(({ text }) => text);
+  const tick = lieIn(entry) ? 0 : tickOf({ ms: entries[index].ms ?? 0 });
+  return { text: withParams(scenario, { schedule }), edit: { kind: 'remove', tick } };
 }
 
 /**
@@ -203,35 +196,38 @@ export function isInTransit({ trace: { messages, header } }, message, tick) {
 }
 
 /**
- * The scenario in which a node is faulty during the whole run, or honest and without its lies.
- * @param {RunMoment} moment
- * @param {number} node
- * @param {boolean} isFaulty
- */
-function withRole({ scenario, valid }, node, isFaulty) {
-  const others = valid.faulty.filter((id) => id !== node);
-  const faulty = isFaulty ? [...others, node].sort((a, b) => a - b) : others;
-  const changesSide = new RegExp(`^(corrupt|restore)-${node}-`);
-  const schedule = listOf(paramsOf(scenario).schedule).filter((entry) => !changesSide.test(entry));
-  const { m, f, power } = valid.values;
-  const text = withParams(scenario, { m, f, faulty, t: null, schedule });
-  // A single number is the power of the faulty nodes together.
-  const isPowerUnused = faulty.length === 0 && listOf(power).length === 1;
-  return withParams(text, { ...withoutLies(text, node), ...(isPowerUnused && { power: null }) });
-}
-
-/**
- * Makes a node Byzantine or honest. The number of faults that the algorithm tolerates stays.
+ * Makes a node faulty during the whole run, or honest and without its lies. The number of faults
+ * that the algorithm tolerates stays.
  * @param {RunMoment} moment
  * @param {number} node
  * @returns {EditedRun}
  */
-export function toggleFaulty(moment, node) {
-  const wasFaulty = moment.run.index.faults.faulty(moment.now, node);
-  const kind = wasFaulty ? 'restore' : 'corrupt';
-  const plays = isOver(moment);
-  if (moment.now > 0 && !plays) return addFault(moment, { kind, node });
-  return { text: withRole(moment, node, !wasFaulty), edit: { kind, node, tick: 0 }, plays };
+export function toggleFaulty({ run, scenario, valid }, node) {
+  const wasFaulty = valid.faulty.includes(node);
+  const others = valid.faulty.filter((id) => id !== node);
+  const faulty = wasFaulty ? others : [...others, node].sort((a, b) => a - b);
+  const changesSide = new RegExp(`^(corrupt|restore)-${node}-`);
+  const schedule = listOf(paramsOf(scenario).schedule).filter((entry) => !changesSide.test(entry));
+  const { m, f, power } = valid.values;
+  const first = others.length === 0 && run.family.firstStrategy?.(valid);
+  const strategy = first && { strategy: wasFaulty ? null : first };
+  const text = withParams(scenario, { m, f, faulty, t: null, schedule, ...strategy });
+  // A single number is the power of the faulty nodes together.
+  const isPowerUnused = faulty.length === 0 && listOf(power).length === 1;
+  return {
+    text: withParams(text, { ...withoutLies(text, node), ...(isPowerUnused && { power: null }) }),
+    edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, tick: 0 },
+  };
+}
+
+/**
+ * Makes a node faulty or honest from the playhead on.
+ * @param {RunMoment} moment
+ * @param {number} node
+ */
+export function turnNow(moment, node) {
+  const kind = moment.run.index.faults.faulty(moment.now, node) ? 'restore' : 'corrupt';
+  return addFault(moment, { kind, node });
 }
 
 /**
@@ -254,29 +250,6 @@ export function setInputs({ trace: { header }, index }, scenario, nodes, value, 
 }
 
 /**
- * Adds or removes the edge from a node to each of some others. The scenario then lists all its edges.
- * @param {Run} run
- * @param {string} scenario
- * @param {number[]} nodes the common end comes first
- * @returns {EditedRun}
- */
-export function toggleEdges({ trace: { header } }, scenario, [node, ...peers]) {
-  const ids = [...Array(header.n).keys()];
-  const listed = header.complete
-    ? ids.flatMap((a) => ids.slice(a + 1).map((b) => [a, b]))
-    : header.edges;
-  const nameOf = (/** @type {number[]} */ ends) => ends.toSorted((a, b) => a - b).join('-');
-  const edges = new Set(listed.map(nameOf));
-  for (const edge of peers.map((peer) => nameOf([node, peer])))
-    if (!edges.delete(edge)) edges.add(edge);
-  const graph = edges.size > 0 ? { edges: [...edges] } : { graph: 'random', p: 0 };
-  return {
-    text: withParams(withoutParams(scenario, keysOf('graph')), graph),
-    edit: { kind: 'edges', node, nodes: peers, tick: 0 },
-  };
-}
-
-/**
  * @param {string} target
  * @param {string} code of a value, or x for silence
  * @returns {string}
@@ -286,28 +259,25 @@ export const lieEntry = (target, code) =>
 
 /**
  * Sets what a Byzantine node says in some of its messages.
- * @param {RunMoment} moment
+ * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
  * @param {number} node
- * @param {string[]} targets of pending messages
- * @param {string | null} value null leaves it to the node's strategy
+ * @param {string[]} targets of its messages
+ * @param {string} value its name, or x for silence
  * @returns {EditedRun}
  */
-export function setLies(moment, node, targets, value) {
-  const others = keptEntries(moment).filter(
-    (entry) => !targets.includes(lieIn(entry)?.target ?? ''),
-  );
-  const code = value && valueCode(moment.run.trace.header, value);
-  const lies = code === null ? [] : targets.map((target) => lieEntry(target, code));
+export function setLies({ run, scenario }, node, targets, value) {
+  const entries = (run.report.schedule ?? []).map(({ text }) => text);
+  const others = entries.filter((entry) => !targets.includes(lieIn(entry)?.target ?? ''));
+  const lies = targets.map((target) => lieEntry(target, valueCode(run.trace.header, value)));
   return {
-    text: withParams(moment.scenario, { schedule: [...others, ...lies] }),
-    edit: { kind: 'say', node, tick: moment.now },
-    dropped: countDropped(moment),
+    text: withParams(scenario, { schedule: [...others, ...lies] }),
+    edit: { kind: 'say', node, tick: 0 },
   };
 }
 
 /**
  * `target` is its name in the schedule. `says` is the name of its value, or x for silence.
- * @typedef {{ target: string, to: number, says: string, isChosen: boolean }} PendingMessage
+ * @typedef {{ target: string, to: number, says: string, isChosen: boolean }} FaultyMessage
  */
 /**
  * @typedef {object} MessageGroup messages about the same subject
@@ -317,24 +287,23 @@ export function setLies(moment, node, targets, value) {
  * @property {number} round
  * @property {number} phase
  * @property {number[]} path the nodes that pass it on, from the origin to the sender
- * @property {PendingMessage[]} lines
+ * @property {FaultyMessage[]} lines
  */
 
 /**
- * The messages that a node will send after a moment; at the very start all of them.
+ * The messages that a node sends or withholds while it is faulty.
  * @param {Run} run
  * @param {number} node
- * @param {number} tick
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
-export function pendingMessages({ trace, index, report }, node, tick) {
+export function faultyMessages({ trace, index, report }, node) {
   const { header, messages, hops } = trace;
   const chosen = new Set(report.schedule?.map(({ text }) => lieIn(text)?.target));
   const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
   const groups = new Map();
   for (let id = 0; id < messages.length; id++) {
-    if (messages.from[id] !== node || (tick > 0 && messages.queued[id] <= tick)) continue;
+    if (messages.from[id] !== node || !index.faults.faulty(messages.queued[id], node)) continue;
     const path = index.path(id);
     const round = messages.round[id];
     const phase = messages.phase[id];
@@ -358,7 +327,9 @@ export function pendingMessages({ trace, index, report }, node, tick) {
       lines: [],
     };
     const group = groups.get(key) ?? empty;
-    group.lines.push({ target, to, says, isChosen: chosen.has(target) });
+    // A copy of a message has the same name.
+    if (!index.faults.isExtra(id))
+      group.lines.push({ target, to, says, isChosen: chosen.has(target) });
     if (programKindOf(trace, id)) group.kinds.add(programKindOf(trace, id));
     groups.set(key, group);
   }

@@ -45,6 +45,17 @@ export const undoStep = ({ steps, at }) => steps[at - 1] ?? null;
 export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
 
 /**
+ * @param {History} history
+ * @returns {Step | null} the step before the user's last change, if it has the same algorithm
+ */
+export function comparableStep(history) {
+  const before = undoStep(history);
+  const after = current(history);
+  const isSameAlgorithm = paramsOf(before?.text ?? '').alg === paramsOf(after?.text ?? '').alg;
+  return after?.madeHere && isSameAlgorithm ? before : null;
+}
+
+/**
  * A digest and a title belong to one run, so a changed run loses them. A title that the reader
  * wrote stays: the first scenario that had it was made here, or none had it yet.
  * @param {History} history

@@ -1,8 +1,8 @@
-// Reads what an address names, and writes it: a scenario (`#v=2&alg=om`), a step of a lesson
-// (`#lesson=three-generals.2`), or the compressed text of any other lesson
-// (`#lesson-text=7Vdt….2`).
+// Reads what an address names, and writes it: a scenario (`#v=2&alg=om`), a comparison
+// (`#v=2&alg=om&compare=v%3D2%26alg%3Dom…`), a step of a lesson (`#lesson=three-generals.2`), or
+// the compressed text of any other lesson (`#lesson-text=7Vdt….2`).
 
-import { atTick, decodeValue, withoutParams } from '../trace/scenario.js';
+import { atTick, decodeValue, paramsOf, withoutParams, withParams } from '../trace/scenario.js';
 import { INITIAL_STATE } from './state.js';
 
 /** @import { State } from './state.js' */
@@ -52,7 +52,23 @@ export function linkText(state) {
   if (lesson) return lessonAddress(lesson);
   if (!scenario) return '';
   const tick = phase === 'ready' ? state.now : (preview?.valid?.at ?? 0);
-  return atTick(scenario, tick);
+  return withComparison(atTick(scenario, tick), state.comparison?.scenario);
+}
+
+/**
+ * @param {string} text a scenario
+ * @param {string} [compare] the scenario of the earlier run beside it
+ */
+export const withComparison = (text, compare) => withParams(text, { compare });
+
+/**
+ * The inverse of `withComparison`. A text without a comparison stays exactly as it is.
+ * @param {string} text
+ * @returns {{ text: string, compare?: string }}
+ */
+export function splitComparison(text) {
+  const { compare } = paramsOf(text);
+  return compare ? { text: withoutParams(text, ['compare']), compare } : { text };
 }
 
 /**

@@ -47,13 +47,15 @@ const opensDetails = ({ lesson, view, preview }) =>
  */
 const CHANGES = {
   open: (state, request) => {
-    const { text, from, play = false, edit = null, step } = request;
+    const { text, from, play = false, edit = null, step, compare } = request;
     const staysInLesson = from === 'lesson' || (from === 'faults' && invitesActions(state));
     const history = state.isOpening ? state.history : withPlayhead(state.history, state.now);
+    const kept = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
     const start = SOURCES[from].start?.(request, state) ?? { at: null, play };
     return {
       ...(staysInLesson ? {} : { lesson: null }),
       opened: { text, from, edit, ...start },
+      comparison: compare ? { scenario: compare, runs: [] } : kept,
       isOpening: true,
       playing: false,
       history: step === undefined ? history : { ...history, at: step },
@@ -64,9 +66,10 @@ const CHANGES = {
     const step = { text, edit: opened.edit, madeHere: SOURCES[opened.from].isMadeHere };
     return { history: withPlayhead(withStep(history, step), at) };
   },
-  parsed: (state, { preview, family = null, scenario, notices }) => ({
+  parsed: (state, { preview, family = null, comparison = null, scenario, notices }) => ({
     ...NO_RUN,
     family,
+    comparison,
     preview,
     scenario,
     notices,
@@ -82,13 +85,14 @@ const CHANGES = {
   invalid: () => ({ phase: 'invalid' }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
-  ready: (state, { ticks, n, at, messages = 0 }) => {
+  ready: (state, { ticks, n, at, messages = 0, comparison = null }) => {
     const play = state.opened?.play === true;
     const selection = ifInRun(state.selection, n, messages);
     return {
       phase: 'ready',
       isOpening: false,
       ticks,
+      comparison,
       progress: null,
       selection,
       picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,

@@ -8,7 +8,7 @@
  * @property {boolean} [isExternal] another person may have written the text, so the page compares
  *   the run with the digest in it and warns of differences
  * @property {boolean} [isEdit] it changes the run on the page. Consecutive edits share one entry
- *   of the browser's history
+ *   of the browser's history, and keep a comparison
  * @property {boolean} [isMadeHere] the user made the scenario, so Undo is offered
  * @property {boolean} [isSeamless] the old run stays on the stage while the new one is computed,
  *   unless that takes long
@@ -19,9 +19,23 @@
  */
 
 /**
- * @typedef {'link' | 'file' | 'example' | 'lesson' | 'payment' | 'controls' | 'settings' | 'faults'
- *   | 'history'} SourceName
+ * @typedef {'link' | 'file' | 'example' | 'lesson' | 'payment' | 'checker' | 'controls' | 'settings'
+ *   | 'faults' | 'comparison' | 'history'} SourceName
  */
+
+/**
+ * The one rule for time: after any change, the run plays from the moment at which the change takes
+ * effect. With reduced motion it waits there, except in a lesson, which has no timeline on small
+ * screens.
+ * @type {Source['start']}
+ */
+const fromChange = ({ edit, reducesMotion }, { lesson }) => ({
+  at: edit?.tick ?? 0,
+  play: !reducesMotion || lesson !== null,
+});
+
+/** @type {Source} */
+const CHANGE = { isEdit: true, isMadeHere: true, keeps: ['node'], start: fromChange };
 
 /** @type {Record<SourceName, Source>} */
 export const SOURCES = {
@@ -29,27 +43,12 @@ export const SOURCES = {
   file: { isExternal: true },
   example: { isSeamless: true },
   lesson: {},
-  payment: { isMadeHere: true },
-  controls: {
-    isEdit: true,
-    isMadeHere: true,
-    isSeamless: true,
-    keeps: ['node'],
-    // The end of the run shows what the control has changed.
-    start: () => ({ at: Infinity, play: false }),
-  },
-  settings: { isEdit: true, isMadeHere: true, keeps: ['node'] },
-  faults: {
-    isEdit: true,
-    isMadeHere: true,
-    isSeamless: true,
-    keeps: ['node', 'message'],
-    // In a lesson the run always plays, because small screens have no timeline there.
-    start: ({ edit, play }, { playing, lesson }) => ({
-      at: edit?.tick ?? 0,
-      play: play || playing || lesson !== null,
-    }),
-  },
+  payment: { isMadeHere: true, start: fromChange },
+  checker: { isEdit: true, isMadeHere: true, keeps: ['node'] },
+  controls: { ...CHANGE, isSeamless: true },
+  settings: CHANGE,
+  faults: { ...CHANGE, isSeamless: true, keeps: ['node', 'message'] },
+  comparison: { ...CHANGE, isSeamless: true },
   history: {
     isEdit: true,
     isSeamless: true,

@@ -29,6 +29,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {string} [layout] a link holds it
  * @property {string} [follow] a link holds it
  * @property {{ nodes: number[], value: string }} [stroke] the inputs that the reader is painting
+ * @property {import('../draw/pen.js').Point[]} [edge] the ends of the edge that the reader is drawing
  */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
@@ -42,8 +43,21 @@ import { clamp } from '../trace/clamp.js';
  * @property {FaultEdit | null} edit of the faults that made it
  */
 /**
- * @typedef {Partial<Pick<Opened, 'play' | 'edit'>> & { step?: number }} OpenRequest `step` is the
- *   position in the history to which undo or redo goes
+ * @typedef {object} OpenRequest
+ * @property {boolean} [play]
+ * @property {FaultEdit | null} [edit]
+ * @property {number} [step] the position in the history to which undo or redo goes
+ * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
+ * @property {boolean} [reducesMotion] the user has asked the system for less animation
+ */
+
+/**
+ * An earlier run that is shown beside the run on the page.
+ * @typedef {object} Comparison
+ * @property {string} scenario of the earlier run
+ * @property {import('../pkg/types.js').Valid} [valid] its settings, once the core has read them
+ * @property {import('../trace/run.js').Run[]} runs the earlier run and the run on the page, as far
+ *   as they are computed
  */
 
 /**
@@ -101,17 +115,19 @@ import { clamp } from '../trace/clamp.js';
  * @property {Check} check
  * @property {History} history what was opened or made here, step by step
  * @property {LessonState | null} lesson the one that is open
+ * @property {Comparison | null} comparison
  */
 
 /**
  * @typedef {({ type: 'open', text: string, from: Opened['from'] } & OpenRequest)
  *   | { type: 'record', scenario: string, at: number }
  *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
- *       family?: State['family'] }
+ *       family?: State['family'], comparison?: State['comparison'] }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
  *   | { type: 'starting' } | { type: 'invalid' }
  *   | { type: 'progress', progress: Progress }
- *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number }
+ *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number,
+ *       comparison?: State['comparison'] }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
@@ -177,7 +193,28 @@ export const INITIAL_STATE = Object.freeze({
   program: { text: '', isRestored: false, error: null, assignment: null },
   check: NO_CHECK,
   lesson: null,
+  comparison: null,
 });
+
+/** @type {readonly import('../trace/run.js').Run[]} */
+const NO_WORLDS = [];
+
+/**
+ * @param {State} state
+ * @returns the runs that are shown side by side: those of a lesson's step or of a comparison
+ */
+export const worldRuns = ({ lesson, comparison }) =>
+  lesson?.runs ?? (comparison?.runs.length === 2 ? comparison.runs : NO_WORLDS);
+
+/**
+ * @param {Pick<import('./store.js').Store, 'state' | 'run'>} store
+ * @returns the run that sets the speed of playing. Of several, it is the one that lasts longest
+ */
+export const longestRun = (store) =>
+  worldRuns(store.state()).reduce(
+    (longest, run) => (run.trace.header.ticks > (longest?.trace.header.ticks ?? 0) ? run : longest),
+    store.run(),
+  );
 
 /**
  * @param {{ preview: Preview | null }} state

@@ -30,3 +30,13 @@ export function listenerOf({ trace: { header }, index }, preferred = []) {
     id < header.n && !header.faulty.includes(id) && index.arrivals(Infinity, id).length > 0;
   return [...preferred, ...Array(header.n).keys()].find(listens) ?? 0;
 }
+
+/**
+ * @param {import('../pkg/types.js').Header} header
+ * @returns {number[][]} all edges, also those of a complete graph, each with its lower id first
+ */
+export function edgesOf({ n, complete, edges }) {
+  if (!complete) return edges.map((ends) => ends.toSorted((a, b) => a - b));
+  const ids = [...Array(n).keys()];
+  return ids.flatMap((a) => ids.slice(a + 1).map((b) => [a, b]));
+}

@@ -2,8 +2,6 @@
 // the run's faults. They stand in Details. The main actions are in views/stage/actions.js.
 
 import { html, nothing } from 'lit';
-import { classMap } from 'lit/directives/class-map.js';
-import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { missedText } from '../i18n/core.js';
 import { capitalize, t, tFor } from '../i18n/index.js';
@@ -11,26 +9,24 @@ import {
   addFault,
   isInTransit,
   isOver,
-  pendingMessages,
   removeFault,
   scheduleNameOf,
-  setLies,
+  turnNow,
 } from '../store/fault-schedule.js';
 import { momentOf, outdatedEdit } from '../store/commands/edits.js';
 import { invitesActions, stepShows } from '../store/lesson-state.js';
 import { isClient, withoutClients } from '../trace/clients.js';
-import { hasValues, kindOf, programKindOf } from '../trace/fields.js';
+import { kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { nodeNamesOf, nodesText } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
-import { defineView, inputValue } from './view.js';
+import { defineView } from './view.js';
 import { MS, tickOf } from '../trace/time.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Fault, FaultEdit, MessageGroup } from '../store/fault-schedule.js' */
-/** @import { PendingMessage, RunMoment } from '../store/fault-schedule.js' */
+/** @import { Fault, FaultEdit, RunMoment } from '../store/fault-schedule.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Mount } from './view.js' */
@@ -41,9 +37,8 @@ import { MS, tickOf } from '../trace/time.js';
  *   number) => string }} Menu
  */
 
-/** How many messages in transit, and how many pending messages, a node's menu shows. */
+/** How many messages in transit a node's menu shows. */
 const IN_TRANSIT_MAX = 8;
-const PENDING_MAX = 24;
 
 /**
  * @param {Store} store
@@ -115,7 +110,7 @@ function faultForm(menu, kind, field, faultWith) {
 }
 
 /**
- * @param {Menu} menu
+ * @param {RunMoment} moment
  * @returns {string[]} the names of the values that a message can have
  */
 export const valuesOf = ({ run, valid }) => [
@@ -124,13 +119,12 @@ export const valuesOf = ({ run, valid }) => [
 ];
 
 /**
- * @param {Run} run
+ * @param {Run['trace']['header']} header
  * @param {string} value its name, or x for silence
+ * @returns {string} for `coloredText`
  */
-function choiceText(run, value) {
-  if (value === 'u') return t('fault-no-proposal');
-  return plainText(markedValue(run.trace.header, value === 'x' ? null : value));
-}
+export const choiceText = (header, value) =>
+  value === 'u' ? t('fault-no-proposal') : markedValue(header, value === 'x' ? null : value);
 
 /**
  * Says what an edit has changed.
@@ -147,92 +141,12 @@ export function editText(
     peer: name(peer),
     nodes: nodesText(run.trace.header, nodes),
     count,
-    value: kind === 'alter' || kind === 'input' ? choiceText(run, String(value)) : value,
+    value:
+      kind === 'alter' || kind === 'input'
+        ? plainText(choiceText(run.trace.header, String(value)))
+        : value,
     ms: Number(value) / MS,
   });
-}
-
-/**
- * What a group of messages is about.
- * @param {Run} run
- * @param {MessageGroup} group
- */
-export function subjectOf({ trace: { header, hops }, index }, { path, round, phase, kinds }) {
-  if (kinds.size > 0) return [...kinds].join(', ');
-  const { name } = nodeNamesOf(header);
-  if (hops.length === 0) {
-    const hasPhases = index.votes.phases > 1;
-    return t(hasPhases ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
-  }
-  const earlier = path.slice(0, -1).map(name);
-  const node = earlier.pop();
-  const subject = ['order', 'said', 'report'][path.length - 1] ?? 'relayed';
-  return t(`fault-subject.${subject}`, { node, from: earlier.join(' › ') });
-}
-
-/**
- * At the end of a run, lies are chosen from its start.
- * @template {RunMoment} M
- * @param {M} moment
- */
-const rewoundIfOver = (moment) => (isOver(moment) ? { ...moment, now: 0 } : moment);
-
-/**
- * Chooses what a node says in one message, or in all of a group.
- * @param {Menu} menu
- * @param {number} node
- * @param {string} id
- * @param {PendingMessage[]} lines
- */
-function lieSelect(menu, node, id, lines) {
-  const [{ to, says }] = lines;
-  const isAll = lines.length > 1;
-  const chosen = lines.every((line) => line.isChosen && line.says === says) ? says : '';
-  const isMixed = isAll && !chosen;
-  const targets = lines.map(({ target }) => target);
-  function choose(/** @type {Event} */ event) {
-    const value = inputValue(event) || null;
-    menu.editRun((moment) => setLies(rewoundIfOver(moment), node, targets, value));
-  }
-  const option = (/** @type {string} */ value, text = capitalize(choiceText(menu.run, value))) =>
-    html`<option value=${value} .selected=${live(!isMixed && value === chosen)}>${text}</option>`;
-  const automatic =
-    isAll || chosen
-      ? t('fault-automatic')
-      : t('fault-automatic-value', { value: choiceText(menu.run, says) });
-  return html`<li class="lie-line ${classMap({ 'lie-all': isAll })}"
-    data-line=${isAll ? nothing : id}>
-    <label for="lie-${id}">${isAll ? t('fault-to-all') : capitalize(menu.name(to))}</label>
-    <select id="lie-${id}" class="field" @change=${choose}>
-      ${isMixed ? html`<option disabled selected>${t('fault-choose')}</option>` : nothing}
-      ${option('', automatic)}${[...valuesOf(menu), 'x'].map((value) => option(value))}
-    </select></li>`;
-}
-
-/**
- * The messages that a Byzantine node has not sent yet.
- * @param {Menu} menu
- * @param {number} node
- */
-function lieForms(menu, node) {
-  const forms = [];
-  let total = 0;
-  let omitted = 0;
-  for (const group of pendingMessages(menu.run, node, menu.now)) {
-    const { key, lines } = group;
-    total += lines.length;
-    if (forms.length > 0 && total > PENDING_MAX) {
-      omitted += lines.length;
-      continue;
-    }
-    forms.push(html`<fieldset class="lie-form" data-group=${key}>
-      <legend>${subjectOf(menu.run, group)}</legend>
-      <ul>${lines.length > 1 ? lieSelect(menu, node, `all-${key}`, lines) : nothing}
-        ${lines.map((line) => lieSelect(menu, node, line.target, [line]))}</ul></fieldset>`);
-  }
-  return html`<details class="lie-forms" data-lies=${node}><summary>${t('fault-lies')}</summary>
-    ${note(t(total === 0 ? 'fault-lies.none' : 'fault-lies.intro'))}${forms}
-    ${omitted > 0 ? note(t('fault-omitted', { count: omitted })) : nothing}</details>`;
 }
 
 /**
@@ -345,13 +259,17 @@ export function nodeFaultMenu(store, run, node, commands) {
   if (!menu || !header.has_messages || run.index.faults.crashed(menu.now, node)) return nothing;
   // The clients of a program never fail. Only their messages can.
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
-  const canLie = run.index.faults.faulty(menu.now, node) && hasValues(run.trace);
+  const role = run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
+  // At the start and at the end, the button on the stage does the same.
+  const turn = html`<button data-fault="turn-now" ?disabled=${menu.now === 0 || isOver(menu)}
+    @click=${() => menu.editRun((moment) => turnNow(moment, node))}
+    >${tFor(header, `fault-make-now.${role}`)}</button>`;
   // The timers of a program are among its main actions.
   const hasTimer = !header.program && canTimeOut(menu, node);
-  const body = html`<div class="fault-row"
-      >${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}</div>
-    ${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
-    ${canLie ? lieForms(rewoundIfOver(menu), node) : nothing}`;
+  const body = html`<div class="fault-row">${isClient(header, node) ? nothing : turn}</div>
+    ${requestForm(menu, node)}${messagesInTransit(menu, node)}
+    <details class="more-faults"><summary>${t('fault-more')}</summary>
+      ${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}${cutForm(menu, node)}</details>`;
   return section('node', t('fault-title'), body);
 }
 
@@ -437,6 +355,16 @@ export function messageFaultMenu(store, run, message, commands) {
 }
 
 /**
+ * What an entry of the schedule has done, and when. One without effect keeps its own text.
+ * @param {Run} run
+ * @param {NonNullable<Run['report']['schedule']>[number]} entry
+ */
+export function faultText(run, { event, ms, text }) {
+  if (event === null || ms === null) return text;
+  return t('fault-at', { event: plainText(eventText(run, event)).replace(/\.$/, ''), ms });
+}
+
+/**
  * The fault schedule. Each entry can be removed. For one without effect, the list says why.
  * @param {Store} store
  * @param {Run} run
@@ -448,14 +376,12 @@ export function faultList(store, run, commands) {
   if (!menu) return nothing;
   /** @param {typeof entries[number]} entry */
   function effectOf(entry) {
-    const { event, ms, missed } = entry;
-    if (event === null || ms === null) {
+    const { ms, missed } = entry;
+    if (ms === null)
       return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
-    }
-    const text = plainText(eventText(run, event)).replace(/\.$/, '');
     return html`<button class="plain link"
       @click=${() => store.dispatch({ type: 'seek', now: tickOf({ ms }) })}
-      >${t('fault-at', { event: text, ms })}</button>`;
+      >${faultText(run, entry)}</button>`;
   }
   const end = run.trace.events.length;
   const byEvent = [...entries.entries()].sort(

@@ -13,6 +13,9 @@ export const stepBack = icon(
   d="M12 3v10h-1.8V3zM8.8 3v10L2.5 8z"/>`,
 );
 export const stepForward = icon(svg`<path class="solid" d="M4 3v10h1.8V3zM7.2 3v10l6.3-5z"/>`);
+export const toEnd = icon(
+  svg`<path class="solid" d="M1.5 3.5v9L7 8zM7 3.5v9L12.5 8zM12.5 3v10h1.8V3z"/>`,
+);
 export const undo = icon(svg`<path d="M6.5 3 3 6.5 6.5 10M3 6.5h6a3.5 3.5 0 0 1 0 7H6"/>`);
 export const redo = icon(svg`<path d="M9.5 3 13 6.5 9.5 10M13 6.5H7a3.5 3.5 0 0 0 0 7h3"/>`);
 export const close = icon(svg`<path d="m4 4 8 8m0-8-8 8"/>`);

@@ -68,7 +68,7 @@ export function fullName({ preview }, node) {
 export function titleOf(state) {
   const valid = state.preview?.valid;
   if (!valid) return '';
-  if (state.lesson?.show.worlds.length) return t('lesson-view.worlds');
+  if (state.lesson?.show.worlds.length) return t('markup-worlds');
   const { algorithm, title, n, faulty } = valid;
   if (title) return scenarioTitle(title);
   return tFor(valid, 'name-run', {

@@ -119,6 +119,13 @@ export const mount = defineView(({ store, update }, { commands }) => {
   const chosen = new Map();
   /** How many changes have no run yet. */
   let pending = 0;
+  /** A small screen shows only the first row of controls, until the reader asks for more. */
+  let isExpanded = false;
+
+  function toggleExpanded() {
+    isExpanded = !isExpanded;
+    update();
+  }
 
   /** @param {ChangesOf} changesOf */
   async function change(changesOf) {
@@ -171,7 +178,9 @@ export const mount = defineView(({ store, update }, { commands }) => {
     render(state) {
       const valid = usableSettings(state);
       const controls = (valid && state.family?.controls(valid)) || [];
-      return html`<div class="control-row" aria-busy=${pending > 0}>
+      return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}
+          >${t('control-more')}${icons.chevron}</button>
+        <div class="control-row" aria-busy=${pending > 0}>
           ${repeat(controls, ({ name }) => name, labelled)}${valid && anotherRun(valid.seed)}</div>
         <div class="control-links">${examples(state, commands)}
           <button class="ghost" data-action="settings"

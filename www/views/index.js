@@ -31,6 +31,12 @@ const lazy = (load) => (el, store, services) => {
 };
 
 const spacetime = lazy(() => import('./spacetime/view.js'));
+const lazyWorlds = lazy(() => import('./worlds.js'));
+
+/** Runs side by side, which take the place of the stage. */
+export const worlds = switchView(({ lesson, comparison }) =>
+  lesson?.show.worlds.length || comparison ? lazyWorlds : null,
+);
 
 /**
  * @param {Pick<Store, 'run'>} store

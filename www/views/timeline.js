@@ -1,5 +1,5 @@
 // The timeline: a slider for the playhead, with a mark for each entry of the story, and the
-// buttons to play and step.
+// buttons to play, to step and to go to the end.
 
 import { html, svg } from 'lit';
 import { defineView, inputValue } from '../ui/view.js';
@@ -134,8 +134,12 @@ export const mount = defineView(({ store }, { afterRun }) => {
   };
 });
 
-export const speed = defineView(({ store }) => ({
-  reads: ['speed'],
+/**
+ * What follows the slider: the button that goes to the end, and the speed.
+ * @type {import('../ui/view.js').Mount<Pick<Commands, 'afterRun'>>}
+ */
+export const speed = defineView(({ store }, { afterRun }) => ({
+  reads: ['speed', 'phase'],
   render(state) {
     const choose = (/** @type {Event} */ event) =>
       store.dispatch({ type: 'speed', speed: Number(inputValue(event)) });
@@ -143,6 +147,8 @@ export const speed = defineView(({ store }) => ({
       (speed) => html`<option value=${speed} .selected=${speed === state.speed}
         >${t('timeline-speed.option', { speed })}</option>`,
     );
-    return html`<select aria-label=${t('timeline-speed')} @change=${choose}>${options}</select>`;
+    const toEnd = () => afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
+    return html`${button(t('timeline-end'), icons.toEnd, toEnd, state.phase !== 'ready', 'tool-end')}
+      <select aria-label=${t('timeline-speed')} @change=${choose}>${options}</select>`;
   },
 }));

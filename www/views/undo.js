@@ -1,8 +1,8 @@
-// Two buttons that undo and redo the reader's changes.
+// The buttons that undo and redo the reader's changes, and Compare.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { current, redoStep, undoStep } from '../store/history.js';
+import { comparableStep, current, redoStep, undoStep } from '../store/history.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
 
@@ -23,11 +23,14 @@ function button(action, enabled, onClick, keys) {
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView((_, { commands }) => ({
-  reads: ['history'],
-  render({ history }) {
+  reads: ['history', 'comparison'],
+  render({ history, comparison }) {
+    const compare = html`<button data-action="compare" aria-pressed=${comparison !== null}
+      @click=${commands.toggleComparison}>${t('comparison-toggle')}</button>`;
     // Shown once the reader has changed something. The keyboard also undoes opening a scenario.
-    if (!current(history)?.madeHere && !redoStep(history)) return nothing;
-    return html`${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
+    const hasChanges = current(history)?.madeHere || redoStep(history);
+    const steps = html`${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
       ${button('redo', redoStep(history) !== null, commands.redo, 'Control+Shift+Z')}`;
+    return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? steps : nothing}`;
   },
 }));

@@ -92,7 +92,7 @@ function badgeOf(property, verdict, reason = '') {
  * @param {Badge[]} all
  * @returns {Pick<Badge, 'verdict' | 'label'>}
  */
-function summaryOf(all) {
+export function summaryOf(all) {
   const having = (/** @type {Verdict} */ verdict) => all.filter((one) => one.verdict === verdict);
   const [violated, ...more] = having('violated');
   if (more.length > 0)

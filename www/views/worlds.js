@@ -1,27 +1,36 @@
-// The worlds of a lesson's step: runs side by side at the same moment. Each is a small stage with
-// its verdict, unless its family draws it in another way.
+// Runs side by side at the same moment: the worlds of a lesson's step, or the two sides of a
+// comparison. Each is a small stage with its verdict. In a lesson, its family may draw it differently.
 
 import { html, nothing } from 'lit';
 import { titleOfProperty } from '../i18n/core.js';
 import { has, t } from '../i18n/index.js';
+import { worldRuns } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
 import { defineView, paintCanvas } from '../ui/view.js';
-import { describeNode, drawFrame, frameOf, layOut } from './stage/frame.js';
+import { spacetime } from './spacetime/skin.js';
+import { sideOf } from './comparison.js';
+import { describeNode, drawFrame, frameOf, hitTest, layOut } from './stage/frame.js';
 import { sceneOf } from './stage/scene.js';
+import { chooseOnStage, sizeOf } from './stage/view.js';
 import { definitionText, reasonText } from './verdicts.js';
 
 /** @import { Size } from '../draw/pen.js' */
+/** @import { Verdict } from '../pkg/types.js' */
 /** @import { Show } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { Arrangement } from './stage/frame.js' */
-/** @import { Scene } from './stage/scene.js' */
+/** @import { Frame, Scene } from './stage/scene.js' */
 
-/** @typedef {{ run: Run, tick: number, label: string, groupSize: number, scene: Scene }} World */
+/** @typedef {{ run: Run, tick: number, groupSize: number, scene: Scene }} World */
 /**
- * What a family adds to worlds.
+ * The words above a world. `verdict` chooses the colour and the icon of `label`.
+ * @typedef {{ name: string, title: string, verdict?: Verdict, label?: string, text?: string }} Caption
+ */
+/**
+ * What a family adds to the worlds of a lesson.
  * @typedef {object} WorldParts
  * @property {(world: World, size: Size) => Picture['draw'] | null} [draw] in place of the stage
  * @property {(world: World) => string | null} [property] the one to show if none is violated
@@ -48,53 +57,68 @@ export const violationIn = ({ trace, index }, tick) =>
 function worldsOf(state) {
   const { lesson } = state;
   const tick = lesson?.phase === 'asking' ? 0 : state.now;
-  const own = { now: tick, selection: null, hover: null };
-  return (lesson?.runs ?? []).map((run, i) => {
-    const { label, groupSize } = lesson?.show.worlds[i] ?? { label: '', groupSize: 1 };
-    const scene = { ...sceneOf(run, { ...state, ...own }), lastTick: run.trace.header.ticks };
-    return { run, tick, label, groupSize, scene };
+  return worldRuns(state).map((run, i) => {
+    // Only the second run of a comparison is also in the panel, so only it has a selection.
+    const selection = !lesson && i === 1 ? state.selection : null;
+    const picked = selection && state.picked;
+    const scene = sceneOf(run, { ...state, now: tick, selection, picked, hover: null });
+    const groupSize = lesson?.show.worlds[i]?.groupSize ?? 1;
+    return { run, tick, groupSize, scene: { ...scene, lastTick: run.trace.header.ticks } };
   });
 }
 
 /**
- * One verdict: a violation, or else that of the most important property.
+ * In a lesson, a world has one verdict: a violation, or else that of the most important property.
+ * @param {Show} show
  * @param {World} world
+ * @param {number} i
+ * @returns {Caption}
  */
-function mainVerdict(world) {
+function lessonCaption(show, world, i) {
   const { run, tick } = world;
   const { header } = run.trace;
+  const heading = { name: t('worlds-number', { world: i + 1 }), title: show.worlds[i]?.label };
   const name =
     violationIn(run, tick) ?? run.family.world?.property?.(world) ?? header.properties[0]?.name;
   const property = header.properties.find((one) => one.name === name);
   const { verdict, violation } = run.index.verdict(tick, name);
-  if (!property || (verdict !== 'held' && !violation)) return nothing;
+  if (!property || (verdict !== 'held' && !violation)) return heading;
   const own = `${run.family.name}-world.${name}`;
-  const why = has(own)
-    ? t(own, { verdict })
-    : coloredText(violation ? reasonText(header, violation) : definitionText(property));
-  return html`<p class="world-${verdict}">${icons.verdict[verdict]}
-    <span><b>${t('worlds-verdict', { name, property: titleOfProperty(name), verdict })}</b>
-    <span class="world-long">${why}</span></span></p>`;
+  const why = violation ? reasonText(header, violation) : definitionText(property);
+  const label = t('worlds-verdict', { name, property: titleOfProperty(name), verdict });
+  return { ...heading, verdict, label, text: has(own) ? t(own, { verdict }) : why };
 }
 
 /**
+ * @param {State} state
  * @param {World} world
  * @param {number} i
  */
-function card(world, i) {
-  const { run, tick, label, scene } = world;
+function card(state, world, i) {
+  const { run, scene } = world;
+  const { lesson } = state;
+  const {
+    name,
+    title,
+    verdict,
+    label,
+    text = '',
+  } = lesson ? lessonCaption(lesson.show, world, i) : sideOf(state, i);
   const described = Math.min(run.trace.header.n, DESCRIBED_MAX);
   const nodes = Array.from({ length: described }, (_, id) => describeNode(scene, id));
-  return html`<li class="world" ?data-broken=${violationIn(run, tick) !== null}>
-    <p class="world-title"><span class="kicker">${t('worlds-number', { world: i + 1 })}</span>
-      <b>${label}</b></p>
-    <div class="world-verdict">${mainVerdict(world)}</div>
-    <canvas role="img" aria-label=${nodes.join('; ')}></canvas>
-    ${run.family.world?.below?.(world)}</li>`;
+  const words =
+    verdict &&
+    html`<p class="world-${verdict}">${icons.verdict[verdict]}
+    <span><b>${label}</b> <span class="world-long">${coloredText(text)}</span></span></p>`;
+  return html`<li class="world" ?data-broken=${verdict === 'violated'}>
+    <p class="world-title"><span class="kicker">${name}</span> <b title=${title}>${title}</b></p>
+    <div class="world-verdict">${words}</div>
+    <canvas role="img" aria-label=${nodes.join('; ')} data-world=${i}></canvas>
+    ${lesson && run.family.world?.below?.(world)}</li>`;
 }
 
 /** @type {import('../store/family.js').FamilyView} */
-export const mount = defineView(({ el, update, signal }) => {
+export const mount = defineView(({ el, store, update, signal }) => {
   // On a narrow stage, the reader chooses which world is shown.
   el.closest('.stage')?.addEventListener('change', update, { signal });
   /**
@@ -106,15 +130,25 @@ export const mount = defineView(({ el, update, signal }) => {
   /**
    * @param {World} world
    * @param {Size} size
-   * @returns {Picture['draw']}
+   * @returns {Frame}
    */
   function stageOf({ run, scene }, size) {
     const known = arrangements.get(run);
     const fits =
-      known?.layout.size.width === size.width && known.layout.size.height === size.height;
+      known?.layout.size.width === size.width &&
+      known.layout.size.height === size.height &&
+      (known.skin === spacetime) === scene.isSpacetime;
     const arrangement = fits ? known : layOut(scene, size);
     arrangements.set(run, arrangement);
-    return (pen) => drawFrame(pen, frameOf(scene, arrangement));
+    return frameOf(scene, arrangement);
+  }
+
+  /** @param {MouseEvent} event a click in the second run of a comparison works as on the stage */
+  function choose({ target, offsetX, offsetY }) {
+    const canvas = /** @type {HTMLElement} */ (target);
+    const world = worldsOf(store.state())[1];
+    if (store.state().lesson || !world || canvas.dataset.world !== '1') return;
+    chooseOnStage(store, hitTest(stageOf(world, sizeOf(canvas)), offsetX, offsetY));
   }
 
   return {
@@ -122,18 +156,22 @@ export const mount = defineView(({ el, update, signal }) => {
     render(state) {
       const worlds = worldsOf(state);
       const show = state.lesson?.show;
-      if (!show) return nothing;
-      return html`<div class="worlds" data-count=${worlds.length}>
-        <ol>${worlds.map(card)}</ol>
-        ${worlds[0]?.run.family.world?.footer?.(worlds, show)}</div>`;
+      if (!show && worlds.length === 0) return nothing;
+      return html`<div class="worlds" data-count=${worlds.length} ?data-comparison=${!show}
+          @click=${choose}>
+        <ol>${worlds.map((world, i) => card(state, world, i))}</ol>
+        ${show && worlds[0]?.run.family.world?.footer?.(worlds, show)}</div>`;
     },
     updated(state) {
       const worlds = worldsOf(state);
       el.querySelectorAll('canvas').forEach((canvas, i) => {
-        const size = { width: canvas.clientWidth, height: canvas.clientHeight };
-        if (size.width === 0 || size.height === 0) return;
-        const own = worlds[i].run.family.world?.draw?.(worlds[i], size);
-        paintCanvas(canvas, { size, draw: own ?? stageOf(worlds[i], size) });
+        if (canvas.clientWidth === 0 || canvas.clientHeight === 0) return;
+        const size = sizeOf(canvas);
+        const own = state.lesson && worlds[i].run.family.world?.draw?.(worlds[i], size);
+        paintCanvas(canvas, {
+          size,
+          draw: own ?? ((pen) => drawFrame(pen, stageOf(worlds[i], size))),
+        });
       });
     },
   };

@@ -28,10 +28,10 @@ pub fn declarations() -> String {
 /// may find in them. It asks for [`om::OmReport`] by itself.
 fn parts(text: &mut Vec<String>) {
     declare!(text, om::GeneralsPreview, om::ResultWithoutRun);
-    declare!(text, payments::PaymentsPart, payments::PaymentsHeader);
+    declare!(text, payments::PaymentsPart, payments::PaymentsHeader, payments::PaymentsPreview);
     declare!(text, programs::ProgramPart, programs::ProgramHeader, programs::ProgramPreview);
     text.extend([
-        "export type Valid = SharedValid & Partial<GeneralsPreview & ProgramPreview>;".into(),
+        "export type Valid = SharedValid & Partial<GeneralsPreview & PaymentsPreview & ProgramPreview>;".into(),
         "export type Report = SharedReport & Partial<PaymentsPart & ProgramPart>;".into(),
         "export type Header = SharedHeader & Partial<PaymentsHeader & ProgramHeader>;".into(),
     ]);

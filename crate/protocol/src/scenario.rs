@@ -360,6 +360,8 @@ choice! {
         Equivocate = "equivocate",
         /// One random value for the whole run, the same to all.
         Same = "same",
+        /// The node's own starting value, always and to all.
+        Stubborn = "stubborn",
         /// One random value for the whole run in phase 1, one for each round in phase 2.
         Course = "course",
         /// The truth, until the node crashes while it sends.
@@ -491,6 +493,7 @@ impl Scenario {
     pub fn adversary(&self) -> Adversary {
         let faulty = (0..self.nodes()).map(|node| !self.is_honest(node)).collect();
         Adversary::new(faulty, self.strategy.behaviour(self.alphabet()), self.values, self.seed)
+            .with_inputs(&self.inputs)
     }
 
     /// The ticks that a node waits for one exchange of messages: twice the network's `delay`, which
@@ -533,6 +536,7 @@ impl Strategy {
             Self::Flip => Behaviour::Flip,
             Self::Alternate => Behaviour::Alternate,
             Self::Same => Behaviour::Same,
+            Self::Stubborn => Behaviour::Stubborn,
             Self::Course => Behaviour::Course,
             Self::Crash => Behaviour::Crash,
             Self::Silent => Behaviour::Silent,

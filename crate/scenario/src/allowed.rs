@@ -75,6 +75,13 @@ pub enum Allowed {
         /// The greatest entry.
         last: String,
     },
+    /// A list with two coordinates for each node.
+    Points {
+        /// How many nodes.
+        count: u32,
+        /// The most nodes.
+        max: u32,
+    },
     /// A list with one value for each node.
     OneValueEach {
         /// How many nodes.

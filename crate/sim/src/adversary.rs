@@ -27,6 +27,8 @@ pub enum Behaviour {
     Equivocate,
     /// One random value for each sender, for the whole run.
     Same,
+    /// The value with which the sender has started. It needs [`Adversary::with_inputs`].
+    Stubborn,
     /// As in the conflicts notebook: `Same` in phase 1, and `Random` in later phases.
     Course,
     /// The truth, until the node crashes while it sends.
@@ -44,12 +46,20 @@ pub struct Adversary {
     behaviour: Behaviour,
     values: u8,
     seed: u64,
+    /// The starting value of each node. Only [`Behaviour::Stubborn`] reads it.
+    inputs: Vec<Value>,
 }
 
 impl Adversary {
     /// An adversary that controls the nodes marked in `faulty`, and chooses among `values` values.
     pub fn new(faulty: Vec<bool>, behaviour: Behaviour, values: u8, seed: u64) -> Self {
-        Self { faulty, behaviour, values, seed }
+        Self { faulty, behaviour, values, seed, inputs: Vec::new() }
+    }
+
+    /// Tells the adversary the starting value of each node, indexed by its id.
+    #[must_use]
+    pub fn with_inputs(self, inputs: &[Value]) -> Self {
+        Self { inputs: inputs.to_vec(), ..self }
     }
 
     /// Whether a node follows the protocol.
@@ -96,6 +106,7 @@ impl Adversary {
             Behaviour::Random | Behaviour::Course => self.random_value(&[one, two]),
             Behaviour::Equivocate => self.random_value(&[one, two, to_all]),
             Behaviour::Same => self.random_value(&[from]),
+            Behaviour::Stubborn => self.inputs[key.sender() as usize],
             Behaviour::Silent => return None,
         })
     }

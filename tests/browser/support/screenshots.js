@@ -65,7 +65,7 @@ const SCENES = {
     run: 'notebook-4-2',
     go: async (page) => {
       await choose(page, 3, 0);
-      await page.locator('.lie-forms summary').click();
+      await page.locator('[data-lie]').first().waitFor();
     },
   },
   'many-runs': {

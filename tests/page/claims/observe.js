@@ -11,6 +11,7 @@ import * as votes from '../../../www/families/votes/diagram.js';
 import { eventText } from '../../../www/ui/events.js';
 import { titleOf } from '../../../www/ui/names.js';
 import { plainText } from '../../../www/ui/values.js';
+import { sideOf } from '../../../www/views/comparison.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
@@ -49,6 +50,11 @@ import { markupOf } from '../support/template.js';
  *   points: Point[], isTaken?: boolean }} Mark `data` merges that of all groups around it
  */
 /**
+ * A button that chooses what a faulty node says.
+ * @typedef {{ node: number, round: number, subject: string, text: string }} Toggle `text` is its
+ *   receiver, or "To all", and its value
+ */
+/**
  * @typedef {object} Moment
  * @property {number} tick
  * @property {State['selection']} selection
@@ -56,6 +62,8 @@ import { markupOf } from '../support/template.js';
  * @property {Passage[]} passages all that are new at this moment
  * @property {Record<string, Mark[]>} pictures `stage` and `spacetime`, and perhaps `diagram` and `tree`
  * @property {Record<string, string[][]>} tables the cells of the table of payments, in each of its forms
+ * @property {Toggle[]} toggles in the Details of the nodes
+ * @property {{ verdict?: string, label?: string }} summary the one verdict of a side of a comparison
  * @property {Point[]} nodes their positions on the stage
  */
 
@@ -137,7 +145,7 @@ const normalized = (text) => text.replace(/\s+/g, ' ').trim();
 const textIn = (markup) =>
   normalized(
     markup
-      .replace(/<(select|svg|label)\b.*?<\/\1>|<section class="part faults".*?<\/section>/gs, '')
+      .replace(/<(select|svg|label)\b.*?<\/\1>|<section class="part faults.*?<\/section>/gs, '')
       .replace(/<span aria-hidden="true">.*?<\/span\s*>/gs, '')
       .replace(/<\/dt>/g, ': ')
       .replace(/<\/t[hd]>\s*(?=<t[hd])/g, ' | ')
@@ -231,6 +239,31 @@ function paymentTablesIn(store, run) {
 }
 
 /**
+ * @param {Store} store
+ * @param {number} node
+ * @returns {Toggle[]}
+ */
+function togglesIn(store, node) {
+  const markup = inspect(store, { kind: 'node', id: node });
+  const [section = ''] = markup.match(/<section class="part faults lies".*?<\/section>/s) ?? [];
+  // Without a choice, the first round is shown.
+  return section
+    .split('lie-round')
+    .slice(1)
+    .flatMap((part) => {
+      const round = Number(part.match(/Round (\d+)/)?.[1]);
+      return part.split('<legend>').flatMap((group, i) =>
+        Array.from(group.matchAll(/<button\b.*?<\/button\s*>/gs), ([button]) => ({
+          node,
+          round,
+          subject: i > 0 ? textIn(group.split('</legend>')[0]) : '',
+          text: textIn(button),
+        })),
+      );
+    });
+}
+
+/**
  * What to look at in one moment.
  * @typedef {object} Visit
  * @property {number} tick
@@ -264,8 +297,12 @@ export function open(scenario) {
     const { text = '', tree } = reportsOf(scene, node);
     const forms = paymentTablesIn(store, run);
     const tables = Object.fromEntries(forms.map(({ form, cells }) => [form, cells]));
+    const comparison = { scenario, valid: state.preview?.valid ?? undefined, runs: [run, run] };
+    const side = sideOf({ ...state, comparison }, 1);
     const passages = [
       headlineIn(store),
+      passage('comparison', side.name),
+      passage('headline', plainText(side.text ?? '')),
       passage('title', titleOf(state)),
       ...badges(run, tick).map(({ label, help, verdict }) =>
         passage('badge', `${label}: ${help}`, { verdict }),
@@ -290,6 +327,18 @@ export function open(scenario) {
     ];
     const stage = marksOf((pen) => drawFrame(pen, frame));
     const pictures = { stage, ...diagramsIn(store, run), ...(tree && { tree }) };
-    return { tick, selection, story, passages, pictures, tables, nodes: frame.layout.nodes };
+    const toggles = nodes.flatMap((id) => togglesIn(store, id));
+    const positions = frame.layout.nodes;
+    return {
+      tick,
+      selection,
+      story,
+      passages,
+      pictures,
+      tables,
+      toggles,
+      summary: side,
+      nodes: positions,
+    };
   };
 }

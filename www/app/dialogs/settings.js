@@ -35,7 +35,7 @@ import { inputValue } from '../../ui/view.js';
 function isOffered({ key, role, kind, prominent, algorithms, default: usual }, isProgram) {
   if (role === 'model')
     return prominent || (!isProgram && algorithms.length > 0 && usual.type === 'value');
-  if (role === 'label') return kind.type === 'text' || kind.type === 'labels';
+  if (role === 'label') return key !== 'at' && key !== 'd';
   if (kind.type === 'choice' && kind.values.length < 2) return false;
   return key !== 'alg' && role !== 'text' && role !== 'code';
 }
@@ -176,7 +176,7 @@ export function settingsDialog(store, { commands }, redraw) {
       const state = store.state();
       const isSame = sameRun(submitted, newestScenario(state));
       const next = isSame ? submitted : withoutStaleLabels(state.history, submitted);
-      return open(next.trim(), { from: 'settings', confirmed: wasAsked, play: true });
+      return open(next.trim(), { from: 'settings', confirmed: wasAsked });
     });
   }
 

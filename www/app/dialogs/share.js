@@ -4,9 +4,16 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
-import { addressOf, isLocal, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
+import {
+  addressOf,
+  isLocal,
+  LINK_MAX,
+  linkText,
+  viewOptionsOf,
+  withComparison,
+} from '../../store/link.js';
 import { shareText } from '../../store/share-link.js';
-import { scenarioToShare } from '../../store/commands/edit-program.js';
+import { scenarioToShare, withDigest } from '../../store/commands/edit-program.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
 import { embedPart } from './embed.js';
 import { exportPart } from './export.js';
@@ -24,7 +31,13 @@ const MAIL_MAX = 2000;
 function fragmentOf(store) {
   const state = store.state();
   if (state.lesson) return linkText(state);
-  return shareText({ ...state, scenario: scenarioToShare(state, store.run()?.report.digest) });
+  const own = shareText({ ...state, scenario: scenarioToShare(state, store.run()?.report.digest) });
+  if (!state.comparison) return own;
+  const { scenario, runs } = state.comparison;
+  return withComparison(
+    own,
+    shareText({ scenario: withDigest(scenario, runs[0]?.report.digest), now: 0 }),
+  );
 }
 
 /**

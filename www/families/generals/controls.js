@@ -124,6 +124,7 @@ const treasonControls = (army, { values, order, faulty }) => [
  */
 const ruleControl = ({ n, m }, { values }) => ({
   name: 'rule',
+  key: values.rule === 'flat' ? 'rule' : 'm',
   form: 'select',
   label: t('control-rule'),
   value: values.rule === 'flat' ? 'flat' : String(m),

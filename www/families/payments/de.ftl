@@ -5,6 +5,17 @@ runs-question-forks = Wie viele Blöcke verwaisen, wenn das Netz langsam ist?
 runs-question-settled = Wie viele Blöcke dauert es, bis alle eine Version einer Zahlung behalten?
 runs-question-attacker = Wann lohnt sich der Angriff? Wo die Punkte über der gestrichelten Linie liegen.
 runs-question-merchant = Wie oft verliert der Händler sein Geld?
+runs-confirmations =
+    .safe = Gegen { $power } der Rechenleistung fällt das Risiko ab { $count ->
+            [one] 1 Bestätigung
+           *[other] { $count } Bestätigungen
+        } unter 1 %, nach Rosenfelds Formel für ein ideales Netz.
+    .beyond =
+        Gegen { $power } der Rechenleistung bleibt selbst mit { $count } Bestätigungen ein Risiko über 1 %,
+        nach Rosenfelds Formel für ein ideales Netz.
+    .never =
+        Gegen { $power } der Rechenleistung genügt keine Zahl von Bestätigungen: Ab 50 % holt ein
+        Angreifer, der weiterschürft, früher oder später auf.
 runs-honest = wenn er ehrlich wäre
 runs-setting-power = Leistung des Angreifers
 runs-setting-block-time = Zeit für einen Block

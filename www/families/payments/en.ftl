@@ -5,6 +5,17 @@ runs-question-forks = How many blocks go stale if the network is slow?
 runs-question-settled = How many blocks does it take until all keep one version of a payment?
 runs-question-attacker = When does the attack pay? Where the points are above the dashed line.
 runs-question-merchant = How often does the merchant lose its money?
+runs-confirmations =
+    .safe = Against { $power } of the power, the risk falls below 1 % at { $count ->
+            [one] 1 confirmation
+           *[other] { $count } confirmations
+        }, by Rosenfeld’s formula for an ideal network.
+    .beyond =
+        Against { $power } of the power, even { $count } confirmations leave a risk of more than 1 %, by
+        Rosenfeld’s formula for an ideal network.
+    .never =
+        Against { $power } of the power, no number of confirmations is enough: from 50 % on, an attacker
+        who keeps mining catches up sooner or later.
 runs-honest = if it were honest
 runs-setting-power = attacker’s power
 runs-setting-block-time = time for a block

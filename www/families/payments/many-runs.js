@@ -1,7 +1,7 @@
 // What Many runs offers for gossip and the lottery. With an attacker it begins with: what does its
 // computing power get it?
 
-import { t } from '../../i18n/index.js';
+import { formatPercent, t } from '../../i18n/index.js';
 import { lossAxis } from '../../store/controls.js';
 import { attackerPower } from './controls.js';
 
@@ -15,6 +15,33 @@ import { attackerPower } from './controls.js';
 const FURTHER_BLOCKS = { attacked: 94, honest: 14 };
 /** The most decimal places of a share in a scenario. */
 const SHARE_DIGITS = 6;
+
+/** Beyond six, the confirmations double. */
+const CONFIRMATIONS = [1, 2, 3, 4, 5, 6, 12, 24, 48, 96];
+const USUAL_CONFIRMATIONS = 6;
+
+/**
+ * The axis of confirmations. It goes on until Rosenfeld's formula puts the risk below 1 %.
+ * @param {number} power of the attacker
+ * @param {number | null | undefined} safe the fewest confirmations with such a risk, if any
+ * @param {(confirmations: number) => number} blocksFor
+ * @returns {Axis}
+ */
+function confirmationsAxis(power, safe, blocksFor) {
+  const last = CONFIRMATIONS.find(
+    (count) => count >= Math.max(safe ?? Infinity, USUAL_CONFIRMATIONS),
+  );
+  const values = CONFIRMATIONS.filter((count) => count <= (last ?? Infinity));
+  const most = Math.max(...values);
+  const kind = safe ? 'safe' : power < 0.5 ? 'beyond' : 'never';
+  return {
+    key: 'confirmations',
+    label: t('runs-setting-confirmations'),
+    values,
+    needs: { blocks: blocksFor(most) },
+    note: t(`runs-confirmations.${kind}`, { power: formatPercent(power), count: safe ?? most }),
+  };
+}
 
 /** @returns {ManyRuns} */
 const gossip = () => ({
@@ -52,15 +79,19 @@ function lottery(valid) {
     unit: 'share',
     needs: values.draw === 'normal' ? { draw: null } : {},
   };
-  const confirmations = {
-    key: 'confirmations',
-    label: t('runs-setting-confirmations'),
-    values: [1, 2, 3, 4, 5, 6],
-  };
   const measures = [...(valid.clients > 0 ? ['settled_blocks'] : []), 'stale', 'forks', 'messages'];
   const further = faulty.length > 0 ? FURTHER_BLOCKS.attacked : FURTHER_BLOCKS.honest;
-  const enough = Math.max(Number(values.confirmations), ...confirmations.values) + further;
-  const blocks = Math.max(given.includes('blocks') ? Number(values.blocks) : 0, enough);
+  const blocksFor = (/** @type {number} */ confirmations) =>
+    Math.max(
+      given.includes('blocks') ? Number(values.blocks) : 0,
+      Math.max(Number(values.confirmations), confirmations) + further,
+    );
+  const blocks = blocksFor(USUAL_CONFIRMATIONS);
+  const confirmations = confirmationsAxis(
+    Number(power.current),
+    valid.safe_confirmations,
+    blocksFor,
+  );
   const shared = { fixed: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
   if (faulty.length === 0 && values.client === 'conflicting') {
     /** @type {Axis} */

@@ -98,7 +98,7 @@ export function decideButtons({ report: { payments = [] } }, { stage }, commands
     const open = () =>
       name === 'program'
         ? commands.openWithDraft(text, 'payment')
-        : commands.openRun(text, { from: 'payment', play: true });
+        : commands.openRun(text, { from: 'payment' });
     return (
       text &&
       html`<button class="next-step" data-decide=${name}

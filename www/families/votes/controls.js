@@ -15,6 +15,7 @@ const FIELD_GRAPHS = ['grid', 'ring'];
 /** The controls limit a vote among all to this many rounds. A thousand would be slow to compute. */
 const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
+const STRATEGIES = ['same', 'random', 'equivocate', 'split', 'crash', 'silent'];
 
 /**
  * The control for the number of values. A change clears `inputs`, or no node would start with an
@@ -49,6 +50,7 @@ const graphControl = ({ n, values, faulty }) => ({
   change: (graph) => ({
     graph,
     edges: null,
+    positions: null,
     // Thousands of nodes with hundreds of neighbours each would take long.
     ...(!FIELD_GRAPHS.includes(graph) &&
       FIELD_GRAPHS.includes(values.graph) &&
@@ -65,7 +67,10 @@ const graphControl = ({ n, values, faulty }) => ({
  * @returns {Control}
  */
 const strategyControl = (valid) => ({
-  ...choiceControl(valid, 'strategy', ['same', 'random', 'equivocate', 'split', 'crash', 'silent']),
+  ...choiceControl(valid, 'strategy', [
+    ...(valid.algorithm === 'ben-or' ? [] : ['stubborn']),
+    ...STRATEGIES,
+  ]),
   label: t('control-strategy'),
   change: (strategy) => ({ strategy, ...(valid.faulty.length === 0 && { t: 1, faulty: null }) }),
 });

@@ -3,6 +3,7 @@
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
     .lasting = Wie oft einigen sich die ehrlichen Knoten und sind auch { $rounds } Runden später einig?
 runs-setting-values = Werte
+runs-setting-share = Anteil von A am Anfang
 runs-setting-liars = Lügner
 runs-setting-degree = Nachbarn
 runs-fact-winner = der häufigste Wert am Ende
@@ -96,6 +97,7 @@ neighbours-agreement = Einigung
 neighbours-fixed-point = Fixpunkt
 neighbours-cycle = Zyklus der Periode 2
 neighbours-input = beginnt mit
+neighbours-drag = Ziehen zwischen Knoten setzt oder entfernt eine Kante
 pick-edges = Kanten…
     .hint = Wähle die anderen Enden: Klick, oder Pfeile und Enter.
     .done = Ändern

@@ -3,6 +3,7 @@
 runs-question-votes = How many rounds do the nodes need to agree?
     .lasting = How often do the honest nodes agree, and also agree { $rounds } rounds later?
 runs-setting-values = values
+runs-setting-share = starting share of A
 runs-setting-liars = liars
 runs-setting-degree = neighbours
 runs-fact-winner = the most common value at the end
@@ -97,6 +98,7 @@ neighbours-agreement = Agreement
 neighbours-fixed-point = Fixed point
 neighbours-cycle = Cycle of period 2
 neighbours-input = starts with
+neighbours-drag = Drag between nodes to add or remove an edge
 pick-edges = Edges…
     .hint = Pick the other ends: click, or arrows and Enter.
     .done = Add or remove

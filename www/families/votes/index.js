@@ -7,7 +7,7 @@ import { actions } from './actions.js';
 import { controls } from './controls.js';
 import { details } from './details.js';
 import * as diagram from './diagram.js';
-import * as brush from './field/brush.js';
+import * as dragging from './dragging.js';
 import { hearingText } from './field/hearing.js';
 import { field } from './field/skin.js';
 import { hasRoundTable, isField } from './form.js';
@@ -54,6 +54,7 @@ export default {
   },
   manyRuns,
   controls,
+  firstStrategy: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
   skin: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dots),
   describe(scene, node) {
     const text = (isField(scene) ? hearingText : reasonOf)(scene.run, scene.now, node);
@@ -65,6 +66,6 @@ export default {
   event,
   details,
   diagram: () => diagram.mount,
-  toolbar: brush.mount,
+  toolbar: dragging.mount,
   actions,
 };

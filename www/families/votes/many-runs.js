@@ -3,7 +3,9 @@
 
 import { t } from '../../i18n/index.js';
 import { lossAxis } from '../../store/controls.js';
+import { amountOf, listOf } from '../../trace/scenario.js';
 import { LETTERS } from '../../trace/votes.js';
+import { sum } from '../../views/stage/scene.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/family.js' */
@@ -17,6 +19,26 @@ const LASTING_ROUNDS = 10;
 const SIZES = [4, 6, 8, 11, 16, 21];
 /** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
+
+/**
+ * The chance that a node starts with A. The other values share the rest equally.
+ * @param {Valid['values']} values
+ * @returns {Axis}
+ */
+function shareAxis({ values, shares }) {
+  const others = Number(values) - 1;
+  const weights = shares ? listOf(shares).map(amountOf) : Array(others + 1).fill(1);
+  const rounded = (/** @type {number} */ share) => Number(share.toFixed(4));
+  return {
+    key: 'shares',
+    label: t('runs-setting-share'),
+    values: [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9],
+    unit: 'share',
+    current: rounded(weights[0] / sum(weights)),
+    written: (share) => `[${[share * others, ...Array(others).fill(1 - share)].map(rounded)}]`,
+    needs: { inputs: null },
+  };
+}
 
 /**
  * @param {Valid} valid
@@ -63,6 +85,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
       values: [2, 4, 6, 8, 10],
       needs: { graph: 'regular', p: null, edges: null },
     },
+    algorithm === 'neighbours' && shareAxis(values),
     lossAxis(),
   ];
   return {

@@ -1,11 +1,8 @@
 fault-no-proposal = kein Vorschlag
-fault-automatic = automatisch
-fault-automatic-value = automatisch: { $value }
 fault-to-all = An alle
-fault-choose = Auswählen…
 fault-lies = Wählen, was er sagt
-    .none = Er sendet nach diesem Zeitpunkt keine Nachricht.
-    .intro = Du kannst jede Nachricht wählen, die er noch nicht gesendet hat.
+    .round = Runde
+fault-more = Weitere Eingriffe
 fault-label =
     .cut = Verbindung beenden zu
     .request = Anfrage mit eigenem Befehl
@@ -93,11 +90,6 @@ fault-subject =
     .relayed = Was { $node } gehört hat ({ $from })
     .round = Runde { $round }
     .phase = Runde { $round }, Phase { $phase }
-fault-omitted =
-    { $count ->
-        [one] 1 spätere Nachricht nicht gezeigt. Gehe in der Zeit vor, um sie zu sehen.
-       *[other] { $count } spätere Nachrichten nicht gezeigt. Gehe in der Zeit vor, um sie zu sehen.
-    }
 fault-direction =
     .to = an { INFLECT($node, "den") }
     .from = { INFLECT($node, "von") }

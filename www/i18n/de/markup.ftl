@@ -6,6 +6,7 @@ markup-controls = Einstellungen des Laufs
 markup-run = Der Lauf
 markup-actions = Aktionen
 markup-panel = Details
+markup-worlds = Läufe nebeneinander
 markup-lesson = Lektion
 markup-needs = Bivouac braucht JavaScript, WebAssembly und Web Worker, um seine Läufe zu berechnen.
 markup-loading = Wird geladen…

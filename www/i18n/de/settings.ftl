@@ -25,6 +25,7 @@ control-removed = Diese Änderung hat { $what } entfernt. Du kannst sie rückgä
         }
 control-seed = Seed { $seed }
 control-another-run = Anderer Lauf
+control-more = Mehr Regler
 control-examples = Beispiele
 
 ## All settings.
@@ -163,7 +164,8 @@ param-strategy = Fehlerhafte Knoten
     .private = schürfen eine eigene Kette
     .selfish = veröffentlichen Blöcke spät
     .honest = bleiben ehrlich
-    .same = sagen allen immer dasselbe
+    .stubborn = sagen immer ihren Startwert
+    .same = sagen immer einen zufälligen Wert
     .random = sagen allen denselben zufälligen Wert
     .equivocate = sagen jedem Knoten etwas anderes
     .flip = sagen einen anderen Wert
@@ -182,6 +184,7 @@ param-loss = Verlorene Nachrichten
 param-seed = Seed
 param-title = Titel
 param-names = Namen
+param-positions = Positionen der Knoten
 param-faulty = Ids der fehlerhaften Knoten
 param-t = Zahl der fehlerhaften Knoten
 param-schedule = Fehlerplan

@@ -1,8 +1,6 @@
 ### Was ein Schritt einer Lektion zeigt: Läufe nebeneinander und den Posteingang eines Generals.
 
-lesson-view =
-    .worlds = Läufe nebeneinander
-    .beside = Neben der Animation
+lesson-beside = Neben der Animation
 lesson-picture = Bild
     .stage = Lauf
 lesson-right-answer = die richtige Antwort

@@ -5,6 +5,7 @@ timeline-slider = Zeit
 timeline-previous = Voriges Ereignis
 timeline-play = Abspielen
 timeline-pause = Pause
+timeline-end = Zum Ende
 timeline-next = Nächstes Ereignis
 timeline-speed = Tempo
     .option = { $speed }×

@@ -34,3 +34,27 @@ digest-note = Läufe mit demselben Digest haben dieselben Ereignisse.
 
 history-undo = Rückgängig
 history-redo = Wiederholen
+
+## Two runs side by side.
+
+comparison-toggle = Vergleichen
+comparison-moment = Du siehst beide Läufe im selben Moment. Änderungen, Details und Diagramme gehören zum zweiten.
+comparison-side =
+    .before = Vorher
+    .after = Nachher
+comparison-ended = { $name } · zu Ende bei { $time }
+comparison-same = Dieselben Einstellungen
+comparison-setting = { $fact }: { $value }
+comparison-none = keine
+comparison-input = { $node } beginnt mit { $value }
+comparison-only =
+    Nur hier{ $key ->
+        [edges] , Kanten
+       *[other] {""}
+    }: { $items }{ $more ->
+        [0] {""}
+       *[other] ; und { $more } weitere
+    }
+comparison-refused = Diese Läufe lassen sich nicht vergleichen. { $reason }
+    .algorithm = Nur Läufe desselben Algorithmus lassen sich vergleichen.
+comparison-not-shared = Der erste der beiden Läufe ist nicht der, der geteilt wurde.

@@ -1,13 +1,10 @@
 ## The menus that edit the fault schedule. $node and $peer are names of nodes.
 
 fault-no-proposal = no proposal
-fault-automatic = automatic
-fault-automatic-value = automatic: { $value }
 fault-to-all = To all
-fault-choose = Choose…
 fault-lies = Choose what it says
-    .none = It sends no message after this moment.
-    .intro = You can choose every message that it has not sent yet.
+    .round = Round
+fault-more = More changes
 fault-label =
     .cut = End its connection to
     .request = Request with a command of your own
@@ -95,11 +92,6 @@ fault-subject =
     .relayed = What { $node } heard ({ $from })
     .round = Round { $round }
     .phase = Round { $round }, phase { $phase }
-fault-omitted =
-    { $count ->
-        [one] 1 later message not shown. Go forward in time to see them.
-       *[other] { $count } later messages not shown. Go forward in time to see them.
-    }
 fault-direction =
     .to = to { $node }
     .from = from { $node }

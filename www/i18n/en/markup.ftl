@@ -6,6 +6,7 @@ markup-controls = Settings of the run
 markup-run = The run
 markup-actions = Actions
 markup-panel = Details
+markup-worlds = Runs side by side
 markup-lesson = Lesson
 markup-needs = Bivouac needs JavaScript, WebAssembly and web workers to compute its runs.
 markup-loading = Loading…

@@ -25,6 +25,7 @@ control-removed = This change removed { $what }. You can undo it.
         }
 control-seed = Seed { $seed }
 control-another-run = Another run
+control-more = More controls
 control-examples = Examples
 
 ## All settings.
@@ -176,7 +177,8 @@ param-strategy = Faulty nodes
     .private = mine a chain of their own
     .selfish = publish blocks late
     .honest = stay honest
-    .same = always say the same to all
+    .stubborn = always say their starting value
+    .same = always say one random value
     .random = tell all the same random value
     .equivocate = tell every node something else
     .flip = say another value
@@ -195,6 +197,7 @@ param-loss = Lost messages
 param-seed = Seed
 param-title = Title
 param-names = Names
+param-positions = Positions of the nodes
 param-faulty = Ids of the faulty nodes
 param-t = Number of faulty nodes
 param-schedule = Fault schedule

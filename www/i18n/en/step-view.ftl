@@ -1,8 +1,6 @@
 ### What a step of a lesson shows: runs side by side, and the inbox of the followed general.
 
-lesson-view =
-    .worlds = Runs side by side
-    .beside = Beside the animation
+lesson-beside = Beside the animation
 lesson-picture = Picture
     .stage = Run
 lesson-right-answer = the correct answer

@@ -5,6 +5,7 @@ timeline-slider = Time
 timeline-previous = Previous event
 timeline-play = Play
 timeline-pause = Pause
+timeline-end = To the end
 timeline-next = Next event
 timeline-speed = Speed
     .option = { $speed }×

@@ -34,3 +34,27 @@ digest-note = Runs with the same digest have the same events.
 
 history-undo = Undo
 history-redo = Redo
+
+## Two runs side by side.
+
+comparison-toggle = Compare
+comparison-moment = Both runs are shown at the same moment. Changes, Details and diagrams belong to the second.
+comparison-side =
+    .before = Before
+    .after = After
+comparison-ended = { $name } · ended at { $time }
+comparison-same = The same settings
+comparison-setting = { $fact }: { $value }
+comparison-none = none
+comparison-input = { $node } starts with { $value }
+comparison-only =
+    Only here{ $key ->
+        [edges] , edges
+       *[other] {""}
+    }: { $items }{ $more ->
+        [0] {""}
+       *[other] ; and { $more } more
+    }
+comparison-refused = These runs cannot be compared. { $reason }
+    .algorithm = Only runs of the same algorithm can be compared.
+comparison-not-shared = The first of the two runs is not the one that was shared.

@@ -59,9 +59,15 @@ export function scenarioToShare(state, digest) {
   const isEdited =
     ![programOf(state), program.text].includes('') && programOf(state) !== program.text;
   if (isEdited) return withParams(withProgramText(scenario, program.text), { d: null });
-  const d = phase === 'ready' && digest?.slice(0, DIGEST_SHARED);
-  return d ? withParams(scenario, { d }) : scenario;
+  return phase === 'ready' ? withDigest(scenario, digest) : scenario;
 }
+
+/**
+ * @param {string} scenario
+ * @param {string} [digest] of its run
+ */
+export const withDigest = (scenario, digest) =>
+  digest ? withParams(scenario, { d: digest.slice(0, DIGEST_SHARED) }) : scenario;
 
 /**
  * A new size in the first line replaces that of the scenario.
@@ -240,7 +246,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       return error;
     },
     /** Runs the text of the editor. It keeps the size of the run if its own does not fit. */
-    runProgram({ play = false } = {}) {
+    runProgram() {
       const { text } = store.state().program;
       return afterEdits(async (open) => {
         const state = store.state();
@@ -250,7 +256,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
         const withProgram = fits ? sized : withProgramText(base, text);
         const error = fits ? null : await errorIn(withProgram);
         update({ error, isRestored: false });
-        if (!error) await runs.open(() => open(withProgram, { from: 'settings', play }));
+        if (!error) await runs.open(() => open(withProgram, { from: 'settings' }));
       });
     },
   };

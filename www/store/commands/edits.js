@@ -1,6 +1,6 @@
-// Edits of the run on the stage, undo and redo. All of them take their turn in the edit queue.
+// Edits of the run on the stage, undo, redo and Compare. All of them take their turn in the edit queue.
 
-import { withoutStaleLabels } from '../history.js';
+import { comparableStep, newestScenario, withoutStaleLabels } from '../history.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { showNotice } from '../state.js';
@@ -49,7 +49,7 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
       if (!moment || moment.valid.algorithm !== algorithm) return store.dispatch(outdatedEdit());
       const edited = editOf(moment);
       if (!edited) return;
-      const { text, edit, dropped = 0, plays } = edited;
+      const { text, edit, dropped = 0 } = edited;
       const { history, lesson } = store.state();
       const scenario = withoutStaleLabels(history, text);
       // If the worker is broken, the run says so.
@@ -58,9 +58,18 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
       if (error) return store.dispatch(showNotice(error.code, errorText(error)));
       const message = t('fault-dropped', { count: dropped });
       const notice = dropped > 0 && !lesson ? { code: 'REMOVED', key: null, message } : null;
-      await open(scenario, { from: 'faults', edit, play: plays, notice, confirmed: true });
+      await open(scenario, { from: 'faults', edit, notice, confirmed: true });
     });
   }
 
-  return { undo: () => move(-1), redo: () => move(1), editRun };
+  /** Shows the run before the last change beside the newest one, or ends the comparison. */
+  const toggleComparison = () =>
+    afterEdits((open) => {
+      const state = store.state();
+      const compare = state.comparison ? null : comparableStep(state.history)?.text;
+      if (compare === undefined) return;
+      return open(newestScenario(state), { from: 'comparison', compare, confirmed: true });
+    });
+
+  return { undo: () => move(-1), redo: () => move(1), editRun, toggleComparison };
 }

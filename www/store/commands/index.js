@@ -34,10 +34,11 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {import('./open-run.js').LoadFamily} parts.loadFamily
  * @param {import('./worlds.js').FamilyOfWorld} parts.familyOfWorld
  * @param {(ms: number) => Promise<unknown>} [parts.wait] decides which runs are slow
+ * @param {() => boolean} [parts.reducesMotion]
  */
 export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, programDrafts, loadFamily } = parts;
-  const runs = createOpenRun(store, client, loadFamily, parts.wait);
+  const runs = createOpenRun(store, client, loadFamily, parts);
   const queue = createEditQueue(runs);
   const { openRun } = queue;
   const program = createEditProgram(store, client, queue, programDrafts);

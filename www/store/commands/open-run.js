@@ -7,7 +7,9 @@ import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { decode } from '../../trace/decode.js';
 import { mayBeOld, mayHaveChanged } from '../changed-runs.js';
+import { readComparison, withFirstRun } from './comparison.js';
 import { EXAMPLES } from '../examples.js';
+import { splitComparison } from '../link.js';
 import { SOURCES } from '../sources.js';
 import { showNotice } from '../state.js';
 import { unlessAborted } from './task.js';
@@ -117,12 +119,15 @@ function parsedAction(request, preview) {
 /**
  * Whether a scenario runs now. In place of a program with an error, the core would run another.
  * @param {Request} request
- * @param {Preview} preview
+ * @param {Extract<Action, { type: 'parsed' }>} parsed
  */
-function phaseOf({ confirmed }, { valid, errors }) {
+function phaseOf({ confirmed }, { preview: { valid, errors }, comparison }) {
   if (valid?.has_program && errors.some(({ key }) => key === 'py')) return 'invalid';
   if (!valid || valid.cost.band === 'refuse') return 'refused';
-  return valid.cost.band === 'ask' && !confirmed ? 'asking' : 'running';
+  const first = comparison?.runs.length === 0 ? comparison.valid : null;
+  return [valid, first].some((one) => one?.cost.band === 'ask') && !confirmed
+    ? 'asking'
+    : 'running';
 }
 
 /**
@@ -203,9 +208,10 @@ export async function computeRun(client, scenario, options) {
  * @param {Store} store
  * @param {Client} client
  * @param {LoadFamily} loadFamily
- * @param {(ms: number) => Promise<unknown>} [wait]
+ * @param {{ wait?: (ms: number) => Promise<unknown>, reducesMotion?: () => boolean }} [browser]
  */
-export function createOpenRun(store, client, loadFamily, wait = sleep) {
+export function createOpenRun(store, client, loadFamily, browser = {}) {
+  const { wait = sleep, reducesMotion = () => false } = browser;
   const { dispatch } = store;
 
   /** The settings need the table of parameters, and its sentences. If the worker is broken, the run
@@ -238,8 +244,11 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
   async function record(request, text, signal) {
     const preview = await unlessAborted(client.parse(text, request.from !== 'link'), signal);
     const family = preview.valid && (await unlessAborted(loadFamily(preview.valid.family), signal));
+    const reading = readComparison(client, store.state().comparison, preview);
+    const { comparison, notices } = await unlessAborted(reading, signal);
     signal.throwIfAborted();
-    const parsed = { ...parsedAction(request, preview), family };
+    const parsed = { ...parsedAction(request, preview), family, comparison };
+    parsed.notices.push(...notices);
     const at = request.at ?? preview.valid?.at ?? 0;
     dispatch({ type: 'record', scenario: parsed.scenario, at });
     return parsed;
@@ -252,7 +261,7 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
    */
   async function run(request, parsed, signal) {
     const { preview, family } = parsed;
-    const phase = phaseOf(request, preview);
+    const phase = phaseOf(request, parsed);
     const waits = phase !== 'running';
     let replaces = true;
     const begin = () => {
@@ -263,25 +272,43 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
     };
     if (waits || !SOURCES[request.from].isSeamless || store.state().phase !== 'ready') begin();
     if (waits) return;
-    const computing = computeRun(client, parsed.scenario, {
-      signal,
-      onProgress: (progress) => dispatch({ type: 'progress', progress }),
-    });
+    /** @param {string} scenario */
+    async function compute(scenario) {
+      const onProgress = (/** @type {Progress} */ progress) =>
+        dispatch({ type: 'progress', progress });
+      const result = await computeRun(client, scenario, { signal, onProgress });
+      return /** @type {Run} */ ({ ...result, family });
+    }
+    // The worker answers questions about its last run, so that must be the one on the page.
+    const computing = withFirstRun(parsed.comparison, compute).then(async (first) => ({
+      ...first,
+      result: await compute(parsed.scenario),
+    }));
     // A run that fails replaces the old one, too, so that Run again and the controls refer to it.
     const isDone = () => Promise.race([computing.catch(() => null), wait(SEAMLESS_MS)]);
     if (replaces && !(await isDone()) && !signal.aborted) begin();
-    const result = await computing;
+    const { result, comparison, notices } = await computing;
     signal.throwIfAborted();
     const { trace, report } = result;
-    store.setRun(family && { ...result, family });
+    store.setRun(result);
     if (replaces) dispatch(parsed);
     for (const action of noticesAfterRun(request, preview, report)) dispatch(action);
-    const { n, ticks } = trace.header;
+    for (const notice of notices) dispatch({ type: 'notice', notice });
+    const { n } = trace.header;
+    const runs = [...(comparison?.runs ?? []), result];
+    const ticks = Math.max(...runs.map((one) => one.trace.header.ticks));
     const epilogue = store.state().lesson?.show.worlds.length === 0 ? (family?.epilogue ?? 0) : 0;
     const end = Math.round(ticks * (1 + epilogue));
     const isAtEnd = epilogue > 0 && request.moment === 'last-decision';
     const at = isAtEnd ? end : firstTick(store, preview, request);
-    dispatch({ type: 'ready', n, ticks: end, messages: trace.messages.length, at });
+    dispatch({
+      type: 'ready',
+      n,
+      ticks: end,
+      messages: trace.messages.length,
+      at,
+      comparison: comparison && { ...comparison, runs },
+    });
   }
 
   /** The work on the scenario that was opened last. */
@@ -301,14 +328,22 @@ export function createOpenRun(store, client, loadFamily, wait = sleep) {
   }
 
   /**
-   * @param {string} text
+   * @param {string} whole a scenario, or the two of a comparison as a link has them
    * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & Options} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(text, { confirmed, notice, ...options } = {}) {
+  async function openRun(whole, { confirmed, notice, ...options } = {}) {
     newest.controller.abort();
+    const { text, compare } = splitComparison(whole);
     preloadFamily(text);
-    dispatch({ type: 'open', from: 'example', ...options, text });
+    dispatch({
+      type: 'open',
+      from: 'example',
+      compare,
+      ...options,
+      text,
+      reducesMotion: reducesMotion(),
+    });
     const opened = /** @type {Opened} */ (store.state().opened);
     const { plain, moment } = withoutMoment(text);
     const request = { ...opened, confirmed, notice, moment };

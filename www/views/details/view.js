@@ -23,7 +23,8 @@ import { clamp } from '../../trace/clamp.js';
 import { messageName, namesIn, nodeName, nodeNamesOf, timeText } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { sentences, signersText } from '../../ui/events.js';
-import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
+import { faultList, menuOf, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
+import { liesSection } from '../../ui/lies.js';
 import { defineView, inputValue, switchView } from '../../ui/view.js';
 import { fact, facts, link, note, section, shownNode } from './parts.js';
 import { NAME_MAX } from './reason.js';
@@ -34,6 +35,8 @@ import { NAME_MAX } from './reason.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Field, Tagged } from '../../trace/fields.js' */
 /** @import { Context } from './parts.js' */
+
+/** @typedef {Parameters<typeof liesSection>[2]} PickedLies */
 
 /** The most entries of each list. */
 const NEIGHBOURS_MAX = 40;
@@ -103,12 +106,15 @@ function reason({ state: { now }, run: { trace, index } }, node, text) {
  * @param {Context} context
  * @param {number} node
  * @param {unknown} familyView
+ * @param {PickedLies} picked
  */
-function nodeCard(context, node, familyView) {
+function nodeCard(context, node, familyView, picked) {
   const { store, run, commands } = context;
+  const menu = !context.state.lesson && menuOf(store, commands);
   const own = run.family.details.node(context, node);
   return html`<header data-node=${node}>${nodeChoice(context, node)}
       <p class="role">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
+    ${menu ? liesSection(menu, node, picked) : nothing}
     ${reason(context, node, own.reason)}${familyView}
     ${facts([...(own.facts ?? []), neighbours(context, node)])}
     ${own.sections} ${nodeFaultMenu(store, run, node, commands)}
@@ -249,8 +255,15 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
  * @param {Store} store
  * @param {Commands} commands
  * @param {unknown} [familyView] the element that has it
+ * @param {PickedLies} [picked]
  */
-export function card(state, store, commands, familyView = nothing) {
+export function card(
+  state,
+  store,
+  commands,
+  familyView = nothing,
+  picked = { title: '', pick() {} },
+) {
   const run = store.run();
   if (state.phase !== 'ready' || !run)
     return html`<p class="quiet note">${t('panel-no-run')}</p>${familyView}`;
@@ -259,7 +272,7 @@ export function card(state, store, commands, familyView = nothing) {
   return html`${
     kind === 'message'
       ? messageCard(context, id, familyView)
-      : nodeCard(context, shownNode(state, run), familyView)
+      : nodeCard(context, shownNode(state, run), familyView, picked)
   }${faultList(store, run, commands)}`;
 }
 
@@ -267,11 +280,20 @@ export function card(state, store, commands, familyView = nothing) {
 const familyView = switchView(({ family }) => family?.details.view);
 
 /** @type {FamilyView} */
-export const mount = defineView(({ store }, { commands }) => {
+export const mount = defineView(({ store, update }, { commands }) => {
   const own = document.createElement('div');
+  /** @type {PickedLies} */
+  const picked = {
+    title: '',
+    pick(title) {
+      picked.title = title;
+      update();
+    },
+  };
   return {
     reads: ['now', 'phase', 'selection', 'preview', 'stage'],
-    render: (state) => html`<article class="card">${card(state, store, commands, own)}</article>`,
+    render: (state) =>
+      html`<article class="card">${card(state, store, commands, own, picked)}</article>`,
     dispose: familyView(own, store, { commands }),
   };
 });

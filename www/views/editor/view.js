@@ -70,7 +70,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
   let isLoading = false;
 
   async function run() {
-    await commands.runProgram({ play: true });
+    await commands.runProgram();
     marks = '';
     update();
   }

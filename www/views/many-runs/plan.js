@@ -99,9 +99,9 @@ function resizable(scenario, { n, faulty }, keys) {
  * @returns {string} as the core reads it
  */
 function axisText(axis) {
-  const { values, unit, tied } = axis;
+  const { values, unit, tied, written = (value) => (unit === 'ms' ? `${value}ms` : value) } = axis;
   const step = (/** @type {number} */ value) =>
-    [unit === 'ms' ? `${value}ms` : value, ...Object.values(tied?.(value) ?? {})].join('-');
+    [written(value), ...Object.values(tied?.(value) ?? {})].join('-');
   return `${variedKeys(axis).join('-')}=${values.map(step)}`;
 }
 
@@ -142,6 +142,7 @@ export function planOf(scenario, valid, offer, choice) {
     strategy,
     placement,
     question: isOwnQuestion ? offer.question : '',
+    note: axes.find((axis) => axis.note)?.note ?? '',
     baseline: isOwnQuestion ? offer.baseline : undefined,
   };
 }

@@ -82,9 +82,9 @@ function selects(offer, valid, { show, keys }, choose) {
  * @param {Work} work
  * @param {() => void} toggle stops it, or starts it again
  */
-function status({ question }, { phase, progress, failure }, toggle) {
+function status({ question, note }, { phase, progress, failure }, toggle) {
   const isRunning = phase === 'running';
-  const text = phase === 'done' ? question : t(`runs-status.${phase}`, { failure });
+  const text = phase === 'done' ? question || note : t(`runs-status.${phase}`, { failure });
   const button = html`<button @click=${toggle}>${t(isRunning ? 'runs-stop' : 'runs-again')}</button>`;
   return html`<div class="runs-status" data-sweep=${phase}><p role="status">${text}</p>
     ${isRunning ? html`<progress value=${progress} aria-label=${text}></progress>` : nothing}

@@ -7,7 +7,6 @@ import { momentOf } from '../../store/commands/edits.js';
 import {
   addFault,
   heal,
-  isOver,
   nextCommand,
   toggleCrashed,
   toggleFaulty,
@@ -63,15 +62,15 @@ const SPLIT = {
 };
 
 /**
+ * Changes the role that a node has from the start. Details can turn it in mid-run.
  * @param {Menu} menu
  * @param {number} node
  */
 function roleButton(menu, node) {
-  const when = menu.now === 0 || isOver(menu) ? 'start' : 'now';
-  const role = menu.run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
+  const role = menu.valid.faulty.includes(node) ? 'honest' : 'faulty';
   return html`<button data-fault="turn"
     @click=${() => menu.editRun((moment) => toggleFaulty(moment, node))}
-    >${tFor(menu.valid, `fault-make-${when}.${role}`)}</button>`;
+    >${tFor(menu.valid, `fault-make-start.${role}`)}</button>`;
 }
 
 /**
@@ -159,8 +158,10 @@ function pickingRow(store, menu, { name, edit }, picked) {
 export const mount = defineView(({ el, store }, { commands }) => {
   /** The action for which the reader picks nodes. */
   let pending = SPLIT;
-  const focusStage = () =>
-    /** @type {HTMLElement} */ (el.ownerDocument.querySelector('.stage-canvas')).focus();
+  function focusStage() {
+    const stage = store.state().comparison ? '#worlds' : '.stage-canvas';
+    /** @type {HTMLElement} */ (el.ownerDocument.querySelector(stage)).focus();
+  }
 
   /** @type {ActionMenu['pickButton']} */
   function pickButton(action, node) {

@@ -82,7 +82,7 @@ export const mount = defineView((host) => {
 });
 
 /** @param {HTMLElement} el */
-const sizeOf = (el) => ({ width: el.clientWidth || 1, height: el.clientHeight || 1 });
+export const sizeOf = (el) => ({ width: el.clientWidth || 1, height: el.clientHeight || 1 });
 
 /** @param {Pick<Store, 'run' | 'state'>} store */
 function currentScene(store) {
@@ -105,6 +105,16 @@ function layoutCache() {
 }
 
 /**
+ * Selects what was clicked, or picks it while an action waits for more nodes.
+ * @param {Store} store
+ * @param {State['selection']} target
+ */
+export function chooseOnStage({ state, dispatch }, target) {
+  if (!state().picked) dispatch({ type: 'select', target, isOnStage: true });
+  else if (target?.kind === 'node') dispatch({ type: 'pick', node: target.id });
+}
+
+/**
  * @param {Store} store
  * @param {(event: MouseEvent) => State['selection']} targetAt
  * @param {() => number} columns of the nodes
@@ -115,24 +125,17 @@ function listBox(store, targetAt, columns) {
   const { selection } = store.state();
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
-  /** @param {State['selection']} target */
-  const select = (target) => store.dispatch({ type: 'select', target, isOnStage: true });
-  /** @param {State['selection']} target */
-  function choose(target) {
-    if (!store.state().picked) select(target);
-    else if (target?.kind === 'node') store.dispatch({ type: 'pick', node: target.id });
-  }
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
     if (store.state().picked && ['Enter', ' '].includes(event.key)) {
       event.preventDefault();
-      return choose(store.state().selection);
+      return chooseOnStage(store, store.state().selection);
     }
     const next = selectionAfter(event.key, n, store.state().selection, columns());
     if (next === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopPropagation();
-    select(next);
+    store.dispatch({ type: 'select', target: next, isOnStage: true });
   };
   /** @param {number} id */
   const option = (id) => html`<div id="stage-node-${id}" role="option" aria-setsize=${n}
@@ -141,7 +144,7 @@ function listBox(store, targetAt, columns) {
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     aria-label=${scene ? tFor(scene.trace.header, 'stage-label.keys') : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
-    @click=${(/** @type {MouseEvent} */ event) => choose(targetAt(event))} @keydown=${onKey}>
+    @click=${(/** @type {MouseEvent} */ event) => chooseOnStage(store, targetAt(event))} @keydown=${onKey}>
     ${guard([n, active, description], options)}
   </canvas>`;
 }

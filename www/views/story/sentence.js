@@ -4,6 +4,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
+import { worldRuns } from '../../store/state.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { coloredText, plainText } from '../../ui/values.js';
 import { messageCount, refusalOf } from '../../ui/cost.js';
@@ -35,7 +36,10 @@ const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}“„])(?![^{]*\})/u;
 export function sentenceOf(state, run) {
   if (!run || state.phase !== 'ready') return { text: whyNoRun(state) };
   const entry = shownEntry(state, run);
-  const text = newEditText(state, run) ?? stepText(state, run) ?? statusText(state, run, entry);
+  // These sentences would be about only one of several worlds.
+  const text =
+    worldRuns(state).length === 0 &&
+    (newEditText(state, run) ?? stepText(state, run) ?? statusText(state, run, entry));
   if (text) return { text };
   return { text: entry?.text ?? '', wrong: sentences(entry?.wrongBefore, entry?.wrong) };
 }
@@ -52,12 +56,12 @@ function newEditText({ edit, now, playing, entry }, run) {
 }
 
 /**
- * The event to which the reader has stepped. Of worlds, it would be that of only one.
+ * The event to which the reader has stepped.
  * @param {State} state
  * @param {Run} run
  */
-function stepText({ isStep, now, lesson }, run) {
-  const event = isStep && !lesson?.runs.length ? eventAt(run, now) : undefined;
+function stepText({ isStep, now }, run) {
+  const event = isStep ? eventAt(run, now) : undefined;
   return event === undefined ? null : eventText(run, event);
 }
 
@@ -77,7 +81,7 @@ const STATUS_CACHES = [0, 1].map(() =>
  */
 function statusText(state, run, entry) {
   const isBeingRead = state.playing && state.entry !== null;
-  if (!entry || entry.isRemark || isBeingRead || state.lesson?.runs.length) return null;
+  if (!entry || entry.isRemark || isBeingRead) return null;
   const [then, now] = [entry.tick, state.now].map((tick, i) => STATUS_CACHES[i](run, tick));
   return then === now ? null : now;
 }
@@ -92,7 +96,8 @@ function whyNoRun(state) {
   if (phase !== 'asking' && phase !== 'refused') return t(`narration-${phase}`);
   if (!valid) return t('narration-unreadable');
   if (phase === 'refused') return sentences(refusalOf(state.preview), knownResult(state)?.text);
-  return sentences(messageCount(valid.cost), t('narration-long'));
+  const { cost } = valid.cost.band === 'ask' ? valid : (state.comparison?.valid ?? valid);
+  return sentences(messageCount(cost), t('narration-long'));
 }
 
 /**

@@ -1,11 +1,12 @@
 // The story that the page shows, and its entry at the playhead. It is the story of the run, of its
-// counterexample, or of the worlds of a lesson. The remarks of a lesson replace parts of it.
+// counterexample, or of runs side by side. The remarks of a lesson replace parts of it.
 
 import { storyText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { exampleOf } from '../../store/examples.js';
 import { showsCounterexample } from '../../store/fault-model.js';
 import { followedNode, isFiltered } from '../../store/lesson-state.js';
+import { worldRuns } from '../../store/state.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { nodeNamesOf } from '../../ui/names.js';
@@ -31,6 +32,7 @@ const OF_ALL_NODES = ['inputs', 'byzantines', 'no_faults'];
 export function storyOf(state, run) {
   if (!run || state.phase !== 'ready') return NO_STORY;
   const { lesson, scenario, check, edit } = state;
+  if (!lesson && worldRuns(state).length > 0) return ofComparison(worldRuns(state));
   const report = showsCounterexample(state) ? check.report : null;
   const followed = followedNode(state, run);
   // Remarks are about the run that the lesson has opened, and would answer an open question.
@@ -117,6 +119,18 @@ function ofWorlds(worlds) {
     { tick: end, text: t('worlds-end'), wrong },
   ];
 }
+
+/** Each side of a comparison has its own sentence and verdict, so this story has neither. */
+const ofComparison = memoizeLast(
+  /**
+   * @param {readonly Run[]} runs
+   * @returns {Entry[]}
+   */
+  (runs) => [
+    { tick: 0, text: t('comparison-moment') },
+    { tick: Math.max(...runs.map(({ trace }) => trace.header.ticks)), text: t('worlds-end') },
+  ],
+);
 
 /**
  * A remark replaces the entries in its time. Of several remarks, the last in the text counts.

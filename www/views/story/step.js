@@ -1,5 +1,6 @@
 // Single steps through a run: to the next entry of its story, or to the next tick with an event.
 
+import { longestRun } from '../../store/state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { startOf } from '../../trace/playback-speed.js';
 import { currentEntry, storyOf } from './shown.js';
@@ -18,7 +19,7 @@ const TOLD_FIRST = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arr
  */
 export function stepFrom(store, by) {
   const state = store.state();
-  const run = store.run();
+  const run = longestRun(store);
   const { now, ticks } = state;
   if (!run) return { type: 'seek', now };
   const story = storyOf(state, run);

@@ -20,6 +20,11 @@ const SELFISH_BLOCKS_MIN: u32 = 100;
 /// With a greater share of the power, its secret chain is too long to be ignored.
 const SELFISH_POWER_MAX: f64 = 0.4;
 
+/// A payment counts as safe if the chance of losing it is below this.
+const RISK_MAX: f64 = 0.01;
+/// The most confirmations that [`safe_confirmations`] tries.
+const CONFIRMATIONS_MAX: u32 = 96;
+
 /// The mean of a measure according to a formula.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -44,9 +49,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let complete = neighbours[..n]
         .iter()
         .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
-    let total = lottery.power.iter().sum::<u64>() as f64;
-    let attacker: u64 = scenario.faulty.iter().map(|&node| lottery.power[node as usize]).sum();
-    let q = attacker as f64 / total;
+    let q = attacker_share(scenario, lottery);
     let blocks = f64::from(lottery.blocks);
     // The honest miners alone reach the last block in half of the time.
     let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
@@ -75,6 +78,21 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
         _ => return None,
     };
     Some(Formula { name, mean_pm: libm::round(1e3 * mean) as u32 })
+}
+
+/// The fewest confirmations with which Rosenfeld's formula puts the chance of a double spend below
+/// 1 %, for the computing power of the faulty miners. The formula assumes an ideal network,
+/// whatever the scenario has. `None` if 96 are not enough, or if the scenario is no lottery.
+pub fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
+    let lottery = scenario.config::<PaymentsConfig>().lottery.as_ref()?;
+    let q = attacker_share(scenario, lottery);
+    (1..=CONFIRMATIONS_MAX).find(|&n| q < 0.5 && double_spend(q, n) < RISK_MAX)
+}
+
+/// The share of the computing power that the faulty miners have together, from 0 to 1.
+fn attacker_share(scenario: &Scenario, lottery: &LotteryConfig) -> f64 {
+    let attacker: u64 = scenario.faulty.iter().map(|&node| lottery.power[node as usize]).sum();
+    attacker as f64 / lottery.power.iter().sum::<u64>() as f64
 }
 
 /// A bound on the chance that an attacker with share `q` would win only after the last block

@@ -130,6 +130,10 @@ impl Protocol for PaymentProtocol {
         Vec::new()
     }
 
+    fn preview_part(&self, scenario: &Scenario) -> Part {
+        Part::new(PaymentsPreview { safe_confirmations: formulas::safe_confirmations(scenario) })
+    }
+
     fn header_part(&self, scenario: &Scenario) -> Part {
         let lottery = scenario.config::<PaymentsConfig>().lottery.as_ref();
         let payments = PaymentTerms {
@@ -139,6 +143,14 @@ impl Protocol for PaymentProtocol {
         };
         Part::new(PaymentsHeader { payments })
     }
+}
+
+/// What gossip and the lottery add to the preview of a scenario.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaymentsPreview {
+    /// The result of [`formulas::safe_confirmations`].
+    pub safe_confirmations: Option<u32>,
 }
 
 /// What gossip and the lottery add to the header of an encoded trace.

@@ -78,6 +78,8 @@ export const neighbours = {
   },
   drawForeground(pen, frame) {
     const { focus, bubble } = explanationOf(frame);
+    const [from, to] = frame.options.edge ?? [];
+    if (from) pen.move(from.x, from.y).line(to.x, to.y).paint('selected');
     drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
     else if (focus) drawCaption(pen, frame, focus);

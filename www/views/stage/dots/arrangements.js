@@ -2,8 +2,10 @@
 
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 import { distanceBetween } from '../../../draw/points.js';
+import { listOf } from '../../../trace/scenario.js';
 
 /** @import { Box, Point } from '../../../draw/pen.js' */
+/** @import { Header } from '../../../pkg/types.js' */
 
 /** @typedef {{nodes: Point[], r: number}} Arrangement the positions and the radius of the nodes */
 
@@ -11,6 +13,8 @@ const RADIUS_MIN = 4;
 /** The smallest radius at which a node shows its name below it. */
 export const LABEL_RADIUS_MIN = 9;
 const FORCE_STEPS = 240;
+/** The coordinate of the centre in the setting `positions`. */
+const HALF = 500;
 
 /**
  * @param {Box} box
@@ -34,15 +38,29 @@ function radiusFor(nodes, most) {
 }
 
 /**
- * On a circle, on a lattice or by forces. The forces are computed once, for areas of any size.
- * @param {number} n
- * @param {[number, number][]} edges
- * @param {string} topology
+ * Where the nodes stand: as the scenario says, or on a circle, on a lattice or by forces.
+ * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
+ * @returns {number[]} the setting `positions`: x and y of each node, from 0 to 1000
+ */
+export function positionsOf({ n, edges, settings: { graph, positions } }) {
+  if (positions) return listOf(positions).map(Number);
+  const isCircle = graph === 'ring' || graph === 'complete';
+  const unit = graph === 'grid' ? lattice(n, edges) : byForces(n, isCircle ? [] : edges);
+  return unit.flatMap(({ x, y }) => [x, y]).map((at) => Math.round(HALF * (at + 1)));
+}
+
+/**
+ * The positions are computed once, for areas of any size. A circle is stretched less than other shapes.
+ * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
  * @returns {(area: Box) => Arrangement}
  */
-export function byLinks(n, edges, topology) {
-  const isCircle = ['ring', 'complete'].includes(topology);
-  const unit = topology === 'grid' ? lattice(n, edges) : byForces(n, isCircle ? [] : edges);
+export function byLinks(header) {
+  const all = positionsOf(header).map((at) => at / HALF - 1);
+  const unit = Array.from({ length: header.n }, (_, id) => ({
+    x: all[2 * id],
+    y: all[2 * id + 1],
+  }));
+  const isCircle = unit.every(({ x, y }) => Math.abs(Math.hypot(x, y) - 1) < 0.01);
   const [widest, tallest] = isCircle ? [1.7, 1.3] : [2.4, 1.5];
   return (area) => {
     const most = Math.min(28, area.width / 20, area.height / 12);

@@ -64,9 +64,7 @@ export function layOut(scene, size, { top = 0, hasTally = true, marks } = {}) {
   };
 }
 
-const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header: { n, edges, settings } }) =>
-  byLinks(n, edges, settings.graph ?? 'edges'),
-);
+const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header }) => byLinks(header));
 
 /**
  * A name that finds no room is shortened, and then replaced by the id. Without room for that, it

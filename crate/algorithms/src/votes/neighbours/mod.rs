@@ -89,6 +89,7 @@ impl Protocol for MajorityVote {
     }
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::check_positions(reader, members.n);
         params::configure(reader, members, self.among_all)
     }
 

@@ -2,11 +2,11 @@
 
 use super::large_run::SIMULATED_NODES_MAX;
 use bivouac_protocol::{Config, Members};
-use bivouac_scenario::params::Fallback::{Derived, Value};
-use bivouac_scenario::params::Role::Algorithm;
+use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
+use bivouac_scenario::params::Role::{Algorithm, Label};
 use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
 use bivouac_scenario::params::{Param, ROUNDS, choice, param};
-use bivouac_scenario::{ParamReader, ParamType, choice};
+use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::Round;
 
 /// The parameters of a majority vote, among all or among neighbours.
@@ -99,6 +99,7 @@ fn default_rounds(members: &Members) -> Round {
 #[rustfmt::skip]
 const STRATEGIES: &[&str] = &[
     "honest", "same", "random", "equivocate", "flip", "alternate", "split", "crash", "silent",
+    "stubborn",
 ];
 
 /// The parameters of majority votes, among all or among neighbours.
@@ -120,7 +121,21 @@ pub(super) const PARAMS: &[Param] = &[
         .needs(&[("rule", &["plurality"])]).prominent(),
     param("update", Algorithm, choice(Update::NAMES), Value("in_place")).prominent(),
     graph("grid").prominent(),
+    param("positions", Label, ParamType::Numbers { max: POSITION_MAX }, Nothing),
 ];
+
+/// The coordinate of the right edge and of the bottom of the picture.
+const POSITION_MAX: u32 = 1000;
+/// The page draws a larger network in ways that have no use for `positions`.
+const POSITIONED_NODES_MAX: u32 = 60;
+
+/// Refuses `positions` unless it has an x and a y for each of `n` nodes. Only the page reads it.
+pub(super) fn check_positions(reader: &mut ParamReader, n: u32) {
+    let Some(ParamValue::Numbers(numbers)) = reader.settings.get("positions") else { return };
+    if numbers.len() != 2 * n as usize || n > POSITIONED_NODES_MAX {
+        reader.refuse("positions", Allowed::Points { count: n, max: POSITIONED_NODES_MAX });
+    }
+}
 
 /// Reads the parameters. `among_all` says that everybody votes with everybody.
 pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool) -> Config {

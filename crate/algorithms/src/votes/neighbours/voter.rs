@@ -134,7 +134,7 @@ pub(super) fn turn_order(scenario: &Scenario) -> Vec<NodeId> {
 
 /// Whether faulty nodes send the same in every round.
 fn constant_lies(scenario: &Scenario) -> bool {
-    let unchanging = [Strategy::Same, Strategy::Silent, Strategy::Split];
+    let unchanging = [Strategy::Same, Strategy::Stubborn, Strategy::Silent, Strategy::Split];
     unchanging.contains(&scenario.strategy) && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
 }
 

@@ -4,7 +4,7 @@ import { randomFaults } from '../../faults.js';
 
 /** @import { Pick } from '../../../support/random.js' */
 
-const STRATEGIES = 'honest same random equivocate flip alternate split crash crash silent';
+const STRATEGIES = 'honest same random equivocate flip alternate split crash crash silent stubborn';
 /** The time between two turns, in ms. */
 const SLOT = 20;
 

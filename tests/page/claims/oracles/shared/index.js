@@ -2,9 +2,18 @@
 
 import { oracles as details } from './details.js';
 import { oracles as events } from './events.js';
+import { oracles as freePlay } from './free-play.js';
 import { oracles as spacetime } from './spacetime.js';
 import { oracles as stage } from './stage.js';
 import { oracles as story } from './story.js';
 import { oracles as verdicts } from './verdicts.js';
 
-export const oracles = [...story, ...events, ...verdicts, ...details, ...stage, ...spacetime];
+export const oracles = [
+  ...story,
+  ...events,
+  ...verdicts,
+  ...details,
+  ...stage,
+  ...spacetime,
+  ...freePlay,
+];

@@ -1,0 +1,162 @@
+// The one rule for time: after any change, the run plays from the moment at which the change takes
+// effect. The test finds the controls and actions on the page, so a new one cannot be forgotten.
+
+import { expect, test } from './support/test.js';
+
+/** @import { Locator, Page } from '@playwright/test' */
+
+/** A moment of each run at which messages are in transit and the network is split. */
+const RUNS = {
+  om: { text: 'alg=om&n=5&t=1&messengers=each&schedule=isolate-2-at-1ms', node: 4, tick: 4000 },
+  neighbours: {
+    text: 'alg=neighbours&n=9&faulty=4&schedule=isolate-2-at-1ms',
+    node: 4,
+    tick: 4000,
+  },
+  lottery: {
+    text: 'alg=lottery&n=4&t=1&strategy=private&schedule=isolate-2-at-1ms',
+    node: 3,
+    tick: 4000,
+  },
+  raft: { text: 'alg=raft&n=5&schedule=timeout-4-at-0ms,isolate-2-at-1ms', node: 4, tick: 4000 },
+};
+
+/** Changes to the set-up take effect at the start. All other buttons are interventions. */
+const SET_UP = '[data-fault=turn], [data-input], [data-action=edges], [data-lie]';
+const ACTIONS = [
+  '#actions button:not([data-action=deselect], [aria-pressed=true])',
+  '.faults button:is([data-fault], [data-lie=all])',
+].join();
+
+/**
+ * Does something, and waits until the run plays.
+ * @param {Page} page
+ * @param {() => Promise<unknown>} act
+ * @returns {Promise<number>} the tick from which it plays
+ */
+async function startAfter(page, act) {
+  const watching = await page.locator('#timeline').evaluateHandle((timeline) => ({
+    tick: new Promise((resolve) => {
+      new MutationObserver(() => {
+        if (timeline.querySelector('.tool-play')?.ariaLabel === 'Pause')
+          resolve(Number(timeline.querySelector('.track')?.ariaValueNow));
+      }).observe(timeline, { attributes: true, subtree: true });
+    }),
+  }));
+  await act();
+  return /** @type {Promise<number>} */ (watching.evaluate(({ tick }) => tick));
+}
+
+/**
+ * Gives a control another value.
+ * @param {Locator} control
+ */
+async function move(control) {
+  const select = control.locator('select');
+  if (await select.count()) {
+    const index = await select.evaluate(
+      (el) => /** @type {HTMLSelectElement} */ (el).selectedIndex,
+    );
+    return select.selectOption({ index: index === 0 ? 1 : 0 });
+  }
+  const button = control.locator('[data-step=more], [data-action=another-run]');
+  return (await button.count()) ? button.click() : control.locator('input').press('ArrowRight');
+}
+
+for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
+  test(`every control and action of ${name} follows the rule for time`, async ({ page }) => {
+    const track = page.locator('.track');
+    let visits = 0;
+    /** Opens the run again at its moment. Another title makes it another address. */
+    async function reopen(at = `${tick}us`) {
+      const title = `visit-${(visits += 1)}`;
+      await page.evaluate((hash) => (location.hash = hash), `v=2&${text}&title=${title}&at=${at}`);
+      await expect(page).toHaveTitle(`${title} · Bivouac`);
+      await expect(track).toHaveAttribute('aria-disabled', 'false');
+    }
+    async function selectNode() {
+      await page.locator('.node-choice').selectOption('0');
+      await page.locator('.node-choice').selectOption(String(node));
+      await page.locator('.more-faults').evaluate((el) => el.setAttribute('open', ''));
+    }
+    async function selectMessage() {
+      await selectNode();
+      await page.locator('[data-under-way]').first().click();
+      await page.locator('#actions [data-fault=drop]').waitFor();
+    }
+    /** @param {Locator} button */
+    async function press(button) {
+      const field = button.locator('xpath=preceding-sibling::input[not(@type="number")]');
+      if (await field.count()) await field.fill('1');
+      const picksNodes = await button.evaluate((el) => el.hasAttribute('data-action'));
+      await button.click();
+      if (!picksNodes) return;
+      for (const key of ['ArrowLeft', 'Enter']) await page.keyboard.press(key);
+      await page.locator('[data-action=picked]').click();
+    }
+
+    await page.goto(`./?view=details#v=2&${text}`);
+    await reopen();
+    const controls = page.locator('.control-row .control');
+    expect(await controls.count()).toBeGreaterThan(3);
+    for (const control of await controls.all()) {
+      await reopen();
+      const label = await control.innerText();
+      expect(await startAfter(page, () => move(control)), label).toBe(0);
+    }
+
+    await reopen();
+    await page.locator('[data-action=settings]').click();
+    await page.fill('#field-seed', '7');
+    expect(await startAfter(page, () => page.locator('[data-action=run]').click())).toBe(0);
+    await page.locator('.tool-play').click();
+    expect(await startAfter(page, () => page.locator('[data-action=compare]').click())).toBe(0);
+
+    for (const select of [selectNode, selectMessage]) {
+      await reopen();
+      await select();
+      expect(await page.locator(ACTIONS).count()).toBeGreaterThan(3);
+      for (const button of await page.locator(ACTIONS).all()) {
+        await reopen();
+        await select();
+        const expected = (await button.evaluate((el, some) => el.matches(some), SET_UP)) ? 0 : tick;
+        const label = await button.innerText();
+        expect(await startAfter(page, () => press(button)), label).toBe(expected);
+      }
+    }
+
+    await reopen();
+    const removal = page.locator('[data-entry^=isolate] [data-remove-fault]');
+    expect(await startAfter(page, () => removal.click()), 'a removed fault').toBe(1000);
+    await page.locator('[data-action=undo]').click();
+    await expect(track, 'undo returns to the moment that was left').toHaveAttribute(
+      'aria-valuenow',
+      `${tick}`,
+    );
+
+    await reopen('1000min');
+    await selectNode();
+    const crash = page.locator('[data-fault=crash]');
+    expect(await startAfter(page, () => crash.click()), 'a fault at the end').toBe(0);
+    await page.locator('.tool-end').click();
+    await expect(track).toHaveAttribute(
+      'aria-valuenow',
+      (await track.getAttribute('aria-valuemax')) ?? '',
+    );
+  });
+}
+
+test('with reduced motion, the run waits at the moment of the change', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./?view=details#v=2&alg=om&n=4&t=1&at=4ms');
+  await page.locator('.node-choice').selectOption('2');
+  for (const [button, sentence, tick] of [
+    ['crash', 'General 2 crashes.', '4000'],
+    ['turn', 'General 2 becomes a traitor.', '0'],
+  ]) {
+    await page.locator(`[data-fault=${button}]`).click();
+    await expect(page.locator('#narration')).toHaveText(sentence);
+    await expect(page.locator('.track')).toHaveAttribute('aria-valuenow', tick);
+    await expect(page.locator('.tool-play')).toHaveAccessibleName('Play');
+  }
+});

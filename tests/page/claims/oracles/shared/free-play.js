@@ -1,0 +1,75 @@
+// The claims of free play: the toggles of a faulty node, and the words above a side of a comparison.
+// tests/page/comparison.test.js checks the titles of a comparison, which need two scenarios.
+
+import { fact, isTime, sentence } from '../oracle.js';
+
+/** @import { Message } from '../../record.js' */
+
+/** @type {(text: string) => number[]} the ids of the nodes that a text names, in its order */
+const nodesIn = (text) =>
+  Array.from(text.matchAll(/commander|\d+/gi), ([name]) => Number(name) || 0);
+
+/** @type {(message: Message) => string} */
+const saidIn = ({ outcome, value }) => (outcome === 'withhold' ? 'nothing' : value);
+
+/** @type {(word: string) => string} */
+const valueIn = (word) => (word === 'nothing' ? word : word[0].toLowerCase());
+
+/**
+ * Whether the subject of a toggle names the generals through whom a report has come.
+ * @param {string} subject such as "What General 2 heard from the commander"
+ * @param {number[]} path from the commander to the sender
+ */
+function namesPath(subject, path) {
+  const [last, ...earlier] = nodesIn(subject);
+  return path.length < 2 || String([...earlier, last]) === String(path.slice(0, -1));
+}
+
+export const oracles = [
+  fact('a toggle shows what its faulty node says', ({ toggles }, run, expect) => {
+    for (const { node, round, subject, text } of toggles) {
+      const [, receiver, word] = /^(.*) (\S+)$/.exec(text) ?? [];
+      const sent = run.messages.filter(
+        ({ from, round: own, events: [first] }) =>
+          from === node &&
+          own === round &&
+          run.everChosen.includes(node) &&
+          first.kind !== 'inject',
+      );
+      const says = (/** @type {Message} */ one) => saidIn(one) === valueIn(word);
+      if (receiver === 'To all') {
+        // Its value is that of the toggles below it, which are checked one by one.
+        const below = toggles.filter(
+          (one) => one.node === node && one.round === round && one.text !== text,
+        );
+        const words = new Set(below.map((one) => one.text.split(' ').at(-1)));
+        expect(word, words.size > 1 ? '…' : [...words][0], `to all in round ${round}`);
+        continue;
+      }
+      const [to] = nodesIn(receiver);
+      const meant = sent.filter((one) => one.to === to && namesPath(subject, one.path));
+      expect(meant.some(says), true, `node ${node}, round ${round}, ${subject}: ${text}`);
+    }
+  }),
+  sentence(
+    'After[ · ended at {time}|]',
+    ({ run, tick, view }, time) =>
+      view === 'comparison' && (time ? tick >= run.end && isTime(time, run.end) : tick < run.end),
+  ),
+  fact('the verdict of a comparison sums up the badges', ({ summary, passages }, _, expect) => {
+    const badges = passages.filter(({ view }) => view === 'badge');
+    const having = (/** @type {string} */ verdict) =>
+      badges.filter((one) => one.verdict === verdict);
+    const worst =
+      ['violated', 'open', 'held', 'vacuous'].find((one) => having(one).length > 0) ?? '';
+    expect(summary.verdict, worst);
+    const [first, ...more] = having(worst).map(({ text }) => text.split(':')[0]);
+    const several = {
+      violated: `${first} +${more.length}`,
+      open: `${badges.length} properties`,
+      held: `${more.length + 1} properties hold`,
+    }[worst];
+    const isSeveral = worst === 'open' ? badges.length > 1 : more.length > 0;
+    expect(summary.label, (isSeveral && several) || first);
+  }),
+];

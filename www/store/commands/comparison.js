@@ -1,0 +1,60 @@
+// The first run of a comparison. open-run.js reads and computes it together with the run on the
+// page, so the two share their progress, Stop and Run again.
+
+import { errorText, noticeText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { withoutParams } from '../../trace/scenario.js';
+
+/** @import { Preview } from '../../pkg/types.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Client } from '../../worker/client.js' */
+/** @import { Comparison, Notice } from '../state.js' */
+
+/** @typedef {{ comparison: Comparison | null, notices: Notice[] }} Result */
+
+/**
+ * @param {Comparison | null} comparison
+ * @param {string} [message] for the user
+ * @returns {Result}
+ */
+const resultOf = (comparison, message) => ({
+  comparison,
+  notices: message ? [{ code: 'COMPARISON', key: null, message }] : [],
+});
+
+/**
+ * Checks whether a comparison can go on with a new second scenario. If not, a notice says why.
+ * @param {Pick<Client, 'parse'>} client
+ * @param {Comparison | null} comparison
+ * @param {Preview} second
+ * @returns {Promise<Result>} without the second run, which is about to be replaced
+ */
+export async function readComparison(client, comparison, second) {
+  if (!comparison) return resultOf(null);
+  const isNew = !comparison.valid;
+  const { valid, errors, notices } = isNew
+    ? await client.parse(comparison.scenario, true)
+    : { valid: comparison.valid, errors: [], notices: [] };
+  const tooLarge = isNew ? second.errors.find(({ code }) => code === 'E_COST') : undefined;
+  const error = errors[0] ?? tooLarge;
+  const cut = notices.find(({ code }) => code === 'E_CUT');
+  const reason = cut ? noticeText(cut) : error && errorText(error);
+  if (reason) return resultOf(null, t('comparison-refused', { reason }));
+  if (!valid || valid.algorithm !== second.valid?.algorithm)
+    return resultOf(null, t('comparison-refused.algorithm'));
+  const scenario = withoutParams(valid.scenario, ['at', 'd']);
+  return resultOf({ scenario, valid, runs: comparison.runs.slice(0, 1) });
+}
+
+/**
+ * Computes the first run unless it is known, and checks it against the digest of its link.
+ * @param {Comparison | null} comparison
+ * @param {(scenario: string) => Promise<Run>} compute
+ * @returns {Promise<Result>}
+ */
+export async function withFirstRun(comparison, compute) {
+  if (!comparison || comparison.runs.length > 0) return resultOf(comparison);
+  const run = await compute(comparison.scenario);
+  const isShared = run.report.digest.startsWith(comparison.valid?.digest ?? '');
+  return resultOf({ ...comparison, runs: [run] }, isShared ? '' : t('comparison-not-shared'));
+}

@@ -1,0 +1,142 @@
+// Toggles that choose what a faulty node says: a button for each of its messages, with the receiver
+// and the value. They stand at the top of Details, and in the lesson task “Be the traitor”.
+
+import { html, nothing } from 'lit';
+import { capitalize, t } from '../i18n/index.js';
+import { faultyMessages, setLies } from '../store/fault-schedule.js';
+import { groupBy } from '../trace/binary-search.js';
+import { hasValues } from '../trace/fields.js';
+import { memoizeLast } from '../trace/memoize.js';
+import { choiceText, valuesOf } from './fault-menus.js';
+import { options } from './fields.js';
+import { nodeNamesOf } from './names.js';
+import { coloredText } from './values.js';
+import { inputValue } from './view.js';
+
+/** @import { FaultyMessage, MessageGroup, RunMoment } from '../store/fault-schedule.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Menu } from './fault-menus.js' */
+
+/** With more messages, the user first picks a round, or one subject of a large round. */
+const SHOWN_MAX = 12;
+const ROUND_MAX = 30;
+
+/**
+ * @param {Run} run
+ * @param {MessageGroup} group
+ */
+export const roundText = ({ index }, { round, phase }) =>
+  t(index.votes.phases > 1 ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
+
+/**
+ * What a group of messages is about.
+ * @param {Run} run
+ * @param {MessageGroup} group
+ * @returns {string} empty if its round says it all
+ */
+export function subjectOf({ trace: { header, hops } }, { path, kinds }) {
+  if (kinds.size > 0 || hops.length === 0) return [...kinds].join(', ');
+  const earlier = path.slice(0, -1).map(nodeNamesOf(header).name);
+  const node = earlier.pop();
+  const subject = ['order', 'said', 'report'][path.length - 1] ?? 'relayed';
+  return t(`fault-subject.${subject}`, { node, from: earlier.join(' › ') });
+}
+
+/**
+ * The toggle of one message, or of several. It shows a value only if all of them have it.
+ * @param {Run} run
+ * @param {string} label
+ * @param {FaultyMessage[]} lines
+ * @param {(lines: FaultyMessage[]) => void} toggle
+ */
+function lieButton({ trace: { header } }, label, lines, toggle) {
+  const [{ says, target }] = lines;
+  const isChosen = lines.every((line) => line.isChosen);
+  const value = lines.every((line) => line.says === says) ? choiceText(header, says) : '…';
+  return html`<li><button class="answer" data-lie=${lines.length > 1 ? 'all' : target}
+    ?data-chosen=${isChosen} @click=${() => toggle(lines)}
+    ><span>${label}</span> <b>${coloredText(value)}</b></button></li>`;
+}
+
+/**
+ * The toggles of one group of messages.
+ * @param {Run} run
+ * @param {string} legend
+ * @param {MessageGroup} group
+ * @param {(lines: FaultyMessage[]) => void} toggle
+ */
+export function lieToggles(run, legend, { lines }, toggle) {
+  const { name } = nodeNamesOf(run.trace.header);
+  const buttons = lines.map((line) => lieButton(run, capitalize(name(line.to)), [line], toggle));
+  return html`<fieldset class="lie-form"><legend>${legend}</legend>
+    <ul class="answers">${buttons}</ul></fieldset>`;
+}
+
+/**
+ * Gives some messages their next value. The order is all values, then silence. The first step from
+ * what the strategy says always leads to another value.
+ * @param {RunMoment} moment
+ * @param {number} node
+ * @param {string[]} targets
+ */
+export function stepLies(moment, node, targets) {
+  const all = faultyMessages(moment.run, node).flatMap(({ lines }) => lines);
+  const lines = all.filter(({ target }) => targets.includes(target));
+  if (lines.length === 0) return null;
+  const isChosen = lines.every((line) => line.isChosen);
+  const choices = [...valuesOf(moment), ...(isChosen ? ['x'] : [])];
+  const next = choices[(choices.indexOf(lines[0].says) + 1) % choices.length];
+  return setLies(moment, node, targets, next);
+}
+
+/** The messages of a node in the parts that can be shown: rounds, or the subjects of a large one. */
+const partsOf = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node) => {
+  const rounds = groupBy(faultyMessages(run, node), (group) => roundText(run, group));
+  const parts = [...rounds].flatMap(([title, groups]) => {
+    const lines = groups.flatMap((group) => group.lines);
+    if (lines.length <= ROUND_MAX || groups.length === 1) return { title, groups, lines };
+    return groups.map((group) => ({
+      title: `${title} · ${subjectOf(run, group)}`,
+      groups: [group],
+      lines: group.lines,
+    }));
+  });
+  const count = parts.reduce((sum, { lines }) => sum + lines.length, 0);
+  return { parts, needsChoice: parts.length > 1 && count > SHOWN_MAX };
+});
+
+/**
+ * The section of Details with the toggles of a node that is faulty at some time.
+ * @param {Menu} menu
+ * @param {number} node
+ * @param {{ title: string, pick: (title: string) => void }} picked the part that the user has picked
+ */
+export function liesSection({ run, editRun }, node, picked) {
+  const { parts, needsChoice } = partsOf(run, node);
+  if (parts.length === 0 || !hasValues(run.trace)) return nothing;
+  /** @param {FaultyMessage[]} lines */
+  const toggle = (lines) =>
+    editRun((moment) =>
+      stepLies(
+        moment,
+        node,
+        lines.map(({ target }) => target),
+      ),
+    );
+  const current = parts.find(({ title }) => title === picked.title) ?? parts[0];
+  const choice = html`<select class="field" aria-label=${t('fault-lies.round')}
+    @change=${(/** @type {Event} */ event) => picked.pick(inputValue(event))}
+    >${options(
+      parts.map(({ title }) => title),
+      current.title,
+      String,
+    )}</select>`;
+  const shown = (needsChoice ? [current] : parts).map(
+    ({ title, groups, lines }) => html`<ul class="answers lie-round">
+        <li>${needsChoice ? choice : html`<b>${title}</b>`}</li>
+        ${lines.length > 1 ? lieButton(run, t('fault-to-all'), lines, toggle) : nothing}</ul>
+      ${groups.map((group) => lieToggles(run, subjectOf(run, group), group, toggle))}`,
+  );
+  return html`<section class="part faults lies" data-faults="lies" role="group" tabindex="-1"
+    aria-label=${t('fault-lies')}><h3>${t('fault-lies')}</h3>${shown}</section>`;
+}
