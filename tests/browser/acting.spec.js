@@ -166,7 +166,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await reader.choose(0);
       await reader.press(page.getByRole('button', { name: 'Make it a traitor', exact: true }));
       await reader.press(page.getByRole('button', { name: 'General 1 retreat' }));
-      await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/attack/, /retreat/, /retreat/]);
+      await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/Attack/, /Retreat/, /Retreat/]);
     });
 
     test('in three actions a node of the grid always says B', async ({ page }) => {

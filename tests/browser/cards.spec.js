@@ -103,9 +103,11 @@ async function playUntil(page, reader, pattern) {
     });
     observer.observe(stage, { subtree: true, characterData: true, childList: true });
   }, pattern.source);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await reader.play();
   await expect(selected(page)).toContainText(pattern);
   await expect(page.locator('.tool-play')).toHaveAccessibleName('Play');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
 }
 
 for (const readerOf of [mouse, keyboard]) {
@@ -114,6 +116,8 @@ for (const readerOf of [mouse, keyboard]) {
     context,
   }) => {
     const reader = readerOf(page);
+    // The run must wait after each action, so that the next one meets a known state.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, `./#${RAFT}`);
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
     await canvas(page).focus();

@@ -75,12 +75,14 @@ for (const algorithm of BUILT_IN) {
 test('ten generals tolerate three traitors, and six do not tolerate two', async ({ page }) => {
   await open(page, SEVEN);
   await step(page, 'n', 'less');
+  await page.getByRole('button', { name: 'To the end' }).click();
   await expect(verdict(page, 'validity')).toContainText('violated');
   for (let clicks = 0; clicks < 4; clicks++) await step(page, 'n', 'more');
   await step(page, 't', 'more');
   await addressHas(page, 'n=10&t=3');
   await expect(page.getByLabel('Rule')).toHaveValue('3');
-  await expect(verdict(page, 'validity')).not.toContainText('violated');
+  await page.getByRole('button', { name: 'To the end' }).click();
+  await expect(verdict(page, 'validity')).toHaveAttribute('data-verdict', 'held');
 });
 
 test('a ring of twelve neighbours never agrees if all vote at once', async ({ page }) => {
@@ -91,6 +93,7 @@ test('a ring of twelve neighbours never agrees if all vote at once', async ({ pa
   await page.getByLabel('Nodes vote').selectOption('sync');
   await addressHas(page, 'n=12');
   await addressHas(page, 'update=sync');
+  await page.getByRole('button', { name: 'To the end' }).click();
   await expect(verdict(page, 'convergence')).toContainText('The nodes do not converge');
 });
 

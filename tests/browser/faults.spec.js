@@ -8,6 +8,9 @@ import { built } from './support/site.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
+// The run waits after each change, so that a test can read what the change has done.
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
 const SEVEN = 'v=2&alg=om&n=7&t=1&m=1&messengers=each';
 const VOTES = 'v=2&alg=majority&n=7&t=2&values=3&strategy=same&rounds=6';
 
@@ -76,7 +79,7 @@ test('a general that becomes a traitor lies from then on, and the playhead stays
   await page.getByRole('button', { name: 'Next event' }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(4000);
   const tick = await playhead(page);
-  await act(page, 'turn').click();
+  await act(page, 'turn-now').click();
   await expect.poll(() => address(page)).toMatch(/schedule=corrupt-1-at-[\d.]+ms&at=/);
   expect(await playhead(page)).toBe(tick);
   await expect(page.locator('#narration')).toContainText('General 1 becomes a traitor');
@@ -111,7 +114,7 @@ test('a message can be lost, delayed and changed, and each has a sentence', asyn
 });
 
 test('a traitor sends each general the value that the reader chooses', async ({ page }) => {
-  await open(page, SEVEN);
+  await open(page, 'v=2&alg=om&n=7&t=2');
   await choose(page, 6);
   const toggle = (/** @type {string} */ name) => page.locator(`[data-lie="${name}"]`);
   await toggle('6-to-1-round-2').click();

@@ -26,6 +26,7 @@ async function open(page, text, tick = 0) {
 }
 
 test('clicks on the stage remove an edge, and undo brings it back', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const { nodes } = (await open(page, GROUPS)).layout;
   await stageOf(page).click({ position: nodes[2] });
   await page.getByRole('button', { name: 'Edges…' }).click();

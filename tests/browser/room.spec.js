@@ -9,7 +9,7 @@ const WINDOWS = {
     [1440, 900, 0.65],
     [1366, 768, 0.65],
     [1024, 768, 0.65],
-    [390, 844, 0.6],
+    [390, 844, 0.55],
     [740, 330, 0.75],
   ],
   basic: [
@@ -49,9 +49,10 @@ for (const [controls, windows] of Object.entries(WINDOWS)) {
         expect(await page.evaluate(smallTexts), where).toEqual([]);
         if (controls === 'basic') await expect(page.locator('#header')).toBeHidden();
         else
-          await expect(page.locator('[data-action=examples]'), where).toBeInViewport({
-            ratio: 0.99,
-          });
+          await expect(
+            page.locator('.more-controls:visible, [data-action=examples]').first(),
+            where,
+          ).toBeInViewport({ ratio: 0.99 });
       }
     }
   });
@@ -70,4 +71,50 @@ test('at 1366 x 768 no menu of Neighbours is cut off', async ({ page }) => {
     }),
   );
   expect(lacking).toEqual([0, 0, 0, 0]);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  for (const lang of ['en', 'de']) {
+    test(`no control or action needs scrolling, and the tabs are in sight: ${lang}`, async ({
+      page,
+    }) => {
+      for (const run of [
+        'om&n=4&t=1',
+        'neighbours&n=9&faulty=0',
+        'lottery&n=4&t=1&strategy=private',
+        'raft&n=5',
+      ]) {
+        await page.goto('about:blank');
+        await page.goto(`./?lang=${lang}#v=2&alg=${run}`);
+        await page.locator('[data-fonts] [data-digest]').waitFor();
+        await page.locator('.stage-canvas').press('ArrowRight');
+        await page.locator('.action-row').waitFor();
+        await expect(page.locator('#tab-details'), run).toBeInViewport({ ratio: 0.7 });
+        for (const button of await page.locator('#actions button').all())
+          await expect(button, run).toBeInViewport({ ratio: 0.99 });
+        await page.locator('.more-controls').tap();
+        for (const control of await page
+          .locator('#controls :is(.control, .control-links > button)')
+          .all())
+          await expect(control, run).toBeInViewport({ ratio: 0.99 });
+      }
+    });
+  }
+});
+
+test('at 1366 x 768, Details shows the decision and the root of the tree without scrolling', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  for (const run of ['n=7&t=2', 'n=10&t=3']) {
+    await page.goto('about:blank');
+    await page.goto(`./?view=details#v=2&alg=om&${run}&at=100s`);
+    await expect(page.locator('.reason'), run).toContainText('decides');
+    await expect(page.locator('.reason'), run).toBeInViewport({ ratio: 1 });
+    // The root has the votes of the decision above it.
+    const root = page.locator('svg.tree text').filter({ hasText: ':' }).first();
+    await expect(root, run).toBeInViewport({ ratio: 1 });
+  }
 });

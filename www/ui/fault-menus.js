@@ -261,8 +261,9 @@ export function nodeFaultMenu(store, run, node, commands) {
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
   const role = run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
   // At the start and at the end, the button on the stage does the same.
-  const turn = html`<button data-fault="turn-now" ?disabled=${menu.now === 0 || isOver(menu)}
-    @click=${() => menu.editRun((moment) => turnNow(moment, node))}
+  const isMidRun = menu.now > 0 && !isOver(menu);
+  const turn = html`<button data-fault="turn-now" aria-disabled=${!isMidRun}
+    @click=${() => isMidRun && menu.editRun((moment) => turnNow(moment, node))}
     >${tFor(header, `fault-make-now.${role}`)}</button>`;
   // The timers of a program are among its main actions.
   const hasTimer = !header.program && canTimeOut(menu, node);

@@ -10,7 +10,7 @@ import { memoizeLast } from '../trace/memoize.js';
 import { choiceText, valuesOf } from './fault-menus.js';
 import { options } from './fields.js';
 import { nodeNamesOf } from './names.js';
-import { coloredText } from './values.js';
+import { coloredText, valueLabel } from './values.js';
 import { inputValue } from './view.js';
 
 /** @import { FaultyMessage, MessageGroup, RunMoment } from '../store/fault-schedule.js' */
@@ -52,10 +52,11 @@ export function subjectOf({ trace: { header, hops } }, { path, kinds }) {
 function lieButton({ trace: { header } }, label, lines, toggle) {
   const [{ says, target }] = lines;
   const isChosen = lines.every((line) => line.isChosen);
-  const value = lines.every((line) => line.says === says) ? choiceText(header, says) : '…';
+  const index = header.values.indexOf(says);
+  const value = index < 0 ? coloredText(choiceText(header, says)) : valueLabel(header, index);
   return html`<li><button class="answer" data-lie=${lines.length > 1 ? 'all' : target}
     ?data-chosen=${isChosen} @click=${() => toggle(lines)}
-    ><span>${label}</span> <b>${coloredText(value)}</b></button></li>`;
+    ><span>${label}</span> ${lines.every((line) => line.says === says) ? value : '…'}</button></li>`;
 }
 
 /**

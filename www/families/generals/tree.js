@@ -23,6 +23,7 @@ import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 const ROW = { min: 12, max: 24 };
 /** The height of any other circle, with its votes above and its sender below, in px. */
 const INNER_ROW = 54;
+const ROOT_Y_MAX = 60;
 const MARGIN = { x: 24, y: 4, right: 76 };
 /** A traced branch is drawn down to the reports about its general, which have longer labels. */
 const TRACED = { levels: 3, row: 36, right: 96 };
@@ -136,6 +137,8 @@ export function treePicture(scene, tree, most) {
   const width = size.width - MARGIN.x - right;
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
   const reports = layOut(levels, step, !isFlat(scene), traced);
+  // In Details the tree may be longer than the panel, and its root must be in sight.
+  if (!scene.focus) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
   /**
    * @param {Pen} pen
    * @param {Report} report

@@ -100,7 +100,7 @@ function nodeButtons(menu, node, isInLesson) {
       faultButton(menu, { kind: 'timeout', node }),
     menu.pickButton(SPLIT, node),
     isUp && takesRequests(run) && actionButton('request', () => menu.editRun(request)),
-    isUp && !isInLesson && !isClient(header, node) && roleButton(menu, node),
+    !isInLesson && !isClient(header, node) && roleButton(menu, node),
   ];
 }
 
