@@ -13,7 +13,7 @@ import { runSweep } from '../../www/worker/sweep.js';
 import { call, parse, run } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser } from './support/random.js';
-import { families } from './support/store.js';
+import { families, load } from './support/store.js';
 
 /** @import { RunSet } from '../../www/pkg/types.js' */
 /** @import { Changes } from '../../www/trace/scenario.js' */
@@ -217,5 +217,21 @@ test('the confirmations double until the risk is below 1 %, and the chart says w
     assert.match(note.replace(/\s+/g, ' '), new RegExp(`^Against ${percent} ?% .*${said}`));
     const most = [6, 12, 24, 48].find((count) => count >= (safe ?? 96)) ?? 96;
     assert.equal(axes[0].values.at(-1), most, `${percent} %`);
+  }
+});
+
+test('along the share of A, the nodes start with A as often as the axis says', async () => {
+  for (const values of [2, 3, 8]) {
+    const { valid } = parse(`v=2&alg=neighbours&n=2500&values=${values}&rounds=1`);
+    const offer = families.votes.manyRuns(valid);
+    const plan = planOf(valid.scenario, valid, offer, { ...offer.first, keys: ['shares'] });
+    const text = withParams(plan.sweep.text, { rounds: 1 });
+    const cells = await runSweep(pool, { ...plan.sweep, text, runs: 1 });
+    for (const [i, share] of plan.axes[0].values.entries()) {
+      const { inputs } = load(cells[i].scenario).trace.header;
+      // Four standard errors of 2,500 draws are at most 0.04.
+      const drawn = inputs.filter((value) => value === 0).length / inputs.length;
+      assert.ok(Math.abs(drawn - share) < 0.04, `${cells[i].scenario}: ${drawn}`);
+    }
   }
 });
