@@ -25,10 +25,10 @@ fn only_error(text: &str) -> InputError {
 }
 
 #[test]
-fn there_are_seventy_five_keys() {
+fn there_are_seventy_six_keys() {
     assert_eq!(
         REGISTRY.params.all().iter().map(|param| param.key).collect::<BTreeSet<_>>().len(),
-        75
+        76
     );
 }
 

@@ -28,6 +28,8 @@
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
  * @property {(valid: import('../pkg/types.js').Valid) => string | false} [firstStrategy] that of the
  *   first node that the user makes faulty on the stage, if it is not the default
+ * @property {(valid: import('../pkg/types.js').Valid) => boolean} [guaranteesNothing] the algorithm
+ *   fails even without faults, so the page offers no search for a run that fails
  * @property {(scene: Scene) => Skin<any>} skin how the stage draws a run
  * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for
  *   screen readers

@@ -81,7 +81,9 @@ export const mount = defineView(({ store }, { check, stopCheck }) => ({
     const { isBusy } = state.check;
     // A search adds faults, and a run without messages can have none.
     const isTooLarge = store.run()?.trace.header.has_messages === false;
-    if (state.lesson || !usableSettings(state) || isTooLarge) return nothing;
+    const valid = usableSettings(state);
+    if (state.lesson || !valid || isTooLarge || state.family?.guaranteesNothing?.(valid))
+      return nothing;
     return html`<div class="check-result" role="status">${
       !isBusy && isChecked(state) ? result(state.check) : nothing
     }</div>${progress(state.check)}

@@ -11,6 +11,7 @@ import { faultText } from '../ui/fault-menus.js';
 import { labelOf, optionName } from '../ui/fields.js';
 import { nodeNamesOf, nodesText, timeText } from '../ui/names.js';
 import { markedValue, plainText } from '../ui/values.js';
+import { SENTENCE_END } from './story/sentence.js';
 import { badges, summaryOf } from './verdicts.js';
 
 /** @import { Valid } from '../pkg/types.js' */
@@ -22,6 +23,8 @@ import { badges, summaryOf } from './verdicts.js';
 /** The most items of a list that a title names, and the most characters of a value. */
 const ITEMS_MAX = 3;
 const VALUE_MAX = 40;
+/** A side has room for so many sentences of the last entry of its story. */
+const SENTENCES_MAX = 2;
 
 /**
  * The settings that are long lists. A title names only the items that the other run lacks.
@@ -137,6 +140,8 @@ export function sideOf(state, side) {
     title: titlesOf(runs, ...settings)[side],
     verdict,
     label,
-    text: (hasEnded && ending?.text) || run.family.status?.(run, now),
+    text:
+      (hasEnded && ending?.text.split(SENTENCE_END, SENTENCES_MAX).join('')) ||
+      run.family.status?.(run, now),
   };
 }

@@ -18,7 +18,7 @@ import * as spacetime from '../../../www/views/spacetime/view.js';
 import { describeNode, drawFrame, frameOf, layOut } from '../../../www/views/stage/frame.js';
 import { legendOf } from '../../../www/views/stage/legend.js';
 import { sceneOf } from '../../../www/views/stage/scene.js';
-import { storyList } from '../../../www/views/story/list.js';
+import { messagesText, storyList } from '../../../www/views/story/list.js';
 import { shownEntry, storyOf } from '../../../www/views/story/shown.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { reportTree } from '../support/core.js';
@@ -303,6 +303,7 @@ export function open(scenario) {
       headlineIn(store),
       passage('comparison', side.name),
       passage('headline', plainText(side.text ?? '')),
+      passage('story', messagesText(run)),
       passage('title', titleOf(state)),
       ...badges(run, tick).map(({ label, help, verdict }) =>
         passage('badge', `${label}: ${help}`, { verdict }),

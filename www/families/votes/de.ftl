@@ -99,7 +99,7 @@ neighbours-cycle = Zyklus der Periode 2
 neighbours-input = beginnt mit
 neighbours-drag = Ziehen zwischen Knoten setzt oder entfernt eine Kante
 pick-edges = Kanten…
-    .hint = Wähle die anderen Enden: Klick, oder Pfeile und Enter.
+    .hint = Wähle die anderen Enden (Tasten: Pfeile und Enter).
     .done = Ändern
 
 field-shares = Anteil jedes Werts

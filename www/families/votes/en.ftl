@@ -100,7 +100,7 @@ neighbours-cycle = Cycle of period 2
 neighbours-input = starts with
 neighbours-drag = Drag between nodes to add or remove an edge
 pick-edges = Edges…
-    .hint = Pick the other ends: click, or arrows and Enter.
+    .hint = Pick the other ends (keys: arrows and Enter).
     .done = Add or remove
 
 ## The field

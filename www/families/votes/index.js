@@ -54,6 +54,7 @@ export default {
   },
   manyRuns,
   controls,
+  guaranteesNothing: ({ algorithm }) => algorithm !== 'ben-or',
   firstStrategy: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
   skin: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dots),
   describe(scene, node) {

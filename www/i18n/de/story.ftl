@@ -28,6 +28,11 @@ story-moment =
         [0] Start
        *[other] Runde { $round }
     }
+story-messages =
+    Der ganze Lauf hat { $count ->
+        [one] 1 Nachricht
+       *[other] { $count } Nachrichten
+    }.
 story-followed = Du siehst nur die Nachrichten an { INFLECT($node, "den") }.
 story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $value } statt { $held }.
     .undelivered = Diese Nachricht kam nie an.

@@ -34,6 +34,11 @@ story-moment =
         [0] start
        *[other] round { $round }
     }
+story-messages =
+    The whole run has { $count ->
+        [one] 1 message
+       *[other] { $count } messages
+    }.
 story-followed = Only the messages to { $node } are shown.
 story-lie = { CAPITALIZE($node) } lied: it told { $peer } { $value } instead of { $held }.
     .undelivered = That message never arrived.

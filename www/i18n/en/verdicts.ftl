@@ -19,7 +19,7 @@ verdict-violated = { CAPITALIZE($property) } is violated
 verdict-many =
     .held = { $count } properties hold
     .open = { $count } properties
-    .violated = { $label } +{ $count }
+    .violated = { $label }, and { $count } more
 verdict-here =
     { $verdict ->
         [held] Here this is true.

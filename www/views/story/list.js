@@ -74,6 +74,10 @@ export function entriesSoFar() {
 export const entryIndex = (store) =>
   currentEntry(store.state(), storyOf(store.state(), store.run()));
 
+/** @param {import('../../trace/run.js').Run} run */
+export const messagesText = ({ trace, report }) =>
+  trace.header.has_messages ? t('story-messages', { count: report.messages.sent }) : '';
+
 /** @type {import('../../store/family.js').FamilyView} */
 export const mount = defineView(({ el, store }, { commands }) => {
   const soFar = entriesSoFar();
@@ -85,7 +89,8 @@ export const mount = defineView(({ el, store }, { commands }) => {
       return html`${storyList(store, soFar(store))}
         ${state.now >= state.ticks ? run.family.next?.(run, state, commands) : nothing}
         <button class="plain link story-events" id="view-events"
-          @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>`;
+          @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>
+        <span class="small quiet">${state.comparison ? nothing : messagesText(run)}</span>`;
     },
     // Only the list scrolls, and not the page, which on a phone shows the stage.
     updated(_, previous) {

@@ -26,7 +26,7 @@ import { eventAt } from './step.js';
 /** How many notices are read aloud. A bad link may cause hundreds. */
 const NOTICES_MAX = 4;
 /** The place before the space between two sentences, unless it is inside the markup of a value. */
-const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}“„])(?![^{]*\})/u;
+export const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}“„])(?![^{]*\})/u;
 
 /**
  * @param {State} state

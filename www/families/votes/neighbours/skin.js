@@ -37,6 +37,8 @@ import { drawVote } from './figures.js';
 
 /** A smaller network has a caption above it in place of the bubble. */
 const BUBBLE_FROM = { width: 520, height: 280 };
+/** If the table would leave the network less room than this, in px, it is left out. */
+const NETWORK_HEIGHT_MIN = 100;
 /** Among more nodes, the bubble would cover some. */
 const BUBBLE_NODES_MAX = 12;
 /** The distance between two votes in the bubble, in px. */
@@ -80,7 +82,7 @@ export const neighbours = {
     const { focus, bubble } = explanationOf(frame);
     const [from, to] = frame.options.edge ?? [];
     if (from) pen.move(from.x, from.y).line(to.x, to.y).paint('selected');
-    drawTable(pen, frame, frame.layout.table, focus?.node);
+    if (frame.layout.table) drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
     else if (focus) drawCaption(pen, frame, focus);
   },
@@ -90,7 +92,7 @@ export const neighbours = {
     return { entries: [...entries, frame.index.lies.length > 0 && mixed], captions };
   },
   targetAt({ layout }, x, y) {
-    const id = nodeInTable(layout.table, x, y);
+    const id = layout.table && nodeInTable(layout.table, x, y);
     return id === null ? null : { kind: 'node', id };
   },
 };
@@ -100,8 +102,9 @@ export const neighbours = {
  * @param {Size} size
  */
 function layOut(scene, size) {
-  const table = layOutTable(scene, size);
-  const { rest } = table;
+  const wanted = layOutTable(scene, size);
+  const table = wanted.rest.height >= NETWORK_HEIGHT_MIN ? wanted : null;
+  const rest = table?.rest ?? size;
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
   // The caption also stands in for a bubble that finds no room.
@@ -111,7 +114,7 @@ function layOut(scene, size) {
   const network = layOutDots(scene, rest, { top, hasTally: false });
   // Among neighbours, a flag for each message would hide what one node hears.
   const figuresMax = isNeighbourVote(scene) ? FLAGS_MAX : network.figuresMax;
-  return { ...network, figuresMax, size, table, lines, hasBubble };
+  return { ...network, figuresMax, size, rest, table, lines, hasBubble };
 }
 
 const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
@@ -253,7 +256,7 @@ function drawCaption(pen, frame, focus) {
  * @param {Focus} focus
  * @param {Size} size
  */
-function bubbleBox({ layout: { nodes, r, table }, trace }, { node, turn }, size) {
+function bubbleBox({ layout: { nodes, r, rest }, trace }, { node, turn }, size) {
   const at = nodes[node];
   const senders = turn.heard.map((id) => nodes[trace.messages.from[id]]);
   const arrows = senders.flatMap((sender) =>
@@ -262,11 +265,11 @@ function bubbleBox({ layout: { nodes, r, table }, trace }, { node, turn }, size)
   const candidates = boxesBeside(
     boxAround(at, r),
     size,
-    { ...table.rest, width: table.rest.width - GAPS[0] },
+    { ...rest, width: rest.width - GAPS[0] },
     GAPS,
   );
   const taken = [...nodes, ...arrows].map((point) => boxAround(point, r));
-  return placeLabel(candidates, taken, table.rest);
+  return placeLabel(candidates, taken, rest);
 }
 
 /**

@@ -175,6 +175,10 @@ export const oracles = [
   sentence('The run ends at its limit of blocks.', (context) =>
     ['blocks', 'race'].some((code) => endsAt(context, code)),
   ),
+  sentence(
+    'The whole run has {number} message[s|].',
+    ({ run }, count) => run.all('send').length === count,
+  ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
   ...labels('The run does not meet the algorithm’s assumptions.'),
   ...assumptionOracles(['om', 'lottery'], NETWORK_ASSUMPTIONS),
