@@ -208,7 +208,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
     test('in two actions a chart says how many confirmations are enough', async ({ page }) => {
       await page.goto('./#v=2&alg=lottery&n=4&t=1&strategy=private&power=0.3');
       const tab = page.getByRole('tab', { name: 'Many runs' });
-      if (name === 'keyboard') await page.getByRole('slider', { name: 'Time' }).press('4');
+      if (name === 'keyboard') await page.locator('.track').press('4');
       else await readerOf(page).press(tab);
       await page.locator('select[name=against]').selectOption('confirmations');
       await expect(page.locator('.runs-status')).toContainText('below 1 % at 20 confirmations');

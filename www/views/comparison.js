@@ -23,6 +23,8 @@ import { badges, summaryOf } from './verdicts.js';
 /** The most items of a list that a title names, and the most characters of a value. */
 const ITEMS_MAX = 3;
 const VALUE_MAX = 40;
+/** The edges of a larger complete graph would take too long to list. */
+const COMPLETE_MAX = 100;
 /** A side has room for so many sentences of the last entry of its story. */
 const SENTENCES_MAX = 2;
 
@@ -62,7 +64,9 @@ const LISTS = {
  */
 function settingText(key, own, other) {
   const { valid, run } = own;
-  if (key in LISTS) {
+  const isHuge = (/** @type {Side} */ { run: { trace } }) =>
+    trace.header.complete && trace.header.n > COMPLETE_MAX;
+  if (key in LISTS && !(key === 'edges' && [own, other].some(isHuge))) {
     const others = new Set(LISTS[key](other));
     const only = LISTS[key](own).filter((item) => !others.has(item));
     const items = only.slice(0, ITEMS_MAX).join('; ');

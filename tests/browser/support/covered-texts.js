@@ -10,7 +10,6 @@ export function troubles() {
   const lines = [];
   /** @type {string[]} */
   const found = [];
-  const examples = document.querySelector('[data-action=examples]');
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const area = (/** @type {DOMRect} */ { width, height }) => width * height;
   /**
@@ -51,10 +50,8 @@ export function troubles() {
           /auto|scroll/.test(style.overflow) ||
           style.clipPath !== 'none';
       }
-      // The controls scroll below the button Examples.
-      const sticky = parent.closest('.control-row, [data-action=settings]') && examples;
-      if (sticky && getComputedStyle(sticky).position === 'sticky')
-        box = shared(box, new DOMRect(0, 0, sticky.getBoundingClientRect().left, innerHeight));
+      // On a small screen, More controls hides all rows of controls but the first.
+      mayBeCut ||= area(box) === 0 && parent.closest('.controls') !== null;
       const text = node.data.trim().slice(0, 40);
       if (!mayBeCut && (area(box) < 0.9 * area(whole) || whole.right > innerWidth + 1)) {
         found.push(`“${text}” is cut off`);

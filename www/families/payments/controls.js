@@ -19,7 +19,7 @@ import { sum } from '../../views/stage/scene.js';
 
 const MINERS = [...wholeNumbers(2, 16), '20', '25', '30', '40', '50', '75', '100'];
 const NODES_MAX = 40;
-const CONFIRMATIONS = [...wholeNumbers(1, 24), '48', '96'];
+const CONFIRMATIONS_MAX = 24;
 const POWERS = [5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 51, 55, 60].map((percent) =>
   String(percent / 100),
 );
@@ -108,7 +108,7 @@ function lotteryControls(valid) {
   const confirmations = setting(valid, 'confirmations', {
     form: 'stepper',
     label: t('control-confirmations'),
-    positions: CONFIRMATIONS,
+    positions: wholeNumbers(1, CONFIRMATIONS_MAX),
   });
   return [
     { ...miners, positions: MINERS, label: t('control-miners') },
