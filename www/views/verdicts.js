@@ -94,12 +94,7 @@ function badgeOf(property, verdict, reason = '') {
  */
 export function summaryOf(all) {
   const having = (/** @type {Verdict} */ verdict) => all.filter((one) => one.verdict === verdict);
-  const [violated, ...more] = having('violated');
-  if (more.length > 0)
-    return {
-      ...violated,
-      label: t('verdict-many.violated', { label: violated.label, count: more.length }),
-    };
+  const [violated] = having('violated');
   if (violated) return violated;
   const verdict = having('open').length > 0 ? 'open' : 'held';
   const counted = verdict === 'open' ? all : having('held');

@@ -17,7 +17,6 @@ verdict-violated = { CAPITALIZE($property) } ist verletzt
 verdict-many =
     .held = { $count } Eigenschaften gelten
     .open = { $count } Eigenschaften
-    .violated = { $label }, und { $count } mehr
 verdict-here =
     { $verdict ->
         [violated] Hier gilt das nicht.

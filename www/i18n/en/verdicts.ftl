@@ -19,7 +19,6 @@ verdict-violated = { CAPITALIZE($property) } is violated
 verdict-many =
     .held = { $count } properties hold
     .open = { $count } properties
-    .violated = { $label }, and { $count } more
 verdict-here =
     { $verdict ->
         [held] Here this is true.

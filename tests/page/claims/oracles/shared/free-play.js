@@ -65,7 +65,6 @@ export const oracles = [
     expect(summary.verdict, worst);
     const [first, ...more] = having(worst).map(({ text }) => text.split(':')[0]);
     const several = {
-      violated: `${first}, and ${more.length} more`,
       open: `${badges.length} properties`,
       held: `${more.length + 1} properties hold`,
     }[worst];
