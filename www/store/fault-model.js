@@ -124,10 +124,10 @@ export function checkText(state) {
 
 /**
  * @param {State} state
- * @returns {boolean} whether the run on the page is the one that was found
+ * @returns {boolean} whether the run that was found is on the page, and not one of a comparison
  */
-export const showsCounterexample = ({ scenario, check: { report } }) =>
-  !!report?.scenario && sameRun(report.scenario, scenario);
+export const showsCounterexample = ({ scenario, comparison, check: { report } }) =>
+  !comparison && !!report?.scenario && sameRun(report.scenario, scenario);
 
 /**
  * @param {State} state

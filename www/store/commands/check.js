@@ -114,7 +114,7 @@ export function createCheck(
     if (!scenario || !violation) return;
     if (!showsCounterexample(state()) || state().phase !== 'ready') {
       set({ opened: { scenario, base: baseScenario(state()) } });
-      if (!(await openRun(scenario, { from: 'checker', confirmed: true }))) return;
+      if (!(await openRun(scenario, { from: 'checker', compare: null, confirmed: true }))) return;
     }
     const last = story.findLast(({ node }) => violation.nodes.includes(node));
     const id = last?.node ?? violation.nodes.at(-1);
