@@ -146,6 +146,25 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
   });
 }
 
+test('a drawn edge, a painted stroke and a program that is run again play from the start', async ({
+  page,
+}) => {
+  for (const n of [9, 100]) {
+    await page.goto('about:blank');
+    await page.goto(`./#v=2&alg=neighbours&n=${n}&at=200ms`);
+    await expect(page.locator('.track')).toHaveAttribute('aria-valuenow', '200000');
+    const nodes = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes'));
+    const stage = page.locator('.stage-canvas');
+    const drag = () => stage.dragTo(stage, { sourcePosition: nodes[0], targetPosition: nodes[4] });
+    expect(await startAfter(page, drag), `${n} nodes`).toBe(0);
+  }
+  await page.goto('./?view=code#v=2&alg=raft&n=3&at=200ms');
+  await expect(page.locator('.track')).toHaveAttribute('aria-valuenow', '200000');
+  expect(
+    await startAfter(page, () => page.getByRole('button', { name: 'Run', exact: true }).click()),
+  ).toBe(0);
+});
+
 test('with reduced motion, the run waits at the moment of the change', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./?view=details#v=2&alg=om&n=4&t=1&at=4ms');
