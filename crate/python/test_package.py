@@ -18,7 +18,6 @@ from datetime import timedelta
 from pathlib import Path
 from types import MappingProxyType, SimpleNamespace
 from unittest.mock import patch
-from xml.etree import ElementTree
 
 import bivouac
 import numpy
@@ -356,21 +355,24 @@ class ThePackage(unittest.TestCase):
         after = bivouac.run(payment["decide"]["program"], py=text)
         self.assertEqual(after.decisions, payment["inputs"][:7])
 
-    def test_a_notebook_saves_a_picture_of_a_run_and_not_the_page(self):
-        data, widget = outputs_of(bivouac.run("v=2&alg=om&n=3&t=1"))
+    def test_a_notebook_saves_a_summary_of_a_run_and_not_the_page(self):
+        data, widget = outputs_of(bivouac.run("v=2&alg=om&n=3&t=1&m=1"))
         self.assertLess(len(json.dumps([data, widget])), 10_000)
-        heading, _, *nodes = ElementTree.fromstring(data["image/svg+xml"]).itertext()
-        self.assertIn("validity violated", heading)
-        self.assertEqual(nodes, ["–", "0", "R", "1", "A", "2: faulty"])
+        scenario, verdicts, counts = data["text/plain"].splitlines()
+        self.assertEqual(scenario, "v=2 alg=om n=3 t=1 m=1")
+        self.assertIn("validity violated", verdicts)
+        # The commander sends two orders, and each lieutenant passes its order on.
+        self.assertRegex(counts, r"^Messages sent: 4\. ")
+
+    def test_the_summary_of_a_vote_without_decisions_has_its_verdicts(self):
+        run = bivouac.run("neighbours", n=16, tie="own")
+        [data] = outputs_of(run, allow_stdin=False)
+        self.assertIn(f"convergence {run.verdict['convergence']}", data["text/html"])
 
     def test_a_batch_tool_gets_no_widget_because_it_would_save_the_page(self):
         with patch("bivouac._notebook.HTML") as widget:
             self.assertEqual(len(outputs_of(bivouac.run("om"), allow_stdin=False)), 1)
         widget.assert_not_called()
-
-    def test_the_picture_of_raft_shows_its_leader(self):
-        svg = outputs_of(bivouac.run("raft", n=5))[0]["image/svg+xml"]
-        self.assertEqual((svg.count("role = leader"), svg.count("role = follower")), (1, 4), svg)
 
     def test_every_algorithm_and_the_longest_program_can_be_shown_in_a_notebook(self):
         longest = bivouac.program("def start(me): me.decide('a')\n#".ljust(8215, "\U00020000"))
@@ -380,7 +382,7 @@ class ThePackage(unittest.TestCase):
             with self.subTest(text[:40]):
                 run = bivouac.run(text)
                 self.assertEqual(run.scenario, f"v=2&{text}")
-                ElementTree.fromstring(outputs_of(run)[0]["image/svg+xml"])
+                self.assertLess(len(outputs_of(run)[0]["text/html"]), 1000)
 
     def test_a_program_that_fails_raises_an_error(self):
         scenario = bivouac.program("def start(me):\n  print(1)\n  me.decide('a')\n  1//0", n=1)

@@ -74,8 +74,9 @@ class WithoutRustAndNode(unittest.TestCase):
         cls.scripts = cls.folder / "venv" / SCRIPTS.name
         own = dict.fromkeys(["JUPYTER_DATA_DIR", "JUPYTER_CONFIG_DIR"], str(cls.folder))
         cls.env = {**os.environ, **own, "PATH": str(cls.scripts)}
+        cls.env["BIVOUAC_BROWSER"] = os.environ["CHROMIUM"]
         [wheel] = RELEASE.glob("*.whl")
-        cls.printed("pip", "install", "--no-compile", wheel, JUPYTERLAB)
+        cls.printed("pip", "install", "--no-compile", f"{wheel}[figures]", JUPYTERLAB)
         shutil.copy(
             ROOT / "tests/data/corpus/wrong-floodset-f-rounds.py", cls.folder / "floodset.py"
         )
@@ -127,7 +128,7 @@ class WithoutRustAndNode(unittest.TestCase):
         frame = cell.frame_locator("iframe")
         expect(frame.locator("#stage [role=option]")).to_have_count(7, timeout=60_000)
         see_the_end(frame, "held")
-        expect(cell.get_by_alt_text("Agreement held")).to_have_css("display", "none")
+        expect(cell.locator("p", has_text="agreement held")).to_have_css("display", "none")
 
     def test_a_notebook_checks_a_wrong_program_and_plays_its_counterexample(self):
         code = "found = bivouac.check('floodset.py')\nprint(found)\nfound.counterexample"
@@ -158,17 +159,32 @@ class WithoutRustAndNode(unittest.TestCase):
         page.goto(address.read_text().strip())
         see_the_end(page, "violated")
 
-    def test_a_saved_notebook_shows_the_picture_without_its_kernel(self):
-        notebook = notebook_of("import bivouac\nbivouac.run(alg='om', n=7, t=2)")
-        saved = NotebookClient(notebook, store_widget_state=False).execute()
+    def execute(self, name, *formats):
+        """Runs a notebook with a run and its figure under nbconvert."""
+        cells = ["import bivouac\nrun = bivouac.run(alg='om', n=7, t=2)\nrun", "run.figure()"]
+        nbformat.write(notebook_of(*cells), self.folder / name)
+        self.printed("jupyter-nbconvert", "--execute", *formats, name)
+
+    def test_nbconvert_writes_html_with_the_summary_and_the_figure(self):
+        self.execute("figure.ipynb", "--to=html")
+        page = new_page(self)
+        page.route(re.compile("^https?:"), lambda route: route.abort())
+        page.goto((self.folder / "figure.html").as_uri())
+        expect(page.get_by_text("agreement held")).to_be_visible()
+        picture = page.locator(".jp-OutputArea-output img")
+        self.assertGreater(picture.evaluate("image => image.naturalWidth"), 500)
+
+    def test_a_saved_notebook_shows_the_summary_and_the_figure_without_its_kernel(self):
+        self.execute("saved.ipynb", "--to=notebook", "--inplace")
+        saved = nbformat.read(self.folder / "saved.ipynb", as_version=4)
         for name in ("untrusted.ipynb", "trusted.ipynb"):
             with self.subTest(name):
                 nbformat.write(saved, self.folder / name)
                 if name == "trusted.ipynb":
                     self.printed("jupyter-trust", name)
-                picture = self.open_notebook(name).locator(".jp-OutputArea-output img")
-                expect(picture).to_be_visible(timeout=60_000)
-                expect(picture).to_have_js_property("naturalWidth", 720)
+                page = self.open_notebook(name)
+                expect(page.get_by_text("agreement held")).to_be_visible(timeout=60_000)
+                expect(page.locator(".jp-OutputArea-output img")).to_be_visible()
                 self.doCleanups()
 
 

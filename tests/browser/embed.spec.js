@@ -241,7 +241,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   // A click in the frame does not take the keys from the slides.
   await page.locator('iframe').first().click();
   await next();
-  await expect(title).toHaveText('A question for the audience');
+  await expect(page.locator('section.present iframe[data-src]')).toBeVisible();
   await expect(run.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
 
   const frame = page.frameLocator('section.present iframe');

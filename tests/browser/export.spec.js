@@ -76,12 +76,14 @@ const FIGURES = {
   neighbours: ['#v=2&alg=neighbours&n=16&graph=grid&at=40ms', 'round'],
   lottery: ['#v=2&alg=lottery&n=4&blocks=8&at=900s', 'more dice'],
   graph: ['#view=diagram&v=2&alg=om&n=7&t=2&at=last-decision', 'lie'],
-  spacetime: ['#view=spacetime&v=2&alg=paxos&n=3', 'enough'],
+  tree: ['#v=2&alg=om&n=7&t=2&at=last-decision', 'majority', 'tree'],
+  comparison: ['#v=2&alg=om&n=4&t=1&at=9s&compare=v%3D2%26alg%3Dom%26n%3D3%26t%3D1', 'before'],
+  spacetime: ['#view=spacetime&v=2&alg=paxos&n=3&at=9s', 'enough'],
   chart: ['#view=many-runs&v=2&alg=om&n=4', 'bound'],
 };
 const POINTS_IN_16_CM = (16 / 2.54) * 72;
 
-for (const [name, [address, word]] of Object.entries(FIGURES)) {
+for (const [name, [address, word, choice]] of Object.entries(FIGURES)) {
   test(`the figure of ${name} is white, cropped, and has 7 pt at 16 cm`, async ({ page }) => {
     await page.goto(`./?theme=dark${address}`);
     await page
@@ -89,6 +91,7 @@ for (const [name, [address, word]] of Object.entries(FIGURES)) {
       .first()
       .waitFor({ state: 'attached' });
     await openShare(page, 'export');
+    if (choice) await page.locator('[data-export-figure]').selectOption(choice);
     const { bytes } = await take(page, 'svg');
     const drawing = bytes.toString().replace(/<metadata>.*<\/metadata>/, '');
     expect(drawing).toMatch(new RegExp(`>[^<]*${word}`, 'i'));

@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { parseTime } from '../../www/trace/time.js';
 import { nextSeed } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
@@ -67,6 +68,15 @@ function picker(seed) {
   return (items) => items[(seed = (seed * 48271) % 2147483647) % items.length];
 }
 
+/**
+ * A hundred miners whose blocks come faster than the network delivers them fork all the time. With
+ * many confirmations they send over a million messages, and the page ends the run at its limit of
+ * memory. It then replaces its worker, which these tests cannot do.
+ * @param {Record<string, string | undefined>} values
+ */
+const exceedsMemory = ({ n, block_time: blockTime, delay }) =>
+  Number(n) >= 100 && Number(parseTime(delay ?? '')) > (parseTime(blockTime ?? '') || Infinity);
+
 for (const [index, { name, text }] of EXAMPLES.entries()) {
   test(`random changes of the controls of ${name} give runs without an error`, async () => {
     const page = await pageWith(text);
@@ -75,6 +85,8 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
       const before = page.store.state().scenario;
       const control = pick(page.controls());
       const position = pick(control.positions);
+      if (exceedsMemory({ ...page.store.state().preview?.valid?.values, [control.name]: position }))
+        continue;
       await page.move(control.name, position);
       const { phase, notices, scenario } = page.store.state();
       const what = `${control.name}=${position} after ${before} gives ${scenario}`;

@@ -10,9 +10,8 @@ import { csvOf } from '../../www/trace/csv.js';
 import { absent } from '../../www/trace/decode.js';
 import { valueName } from '../../www/trace/votes.js';
 import { fileName } from '../../www/platform/browser.js';
-import * as stage from '../../www/views/stage/view.js';
 import { svgOf } from './support/pictures.js';
-import { load, storeAt } from './support/store.js';
+import { load, storeAt, stagePicture } from './support/store.js';
 
 const SIZE = { width: 900, height: 800 };
 const GENERALS = 'v=2&alg=om&n=7&t=2&rule=flat';
@@ -53,7 +52,7 @@ test('any kind of message reads back, and none becomes a formula in a spreadshee
 
 test('the stage of every kind of run is plain SVG', () => {
   for (const text of [GENERALS, VOTE, SPREAD, MINED]) {
-    const picture = stage.picture(storeAt(text), SIZE);
+    const picture = stagePicture(storeAt(text), SIZE);
     assert.ok(picture, text);
     const svg = svgOf(picture, LIGHT);
     assert.match(svg, /^<svg [^>]*xmlns="http:\/\/www.w3.org\/2000\/svg"/, text);
@@ -70,7 +69,7 @@ test('the stage of every kind of run is plain SVG', () => {
 const drawnElsewhere = (input) => sharp(Buffer.from(input)).png().toBuffer();
 
 test('an exported picture opens in another program', async () => {
-  const picture = stage.picture(storeAt(GENERALS), SIZE);
+  const picture = stagePicture(storeAt(GENERALS), SIZE);
   assert.ok(picture);
   const png = await drawnElsewhere(svgOf(picture, LIGHT));
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [900, picture.size.height]);

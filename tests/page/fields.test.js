@@ -9,8 +9,7 @@ import { csvOf } from '../../www/trace/csv.js';
 import { fieldsOf, fieldsText, kindOf } from '../../www/trace/fields.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventText } from '../../www/ui/events.js';
-import { picture } from '../../www/views/stage/view.js';
-import { storeAt, inspect } from './support/store.js';
+import { storeAt, inspect, stagePicture } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 
@@ -43,7 +42,7 @@ test('a message without a value shows its kind and fields everywhere', () => {
   const card = inspect(store, { kind: 'message', id: 0 });
   assert.match(card, /<code>Ask<\/code>.*<dt>last<\/dt>.*<code>\(1, 'x'\)<\/code>/s);
   assert.match([...csvOf(trace)].join(''), /,Ask,+"\{""kind"":""Ask"",""last"":/);
-  const drawn = picture(store, { width: 900, height: 700 });
+  const drawn = stagePicture(store, { width: 900, height: 700 });
   assert.ok(drawn);
   const { pen, tree } = svgPen(drawn.size, LIGHT);
   drawn.draw(pen);

@@ -6,10 +6,9 @@ import { LIGHT } from '../../www/draw/palette.js';
 import { svgPen } from '../../www/draw/svg.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import * as stage from '../../www/views/stage/view.js';
 import { run } from './support/core.js';
 import { scenarios } from './support/scenarios.js';
-import { endingOf, storeAt } from './support/store.js';
+import { endingOf, storeAt, stagePicture } from './support/store.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { readersOf } from '../../www/families/payments/readers.js';
 
@@ -238,7 +237,7 @@ test('a decided node has a badge on the stage, and the run ends when all have de
     const store = storeAt(scenarios().get('benor-b') ?? '', share);
     const { index } = /** @type {Run} */ (store.run());
     const { pen, tree } = svgPen({ width: 900, height: 600 }, LIGHT);
-    stage.picture(store, { width: 900, height: 600 })?.draw(pen);
+    stagePicture(store, { width: 900, height: 600 })?.draw(pen);
     const ticked = within(tree).filter(
       ({ attributes, children }) =>
         attributes['data-node'] &&

@@ -3,11 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { picture } from '../../www/views/stage/view.js';
 import { scenarios } from './support/scenarios.js';
 import { UNSENT } from './support/pictures.js';
 import { troublesOf } from './support/placed.js';
-import { storeAt } from './support/store.js';
+import { storeAt, stagePicture } from './support/store.js';
 
 /** The stage with its legend on screens of 1440 x 900, 1366 x 768, 390 x 844, 740 x 330 and
  * 320 x 568 px, in frames of 720 x 480 and 360 x 480 px, and in a lesson on 360 x 640 px. */
@@ -29,7 +28,7 @@ for (const [name, text] of scenarios()) {
     for (const share of [0, FLIGHT, 1]) {
       const store = storeAt(text, share);
       const found = SIZES.flatMap(([width, height]) => {
-        const drawn = picture(store, { width, height });
+        const drawn = stagePicture(store, { width, height });
         assert.ok(drawn);
         // Messengers on their way may cover names.
         return troublesOf(drawn)

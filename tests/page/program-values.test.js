@@ -9,8 +9,7 @@ import { csvOf } from '../../www/trace/csv.js';
 import { valueNames } from '../../www/trace/votes.js';
 import { eventText } from '../../www/ui/events.js';
 import { countsText, plainText } from '../../www/ui/values.js';
-import { picture } from '../../www/views/stage/view.js';
-import { storeAt } from './support/store.js';
+import { storeAt, stagePicture } from './support/store.js';
 
 /** @param {string} scenario */
 function open(scenario) {
@@ -22,7 +21,7 @@ function open(scenario) {
 
 test('the stage, the counts and the CSV show values as Python writes them', () => {
   const { store, run } = open('v=2&alg=leader&n=3&inputs=[(1,2),2.5,2.5]');
-  const drawn = picture(store, { width: 900, height: 700 });
+  const drawn = stagePicture(store, { width: 900, height: 700 });
   assert.ok(drawn);
   const { pen, tree } = svgPen(drawn.size, LIGHT);
   drawn.draw(pen);

@@ -9,10 +9,9 @@ import { errorText } from '../../www/i18n/core.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
 import { algorithmPage } from '../../www/views/algorithm/view.js';
-import { picture } from '../../www/views/stage/view.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
-import { endingOf, storeAt, inspect } from './support/store.js';
+import { endingOf, storeAt, inspect, stagePicture } from './support/store.js';
 import { markupOf } from './support/template.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -54,7 +53,7 @@ test('a lie is another value than the one to send, whatever the node holds', () 
   );
   const run = /** @type {Run} */ (store.run());
   assert.ok(log(run).some((text) => text.includes('This is a lie: it should say B.')));
-  const drawn = picture(store, { width: 900, height: 700 });
+  const drawn = stagePicture(store, { width: 900, height: 700 });
   assert.ok(drawn);
   const { pen, tree } = svgPen(drawn.size, LIGHT);
   drawn.draw(pen);

@@ -6,9 +6,8 @@ import { programIn } from '../../www/store/library.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { eventText } from '../../www/ui/events.js';
-import { picture } from '../../www/views/stage/view.js';
 import { scenarios } from './support/scenarios.js';
-import { storeAt } from './support/store.js';
+import { storeAt, stagePicture } from './support/store.js';
 
 /** @import { Store } from '../../www/store/store.js' */
 
@@ -20,7 +19,7 @@ const SIGNED = `v=2&alg=program&n=4&t=0&f=1&problem=broadcast&py=${encodeURIComp
  * @returns {string} the animation
  */
 function drawn(store) {
-  const shown = picture(store, { width: 900, height: 600 });
+  const shown = stagePicture(store, { width: 900, height: 600 });
   assert.ok(shown);
   const { pen, tree } = svgPen(shown.size, LIGHT);
   shown.draw(pen);

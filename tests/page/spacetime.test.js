@@ -31,6 +31,7 @@ function sceneOf(text) {
     now: run.trace.header.ticks,
     selection: null,
     hover: null,
+    hasAnswers: true,
   };
 }
 

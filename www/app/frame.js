@@ -7,8 +7,10 @@ import { supportedLanguage } from '../i18n/preference.js';
 import { isFramed, reducesMotion } from '../platform/browser.js';
 import { clipped } from '../trace/fields.js';
 import { VIEW_NAMES } from '../views/index.js';
+import { turnPage } from './keyboard.js';
 import { THEMES } from './theme.js';
 
+/** @import { Lessons } from '../lessons/index.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice, State } from '../store/state.js' */
 
@@ -104,28 +106,21 @@ export function playInView(store, watcher, el) {
   }).observe(el);
 }
 
-/** @type {Record<string, 1 | -1>} */
-const CLICKER_KEYS = { PageDown: 1, PageUp: -1 };
-
-/**
- * Plays a run that waits, and ends one that plays.
- * @param {Store} store
- * @returns {boolean} false if it has been shown to its end
- */
-function advance(store) {
-  const { phase, now, ticks, playing } = store.state();
-  if (phase !== 'ready' || now >= ticks) return false;
-  store.dispatch(playing ? { type: 'seek', now: ticks } : { type: 'play', on: true });
-  return true;
-}
+/** @type {Map<unknown, 1 | -1>} */
+const CLICKER_KEYS = new Map([
+  ['PageDown', 1],
+  ['PageUp', -1],
+]);
 
 /**
  * A frame on a slide of reveal.js, which says when the slide begins and ends. The keys of a clicker
- * that the frame does not use turn the slides.
+ * that the frame does not use turn the slides. A deck can also send the names of these keys as
+ * messages, as docs/slides.html does for the speaker view.
  * @param {Store} store
+ * @param {Lessons} lessons
  * @param {boolean} holds it waits for Page Down, and does not play at once
  */
-function followSlide(store, holds) {
+function followSlide(store, lessons, holds) {
   const { dataset } = document.documentElement;
   let isShown = false;
   /** Whether the run should play when it is ready. */
@@ -135,21 +130,25 @@ function followSlide(store, holds) {
     isDue = false;
     store.dispatch({ type: 'play', on: true });
   });
+  const turnSlide = (/** @type {1 | -1} */ by) =>
+    window.parent.postMessage(JSON.stringify({ method: by === 1 ? 'next' : 'prev' }), '*');
   window.addEventListener('message', ({ source, data }) => {
-    if (source !== window.parent || (data !== 'slide:start' && data !== 'slide:stop')) return;
+    if (source !== window.parent) return;
+    const by = CLICKER_KEYS.get(data);
+    if (by && !turnPage(store, lessons, by)) turnSlide(by);
+    if (data !== 'slide:start' && data !== 'slide:stop') return;
     dataset.inDeck = '';
     isShown = data === 'slide:start';
     isDue = isShown && !holds && store.state().phase !== 'ready';
     if (isShown && holds) window.focus();
     else store.dispatch({ type: 'play', on: isShown });
   });
-  // The listener of a lesson is called before this one.
+  // The listener in keyboard.js is called before this one.
   window.addEventListener('keydown', (event) => {
-    const by = CLICKER_KEYS[event.key];
+    const by = CLICKER_KEYS.get(event.key);
     if (!by || !('inDeck' in dataset) || event.defaultPrevented) return;
     event.preventDefault();
-    if (isShown && by === 1 && !store.state().lesson && advance(store)) return;
-    window.parent.postMessage(JSON.stringify({ method: by === 1 ? 'next' : 'prev' }), '*');
+    turnSlide(by);
   });
 }
 
@@ -185,9 +184,10 @@ function submitFormsByScript() {
 /**
  * Does what the parameters ask for.
  * @param {Store} store
+ * @param {Lessons} lessons
  * @param {URLSearchParams} query
  */
-export function followParameters(store, query) {
+export function followParameters(store, lessons, query) {
   showNotices(store, query);
   if (hasFewControls(query)) {
     const controls = query.get('controls');
@@ -200,7 +200,7 @@ export function followParameters(store, query) {
   }
   if (!isFramed()) return;
   const holds = query.get('slide') === 'hold';
-  followSlide(store, holds);
+  followSlide(store, lessons, holds);
   if (hasFewControls(query) && !holds) returnFocusAfterClicks(store);
   submitFormsByScript();
 }

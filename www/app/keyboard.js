@@ -1,21 +1,26 @@
 // The keyboard shortcuts, in one table: the event handler and the help dialog read it.
 
 import { html } from 'lit';
-import { isFramed } from '../platform/browser.js';
 import { SPEEDS } from '../store/state.js';
 import { TABS } from '../views/index.js';
-import { stepFrom } from '../views/story/step.js';
+import { nextStop, stepFrom } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Action } from '../store/state.js' */
+/** @import { Lessons } from '../lessons/index.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 
 /** The keys of each action. */
 const SHORTCUTS = {
   play: [' '],
-  next: ['ArrowRight', 'PageDown'],
-  previous: ['ArrowLeft', 'PageUp'],
+  next: ['ArrowRight'],
+  previous: ['ArrowLeft'],
+  forward: ['PageDown'],
+  back: ['PageUp'],
+  skip: ['m'],
+  blank: ['b'],
+  fullscreen: ['f'],
   start: ['Home'],
   end: ['End'],
   slower: ['-'],
@@ -30,24 +35,41 @@ const SHORTCUTS = {
 };
 /** @typedef {keyof typeof SHORTCUTS} Shortcut */
 const NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
-/** The others belong to the parts that a frame with few controls hides. */
-const WITH_FEW_CONTROLS = [
-  'play',
-  'next',
-  'previous',
-  'start',
-  'end',
-  'slower',
-  'faster',
-  'escape',
-];
+/** These belong to the parts that a frame with few controls hides. */
+const NEED_ALL_CONTROLS = ['tab', 'undo', 'redo', 'settings', 'share', 'help'];
+
+/**
+ * Page Down and Page Up, the keys of a presenter's clicker. A lesson goes from step to step. A run
+ * plays to its next stop, and jumps there if it is already playing.
+ * @param {Store} store
+ * @param {Lessons} lessons
+ * @param {1 | -1} by
+ * @returns {boolean} false at either end, where a slide deck around the page may use the key
+ */
+export function turnPage(store, lessons, by) {
+  const { lesson, playing, now } = store.state();
+  if (lesson) return lessons.advance(by);
+  const stop = nextStop(store, by);
+  if (!stop) return false;
+  store.dispatch(
+    stop.now > now && !playing ? { type: 'play', on: true, stop } : { type: 'seek', ...stop },
+  );
+  return true;
+}
+
+function toggleFullscreen() {
+  if (document.fullscreenElement) document.exitFullscreen();
+  // The page around a frame may forbid it.
+  else document.documentElement.requestFullscreen().catch(() => {});
+}
 
 /**
  * @param {Store} store
  * @param {Commands} commands
- * @returns {Record<Shortcut, (key: string) => unknown>}
+ * @param {Lessons} lessons
+ * @returns {Record<Shortcut, (key: string) => unknown>} false leaves the key to others
  */
-function actionsOf(store, commands) {
+function actionsOf(store, commands, lessons) {
   const { dispatch } = store;
   const state = store.state();
   const changeSpeed = (/** @type {number} */ by) =>
@@ -58,13 +80,18 @@ function actionsOf(store, commands) {
     play: inTime(() => ({ type: 'play', on: !store.state().playing })),
     next: inTime(() => stepFrom(store, 1)),
     previous: inTime(() => stepFrom(store, -1)),
+    forward: () => turnPage(store, lessons, 1),
+    back: () => turnPage(store, lessons, -1),
+    skip: inTime(() => ({ type: 'seek', now: Infinity, ...nextStop(store, 1) })),
+    blank: () => void document.body.classList.toggle('blank'),
+    fullscreen: toggleFullscreen,
     start: inTime(() => ({ type: 'seek', now: 0 })),
     end: inTime(() => ({ type: 'seek', now: Infinity })),
     slower: () => changeSpeed(-1),
     faster: () => changeSpeed(1),
     tab: (key) => dispatch({ type: 'view', view: TABS[Number(key) - 1] }),
-    undo: () => !state.lesson && commands.undo(),
-    redo: () => !state.lesson && commands.redo(),
+    undo: () => state.lesson || commands.undo(),
+    redo: () => state.lesson || commands.redo(),
     settings: () => dispatch({ type: 'dialog', dialog: 'settings' }),
     share: () => dispatch({ type: 'dialog', dialog: 'share' }),
     help: () => dispatch({ type: 'dialog', dialog: 'help' }),
@@ -92,8 +119,9 @@ const TYPED_INTO = 'input, textarea, select, [contenteditable=true]';
  * Whether the focused element uses the key itself, for example a text field. The path of an event
  * begins with this element, also in a shadow root.
  * @param {KeyboardEvent} event
+ * @param {boolean} isPresented Page Down and Page Up never scroll
  */
-function isTaken(event) {
+function isTaken(event, isPresented) {
   const { key } = event;
   const [target] = event.composedPath();
   if (event.altKey || event.defaultPrevented) return true;
@@ -104,7 +132,9 @@ function isTaken(event) {
   const pressed = key === ' ' && target.closest('button, a, summary, input, [role=tab]');
   const moved = key.startsWith('Arrow') && target.closest('[role=tablist]');
   const closes = key === 'Escape' && target.ownerDocument.querySelector(':popover-open');
-  return Boolean(pressed || moved || closes || (/^Page/.test(key) && scrolls(target)));
+  return Boolean(
+    pressed || moved || closes || (/^Page/.test(key) && !isPresented && scrolls(target)),
+  );
 }
 
 /**
@@ -128,24 +158,19 @@ export function chordOf(event) {
 }
 
 /**
- * Whether Page Up and Page Down turn the pages of a lesson, or of slides that contain this page.
- * @param {Store} store
- */
-const turnsPages = (store) => store.state().lesson !== null || isFramed();
-
-/**
  * @param {Store} store
  * @param {Commands} commands
+ * @param {Lessons} lessons
  */
-export function listen(store, commands) {
+export function listen(store, commands, lessons) {
   document.addEventListener('keydown', (event) => {
-    if (isTaken(event) || (/^Page/.test(event.key) && turnsPages(store))) return;
+    const { dataset } = document.documentElement;
+    if (isTaken(event, store.state().lesson !== null || 'inDeck' in dataset)) return;
     const key = chordOf(event);
     const shortcut = NAMES.find((name) => SHORTCUTS[name].includes(key));
-    if (!shortcut) return;
-    if ('few' in document.documentElement.dataset && !WITH_FEW_CONTROLS.includes(shortcut)) return;
-    event.preventDefault();
-    actionsOf(store, commands)[shortcut](key);
+    if (!shortcut || ('few' in dataset && NEED_ALL_CONTROLS.includes(shortcut))) return;
+    if (shortcut !== 'blank') document.body.classList.remove('blank');
+    if (actionsOf(store, commands, lessons)[shortcut](key) !== false) event.preventDefault();
   });
 }
 

@@ -79,7 +79,7 @@ function syncWindowTitle(store) {
 function mountParts(store, { commands, lessons, documents, href, languageMenu }) {
   const announce = createAnnouncer(byId('live-region'), setTimer);
   mountWarning(byId('unsaved'), documents);
-  keys.listen(store, commands);
+  keys.listen(store, commands, lessons);
   header.mount(byId('header'), store, { commands, languageMenu, href });
   controls.mount(byId('controls'), store, { commands });
   actions.mount(byId('actions'), store, { commands });

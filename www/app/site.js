@@ -86,7 +86,7 @@ export function startSite(engine, query) {
     href: () => withoutFrameParameters(href()),
     languageMenu: languageMenuOf(window, () => currentAddress()),
   });
-  followParameters(store, query);
+  followParameters(store, lessons, query);
   // The entries of a frame would be in the history of the page around it.
   const writeAddress = isFramed()
     ? null
@@ -97,6 +97,12 @@ export function startSite(engine, query) {
           isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
       });
   const firstRun = openAddress(commands, lessons);
+  const automate = () =>
+    firstRun
+      .then(() => import('./automation.js'))
+      .then(({ automation }) => automation(store, commands));
+  // The package for Python calls this.
+  Object.assign(window, { automate });
   // The fonts wait for the first picture, so that they do not delay it.
   Promise.allSettled([firstRun, mount(firstRun)]).then(() => afterNextFrame(loadFonts));
   window.addEventListener('popstate', () => {

@@ -52,6 +52,8 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
   const progress = createProgress(documents);
   /** @type {LessonControl | null} */
   let loaded = null;
+  /** @type {(by: 1 | -1) => boolean} */
+  let advance = () => false;
 
   /**
    * Shows the first run, and why there is no lesson.
@@ -82,7 +84,7 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
     panel.mount(el, store, control);
     stepView.mount(/** @type {HTMLElement} */ (page.getElementById('step-view')), store, commands);
     stepView.choice(/** @type {HTMLElement} */ (page.getElementById('pictures')), store);
-    clicker.listen(store, control);
+    advance = (by) => clicker.advance(store, control, by);
     loaded = control;
     return loaded;
   }
@@ -111,6 +113,7 @@ export function createLessons(el, store, { commands, documents, firstRun }) {
     openAddress,
     open,
     openFile: async (/** @type {string} */ text) => (await load()).openFile(text),
+    advance: (/** @type {1 | -1} */ by) => advance(by),
     current: progress.current,
     list: async () => (await loadList()).lessonList(progress, open),
   };

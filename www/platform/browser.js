@@ -31,7 +31,7 @@ export const hasAddress = () => location.protocol !== 'about:';
 
 /** The parameters of the page, at the start of a fragment. */
 const LEADING_PARAMETERS =
-  /^#((?:(?:controls|autoplay|slide|view|layout|follow|theme|lang)=[^&]*(?:&|$))+)(.*)/s;
+  /^#((?:(?:controls|autoplay|slide|view|layout|follow|node|theme|lang)=[^&]*(?:&|$))+)(.*)/s;
 /** Mail and chat tools append these to a link. */
 const TRACKING = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
 

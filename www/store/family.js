@@ -42,6 +42,10 @@
  *   property that says nothing about a run
  * @property {Details} details of a node and of a message
  * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
+ * @property {(run: Run) => Record<string, import('../views/figures.js').Figure>} [figures] its own
+ *   pictures for paper, by name
+ * @property {boolean} [showsOnlyResults] after the start, its stage has nothing but results of votes
+ * @property {(run: Run, event: number) => string} [blockName] of the block that an event mines
  * @property {Record<string, string[]>} sources the papers about each built-in algorithm
  * @property {Question[]} [questions] that “How it works” answers
  * @property {FamilyView} [toolbar] beside the legend

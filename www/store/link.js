@@ -24,9 +24,9 @@ export function readLink(href) {
   return text.length <= LINK_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
 }
 
-/** How the page shows a run: the open view, and the options of the stage.
+/** How the page shows a run: the open view, the options of the stage, and the selected node.
  * They are in the query, and do not change the run. */
-const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow']);
+const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow', 'node']);
 /** Keys of the query that do not belong to a scenario. */
 const PAGE_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
 
@@ -143,28 +143,30 @@ export function lessonIn(text) {
  */
 export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
 
-/** @typedef {{ view?: string, layout?: string, follow?: string }} ViewOptions */
+/** @typedef {{ view?: string, layout?: string, follow?: string, node?: string }} ViewOptions */
 
 /**
  * @param {State} state
  * @returns {ViewOptions} the options that differ from the default
  */
-export function viewOptionsOf({ view, stage: { layout, follow } }) {
+export function viewOptionsOf({ view, selection, stage: { layout, follow } }) {
   return {
     ...(view === INITIAL_STATE.view ? {} : { view }),
     ...(layout ? { layout } : {}),
     ...(follow ? { follow } : {}),
+    ...(selection?.kind === 'node' ? { node: String(selection.id) } : {}),
   };
 }
 
 /**
  * @param {string} href
- * @returns {Pick<State, 'view' | 'stage'>} the options in an address
+ * @returns {Pick<State, 'view' | 'stage' | 'selection'>} the options in an address
  */
 export function readViewOptions(href) {
   const asked = new URL(href).searchParams;
-  const [view = INITIAL_STATE.view, layout, follow] = VIEW_OPTIONS.map(
+  const [view = INITIAL_STATE.view, layout, follow, node = ''] = VIEW_OPTIONS.map(
     (key) => /^[a-z\d-]{1,40}$/.exec(asked.get(key) ?? '')?.[0],
   );
-  return { view, stage: { layout, follow } };
+  const id = /^\d+$/.test(node) ? Number(node) : null;
+  return { view, stage: { layout, follow }, selection: id === null ? null : { kind: 'node', id } };
 }

@@ -18,6 +18,8 @@ import {
  * @param {import('../pkg/types.js').Preview} next
  */
 function keptSelection({ opened, selection, picked, preview }, next) {
+  // The first run has the selection of its link.
+  if (!preview) return { selection };
   if (!opened || !selection || !SOURCES[opened.from].keeps?.includes(selection.kind)) return {};
   return { selection, picked: next.valid?.algorithm === preview?.valid?.algorithm ? picked : null };
 }
@@ -112,6 +114,9 @@ const CHANGES = {
     const pause = nextActionTick(state);
     if (now > pause) return { now: pause, playing: false };
     const { entry = null } = action;
+    const { stop } = state;
+    if (stop && (now > stop.now || (now === stop.now && (entry ?? -1) >= (stop.entry ?? -1))))
+      return { now: stop.now, entry: stop.entry ?? null, playing: false };
     return { now, entry, playing: state.playing && (now < state.ticks || entry !== null) };
   },
   seek: (state, { now, entry = null, isStep = false }) => ({
@@ -120,10 +125,10 @@ const CHANGES = {
     isStep,
     playing: false,
   }),
-  play: (state, { on }) => {
+  play: (state, { on, stop = null }) => {
     if (!on || state.phase !== 'ready') return { playing: false };
     const again = state.now >= state.ticks ? { now: 0, entry: null } : {};
-    return { playing: true, isStep: false, ...again };
+    return { playing: true, stop, isStep: false, ...again };
   },
   speed: (_, { speed }) => ({ speed }),
   select: (state, { target, isOnStage }) => ({

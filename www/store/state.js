@@ -18,6 +18,7 @@ import { clamp } from '../trace/clamp.js';
 /**
  * @typedef {{ kind: 'node' | 'message', id: number }} Target what is selected or hovered
  */
+/** @typedef {{ now: number, entry?: number }} Stop a tick, and an entry of the story at that tick */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
 /**
  * @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}` |
@@ -99,6 +100,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {number | null} entry of the story, if one was chosen among those at the playhead
  * @property {boolean} isStep the playhead has come here by a single step
  * @property {boolean} playing
+ * @property {Stop | null} stop where playing pauses, after a presenter has pressed Page Down
  * @property {number} speed
  * @property {Target | null} selection
  * @property {Target | null} hover
@@ -133,7 +135,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
  *   | { type: 'tick', now: number, entry?: number }
  *   | { type: 'seek', now: number, entry?: number, isStep?: boolean }
- *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
+ *   | { type: 'play', on: boolean, stop?: Stop } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null, isOnStage?: boolean }
  *   | { type: 'pick', node: number | null }
  *   | { type: 'hover', target: Target | null }
@@ -166,6 +168,7 @@ export const NO_RUN = Object.freeze({
   entry: null,
   isStep: false,
   playing: false,
+  stop: null,
   selection: null,
   hover: null,
   picked: null,

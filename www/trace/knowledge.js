@@ -18,8 +18,8 @@ import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.j
  *   decision
  * @property {(node: number) => number | null} decidedAt  the tick of its decision
  * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the events
- *   with from <= time <= until in which a node takes a value, tosses a coin, decides or misses a
- *   message
+ *   with from <= time <= until in which a node takes a value, tosses a coin, decides, misses a
+ *   message or mines a block
  * @property {number} mostHeard  the largest count of one value at any node, at the end
  */
 
@@ -35,7 +35,7 @@ export function knowledge(trace, kinds) {
     sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === value)),
   );
   const marks = groupItems(
-    kinds.events('hold', 'toss', 'decide', 'silence'),
+    kinds.events('hold', 'toss', 'decide', 'silence', 'mine'),
     events.node,
     header.n,
   );

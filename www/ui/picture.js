@@ -44,7 +44,7 @@ function croppedBox(tree, { width, height }) {
 /**
  * @param {Picture} picture
  * @param {string} link to its run, for the metadata
- * @returns {Blob}
+ * @returns {string}
  */
 export function asSvg({ size, draw, chart }, link) {
   const drawing = svgPen(size, PAPER);
@@ -57,7 +57,7 @@ export function asSvg({ size, draw, chart }, link) {
   tree.children.push(
     branch('g', { transform: `translate(${-box.x} ${-box.y})` }, drawing.tree.children),
   );
-  return new Blob([serialize(tree)], { type: 'image/svg+xml' });
+  return serialize(tree);
 }
 
 /**
@@ -77,13 +77,13 @@ function isReadable(context) {
 }
 
 /**
- * @param {Picture} picture
- * @returns {Promise<Blob | null>} null if the browser does not allow it
+ * @param {string} svg from `asSvg`
+ * @returns {Promise<HTMLCanvasElement | null>} its pixels; null if the browser does not allow that
  */
-export async function asPng(picture) {
+export async function asPng(svg) {
   const image = new Image();
   // In a sandbox, an image from a Blob would make the canvas unreadable.
-  image.src = `data:image/svg+xml,${encodeURIComponent(await asSvg(picture, '').text())}`;
+  image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
   await image.decode();
   const canvas = document.createElement('canvas');
   canvas.width = image.naturalWidth * PNG_SCALE;
@@ -91,7 +91,5 @@ export async function asPng(picture) {
   const context = canvas.getContext('2d');
   if (!context || !isReadable(context)) return null;
   context.drawImage(image, 0, 0, canvas.width, canvas.height);
-  return new Promise((resolve) => {
-    canvas.toBlob(resolve, 'image/png');
-  });
+  return canvas;
 }

@@ -7,12 +7,15 @@ import { readPalette } from '../draw/palette.js';
 import { show, svgPen } from '../draw/svg.js';
 import { sameTarget } from '../store/state.js';
 
+/** @import { Size } from '../draw/pen.js' */
 /** @import { Picture } from './picture.js' */
 /** @import { Target, State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
 /** About 300 dots per inch. */
 const PRINT_PIXEL_RATIO = 3;
+/** A picture in a larger room than this is magnified, labels included. */
+const USUAL_ROOM = { width: 900, height: 500 };
 /** A group that can take the focus. */
 const GROUP = '[role=group][tabindex]';
 
@@ -24,7 +27,7 @@ const GROUP = '[role=group][tabindex]';
  * @property {boolean} [responsive] it is also rendered again when its size or the theme changes
  * @property {(state: State, previous: State | null) => void} [updated] runs after each rendering,
  *   to paint, scroll or start a command. `previous` is null the first time.
- * @property {() => Picture | null} [figure] what Share saves of it
+ * @property {() => Picture | null} [figure] what Share saves of a view that is not about one run
  * @property {() => void} [dispose] runs when the view is removed
  */
 /**
@@ -156,22 +159,52 @@ export function allowTranslation() {
   });
 }
 
+/** The scale of the page's text and layout: 1 at the usual font size of 16 px. */
+export const textScale = () => parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
+
 /**
- * Paints a picture in the colours of the page.
+ * The size in which a picture is laid out to fill an element. `scale` is the number of screen px for
+ * one px of the picture. It is at least the scale of the text, and grows with the room.
+ * @param {Pick<Element, 'clientWidth' | 'clientHeight'>} el
+ * @returns {Size & { scale: number }}
+ */
+export function roomOf({ clientWidth, clientHeight }) {
+  const fit = Math.min(clientWidth / USUAL_ROOM.width, clientHeight / USUAL_ROOM.height);
+  const scale = Math.max(textScale(), fit);
+  const side = (/** @type {number} */ px) => Math.floor(px / scale) || 1;
+  return { width: side(clientWidth), height: side(clientHeight), scale };
+}
+
+/**
+ * Where the pointer is in a picture, in the picture's own px.
+ * @param {Element} target on which the picture is painted
+ * @param {MouseEvent} event
+ * @param {number} [scale] with which it is painted
+ */
+export function pointIn(target, { clientX, clientY }, scale = roomOf(target).scale) {
+  const { left, top } = target.getBoundingClientRect();
+  return { x: (clientX - left) / scale, y: (clientY - top) / scale };
+}
+
+/**
+ * Paints a picture in the colours of the page, and gives the target its size.
  * @param {Element} target an `svg`, or a `canvas` for thousands of shapes
  * @param {Picture | null} picture null hides the target
+ * @param {number} scale from `roomOf`
  */
-export function paint(target, picture) {
-  const isEmpty = !picture || picture.size.width <= 0;
-  target.toggleAttribute('hidden', isEmpty);
-  if (isEmpty) return;
+export function paint(target, picture, scale) {
+  target.toggleAttribute('hidden', !picture);
+  if (!picture) return;
+  const width = picture.size.width * scale;
+  const height = picture.size.height * scale;
   if (target instanceof HTMLCanvasElement) {
-    target.style.setProperty('block-size', `${picture.size.height}px`);
-    paintCanvas(target, picture);
+    Object.assign(target.style, { inlineSize: `${width}px`, blockSize: `${height}px` });
+    paintCanvas(target, picture, scale);
     return;
   }
   const { pen, tree } = svgPen(picture.size, readPalette(getComputedStyle(target)));
   picture.draw(pen);
+  Object.assign(tree.attributes, { width: String(width), height: String(height) });
   show(target, tree);
 }
 
@@ -179,12 +212,13 @@ export function paint(target, picture) {
  * Fills a canvas with a picture.
  * @param {HTMLCanvasElement} canvas
  * @param {Picture} picture
+ * @param {number} [scale] from `roomOf`
  */
-export function paintCanvas(canvas, { size, draw }) {
+export function paintCanvas(canvas, { size, draw }, scale = roomOf(canvas).scale) {
   const context = canvas.getContext('2d');
   if (!context) return;
   const [width, height] = [size.width, size.height].map((side) =>
-    Math.max(1, Math.round(side * pixelRatio(window))),
+    Math.max(1, Math.round(side * scale * pixelRatio(window))),
   );
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   context.setTransform(width / size.width, 0, 0, height / size.height, 0, 0);

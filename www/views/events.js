@@ -7,7 +7,7 @@ import { upperBound } from '../trace/binary-search.js';
 import { plainText } from '../ui/values.js';
 import { eventButton, eventWithOutput } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
-import { defineView, inputValue, isHovered } from '../ui/view.js';
+import { defineView, textScale, inputValue, isHovered } from '../ui/view.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -26,14 +26,15 @@ const SEARCHED_MAX = 20_000;
  * @param {number} length
  * @param {number} scrollTop
  * @param {number} viewport its height
+ * @param {number} [row] the height of a row
  */
-export function windowOf(length, scrollTop, viewport) {
-  const height = Math.min(length * ROW_PX, HEIGHT_PX_MAX);
-  const scale = height > viewport ? (length * ROW_PX - viewport) / (height - viewport) : 1;
+export function windowOf(length, scrollTop, viewport, row = ROW_PX) {
+  const height = Math.min(length * row, HEIGHT_PX_MAX);
+  const scale = height > viewport ? (length * row - viewport) / (height - viewport) : 1;
   const virtual = scrollTop * scale;
-  const first = Math.max(Math.floor(virtual / ROW_PX) - OVERSCAN, 0);
-  const last = Math.min(Math.ceil((virtual + viewport) / ROW_PX) + OVERSCAN, length);
-  return { height, scale, first, last, top: first * ROW_PX - virtual + scrollTop };
+  const first = Math.max(Math.floor(virtual / row) - OVERSCAN, 0);
+  const last = Math.min(Math.ceil((virtual + viewport) / row) + OVERSCAN, length);
+  return { height, scale, first, last, top: first * row - virtual + scrollTop };
 }
 
 /**
@@ -131,14 +132,15 @@ export const mount = defineView(({ el, store, query, update }) => {
   /** @type {Search} */
   let search = { query: '', event: null, searched: 0 };
   let viewport = 0;
+  const rowHeight = () => ROW_PX * textScale();
   function measure() {
     const { scrollTop = 0, clientHeight = 0 } = query('.log-list') ?? {};
-    return windowOf(store.run()?.trace.events.length ?? 0, scrollTop, clientHeight);
+    return windowOf(store.run()?.trace.events.length ?? 0, scrollTop, clientHeight, rowHeight());
   }
   function scrollToCurrent() {
     const list = query('.log-list');
     viewport = list.clientHeight;
-    const middle = (currentEvent(store, search.event) + 0.5) * ROW_PX;
+    const middle = (currentEvent(store, search.event) + 0.5) * rowHeight();
     list.scrollTop = (middle - viewport / 2) / measure().scale;
     update();
   }

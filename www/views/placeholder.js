@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { defineView, paint } from '../ui/view.js';
+import { defineView, paint, roomOf } from '../ui/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { State } from '../store/state.js' */
@@ -41,7 +41,8 @@ export const mount = defineView(({ store, query }, { commands }) => ({
     const result = knownResult(state);
     if (!result) return;
     const svg = query('.known-result');
-    paint(svg, result.picture({ width: svg.clientWidth, height: svg.clientHeight }));
+    const room = roomOf(svg);
+    paint(svg, result.picture(room), room.scale);
   },
   render(state) {
     const { phase } = state;

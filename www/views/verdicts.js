@@ -10,7 +10,7 @@ import { nodeNamesOf } from '../ui/names.js';
 import { markedValue, plainText } from '../ui/values.js';
 import { failureText, sentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
-import { defineView } from '../ui/view.js';
+import { defineView, textScale } from '../ui/view.js';
 import { knownResult } from './placeholder.js';
 
 /** @import { Header, PropertyInfo, Verdict, Violation } from '../pkg/types.js' */
@@ -179,5 +179,5 @@ export const mount = defineView(({ el, store }) => ({
   responsive: true,
   // Measuring the row at each tick would force a layout.
   reads: ['preview', store.run, (state) => JSON.stringify(shownBadges(state, store.run()))],
-  render: (state) => verdicts(state, store.run(), el.clientWidth),
+  render: (state) => verdicts(state, store.run(), el.clientWidth / textScale()),
 }));

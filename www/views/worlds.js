@@ -7,12 +7,12 @@ import { has, t } from '../i18n/index.js';
 import { worldRuns } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
-import { defineView, paintCanvas } from '../ui/view.js';
+import { defineView, paintCanvas, pointIn, roomOf } from '../ui/view.js';
 import { spacetime } from './spacetime/skin.js';
 import { sideOf } from './comparison.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './stage/frame.js';
 import { sceneOf } from './stage/scene.js';
-import { chooseOnStage, sizeOf } from './stage/view.js';
+import { chooseOnStage } from './stage/view.js';
 import { definitionText, reasonText } from './verdicts.js';
 
 /** @import { Size } from '../draw/pen.js' */
@@ -144,11 +144,12 @@ export const mount = defineView(({ el, store, update, signal }) => {
   }
 
   /** @param {MouseEvent} event a click in the second run of a comparison works as on the stage */
-  function choose({ target, offsetX, offsetY }) {
-    const canvas = /** @type {HTMLElement} */ (target);
+  function choose(event) {
+    const canvas = /** @type {HTMLElement} */ (event.target);
     const world = worldsOf(store.state())[1];
     if (store.state().lesson || !world || canvas.dataset.world !== '1') return;
-    chooseOnStage(store, hitTest(stageOf(world, sizeOf(canvas)), offsetX, offsetY));
+    const { x, y } = pointIn(canvas, event);
+    chooseOnStage(store, hitTest(stageOf(world, roomOf(canvas)), x, y));
   }
 
   return {
@@ -166,7 +167,7 @@ export const mount = defineView(({ el, store, update, signal }) => {
       const worlds = worldsOf(state);
       el.querySelectorAll('canvas').forEach((canvas, i) => {
         if (canvas.clientWidth === 0 || canvas.clientHeight === 0) return;
-        const size = sizeOf(canvas);
+        const size = roomOf(canvas);
         const own = state.lesson && worlds[i].run.family.world?.draw?.(worlds[i], size);
         paintCanvas(canvas, {
           size,

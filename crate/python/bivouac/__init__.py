@@ -7,6 +7,7 @@ The same settings give the same run here, on the command line and on the page.
 
 from ._command import BivouacError, BivouacWarning, describe
 from ._command import call as _call
+from ._figure import Figure
 from ._node import ClientCommand, Message, Node
 from ._program import program
 from ._run import CheckResult, ProgramError, Run, Violation, check, run
@@ -17,6 +18,7 @@ __all__ = [
     "BivouacWarning",
     "CheckResult",
     "ClientCommand",
+    "Figure",
     "Message",
     "Node",
     "ProgramError",

@@ -1,7 +1,7 @@
-"""Shows a run in a notebook: as a picture, which the saved notebook keeps, and as the page."""
+"""Shows a run in a notebook: as a summary, which the saved notebook keeps, and as the page."""
 
-from base64 import b64encode
 from html import escape
+from textwrap import shorten
 from uuid import uuid4
 
 from IPython import get_ipython
@@ -9,9 +9,9 @@ from IPython.display import display
 from ipywidgets import HTML
 
 from ._command import PAGE
-from ._picture import picture
 
 _VERDICTS_MAX = 3
+_SCENARIO_LENGTH_MAX = 160
 
 
 def _frame(scenario):
@@ -41,24 +41,31 @@ def _has_reader():
     return request.get("content", {}).get("allow_stdin", True)
 
 
+def _summary(run):
+    """The lines that describe a run without JavaScript."""
+    outcome = (
+        f"The run has an error: {run.error}"
+        if run.error
+        else f"Verdicts: {_verdicts(run.verdict)}."
+    )
+    counts = f"Messages sent: {run.messages:,}. Simulated time: {run.duration_ms:,.12g} ms."
+    return [shorten(run.scenario.replace("&", " "), _SCENARIO_LENGTH_MAX), outcome, counts]
+
+
 def show(run):
-    """Shows a picture of the run's end, and a widget, which hides the picture while it works.
+    """Shows a summary of the run, and a widget, which hides the summary while it works.
 
     They are two outputs. Of a single one, Jupyter would show the widget even without a kernel. The
     page is in a widget because a notebook does not save the state of widgets unless it is asked to.
-    Batch tools do save it, so they get only the picture.
+    Batch tools do save it, so they get only the summary.
     """
-    verdicts = _verdicts(run.verdict)
-    heading = "The run has an error" if run.error else verdicts.capitalize()
-    svg = picture(run, heading)
-    # A notebook that is not trusted shows no SVG, but it shows an img element.
-    source = f"data:image/svg+xml;base64,{b64encode(svg.encode()).decode()}"
+    lines = _summary(run)
     name = f"bivouac-{uuid4().hex}"
-    image = f'<img class="{name}" alt="{heading}" src="{source}">'
-    display({"text/html": image, "image/svg+xml": svg, "text/plain": repr(run)}, raw=True)
+    paragraph = f'<p class="{name}">{"<br>".join(map(escape, lines))}</p>'
+    display({"text/html": paragraph, "text/plain": "\n".join(lines)}, raw=True)
     if not _has_reader():
         return
-    widget = HTML(f"<style>img.{name} {{ display: none }}</style>{_frame(run.scenario)}")
+    widget = HTML(f"<style>p.{name} {{ display: none }}</style>{_frame(run.scenario)}")
     view = {"version_major": 2, "version_minor": 0, "model_id": widget.model_id}
     text = "Run the cell to play this run."
     display({"application/vnd.jupyter.widget-view+json": view, "text/plain": text}, raw=True)

@@ -3,11 +3,13 @@
 import json
 from dataclasses import dataclass, field
 from functools import cached_property
+from pathlib import Path
 from typing import Literal
 
 import pandas
 
 from ._command import PAGE, BivouacError, call
+from ._figure import Figure, animation, figure
 from ._settings import ScenarioText, options, words
 from ._tables import history, states, trace, value_of
 
@@ -77,6 +79,43 @@ class Run:
     def history(self) -> pandas.DataFrame:
         """A row for each command of a client. An open one has no `answered_ms`."""
         return history(self.report.get("history", []))
+
+    def figure(self, view="stage", *, at=None, node=None, answers=True, lang="en") -> Figure:
+        """The figure that Share saves, as in `run.figure("tree", node=2).save("tree.pdf")`.
+
+        `view` is "stage", "diagram" (the execution graph, or the values by round), "tree" (the
+        reports of a general) or "spacetime". `at` is the moment: milliseconds, a timedelta, a text
+        such as "2s", or a name such as "first-lie". By default it is the end of the run. `node` is
+        selected in the picture, and is the general whose tree is drawn. With answers=False, the
+        figure has no decisions, vote results or verdicts, and does not mark lies or stale blocks.
+
+        Needs the extra `figures`, and Chrome, Chromium or Edge. Raises `BivouacError` if one of
+        them is missing, if an argument is wrong, or if the run is too large for the page.
+        """
+        return figure(self, view, at, node, answers, lang)
+
+    def animation(
+        self,
+        path,
+        *,
+        start=0,
+        end=None,
+        speed=1,
+        size=(960, 540),
+        theme="light",
+        lang="en",
+        progress=True,
+    ) -> Path:
+        """Saves a GIF of the stage and its headline, and returns its path.
+
+        It plays from `start` to `end`, which are moments like `at` of `figure`. At speed=1 it has
+        the pace of the page. `size` is in pixels, and `theme` is "light" or "dark". Ctrl+C stops
+        the recording, and then no file is written.
+
+        Needs the same as `figure`, and raises the same errors. It also raises `BivouacError` if
+        the animation would be longer than 150 seconds.
+        """
+        return animation(self, path, start, end, speed, size, theme, lang, progress)
 
     def _ipython_display_(self):
         # Only notebooks need IPython, which takes long to import.

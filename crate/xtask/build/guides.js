@@ -12,7 +12,7 @@ const LOCAL_PAGE = 'http://127.0.0.1:5173/';
 /** What the guides link to or show. */
 const FILES = ['notebooks/agreement.ipynb', 'slides.html', 'speed.svg'];
 /** What the example deck needs of reveal.js. */
-const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'LICENSE'];
+const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'dist/plugin/notes.js', 'LICENSE'];
 
 /** @typedef {{ name: string, title: string, about: string }} Entry */
 /** @typedef {{ heading: string, entries: Entry[] }} Group */

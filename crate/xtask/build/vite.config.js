@@ -21,11 +21,28 @@ const withoutFonts = {
   Once: (sheet) => void sheet.walkAtRules('font-face', (rule) => void rule.remove()),
 };
 
+/** @param {string} text */
+const inRem = (text) => text.replace(/(\d*\.?\d+)px\b/g, (_, px) => `${px / 16}rem`);
+
+/**
+ * The style sheets give lengths in px, like the drawing code. The build converts them to rem, so
+ * that the whole page follows one scale: the font size of the root element (style/tokens.css).
+ */
+const scalableLengths = {
+  postcssPlugin: 'bivouac-scalable-lengths',
+  /** @param {import('postcss').Root} sheet */
+  Once(sheet) {
+    sheet.walkDecls((declaration) => void (declaration.value = inRem(declaration.value)));
+    sheet.walkAtRules((rule) => void (rule.params = inRem(rule.params)));
+  },
+};
+const plugins = [withoutFonts, scalableLengths];
+
 /**
  * What the two forms of the page share. All its paths are relative, so it runs at any address.
  * @type {UserConfig}
  */
-const shared = { root, base: './', resolve, css: { postcss: { plugins: [withoutFonts] } } };
+const shared = { root, base: './', resolve, css: { postcss: { plugins } } };
 
 /**
  * Preloads the chunks that main.js imports, so that the browser downloads them in parallel.

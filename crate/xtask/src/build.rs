@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 
 use crate::bindings::{self, Profile};
-use crate::{notices, out_folder, setup, shell};
+use crate::{notices, out_folder, package, setup, shell};
 
 /// Builds the site into `out` (a path from where the command was called), or `dist/`.
 pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
@@ -45,7 +45,10 @@ pub(crate) fn dev(port: u16) -> Result<()> {
 /// `cargo xtask pictures`: takes the pictures of the README from a new site.
 pub(crate) fn pictures() -> Result<()> {
     site(Profile::Preview, None)?;
-    setup::browser("chromium")?;
+    shell::run(&["cargo", "build", "--bin=bivouac"])?;
+    let mut python = package::from_sources()?;
+    python.env("BIVOUAC_BROWSER", setup::browser("chromium")?).current_dir(shell::root());
+    shell::complete(python.arg("crate/xtask/build/pictures.py"))?;
     shell::run(&["node", "crate/xtask/build/pictures.js"])
 }
 

@@ -6,8 +6,8 @@ use std::{env, fs};
 
 use anyhow::{Context, Result};
 
-use crate::tally::{self, Counts};
-use crate::{bindings, python, shell};
+use crate::tally::{self, Tally};
+use crate::{bindings, python, setup, shell};
 
 const SOURCES: &str = "crate/python";
 /// The date of all files in the wheel, in Unix time: the earliest that a zip can store.
@@ -37,13 +37,31 @@ pub(crate) fn wheel(licences: &Path, folder: &Path) -> Result<PathBuf> {
     Ok(target.join("release/bivouac").with_extension(env::consts::EXE_EXTENSION))
 }
 
-/// Tests the sources, with the command that `cargo test` has built and the site in `dist/`.
-pub(crate) fn test_sources() -> Result<Counts> {
+/// A Python that imports the package from its sources. It uses the command of the last debug build,
+/// and the site in `dist/`.
+pub(crate) fn from_sources() -> Result<Command> {
     add(&shell::root().join("dist/embed.html"))?;
     let mut path = vec![shell::target_dir()?.join("debug")];
     path.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
-    let mut test = in_python("crate/python/requirements.txt")?;
-    tally::printed(test.arg("test_package.py").env("PATH", env::join_paths(path)?), tally::unittest)
+    let mut python = in_python("crate/python/requirements.txt")?;
+    python.env("PATH", env::join_paths(path)?).env("PYTHONPATH", shell::root().join(SOURCES));
+    Ok(python)
+}
+
+/// Tests the package. `python` makes the command of a Python that can import it.
+pub(crate) fn test(tally: &mut Tally, python: impl Fn() -> Result<Command>) {
+    tally.count("the Python package", || {
+        tally::printed(python()?.arg("test_package.py"), tally::unittest)
+    });
+    let name = "figures from Python";
+    match setup::browser("chromium") {
+        Err(reason) => tally.skip(name, &reason),
+        Ok(path) => tally.count(name, || {
+            let mut test = python()?;
+            test.arg("test_figures.py").env("BIVOUAC_BROWSER", path);
+            tally::printed(&mut test, tally::unittest)
+        }),
+    }
 }
 
 /// A Python that has the wheel of this folder, and what the tests of a release need.

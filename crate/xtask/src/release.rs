@@ -13,9 +13,7 @@ use crate::{notices, package, setup};
 /// Makes a release of the site in `dist/`, and tests it.
 pub(crate) fn make(tally: &mut Tally) {
     tally.check("the files of a release", pack);
-    tally.count("the package in the wheel", || {
-        tally::printed(package::installed(&folder()?)?.arg("test_package.py"), tally::unittest)
-    });
+    package::test(tally, || package::installed(&folder()?));
     let name = "the release as people use it";
     match setup::browser("chromium") {
         Err(reason) => tally.skip(name, &reason),

@@ -93,11 +93,10 @@ fn cargo_test(long: bool) -> Command {
 }
 
 fn in_python(tally: &mut Tally, long: bool) {
-    let name = "the Python package";
     match python::find() {
-        Err(reason) => tally.skip(name, &reason),
+        Err(reason) => tally.skip("the Python package", &reason),
         Ok(_) if long => release::make(tally),
-        Ok(_) => tally.count(name, package::test_sources),
+        Ok(_) => package::test(tally, package::from_sources),
     }
 }
 

@@ -6,13 +6,12 @@ import * as graph from '../../../www/families/generals/graph/view.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
-import * as stage from '../../../www/views/stage/view.js';
 import { treePicture } from '../../../www/families/generals/tree.js';
 import { sceneOf } from '../../../www/views/stage/scene.js';
 import { reportTree } from './core.js';
 import * as votes from '../../../www/families/votes/diagram.js';
 import { scenarios } from './scenarios.js';
-import { storeAt } from './store.js';
+import { storeAt, stagePicture } from './store.js';
 
 /** @import { State } from '../../../www/store/state.js' */
 /** @import { Store } from '../../../www/store/store.js' */
@@ -55,7 +54,7 @@ export const KEPT = [
   {
     name: 'stage-generals',
     scenario: 'seven-two',
-    view: stage.picture,
+    view: stagePicture,
     size: [1000, 660],
     share: 0.42,
     change: { selection: { kind: 'node', id: 3 } },
@@ -63,28 +62,28 @@ export const KEPT = [
   {
     name: 'stage-field',
     scenario: 'neighbours-field',
-    view: stage.picture,
+    view: stagePicture,
     size: [920, 530],
     share: 0.1,
   },
   {
     name: 'stage-votes',
     scenario: 'neighbours-sync',
-    view: stage.picture,
+    view: stagePicture,
     size: [1000, 660],
     share: 0.42,
   },
   {
     name: 'stage-network',
     scenario: 'crash-gossip',
-    view: stage.picture,
+    view: stagePicture,
     size: [1000, 660],
     share: 0.42,
   },
   {
     name: 'stage-blocks',
     scenario: 'four-miners',
-    view: stage.picture,
+    view: stagePicture,
     size: [1000, 660],
     share: 0.485,
   },
@@ -118,11 +117,11 @@ export const KEPT = [
   },
   { name: 'votes', scenario: 'neighbours-sync', view: votes.picture, size: [800, 0], share: 0.6 },
   { name: 'votes-coins', scenario: 'benor-cell', view: votes.picture, size: [800, 0], share: 1 },
-  { name: 'chain', scenario: 'lottery-forks', view: stage.picture, size: [1000, 620], share: 0.5 },
+  { name: 'chain', scenario: 'lottery-forks', view: stagePicture, size: [1000, 620], share: 0.5 },
   {
     name: 'chain-robbed',
     scenario: 'double-spend',
-    view: stage.picture,
+    view: stagePicture,
     size: [1000, 620],
     share: 1,
   },

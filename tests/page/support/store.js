@@ -10,6 +10,8 @@ import { markupOf } from './template.js';
 import { plainText } from '../../../www/ui/values.js';
 import { card } from '../../../www/views/details/view.js';
 import { sentenceOf } from '../../../www/views/story/sentence.js';
+import { sceneOf } from '../../../www/views/stage/scene.js';
+import { stageFigure } from '../../../www/views/stage/view.js';
 import { sentences } from '../../../www/ui/events.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
@@ -134,3 +136,11 @@ export function reasonAt(run, now, node) {
   const context = /** @type {any} */ ({ state: { ...INITIAL_STATE, now }, run });
   return plainText(run.family.details.node(context, node).reason ?? '');
 }
+
+/**
+ * The stage with its legend.
+ * @param {Store} store
+ * @param {import('../../../www/draw/pen.js').Size} size
+ */
+export const stagePicture = (store, size) =>
+  stageFigure(sceneOf(/** @type {Run} */ (store.run()), store.state()), size);

@@ -1,17 +1,20 @@
-// The part of Share that saves files: the stage and the open diagram as figures, the events as a
-// table, the scenario and the program.
+// The part of Share that saves files: figures, the events as a table, the scenario and the program.
 
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { download, fileName, isFramed, sleep } from '../../platform/browser.js';
 import { programOf } from '../../store/state.js';
 import { csvOf } from '../../trace/csv.js';
 import { atTick } from '../../trace/scenario.js';
+import { options } from '../../ui/fields.js';
 import { titleOf } from '../../ui/names.js';
 import { asPng, asSvg } from '../../ui/picture.js';
-import { figureIn } from '../../ui/view.js';
-import { activeView, viewTitle } from '../../views/index.js';
+import { figureIn, inputValue } from '../../ui/view.js';
+import { figuresOf } from '../../views/figures.js';
+import { viewTitle } from '../../views/index.js';
 
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Picture } from '../../ui/picture.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 
@@ -25,18 +28,36 @@ import { activeView, viewTitle } from '../../views/index.js';
 const PARTS_PER_PAUSE = 8;
 
 /**
- * @param {string} id of an element
- * @param {string} view the name of what it shows
- * @param {string} link
+ * The figures of the run, and the chart of Many runs while it is open.
+ * @param {Store} store
+ * @param {Commands} commands
+ * @returns {ReturnType<typeof figuresOf>}
+ */
+function allFigures(store, commands) {
+  const run = store.run();
+  const panel = document.getElementById('panel-body');
+  const chart = panel && figureIn(panel)?.();
+  return {
+    ...(run && figuresOf(run, store.state(), commands)),
+    ...(chart && { 'many-runs': () => chart }),
+  };
+}
+
+/**
+ * @param {string} view
+ * @param {() => Picture | Promise<Picture>} draw
+ * @param {string} link for the metadata
  * @returns {Offer[]}
  */
-function figuresOf(id, view, link) {
-  const el = document.getElementById(id);
-  const picture = el && figureIn(el)?.();
-  if (!picture) return [];
+function formatsOf(view, draw, link) {
+  const svg = async () => asSvg(await draw(), link);
+  async function png() {
+    const canvas = await asPng(await svg());
+    return canvas && new Promise((resolve) => void canvas.toBlob(resolve));
+  }
   return [
-    { ending: 'svg', view, make: () => asSvg(picture, link) },
-    { ending: 'png', view, make: () => asPng(picture) },
+    { ending: 'svg', view, make: async () => new Blob([await svg()], { type: 'image/svg+xml' }) },
+    { ending: 'png', view, make: png },
   ];
 }
 
@@ -76,12 +97,16 @@ const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sand
 
 /**
  * @param {Store} store
+ * @param {Commands} commands
  * @param {() => void} redraw
  * @returns {(link: string) => unknown} its template
  */
-export function exportPart(store, redraw) {
+export function exportPart(store, commands, redraw) {
   /** What was done last. */
   let status = '';
+  /** The figure that the user has chosen. Until then, it is that of the open view. */
+  let chosen = '';
+  let hasAnswers = true;
 
   /** @param {string} text */
   function report(text) {
@@ -105,18 +130,39 @@ export function exportPart(store, redraw) {
   }
 
   /** @param {Offer} offer */
-  function button(offer) {
-    const { ending, view = 'stage' } = offer;
-    const name = view === 'stage' ? t('export-file.stage') : viewTitle(store.state(), view);
-    return html`<button data-take=${ending} @click=${() => save(offer)}
-      >${t(`export-file.${ending}`, { name })}</button>`;
+  const button = (offer) => html`<button data-take=${offer.ending} @click=${() => save(offer)}
+    >${t(`export-file.${offer.ending}`)}</button>`;
+
+  /** @param {string} link */
+  function figurePart(link) {
+    const state = store.state();
+    const figures = allFigures(store, commands);
+    const names = Object.keys(figures);
+    const view = [chosen, state.view, 'comparison', ...names].find((one) => names.includes(one));
+    if (!view) return nothing;
+    /** @param {Event} event */
+    function choose(event) {
+      chosen = inputValue(event);
+      redraw();
+    }
+    // The link would lead to the answers.
+    const offers = formatsOf(view, () => figures[view](hasAnswers), hasAnswers ? link : '');
+    /** @param {Event} event */
+    function toggle({ target }) {
+      hasAnswers = !(/** @type {HTMLInputElement} */ (target).checked);
+      redraw();
+    }
+    return html`<div class="buttons">
+        <select class="field" data-export-figure aria-label=${t('export-figure')} @change=${choose}
+          >${options(names, view, (name) => viewTitle(state, name))}</select>${offers.map(button)}</div>
+      ${
+        view === 'many-runs'
+          ? nothing
+          : html`<p><label><input type="checkbox" data-without-answers .checked=${!hasAnswers}
+          @change=${toggle}> ${t('export-without-answers')}</label></p>`
+      }`;
   }
 
-  return (link) => {
-    const diagram = figuresOf('panel-body', activeView(store.state()), link);
-    const offers = [...figuresOf('stage', 'stage', link), ...diagram, ...textsOf(store)];
-    const hint = diagram.length === 0 ? t('export-open-first') : '';
-    return html`<div class="buttons">${offers.map(button)}</div>
-      <p role="status" class="small export-said">${status || hint}</p>`;
-  };
+  return (link) => html`${figurePart(link)}<div class="buttons">${textsOf(store).map(button)}</div>
+    <p role="status" class="small export-said">${status}</p>`;
 }

@@ -49,13 +49,13 @@ const section = (name, content) => html`<details name="share">
 
 /**
  * @param {Store} store
- * @param {{ href: () => string }} services
+ * @param {{ href: () => string, commands: import('../../store/commands/index.js').Commands }} services
  * @param {() => void} redraw
  */
-export function shareDialog(store, { href }, redraw) {
+export function shareDialog(store, { href, commands }, redraw) {
   /** What the clipboard has got from here. */
   let copied = '';
-  const files = exportPart(store, redraw);
+  const files = exportPart(store, commands, redraw);
   const embed = embedPart(store, redraw, copyField);
   const linkOf = (/** @type {State} */ state) =>
     hasAddress()

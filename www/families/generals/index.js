@@ -7,7 +7,7 @@ import { controls } from './controls.js';
 import { details } from './details.js';
 import * as graph from './graph/view.js';
 import { manyRuns } from './many-runs.js';
-import { orderHeld } from './orders.js';
+import { isOral, orderHeld } from './orders.js';
 import * as reports from './reports.js';
 import { event, roundOf, status, story } from './story.js';
 import { world } from './worlds/parts.js';
@@ -39,6 +39,10 @@ export default {
   event,
   details,
   diagram: () => graph.mount,
+  figures: (run) => ({
+    diagram: graph.figure,
+    ...(isOral(run) && run.trace.header.n > 1 && { tree: reports.figure }),
+  }),
   beside: ({ lesson, preview }) =>
     lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
   world,

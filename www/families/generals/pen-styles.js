@@ -44,7 +44,7 @@ addStyles({
   // who told whom
   branch: { stroke: 'ink-2', width: 1.2 },
   'branch-empty': { stroke: 'line-2', width: 1, dash: [2, 3] },
-  'empty-disc': { fill: 'surface', stroke: 'line-2', width: 1.2, dash: [2, 3] },
+  'empty-disc': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [2, 3] },
   sure: { fill: 'value', stroke: 'surface', width: 1 },
   twig: { fill: 'ink', weight: 600, anchor: 'middle', halo: 'surface' },
   'twig-start': { fill: 'ink', weight: 600, halo: 'surface' },

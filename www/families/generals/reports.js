@@ -2,21 +2,26 @@
 // more. Details shows it, and so does a lesson beside the stage.
 
 import { html, noChange, nothing } from 'lit';
-import { t } from '../../i18n/index.js';
+import { ORIGIN } from '../../draw/points.js';
+import { t, tFor } from '../../i18n/index.js';
+import { listenerOf } from '../../trace/run.js';
 import { nodeNamesOf } from '../../ui/names.js';
-import { defineView, paint, selectClicked, trackHover } from '../../ui/view.js';
+import { defineView, paint, roomOf, selectClicked, textScale, trackHover } from '../../ui/view.js';
 import { shownNode } from '../../views/details/parts.js';
+import { entry, falseKeyOf, lineSymbol, withLegend } from '../../views/stage/legend.js';
 import { sceneOf } from '../../views/stage/scene.js';
 import { forecast } from './counts.js';
 import { inboxTable, resultLine } from './inbox.js';
 import { COMMANDER, isFlat, isOral, tracedGeneral } from './orders.js';
-import { shownLevels, treePicture } from './tree.js';
+import { drawOrder, shownLevels, treePicture } from './tree.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
 /** The greatest height of a tree in Details, in px. */
 const TREE_HEIGHT = 800;
+/** The room for a tree on a sheet of A4, in px. */
+const FIGURE_TREE = { width: 750, height: 960, isWhole: true };
 /** Beside the stage, so much of the height is for the legend and the words around the tree. */
 const WORDS_HEIGHT = 170;
 
@@ -26,7 +31,7 @@ const WORDS_HEIGHT = 170;
  */
 function roomIn(el) {
   const stage = el.closest('.stage');
-  return stage ? Math.max(110, stage.clientHeight - WORDS_HEIGHT) : TREE_HEIGHT;
+  return stage ? Math.max(110, stage.clientHeight / textScale() - WORDS_HEIGHT) : TREE_HEIGHT;
 }
 
 /**
@@ -65,6 +70,39 @@ export function inboxContent(scene, node, tree, height) {
     ${Number(header.settings.m) > 1 ? treePart(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
 }
 
+/**
+ * The tree of the selected lieutenant, for paper.
+ * @type {import('../../views/figures.js').Figure}
+ */
+export async function figure(scene, commands) {
+  const {
+    run,
+    now,
+    selection,
+    trace: { header },
+  } = scene;
+  // The commander, with the id 0, has no tree. So a lieutenant is chosen in its place.
+  const node = selection?.id || listenerOf(run) || 1;
+  const tree = await commands.query({ report_tree: { tick: now, node } });
+  const hidden = tree.levels.length - shownLevels(tree, FIGURE_TREE.height).length;
+  const symbol = (/** @type {string} */ value) =>
+    entry(t(`value-${value}.inline`), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
+  return withLegend(
+    treePicture(scene, tree, FIGURE_TREE),
+    [
+      { text: `${t('inbox-of', { node: nodeNamesOf(header).name(node) })}.` },
+      { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
+      hidden > 0 && { text: t('tree-hidden', { count: hidden }) },
+      symbol('a'),
+      symbol('r'),
+      run.index.falseMessages.length > 0 &&
+        entry(tFor(header, falseKeyOf(run.index)), lineSymbol('lie', 10)),
+      tree.levels.some(({ heard }) => heard.includes('s')) &&
+        entry(t('stage-missing'), lineSymbol('silence', 10)),
+    ].flatMap((one) => one || []),
+  );
+}
+
 /** @type {import('../../store/family.js').FamilyView} */
 export const mount = defineView((host, { commands }) => {
   const { el, store, query, update } = host;
@@ -93,8 +131,12 @@ export const mount = defineView((host, { commands }) => {
     },
     updated() {
       if (!drawn) return;
-      const most = { width: query('.inbox-note').clientWidth, height: roomIn(el) };
-      paint(query('svg.tree'), treePicture(drawn.scene, drawn.tree, most));
+      const { width, scale } = roomOf(query('.inbox-note'));
+      paint(
+        query('svg.tree'),
+        treePicture(drawn.scene, drawn.tree, { width, height: roomIn(el) }),
+        scale,
+      );
     },
   };
 });

@@ -126,7 +126,7 @@ function extentOf(tree, height, isTraced) {
  * While a lesson traces the report of a general, the other branches show only their votes.
  * @param {Scene} scene
  * @param {ReportTree} tree
- * @param {Size} most the picture may be lower
+ * @param {Size & { isWhole?: boolean }} most the picture may be lower. `isWhole`: it is seen all at once
  * @returns {Picture}
  */
 export function treePicture(scene, tree, most) {
@@ -138,7 +138,7 @@ export function treePicture(scene, tree, most) {
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
   const reports = layOut(levels, step, !isFlat(scene), traced);
   // In Details the tree may be longer than the panel, and its root must be in sight.
-  if (!scene.focus) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
+  if (!scene.focus && !most.isWhole) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
   /**
    * @param {Pen} pen
    * @param {Report} report
@@ -193,6 +193,16 @@ function drawHighlight(pen, scene, report, r) {
 }
 
 /**
+ * @param {Pen} pen
+ * @param {string} value
+ * @param {Point & { r: number }} circle
+ */
+export function drawOrder(pen, value, { x, y, r }) {
+  pen.ellipse(x, y, r).paint(`sure.${value}`);
+  glyph(pen, valueStyle(value).shape, x, y, 0.56 * r).paint('flag-shape');
+}
+
+/**
  * Draws one circle of the tree. A majority is empty until all of its votes are certain. In a
  * majority, a missing message counts as retreat.
  * @param {Pen} pen
@@ -202,12 +212,10 @@ function drawHighlight(pen, scene, report, r) {
  */
 function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, r) {
   const vote = level.heard[i] === 's' && !isFlat(scene) ? 'r' : level.heard[i];
-  const majority = level.complete[i] === '1' ? level.answer[i] : '-';
+  const majority = scene.hasAnswers && level.complete[i] === '1' ? level.answer[i] : '-';
   const value = isMajority ? majority : vote;
-  if ('ar'.includes(value)) {
-    pen.ellipse(x, y, r).paint(`sure.${value}`);
-    glyph(pen, valueStyle(value).shape, x, y, 0.56 * r).paint('flag-shape');
-  } else pen.ellipse(x, y, r).paint('empty-disc');
+  if ('ar'.includes(value)) drawOrder(pen, value, { x, y, r });
+  else pen.ellipse(x, y, r).paint('empty-disc');
   const sender = level.from[i] === COMMANDER ? t('graph-commander') : String(level.from[i]);
   const votes = isMajority && value !== '-' ? `${level.attack[i]} : ${level.retreat[i]}` : '';
   if (isLast && tracedGeneral(scene) !== null) {

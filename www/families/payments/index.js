@@ -52,5 +52,10 @@ export default {
   event,
   details,
   diagram: (run) => (readersOf(run).payments.list.length > 0 ? table.mount : null),
+  blockName(run, event) {
+    const { chain } = readersOf(run);
+    const position = chain?.positionOf(run.trace.events.about[event]) ?? null;
+    return chain && position !== null ? chain.nameOf(position) : '';
+  },
   toolbar: toolbar.mount,
 };

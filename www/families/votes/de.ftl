@@ -20,9 +20,9 @@ votes-key = Kreis: von einer Münze · Rahmen: entschieden · ohne Farbe: fehler
 votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .note =
         Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte
-        haben. Klicke auf ein Feld, um dorthin zu springen.
-    .without-counts =
-        Der Wert jedes Knotens nach jeder Runde. Klicke auf ein Feld, um dorthin zu springen.
+        haben.
+    .without-counts = Der Wert jedes Knotens nach jeder Runde.
+    .click = Klicke auf ein Feld, um dorthin zu springen.
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
     .some = Es ist nur Platz für { $count } der { $n } Knoten.
 

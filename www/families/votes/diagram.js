@@ -4,17 +4,26 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
-import { defineView, paint } from '../../ui/view.js';
+import { defineView, paint, pointIn, roomOf } from '../../ui/view.js';
 import { withLegend } from '../../views/stage/legend.js';
 import { sceneOf } from '../../views/stage/scene.js';
 import { hasRoundTable } from './form.js';
-import { COUNTS, drawTable, labelWidth, nodeInTable, NOTE, roundInTable } from './table.js';
+import {
+  COUNTS,
+  currentRound,
+  drawTable,
+  labelWidth,
+  nodeInTable,
+  NOTE,
+  roundInTable,
+} from './table.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
 /** @import { Table } from './table.js' */
 
 const ROWS_MAX = 20;
@@ -24,6 +33,7 @@ const TOP = 34;
 const FIGURE_ROWS_MAX = 42;
 /** If columns would be narrower than this many px, some nodes are left out. */
 const COLUMN_MIN = 4;
+const COLUMN_MAX = 96;
 
 /**
  * @param {Run} run
@@ -39,7 +49,7 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const free = Math.max(60, width - left - (beside ? COUNTS + 6 : 14));
   const stride = Math.ceil((n * COLUMN_MIN) / free);
   const nodes = [...Array(n).keys()].filter((node) => node % stride === 0);
-  const cell = { width: Math.min(42, free / nodes.length), height: ROW_HEIGHT };
+  const cell = { width: Math.min(COLUMN_MAX, free / nodes.length), height: ROW_HEIGHT };
   const rows = Math.min(rounds + 1, rowsMax);
   return { nodes, rows, cell, left, top: TOP, width, beside, showsLater: true };
 }
@@ -49,54 +59,71 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
  * @param {Size} size of which the width counts
  * @returns {Picture | null}
  */
-export function picture(store, { width }, rowsMax = ROWS_MAX) {
+export function picture(store, { width }) {
   const run = store.run();
-  if (!run) return null;
-  const table = layOutDiagram(run, width, rowsMax);
-  return {
-    size: { width, height: TOP + table.rows * ROW_HEIGHT + NOTE.height + 6 },
-    draw: (pen) => drawTable(pen, sceneOf(run, store.state()), table),
-  };
+  return run && pictureOf(sceneOf(run, store.state()), layOutDiagram(run, width));
 }
+
+/**
+ * @param {Scene} scene
+ * @param {Table} table
+ * @returns {Picture}
+ */
+const pictureOf = (scene, table) => ({
+  size: { width: table.width, height: TOP + table.rows * ROW_HEIGHT + NOTE.height + 6 },
+  draw: (pen) => drawTable(pen, scene, table),
+});
 
 /**
  * @param {Run | null} run
  * @param {number} width
  */
-export function noteText(run, width) {
+export function noteText(run, width, hasAnswers = true) {
   if (!run) return '';
   const { nodes, beside } = layOutDiagram(run, width);
   const { n } = run.trace.header;
   return sentences(
-    t(beside ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
-    run.index.lies.length > 0 && t('votes-diagram.liars'),
+    t(beside && hasAnswers ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
+    (hasAnswers ? run.index.lies : run.trace.header.byzantine).length > 0 &&
+      t('votes-diagram.liars'),
     nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
   );
 }
 
-/** @param {Store} store */
-function figureOf(store) {
-  const table = picture(store, FIGURE_SIZE, FIGURE_ROWS_MAX);
-  return table && withLegend(table, [{ text: noteText(store.run(), FIGURE_SIZE.width) }]);
+/**
+ * The rounds up to the playhead, for paper. Of too many, it has the latest. Without answers it has
+ * the earliest, because the reader needs the starting values.
+ * @param {Scene} scene
+ */
+export function figure(scene) {
+  const { run, hasAnswers } = scene;
+  const now = hasAnswers
+    ? scene.now
+    : Math.min(scene.now, run.index.votes.endOf(FIGURE_ROWS_MAX - 1));
+  const rows = Math.min(currentRound(scene) + 1, FIGURE_ROWS_MAX);
+  const table = { ...layOutDiagram(run, FIGURE_SIZE.width, rows), showsLater: false };
+  const text = noteText(run, FIGURE_SIZE.width, hasAnswers);
+  return withLegend(pictureOf({ ...scene, now }, table), [{ text }]);
 }
 
 export const mount = defineView(({ el, store, query }) => {
   /** @param {MouseEvent} event */
-  function onClick({ clientX, clientY }) {
+  function onClick(event) {
     const run = store.run();
     if (!run) return;
-    const { left, top } = query('svg').getBoundingClientRect();
-    const table = layOutDiagram(run, el.clientWidth);
-    const id = nodeInTable(table, clientX - left, clientY - top);
-    const round = roundInTable(sceneOf(run, store.state()), table, clientY - top);
+    const { width, scale } = roomOf(el);
+    const { x, y } = pointIn(query('svg'), event, scale);
+    const table = layOutDiagram(run, width);
+    const id = nodeInTable(table, x, y);
+    const round = roundInTable(sceneOf(run, store.state()), table, y);
     if (round !== undefined) store.dispatch({ type: 'seek', now: run.index.votes.endOf(round) });
     if (id !== null) store.dispatch({ type: 'select', target: { kind: 'node', id } });
   }
   return {
     responsive: true,
     render: () => html`<svg class="diagram" role="img" aria-label=${t('votes-diagram')}
-      @click=${onClick}></svg><p class="quiet small pad">${noteText(store.run(), el.clientWidth)}</p>`,
-    figure: () => figureOf(store),
-    updated: () => paint(query('svg'), picture(store, { width: el.clientWidth, height: 0 })),
+      @click=${onClick}></svg><p class="quiet small pad">${noteText(store.run(), roomOf(el).width)}
+      ${t('votes-diagram.click')}</p>`,
+    updated: () => paint(query('svg'), picture(store, roomOf(el)), roomOf(el).scale),
   };
 });

@@ -9,9 +9,8 @@ import { t } from '../../i18n/index.js';
 import { setInputs } from '../../store/fault-schedule.js';
 import { invitesActions } from '../../store/lesson-state.js';
 import { valueNames } from '../../trace/votes.js';
-import { defineView } from '../../ui/view.js';
+import { defineView, pointIn, roomOf } from '../../ui/view.js';
 import { sceneOf } from '../../views/stage/scene.js';
-import { sizeOf } from '../../views/stage/view.js';
 import { toggleEdges, valueChoice } from './actions.js';
 import { field } from './field/skin.js';
 import { hasRoundTable, isField } from './form.js';
@@ -129,26 +128,28 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
 
   /** @type {Record<string, (event: PointerEvent) => void>} */
   const listeners = {
-    pointerdown({ target, pointerId, button, offsetX: x, offsetY: y }) {
+    pointerdown(event) {
       drag = null;
       const state = store.state();
       const run = store.run();
       const tool = toolOf(state, run);
       const isReadOnly = 'few' in document.documentElement.dataset && !state.lesson;
-      if (!run || !tool || isReadOnly || state.picked || button !== 0) return;
-      const canvas = /** @type {HTMLElement} */ (target);
+      if (!run || !tool || isReadOnly || state.picked || event.button !== 0) return;
+      const canvas = /** @type {HTMLElement} */ (event.target);
+      const start = pointIn(canvas, event);
       const value = valueNames(run.trace.header)[chosen] ?? 'a';
       const begin = tool === 'brush' ? paint : connect;
-      const begun = begin(sceneOf(run, state), sizeOf(canvas), { x, y }, value);
-      drag = begun && { ...begun, start: { x, y } };
-      canvas.setPointerCapture(pointerId);
+      const begun = begin(sceneOf(run, state), roomOf(canvas), start, value);
+      drag = begun && { ...begun, start };
+      canvas.setPointerCapture(event.pointerId);
     },
-    pointermove({ buttons, offsetX: x, offsetY: y }) {
-      if (!drag || buttons !== 1) return;
-      drag.hasMoved ||= distanceBetween(drag.start, { x, y }) >= DRAG_MIN;
+    pointermove(event) {
+      if (!drag || event.buttons !== 1) return;
+      const at = pointIn(/** @type {Element} */ (event.target), event);
+      drag.hasMoved ||= distanceBetween(drag.start, at) >= DRAG_MIN;
       if (!drag.hasMoved) return;
       store.dispatch({ type: 'play', on: false });
-      show(drag.move({ x, y }));
+      show(drag.move(at));
     },
     pointerup() {
       const edit = drag?.edit();

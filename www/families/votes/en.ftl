@@ -20,8 +20,9 @@ votes-key = circle: from a coin · frame: decided · no colour: faulty
 votes-diagram = The value of each node after each round
     .note =
         The value of each node after each round, and how many honest nodes hold the most common
-        values. Click a cell to go there.
-    .without-counts = The value of each node after each round. Click a cell to go there.
+        values.
+    .without-counts = The value of each node after each round.
+    .click = Click a cell to go there.
     .liars = A cell without a colour shows what a liar last said, not its value.
     .some = There is room for only { $count } of the { $n } nodes.
 

@@ -67,6 +67,8 @@ export default {
   event,
   details,
   diagram: () => diagram.mount,
+  figures: () => ({ diagram: diagram.figure }),
+  showsOnlyResults: true,
   toolbar: dragging.mount,
   actions,
 };

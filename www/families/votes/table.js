@@ -99,12 +99,20 @@ function roundOf({ run, index, now }, node) {
 }
 
 /**
+ * @param {Scene} scene
+ * @param {number[]} [nodes]
+ * @returns {number} the latest round that one of the nodes has finished
+ */
+export const currentRound = (scene, nodes = [...Array(scene.trace.header.n).keys()]) =>
+  Math.max(...nodes.map((node) => roundOf(scene, node)));
+
+/**
  * The rounds in the table, and the current one.
  * @param {Scene} scene
  * @param {Table} table
  */
 function roundsIn(scene, { nodes, rows, showsLater }) {
-  const current = Math.max(...nodes.map((node) => roundOf(scene, node)));
+  const current = currentRound(scene, nodes);
   // Later rounds are shown a page at a time, so that a row stays where it was clicked.
   const pageEnd = Math.min((Math.floor(current / rows) + 1) * rows - 1, scene.index.votes.rounds);
   const last = showsLater ? Math.max(current, pageEnd) : current;
@@ -166,7 +174,7 @@ export function drawTable(pen, scene, table, marked) {
     const ofRound = cells.filter((one) => one.round === round);
     const counted = ofRound.filter(({ isHonest }) => isHonest);
     // Counts of a part of the nodes would show a lead that may not exist.
-    if (table.beside === 'counts' && ofRound.every(({ isOver }) => isOver))
+    if (scene.hasAnswers && table.beside === 'counts' && ofRound.every(({ isOver }) => isOver))
       drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
   });
   drawColumns(pen, scene, table, rounds.length, marked);
@@ -212,7 +220,8 @@ function drawCells(pen, scene, cells) {
     const r = Math.min(box.width, box.height) / 2;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
     else rect(pen, box);
-    pen.paint(isHonest ? `cell.${name ?? 'u'}` : 'cell-faulty');
+    const isBlank = !scene.hasAnswers && name === null;
+    pen.paint(!isHonest ? 'cell-faulty' : isBlank ? 'label-plate' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
       rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => cross(pen, r / 2).paint('crashed', { width: r / 5 }));
@@ -276,8 +285,8 @@ function drawKey(pen, _, { rows, cell, left, top, width }) {
  * @param {Scene} scene
  * @returns {{id: string, since: number} | null} how it ends, once it has
  */
-function endingOf({ run, trace, index, now }) {
-  if (now < trace.header.ticks || index.votes.correct.length === 0) return null;
+function endingOf({ run, trace, index, now, hasAnswers }) {
+  if (!hasAnswers || now < trace.header.ticks || index.votes.correct.length === 0) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
   if (lost === 0 && run.report.verdict.convergence === 'held')
     return { id: 'agreement', since: run.report.rounds };

@@ -20,19 +20,19 @@ share-too-long = Dieser Lauf ist zu lang für einen Link von { $max } Zeichen. S
 share-title = Diesen Zeitpunkt teilen
 
 export-file =
-    .svg = { $name } (SVG)
-    .png = { $name } (PNG)
+    .svg = Abbildung (SVG)
+    .png = Abbildung (PNG)
     .csv = Ereignisse (CSV)
     .bivouac = Szenario
     .py = Programm
-    .stage = Bild
+export-figure = Abbildung
+export-without-answers = Ohne Lösungen, für eine Klausur
+export-no-figure = Dieser Lauf hat keine Abbildung „{ $view }“. Erlaubt: { $allowed }.
 export-writing = Wird gespeichert…
 export-done = Gespeichert als { $file }.
 export-failed = Die Datei konnte nicht erstellt werden.
 export-no-png =
     Dieser Browser lässt eine Seite nicht speichern, was sie gezeichnet hat. Bitte SVG wählen.
-export-open-first = Um ein gezeichnetes Diagramm zu speichern, öffne es zuerst. Tabellen lassen sich nicht
-    als Bild speichern.
 
 embed-preview = Vorschau
 embed-guide = Mehr zum Einbetten (englisch)

@@ -36,6 +36,7 @@ spacetime-lie = müsste { $held } sagen, sagt { $value }
 spacetime-tally = gezählte Nachrichten, eigene eingeschlossen
     .short = gezählte Nachrichten
 spacetime-epoch = Nummer von { $epoch }
+spacetime-block = ein Block, wo und wann er gefunden wird
 spacetime-quorum = genug
 spacetime-round = Runde { $round }
 spacetime-no-messages =

@@ -17,6 +17,8 @@ view-diagram = { tab-diagram }
 view-code = Code
 view-spacetime = Raum-Zeit
 view-many-runs = Viele Läufe
+view-tree = Baum der Berichte
+view-comparison = Vergleich
 view-events = Alle Ereignisse
 
 ## Around the views.

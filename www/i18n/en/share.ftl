@@ -19,17 +19,18 @@ share-too-long = This run is too long for a link of { $max } characters. Save it
 share-title = Share this moment
 
 export-file =
-    .svg = { $name } (SVG)
-    .png = { $name } (PNG)
+    .svg = Figure (SVG)
+    .png = Figure (PNG)
     .csv = Events (CSV)
     .bivouac = Scenario
     .py = Program
-    .stage = Picture
+export-figure = Figure
+export-without-answers = Without answers, for an exam
+export-no-figure = This run has no figure “{ $view }”. Allowed: { $allowed }.
 export-writing = Saving…
 export-done = Saved as { $file }.
 export-failed = The file could not be made.
 export-no-png = This browser does not let a page save what it has drawn. Choose SVG instead.
-export-open-first = To save a drawn diagram or a chart, open it first. Tables cannot be saved as pictures.
 
 embed-preview = Preview
 embed-guide = More about embedding

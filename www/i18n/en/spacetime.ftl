@@ -36,6 +36,7 @@ spacetime-lie = should say { $held }, says { $value }
 spacetime-tally = messages that a node has counted, its own included
     .short = messages counted
 spacetime-epoch = number of the { $epoch }
+spacetime-block = a block, where and when it is mined
 spacetime-quorum = enough
 spacetime-round = round { $round }
 spacetime-no-messages = So large a run records only the values of the nodes, and no messages.

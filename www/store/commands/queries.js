@@ -43,5 +43,8 @@ export function createQueries(store, client, sleep) {
     };
   }
 
-  return { createQuery };
+  /** @type {<R extends Request>(request: R) => Promise<AnswerTo<R>>} asks once */
+  const query = (request) => client.request(request);
+
+  return { createQuery, query };
 }

@@ -52,7 +52,7 @@ export function drawSpacetime(pen, scene, layout) {
   const ids = messagesIn(scene, layout);
   // If there are too many messages, only those of the selection are drawn.
   const shown = ids ?? focused(scene, 'message').filter((id) => id < scene.trace.messages.length);
-  const notes = ids ? placeNotes(scene, layout) : { tallies: [], captions: [] };
+  const notes = ids && scene.hasAnswers ? placeNotes(scene, layout) : { tallies: [], captions: [] };
   const tallyBoxes = notes.tallies.map(({ box }) => box);
   drawBands(pen, scene, layout);
   drawLifelines(pen, scene, layout);

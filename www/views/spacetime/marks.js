@@ -3,6 +3,7 @@
 
 import { glyph, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
+import { ORIGIN } from '../../draw/points.js';
 import { boxAround, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
@@ -30,7 +31,7 @@ const CAPTION = { size: TEXT_MIN, height: 13, gap: 10 };
 const NOTE_LANE_MIN = 36;
 
 /**
- * Draws values, coin tosses and decisions.
+ * Draws values, coin tosses, decisions and mined blocks.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -46,7 +47,15 @@ export function drawMarks(pen, scene, layout) {
       const kind = header.kinds[events.kind[event]];
       const tick = events.time[event];
       const value = valueName(header, events.value[event]);
+      const opacity = tick > scene.now ? FUTURE_OPACITY : 1;
+      if (kind === 'mine') {
+        const name = scene.run.family.blockName?.(scene.run, event) ?? '';
+        const at = pointAt(layout, layout.along(tick), layout.across(node));
+        pen.group({ ...at, opacity }, () => drawBlockName(pen, name));
+      }
       if (value === null || kind === 'silence') continue;
+      const isGiven = kind === 'toss' || (kind === 'hold' && tick === 0);
+      if (!scene.hasAnswers && !isGiven) continue;
       if (!holdsValues && kind !== 'decide' && kind !== 'toss') continue;
       if (kind === 'decide' && scene.index.faults.byzantine(tick, node)) continue;
       // The number of a step is on the lifeline, so its mark stands beside it.
@@ -55,11 +64,20 @@ export function drawMarks(pen, scene, layout) {
         layout.steps.findLast((one) => one.node === node && one.tick === tick);
       const across = layout.across(node) + (step ? STEP_RADIUS + r + 3 : 0);
       const at = pointAt(layout, step?.along ?? layout.firstAlong(tick), across);
-      pen.group({ ...at, opacity: tick > scene.now ? FUTURE_OPACITY : 1 }, () =>
+      pen.group({ ...at, opacity }, () =>
         drawMark(pen, kind, value, kind === 'decide' ? r : r * 0.62),
       );
     }
   }
+}
+
+/**
+ * @param {Pen} pen
+ * @param {string} name
+ */
+export function drawBlockName(pen, name) {
+  roundedRect(pen, boxAround(ORIGIN, textWidth(name, TEXT_MIN, 700) / 2 + 4, 8), 3).paint('mark');
+  pen.text(name, 0, 4, 'count-strong');
 }
 
 /**

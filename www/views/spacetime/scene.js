@@ -13,6 +13,7 @@
  * @property {number} now
  * @property {Target | null} selection
  * @property {Target | null} hover
+ * @property {boolean} hasAnswers false in a figure for an exam
  * @property {number | null} [remarked] the node that the story is about now
  * @property {Set<number>} [told] the messages in the sentences of a counterexample
  * @property {import('./excerpt.js').Excerpt} [excerpt] only this part is drawn

@@ -143,7 +143,8 @@ const faultsIn = memoizeWeak((/** @type {Run} */ { trace, index }) => ({
 function legend(frame) {
   const { run, trace } = frame;
   const { losses, crashes, withheld } = faultsIn(run);
-  const { epochName, quorum, hasTallies } = formatOf(run);
+  const { epochName, quorum } = formatOf(run);
+  const hasTallies = formatOf(run).hasTallies && frame.hasAnswers;
   /**
    * @param {string} id
    * @param {(pen: Pen) => void} draw
@@ -161,7 +162,8 @@ function legend(frame) {
   const history = historyOf(run);
   const entries = [
     history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
-    history.some(({ violated }) => violated <= frame.now) &&
+    frame.hasAnswers &&
+      history.some(({ violated }) => violated <= frame.now) &&
       symbol('spacetime-violating', bar('violated'), 26),
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),

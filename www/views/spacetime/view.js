@@ -6,12 +6,12 @@ import { t } from '../../i18n/index.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
 import * as icons from '../../ui/icons.js';
-import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
-import { spacetimeFigure } from '../stage/view.js';
+import { defineView, isHovered, paint, pointIn, roomOf, trackHover } from '../../ui/view.js';
 import { drawSpacetime, hitTest } from './draw.js';
 import { layOutSpacetime, placeOf, ZOOM_MAX, zoomToFit } from './layout.js';
 import { heading, stepList, stepsOf } from './steps.js';
 
+/** @import { Pen } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -48,6 +48,7 @@ export function sceneOf(store, run) {
     selection,
     hover,
     told: new Set(told),
+    hasAnswers: true,
   };
 }
 
@@ -79,8 +80,8 @@ function tools({ by, zoom }, least, hasRounds, set) {
 }
 
 /**
- * Lays out the part of the run that is scrolled into the box. `stretch` says how much faster time
- * moves than the scroll bar.
+ * Lays out the part of the run that is scrolled into the box. `stretch` is the length of the diagram
+ * that passes for each px of scrolling.
  * @param {Element} box
  * @param {Run} run
  * @param {State} state
@@ -88,22 +89,23 @@ function tools({ by, zoom }, least, hasRounds, set) {
  */
 function viewportOf(box, run, state, scale) {
   const items = box.querySelectorAll('li');
+  const beside = box.querySelector('.story')?.clientWidth ?? 0;
+  const room = roomOf({ clientWidth: box.clientWidth - beside, clientHeight: box.clientHeight });
   const steps = stepsOf(state, run).map((step, i) => ({
     ...step,
-    top: items[i].offsetTop + items[i].offsetHeight / 2,
+    top: (items[i].offsetTop + items[i].offsetHeight / 2) / room.scale,
   }));
-  const beside = box.querySelector('.story')?.clientWidth ?? 0;
-  const size = { width: box.clientWidth - beside, height: Math.max(box.clientHeight, 1) };
-  const whole = layOutSpacetime(run, size, { ...scale, steps, scrolled: 0 });
+  const whole = layOutSpacetime(run, room, { ...scale, steps, scrolled: 0 });
   const { length, window, isSideways } = whole;
   const offset = isSideways ? 'scrollLeft' : 'scrollTop';
-  const scrollable = Math.min(length, SCROLL_LENGTH_MAX);
-  const stretch = scrollable > window ? (length - window) / (scrollable - window) : 1;
-  const layout = layOutSpacetime(run, size, { ...scale, steps, scrolled: box[offset] * stretch });
+  const overflow = Math.min((length - window) * room.scale, SCROLL_LENGTH_MAX);
+  const stretch = overflow > 0 ? (length - window) / overflow : 1;
+  const layout = layOutSpacetime(run, room, { ...scale, steps, scrolled: box[offset] * stretch });
   return {
     layout,
-    /** How far the box can scroll. */
-    overflow: scrollable - window,
+    room,
+    /** How far the box can scroll, in screen px. */
+    overflow,
     /**
      * @param {number} tick
      * @param {number} [position] in the box, from 0 to 1. Without it, the box scrolls only if the
@@ -123,9 +125,9 @@ function viewportOf(box, run, state, scale) {
  * @param {HTMLElement} whole
  * @param {ReturnType<typeof viewportOf>} viewport
  */
-function resize({ style }, { layout: { size, isSideways }, overflow }) {
-  style.setProperty('inline-size', isSideways ? `${size.width + overflow}px` : '');
-  style.setProperty('block-size', isSideways ? '' : `${size.height + overflow}px`);
+function resize({ style }, { layout: { isSideways }, room: { width, height, scale }, overflow }) {
+  style.setProperty('inline-size', isSideways ? `${width * scale + overflow}px` : '');
+  style.setProperty('block-size', isSideways ? '' : `${height * scale + overflow}px`);
 }
 
 /**
@@ -148,6 +150,7 @@ export const mount = defineView((host) => {
   const { store, query, update } = host;
   /** @type {SpacetimeLayout | null} */
   let painted = null;
+  let magnification = 1;
   /** @type {Scale} */
   let scale = { by: 'events', zoom: 0 };
   const box = () => query('.canvas-scroll');
@@ -186,24 +189,25 @@ export const mount = defineView((host) => {
     viewport(run).scrollTo(run.trace.messages.departed[id]);
   }
   /** @param {MouseEvent} event */
-  function targetAt({ target, offsetX, offsetY }) {
+  const pointOf = (event) => pointIn(query('canvas'), event, magnification);
+  /** @param {MouseEvent} event */
+  function targetAt(event) {
     const run = store.run();
-    if (!run || !painted || target !== query('canvas')) return null;
-    return hitTest(sceneOf(store, run), painted, { x: offsetX, y: offsetY });
+    if (!run || !painted || event.target !== query('canvas')) return null;
+    return hitTest(sceneOf(store, run), painted, pointOf(event));
   }
   /** @param {MouseEvent} event */
   function onClick(event) {
     const hit = targetAt(event);
     if (hit) store.dispatch({ type: 'select', target: hit });
     if (hit || !painted) return;
-    const { along } = placeOf(painted, { x: event.offsetX, y: event.offsetY });
+    const { along } = placeOf(painted, pointOf(event));
     if (along > painted.time.start) store.dispatch({ type: 'seek', now: painted.moment(along) });
   }
 
   trackHover(host, targetAt);
   return {
     responsive: true,
-    figure: () => spacetimeFigure(store),
     render(state) {
       const run = store.run();
       if (run && !run.trace.header.has_messages)
@@ -223,13 +227,11 @@ export const mount = defineView((host) => {
       if (!run?.trace.header.has_messages || box().clientWidth < WIDTH_MIN) return;
       resize(query('.canvas-whole'), viewport(run));
       follow(viewport(run), state, previous, isHovered(box()));
-      const { layout } = viewport(run);
+      const { layout, room } = viewport(run);
       const scene = sceneOf(store, run);
-      query('canvas').style.setProperty('inline-size', `${layout.size.width}px`);
-      paint(query('canvas'), {
-        size: layout.size,
-        draw: (pen) => drawSpacetime(pen, scene, layout),
-      });
+      magnification = room.scale;
+      const draw = (/** @type {Pen} */ pen) => drawSpacetime(pen, scene, layout);
+      paint(query('canvas'), { size: layout.size, draw }, magnification);
       Object.assign(query('canvas').dataset, { from: layout.from, until: layout.until });
       painted = layout;
     },

@@ -93,7 +93,8 @@ function pathText({ trace, index, names }, id) {
  * @param {boolean} isFalse
  * @returns {string[]} long to short
  */
-function faultTexts({ trace, index }, id, isFalse) {
+function faultTexts({ trace, index, hasAnswers }, id, isFalse) {
+  if (!hasAnswers) return [];
   const applied = index.faults
     .to(id)
     .map(({ kind }) => `stage-fault.${kind}`)

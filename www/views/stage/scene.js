@@ -99,6 +99,8 @@ export function sceneOf(run, state) {
     remarkedAt: entry?.tick ?? 0,
     /** In a lesson, the node whose arrows stand out in space-time, and its number of phases. */
     focus: state.lesson && { node: subjectNode(state), phases: state.lesson.show.phases },
+    /** False only in a figure for an exam (views/figures.js). */
+    hasAnswers: true,
     hasIds: stepShows(state, 'ids'),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,

@@ -5,12 +5,10 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
 import { stepShows } from '../../store/lesson-state.js';
-import { defineView, paintCanvas, switchView, trackHover } from '../../ui/view.js';
-import { layOutWhole, spacetime } from '../spacetime/skin.js';
+import { defineView, paintCanvas, pointIn, roomOf, switchView, trackHover } from '../../ui/view.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
 import { drawLegend, LEGEND_HEIGHT, legendOf, withLegend } from './legend.js';
 import { sceneOf } from './scene.js';
-import { FIGURE_SIZE } from '../../ui/picture.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -41,7 +39,7 @@ export const mount = defineView((host) => {
   function paintLegend(isForced) {
     const entries = frame ? legendOf(frame) : [];
     const canvas = /** @type {HTMLCanvasElement} */ (query('.legend'));
-    const size = sizeOf(canvas);
+    const size = roomOf(canvas);
     const key = [size.width, ...entries.map(({ text }) => text)].join('\n');
     if (key === legendKey && !isForced) return;
     legendKey = key;
@@ -53,7 +51,7 @@ export const mount = defineView((host) => {
     const scene = currentScene(store);
     frame = null;
     if (scene) {
-      frame = frameOf(scene, layoutOf(scene, sizeOf(canvas)));
+      frame = frameOf(scene, layoutOf(scene, roomOf(canvas)));
       paintCanvas(canvas, pictureOf(frame));
     } else canvas.width = 0;
     // Browser tests and benchmarks compare this with the trace.
@@ -61,8 +59,12 @@ export const mount = defineView((host) => {
   }
 
   /** @param {MouseEvent} event */
-  const targetAt = ({ target, offsetX, offsetY }) =>
-    frame && target === query('.stage-canvas') ? hitTest(frame, offsetX, offsetY) : null;
+  function targetAt(event) {
+    const canvas = query('.stage-canvas');
+    if (!frame || event.target !== canvas) return null;
+    const { x, y } = pointIn(canvas, event);
+    return hitTest(frame, x, y);
+  }
   trackHover(host, targetAt);
   const columns = () => frame?.layout.columns ?? 1;
 
@@ -70,8 +72,6 @@ export const mount = defineView((host) => {
     responsive: true,
     reads: [(state) => state, store.run],
     render: () => html`${listBox(store, targetAt, columns)}${foot}`,
-    figure: () =>
-      currentScene(store)?.isSpacetime ? spacetimeFigure(store) : picture(store, FIGURE_SIZE),
     // A responsive view is rendered again before its first frame, once its size is known.
     updated(state, previous) {
       if (!previous) return;
@@ -80,9 +80,6 @@ export const mount = defineView((host) => {
     },
   };
 });
-
-/** @param {HTMLElement} el */
-export const sizeOf = (el) => ({ width: el.clientWidth || 1, height: el.clientHeight || 1 });
 
 /** @param {Pick<Store, 'run' | 'state'>} store */
 function currentScene(store) {
@@ -171,30 +168,14 @@ export function selectionAfter(key, n, selection, columns = 1) {
 const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFrame(pen, frame) });
 
 /**
- * The stage with its legend, for an export.
- * @param {Pick<Store, 'run' | 'state'>} store
+ * The stage with its legend, for paper.
+ * @param {Scene} scene
  * @param {Size} size
- * @returns {Picture | null}
+ * @returns {Picture}
  */
-export function picture(store, size) {
-  const current = currentScene(store);
-  if (!current) return null;
-  const scene = { ...current, hover: null, paused: true };
+export function stageFigure(scene, size) {
   const height = size.height - LEGEND_HEIGHT;
   const frame = frameOf(scene, layOut(scene, { ...size, height }));
-  return withLegend(pictureOf(frame), legendOf(frame));
-}
-
-/**
- * The space-time diagram of the whole run with its legend, for an export.
- * @param {Store} store
- * @returns {Picture | null}
- */
-export function spacetimeFigure(store) {
-  const current = currentScene(store);
-  if (!current?.trace.header.has_messages) return null;
-  const scene = { ...current, now: current.trace.header.ticks, hover: null, remarked: null };
-  const frame = frameOf(scene, { skin: spacetime, layout: layOutWhole(scene, FIGURE_SIZE.width) });
   return withLegend(pictureOf(frame), legendOf(frame));
 }
 

@@ -1,16 +1,18 @@
-// Single steps through a run: to the next entry of its story, or to the next tick with an event.
+// Steps through a run: to the next entry of its story, the next round, or the next tick with an event.
 
 import { longestRun } from '../../store/state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { startOf } from '../../trace/playback-speed.js';
 import { currentEntry, storyOf } from './shown.js';
 
-/** @import { Action } from '../../store/state.js' */
+/** @import { Action, Stop } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /** Of the events of one tick, these kinds are told before all others: the first before the rest. */
 const TOLD_FIRST = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arrive', 'depart'];
+/** In a longer run, a presenter stops only at the rounds that the story reports. */
+const ROUND_STOPS_MAX = 20;
 
 /**
  * @param {Store} store
@@ -23,13 +25,45 @@ export function stepFrom(store, by) {
   const { now, ticks } = state;
   if (!run) return { type: 'seek', now };
   const story = storyOf(state, run);
-  const latest = currentEntry(state, story);
-  const index = by === -1 && story[latest]?.tick < now ? latest : latest + by;
+  const index = adjacentEntry(state, story, by);
   const next = Math.max(run.index.nextTick(now) ?? ticks, startOf(run.trace));
   const tick = by === 1 ? next : (run.index.previousTick(now) ?? 0);
   const isEntryNearer = by * story[index]?.tick <= by * tick;
   if (isEntryNearer) return { type: 'seek', now: story[index].tick, entry: index };
   return { type: 'seek', now: tick, isStep: true };
+}
+
+/**
+ * Where a presenter stops next: at an entry of the story, or at the end of a round.
+ * @param {Store} store
+ * @param {1 | -1} by forward or back
+ * @returns {Stop | undefined} undefined at either end of the run
+ */
+export function nextStop(store, by) {
+  const state = store.state();
+  const run = longestRun(store);
+  if (!run) return undefined;
+  const story = storyOf(state, run);
+  const { rounds, endOf } = run.index.votes;
+  const hasRoundStops = rounds <= ROUND_STOPS_MAX && !run.family.roundOf;
+  const roundEnds = Array.from({ length: hasRoundStops ? rounds : 0 }, (_, i) => endOf(i + 1));
+  const ahead = [...roundEnds, state.ticks].filter((tick) => by * tick > by * state.now);
+  const tick = ahead.at(by === 1 ? 0 : -1);
+  const entry = adjacentEntry(state, story, by);
+  if (story[entry] && !(by * story[entry].tick > by * Number(tick)))
+    return { now: story[entry].tick, entry };
+  return tick === undefined ? undefined : { now: tick };
+}
+
+/**
+ * @param {import('../../store/state.js').State} state
+ * @param {import('./entries.js').Entry[]} story
+ * @param {1 | -1} by
+ * @returns {number} the index of the entry after or before the playhead; it may be out of range
+ */
+function adjacentEntry(state, story, by) {
+  const latest = currentEntry(state, story);
+  return by === -1 && story[latest]?.tick < state.now ? latest : latest + by;
 }
 
 /**

@@ -25,7 +25,7 @@ const LABEL_FROM = 70;
 export function armiesOf(frame) {
   const { trace, index, layout, now, lastTick } = frame;
   const { n, ticks, values, faulty } = trace.header;
-  if (now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
+  if (!frame.hasAnswers || now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
   const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;
   const scale = Math.max(0.5, layout.scale);
   const hasArrows = arrowsOf(frame).length > 0;

@@ -211,7 +211,7 @@ const tagsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
  * @param {Scene} scene
  */
 const hasTallies = (scene) =>
-  isOral(scene) && scene.trace.header.n > 2 && scene.followedNode === null;
+  scene.hasAnswers && isOral(scene) && scene.trace.header.n > 2 && scene.followedNode === null;
 
 /**
  * A traitor follows no rule, so it has neither a flag nor a tally.
@@ -229,7 +229,10 @@ function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale } = frame.layout;
   const traitor = isTraitor(frame, id);
-  const value = traitor ? null : (header.values[orderHeld(frame.run, frame.now, id) ?? -1] ?? null);
+  const hasFlag = !traitor && (frame.hasAnswers || id === COMMANDER);
+  const value = !hasFlag
+    ? null
+    : (header.values[orderHeld(frame.run, frame.now, id) ?? -1] ?? null);
   const highlight = highlightOf(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });

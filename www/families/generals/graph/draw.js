@@ -261,7 +261,9 @@ function drawTable(pen, graph) {
   const { run, trace, index, now, layout } = graph;
   const { values } = trace.header;
   const { receivers } = graphOf(run);
-  const baseline = (/** @type {number} */ row) => layout.row * (row + 0.5) + 4;
+  // The totals stand directly below the last row.
+  const baseline = (/** @type {number} */ row) =>
+    row < receivers.length ? layout.row * (row + 0.5) + 4 : layout.row * row + LINE;
   const small = { size: TEXT_MIN };
   /**
    * @param {'heard' | 'votes'} name
@@ -274,7 +276,7 @@ function drawTable(pen, graph) {
       const x = left + COLUMN[name] * (i + 0.5);
       pen.text(letterOf(order), x, -4, `tag-text.${order}`, small);
       rows.forEach((counts, row) => {
-        if (counts)
+        if (counts && graph.hasAnswers)
           pen.text(
             formatNumber(counts[values.indexOf(order)] ?? 0),
             x,

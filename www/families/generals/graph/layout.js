@@ -32,7 +32,7 @@ const GAP = 10;
 /** How far an arrow lies beside the line between its ends, so that the opposite one has room. */
 const LANE = 7;
 /** The side of a square in px. It is below `usual` only where the width demands it. */
-const SQUARE = { most: 36, usual: 19, least: 12 };
+const SQUARE = { most: 60, usual: 19, least: 12 };
 /** The side of a graph by the number of generals: from it on, all tags have room. */
 const GRAPH_SIDE = [0, 130, 130, 170, 215, 300];
 const GRAPH_SIDE_MAX = 380;

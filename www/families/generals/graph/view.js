@@ -5,7 +5,15 @@ import { t } from '../../../i18n/index.js';
 import { memoizeLast } from '../../../trace/memoize.js';
 import { messageName } from '../../../ui/names.js';
 import { coloredText, valueText } from '../../../ui/values.js';
-import { defineView, paint, selectClicked, selectionAt, trackHover } from '../../../ui/view.js';
+import {
+  defineView,
+  paint,
+  pointIn,
+  roomOf,
+  selectClicked,
+  selectionAt,
+  trackHover,
+} from '../../../ui/view.js';
 import { sceneOf } from '../../../views/stage/scene.js';
 import { bundleAt, drawGraph } from './draw.js';
 import { layOutGraph } from './layout.js';
@@ -44,6 +52,15 @@ function graphIn(store, { width, height }) {
 export function picture(store, room) {
   const graph = graphIn(store, room);
   return graph && { size: graph.layout.size, draw: (pen) => drawGraph(pen, graph) };
+}
+
+/**
+ * @param {Scene} scene
+ * @returns {Picture}
+ */
+export function figure(scene) {
+  const layout = layOutGraph(scene.run, FIGURE_SIZE);
+  return { size: layout.size, draw: (pen) => drawGraph(pen, { ...scene, layout }) };
 }
 
 /**
@@ -92,7 +109,10 @@ function bundleAfter(scene, key) {
 export const mount = defineView((host) => {
   const { el, store, query } = host;
   trackHover(host);
-  const room = () => ({ width: el.clientWidth, height: el.clientHeight - HINT_HEIGHT });
+  function room() {
+    const { width, height, scale } = roomOf(el);
+    return { width, height: height - HINT_HEIGHT, scale };
+  }
   /** @param {Bundle} [bundle] */
   const select = (bundle) =>
     store.dispatch({
@@ -103,9 +123,8 @@ export const mount = defineView((host) => {
   /** @param {MouseEvent} event */
   function onClick(event) {
     if (selectionAt(event)) return selectClicked(store, event);
-    const { left, top } = query('svg').getBoundingClientRect();
     const graph = graphIn(store, room());
-    if (graph) select(bundleAt(graph, { x: event.clientX - left, y: event.clientY - top }));
+    if (graph) select(bundleAt(graph, pointIn(query('svg'), event, room().scale)));
   }
 
   /** @param {KeyboardEvent} event */
@@ -125,9 +144,8 @@ export const mount = defineView((host) => {
       <div class="graph-messages small"
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
         >${messageList(graphIn(store, room()))}</div>`,
-    figure: () => picture(store, FIGURE_SIZE),
     updated({ lesson, now }, previous) {
-      paint(query('svg'), picture(store, room()));
+      paint(query('svg'), picture(store, room()), room().scale);
       // At the end of its run, a lesson is about the table, which may lie below a small stage.
       const end = store.run()?.trace.header.ticks ?? Infinity;
       if (lesson && now >= end && (previous?.now ?? 0) < end) el.scrollTop = el.scrollHeight;

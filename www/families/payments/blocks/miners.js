@@ -63,7 +63,7 @@ function drawDisc(pen, tree, node) {
   const { form, r } = scene.layout;
   const isAttacker = tree.isAttacker(node);
   const { plate, ink } =
-    form === 'dots'
+    form === 'dots' && scene.hasAnswers
       ? stylesOf(tree, minersOf(scene.run).tip(scene.now, node))
       : minerStyles(tree, node);
   pen.ellipse(0, 0, r).paint(plate);
@@ -141,6 +141,7 @@ function drawPanel(pen, tree, node, hasWon) {
     drawDice(pen, scene, node, { count, pitch, hasWon }),
   );
 
+  if (!scene.hasAnswers) return;
   const block = tip(now, node);
   const chip = chipBox(ORIGIN, chain.nameOf(block), line - 2);
   const words = textWidth(t('blocks-builds'), TEXT_MIN) + 2;

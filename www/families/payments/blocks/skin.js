@@ -56,7 +56,8 @@ export const lottery = {
       .move(grid.margin, height)
       .line(size.width - grid.margin, height)
       .paint('ring');
-    drawNotes(pen, placeTree(frame), drawTree(pen, placeTree(frame)));
+    const links = drawTree(pen, placeTree(frame));
+    if (frame.hasAnswers) drawNotes(pen, placeTree(frame), links);
   },
   drawLinks,
   drawDots(pen, frame) {
@@ -137,8 +138,8 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
 /** @param {LotteryFrame} frame */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
-  const hasShop = readersOf(frame).ledger !== null;
-  const hasForks = frame.run.report.measures.forks > 0;
+  const hasShop = frame.hasAnswers && readersOf(frame).ledger !== null;
+  const hasForks = frame.hasAnswers && frame.run.report.measures.forks > 0;
   const hasSecrets = minersOf(frame.run).secrets.size > 0;
   /**
    * @param {string} name

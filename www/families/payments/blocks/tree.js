@@ -112,6 +112,7 @@ export function treeOf(scene) {
     pinned: [...tips, ...pinnedBlocks(scene, purchase), highest],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
+      scene.hasAnswers &&
       chain.heightOf(position) <= chain.heightOf(best) &&
       !tips.some((tip) => chain.isAncestorOrSelf(position, tip)),
     isAttacker: (/** @type {number} */ node) => faultOf(scene, node) === 'byzantine',

@@ -1,6 +1,7 @@
 // The table of miners and payments.
 
-import { fact, labels } from '../oracle.js';
+import { fact, labels, take } from '../oracle.js';
+import { lanesIn } from '../shared/spacetime.js';
 import { claim, lotteryOf } from './lottery.js';
 
 /** @import { RunRecord } from '../../record.js' */
@@ -35,6 +36,18 @@ const clientsVersion = (run) => (run.settings.client === 'conflicting' ? 'b' : '
 const count = (cells, word) => cells.filter((cell) => cell.endsWith(word)).length;
 
 export const oracles = [
+  fact('space-time: a block is named on the lifeline of its miner', (moment, run, expect) => {
+    const marks = moment.pictures.spacetime ?? [];
+    for (const mark of take(marks, /^count-strong$/, ({ data }) => !('node' in data))) {
+      const block = [...lotteryOf(run).blocks.values()].find(({ name }) => name === mark.text);
+      expect(Math.round(lanesIn(marks)(mark.x)) + 0, block?.miner, `the miner of ${mark.text}`);
+      expect(
+        mark.opacity === 1,
+        Number(block?.tick) <= moment.tick,
+        `whether ${mark.text} is mined`,
+      );
+    }
+  }),
   fact(
     'the table has each miner’s version of each payment, and their sums',
     (moment, run, expect) => {

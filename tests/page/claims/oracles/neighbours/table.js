@@ -139,7 +139,7 @@ const bands = fact(
 
 export const oracles = [
   ...labels(
-    'The value of each node after each round[, and how many honest nodes hold the most common values|]. Click a cell to go there.',
+    'The value of each node after each round[, and how many honest nodes hold the most common values|].',
   ),
   sentence('A cell without a colour shows what a liar last said, not its value.', ({ run }) =>
     run.messages.some(({ isLie }) => isLie),

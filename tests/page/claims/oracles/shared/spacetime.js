@@ -14,7 +14,7 @@ const LETTER = /^[A-HRT?]$/;
  * @param {Mark[]} marks
  * @returns {(x: number) => number} the node at a position; between two lifelines, a fraction
  */
-function lanesIn(marks) {
+export function lanesIn(marks) {
   const heads = marks.filter(({ data, text }) => 'node' in data && text === String(data.node));
   const [first, last] = [heads[0], heads[heads.length - 1]];
   const lane = (last.x - first.x) / (last.data.node - first.data.node) || Infinity;

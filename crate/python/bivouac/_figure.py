@@ -1,0 +1,180 @@
+"""Figures and animations of a run. The page draws them; this module only asks for them."""
+
+import io
+import re
+from base64 import b64decode
+from dataclasses import dataclass, field
+from datetime import timedelta
+from functools import cached_property
+from numbers import Integral, Real
+from pathlib import Path
+
+from ._browser import call, in_browser
+from ._command import BivouacError, progress_bar
+
+_LANGUAGES = ("en", "de")
+_FRAME_MS = 80
+# How long the last frame stays before the animation repeats.
+_END_MS = 3000
+# Pillow holds all frames in memory.
+_SECONDS_MAX = 150
+# The palette of an animation is chosen from so many of its frames.
+_PALETTE_FRAMES = 8
+
+
+def _one_of(name, value, allowed):
+    if value not in allowed:
+        choices = ", ".join(map(repr, allowed))
+        raise BivouacError(f"{name} cannot be {value!r}. Allowed: {choices}")
+
+
+def _moment(at):
+    """A moment as a link writes it. None stays None, and means the end of the run."""
+    if isinstance(at, timedelta):
+        at /= timedelta(milliseconds=1)
+    if isinstance(at, Real):
+        return f"{float(at):.3f}ms"
+    return at if at is None else str(at)
+
+
+@dataclass(frozen=True)
+class Figure:
+    """A picture of a run for paper: white, cropped, and made for a width of 16 cm.
+
+    As the last value of a cell, it is shown in a notebook, and saved with it.
+    """
+
+    svg: str = field(repr=False)
+    """The text of its SVG file."""
+
+    @cached_property
+    def png(self) -> bytes:
+        """Its PNG file, with three pixels for each px of the SVG."""
+
+        async def task(browser):
+            return await call(await browser.shared_page("en"), "png", self.svg)
+
+        return b64decode(in_browser(task).partition(",")[2])
+
+    @cached_property
+    def pdf(self) -> bytes:
+        """Its PDF file: one page of the size of the figure, with text and lines as vectors."""
+        width, height = self._size()
+        style = f"@page {{ size: {width}px {height}px; margin: 0 }} svg {{ position: fixed }}"
+
+        async def task(browser):
+            async with await browser.blank_page() as page:
+                await page.set_content(f'<style>{style}</style><body style="margin: 0">{self.svg}')
+                return await page.pdf(prefer_css_page_size=True)
+
+        return in_browser(task)
+
+    def save(self, path) -> None:
+        """Writes the figure to a file whose name ends in .svg, .png or .pdf."""
+        path = Path(path)
+        ending = path.suffix.lower()
+        _one_of("The ending of a figure's file", ending, (".svg", ".png", ".pdf"))
+        path.write_bytes(self.svg.encode() if ending == ".svg" else getattr(self, ending[1:]))
+
+    def _size(self):
+        return tuple(map(int, re.search(r'viewBox="0 0 (\d+) (\d+)"', self.svg).groups()))
+
+    def _repr_svg_(self):
+        return self.svg
+
+    def _repr_png_(self):
+        # A notebook that is not trusted shows no SVG.
+        return self.png, {"width": self._size()[0]}
+
+
+def figure(run, view, at, node, answers, lang):
+    """See `Run.figure`."""
+    _one_of("lang", lang, _LANGUAGES)
+    n = len(run.decisions)
+    if node is not None and not (isinstance(node, Integral) and 0 <= node < n):
+        raise BivouacError(f"node cannot be {node!r}. Allowed: 0 to {n - 1}")
+    request = {
+        "scenario": str(run.scenario),
+        "view": str(view),
+        "at": _moment(at),
+        "node": None if node is None else int(node),
+        "answers": bool(answers),
+    }
+
+    async def task(browser):
+        return await call(await browser.shared_page(lang), "figure", request)
+
+    return Figure(in_browser(task))
+
+
+async def _record(page, request, speed, bar):
+    """Plays a run with a clock that stands still for each frame. Returns the frames as PNGs."""
+    ticks = await call(page, "prepare", request)
+    if ticks["start"] >= ticks["end"]:
+        start, end = ticks["start"] / 1000, ticks["end"] / 1000
+        raise BivouacError(f"start ({start:g} ms) must be earlier than end ({end:g} ms)")
+    bar.total = ticks["end"] - ticks["start"]
+    await page.clock.pause_at(await page.evaluate("Date.now() / 1000") + 60)
+    await call(page, "play", {"end": ticks["end"], "speed": speed})
+    frames = []
+    while len(frames) * _FRAME_MS < _SECONDS_MAX * 1000:
+        await page.clock.run_for(_FRAME_MS)
+        frames.append(await page.screenshot())
+        tick = await call(page, "playhead")
+        if tick is None:
+            return frames
+        bar.update(tick - ticks["start"] - bar.n)
+    raise BivouacError(
+        f"The animation would be longer than {_SECONDS_MAX} seconds, in which it reaches "
+        f"{tick / 1000:g} ms. Choose an earlier end or a higher speed."
+    )
+
+
+def _gif(frames):
+    """All frames share one palette, so that unchanged pixels need not be stored again."""
+    from PIL import Image
+
+    def decoded(frame):
+        return Image.open(io.BytesIO(frame)).convert("RGB")
+
+    sample = [decoded(frame) for frame in frames[:: -(len(frames) // _PALETTE_FRAMES + 1)]]
+    width, height = sample[0].size
+    sheet = Image.new("RGB", (width, height * len(sample)))
+    for i, image in enumerate(sample):
+        sheet.paste(image, (0, i * height))
+    # One of the 256 colours stays free, to mark the unchanged pixels.
+    palette = sheet.quantize(255, Image.Quantize.MAXCOVERAGE)
+    images = (
+        decoded(frame).quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames
+    )
+    durations = [_FRAME_MS] * (len(frames) - 1) + [_END_MS]
+    file = io.BytesIO()
+    next(images).save(file, "GIF", save_all=True, append_images=images, duration=durations, loop=0)
+    return file.getvalue()
+
+
+def animation(run, path, start, end, speed, size, theme, lang, progress):
+    """See `Run.animation`."""
+    path = Path(path)
+    _one_of("The ending of an animation's file", path.suffix.lower(), (".gif",))
+    _one_of("lang", lang, _LANGUAGES)
+    _one_of("theme", theme, ("light", "dark"))
+    if not (isinstance(speed, Real) and 0.1 <= speed <= 100):
+        raise BivouacError(f"speed cannot be {speed!r}. Allowed: 0.1 to 100")
+    sides = size if isinstance(size, tuple | list) and len(size) == 2 else [None]
+    if not all(isinstance(side, Integral) and 300 <= side <= 1920 for side in sides):
+        raise BivouacError(f"size cannot be {size!r}. Allowed: (width, height), each 300 to 1920")
+    if not path.absolute().parent.is_dir():
+        raise FileNotFoundError(f"the folder {path.parent} does not exist")
+    request = {"scenario": str(run.scenario), "start": _moment(start), "end": _moment(end)}
+
+    async def task(browser):
+        viewport = {"width": int(size[0]), "height": int(size[1])}
+        async with await browser.blank_page(viewport=viewport) as page:
+            await page.clock.install()
+            await browser.load(page, lang, theme)
+            return await _record(page, request, float(speed), bar)
+
+    with progress_bar(progress) as bar:
+        path.write_bytes(_gif(in_browser(task)))
+    return path

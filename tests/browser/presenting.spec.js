@@ -1,0 +1,197 @@
+// The page on a projector, with a larger font, and in a very small window.
+
+import { lessonNames, lessonOf } from '../page/support/lessons.js';
+import { expect, test } from './support/test.js';
+
+/** @import { Page } from '@playwright/test' */
+
+const PROJECTOR = { width: 1920, height: 1080 };
+const GENERALS = 'v=2&alg=om&n=7&t=2&at=9s';
+const RUNS = [
+  GENERALS,
+  'v=2&alg=neighbours&n=9&seed=2&at=9s',
+  'v=2&alg=neighbours&n=1024&tie=random&at=1s',
+  'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2&at=3s',
+];
+
+/** Notes on each canvas the smallest text since it was cleared, in pixels of the canvas. */
+function watchCanvasTexts() {
+  const { prototype } = CanvasRenderingContext2D;
+  const { fillText, clearRect, drawImage } = prototype;
+  /** @type {(canvas: any, size: number) => void} */
+  const note = (canvas, size) => void (canvas.least = Math.min(canvas.least ?? Infinity, size));
+  prototype.fillText = function (...args) {
+    if (args[0])
+      note(this.canvas, Number(/([\d.]+)px/.exec(this.font)?.[1]) * this.getTransform().d);
+    fillText.apply(this, args);
+  };
+  prototype.drawImage = function (/** @type {any[]} */ ...args) {
+    note(this.canvas, args[0].least ?? Infinity);
+    drawImage.apply(this, /** @type {any} */ (args));
+  };
+  prototype.clearRect = function (...args) {
+    Object.assign(this.canvas, { least: Infinity });
+    clearRect.apply(this, args);
+  };
+}
+
+/**
+ * The size of the headline and of the smallest visible text, in px: in HTML, in SVG or on a canvas.
+ * @param {Page} page
+ */
+const sizesIn = (page, selector = 'body') =>
+  page.locator(selector).evaluate((root) => {
+    const fontSize = (/** @type {Element} */ el) => parseFloat(getComputedStyle(el).fontSize);
+    const sizes = [root, ...root.querySelectorAll('*')].flatMap((el) => {
+      if (!el.checkVisibility({ visibilityProperty: true }) || el.closest('.unseen')) return [];
+      if (el instanceof HTMLCanvasElement) {
+        const size = (Reflect.get(el, 'least') ?? Infinity) * (el.clientWidth / el.width);
+        return Number.isNaN(size) ? [] : { size, what: el.className || 'canvas' };
+      }
+      const text = [...el.childNodes].find((one) => one instanceof Text && one.data.trim());
+      const scale = el instanceof SVGGraphicsElement ? (el.getScreenCTM()?.d ?? 1) : 1;
+      return text ? { size: fontSize(el) * scale, what: text.textContent } : [];
+    });
+    const [smallest] = sizes.sort((a, b) => a.size - b.size);
+    return {
+      smallest,
+      headline: fontSize(/** @type {Element} */ (document.querySelector('#narration'))),
+    };
+  });
+
+/**
+ * The ways to present at 1920x1080. A deck of 960x540 magnifies its frames twice.
+ * @type {Record<string, { query: string, zoom: number, key?: string }>}
+ */
+const WAYS = {
+  'in full screen': { query: '', zoom: 1, key: 'f' },
+  'in a frame that fills the screen': { query: 'controls=basic&', zoom: 1 },
+  'in a frame on a slide': { query: 'controls=basic&', zoom: 2 },
+};
+
+test.use({ viewport: PROJECTOR });
+test.beforeEach(({ page }) => page.addInitScript(watchCanvasTexts));
+
+for (const [way, { query, zoom, key }] of Object.entries(WAYS)) {
+  /** @type {(page: Page, address: string) => Promise<void>} */
+  const open = async (page, address) => {
+    await page.setViewportSize({ width: PROJECTOR.width / zoom, height: PROJECTOR.height / zoom });
+    await page.goto('about:blank');
+    await page.goto(`./#${query}${address}`);
+    await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
+    if (key) await page.keyboard.press(key);
+  };
+  /** @type {(page: Page, where: string) => Promise<void>} */
+  const expectLegible = (page, where) =>
+    expect(async () => {
+      const { smallest, headline } = await sizesIn(page);
+      expect(smallest.size * zoom, `${smallest.what} in ${where}`).toBeGreaterThanOrEqual(20);
+      expect(headline * zoom, where).toBeGreaterThanOrEqual(32);
+    }).toPass({ timeout: 20_000 });
+
+  test(`${way}, the three algorithms and their diagrams are legible @audit`, async ({ page }) => {
+    for (const run of RUNS) {
+      for (const view of key ? ['diagram', 'spacetime'] : ['stage', 'diagram', 'spacetime']) {
+        await open(page, `view=${view}&${run}`);
+        if (view !== 'stage') await page.locator('#panel-body > *').first().waitFor();
+        await expectLegible(page, `${view} of ${run}`);
+      }
+    }
+  });
+
+  test(`${way}, every step of the lessons is legible @audit`, async ({ page }) => {
+    test.slow();
+    for (const name of process.env.LONG_TESTS ? lessonNames() : ['three-generals']) {
+      await open(page, `lesson=${name}`);
+      const headings = lessonOf(name).steps.map(({ heading }) => heading);
+      const seen = new Set();
+      // Page Down leads through the question, the run and the answer of each step.
+      for (let isOver = false; !isOver; await page.keyboard.press('PageDown')) {
+        const [heading, phase] = await page
+          .locator('body:not([data-lesson=checking]) #lesson h2')
+          .evaluate((el) => [el.textContent, document.body.dataset.lesson]);
+        await expectLegible(page, `“${heading}” of ${name}, ${phase}`);
+        seen.add(heading);
+        isOver = heading === headings.at(-1) && phase === 'done';
+      }
+      expect([...seen]).toEqual(headings);
+    }
+  });
+}
+
+test('an enlarged execution graph fills its room, and a click finds its square', async ({
+  page,
+}) => {
+  await page.goto(`./#view=diagram&${GENERALS}`);
+  await page.locator('.enlarge').click();
+  await expect.poll(async () => (await sizesIn(page, '.graph')).smallest.size).toBeGreaterThan(19);
+  const drawn = await page.locator('.graph [data-round="3"]').boundingBox();
+  expect(drawn?.width).toBeGreaterThan(PROJECTOR.width / 4);
+  // The last column of the second row has what General 6 told General 2.
+  const { x = 0, y = 0, width = 0, height = 0 } = drawn ?? {};
+  await page.mouse.click(x + 0.95 * width, y + 0.35 * height);
+  await expect(page.locator('.graph-messages p > b')).toContainText(/General 6 .* General 2/);
+});
+
+test('text and pictures follow the font size of the browser', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const browser = await page.context().newCDPSession(page);
+  await browser.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
+  await page.goto(`./#view=spacetime&${GENERALS}`);
+  await page.locator('[data-until]').waitFor();
+  await expect.poll(async () => (await sizesIn(page)).smallest.size).toBeGreaterThan(17.9);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(1366);
+});
+
+for (const viewport of [
+  { width: 320, height: 256 },
+  { width: 546, height: 264 },
+]) {
+  test(`lesson 1 can be read and finished at ${viewport.width}x${viewport.height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.goto('./#lesson=three-generals');
+    const lesson = page.locator('#lesson');
+    const { steps } = lessonOf('three-generals');
+    const toEnd = () => lesson.locator('[data-action=to-end]').click();
+    for (const { heading, trial } of steps) {
+      await expect(lesson.locator('h2')).toHaveText(heading);
+      for (const paragraph of await lesson.locator('.lesson-text p, .lesson-question').all()) {
+        await paragraph.evaluate((el) => el.scrollIntoView());
+        await expect(paragraph).toBeInViewport({ ratio: 0.95 });
+      }
+      const answers = await lesson.locator('[data-answer]').all();
+      for (const answer of answers.slice(0, trial ? undefined : 1)) {
+        await answer.click();
+        await toEnd();
+      }
+      if (heading === 'How many are enough?') await lesson.locator('[data-step=n-more]').click();
+      if (heading === 'Be the traitor')
+        for (const lie of await lesson.locator('[data-lie]', { hasText: 'General 1' }).all())
+          await lie.click();
+      if (answers.length === 0) await toEnd();
+      await expect(page.locator('body')).toHaveAttribute('data-lesson', 'done');
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+      await lesson.locator('[data-action=lesson-next]').click();
+    }
+    await expect(page).not.toHaveURL(/three-generals/);
+  });
+}
+
+test('Page Down in the speaker view leads through a frame, and then turns the slide', async ({
+  page,
+}) => {
+  await page.goto('./docs/slides.html#/2');
+  const frame = page.frameLocator('iframe[data-src*=hold]');
+  await frame.locator('[data-lesson=asking]').waitFor();
+  const opening = page.waitForEvent('popup');
+  await page.evaluate("Reveal.getPlugin('notes').open()");
+  const speaker = await opening;
+  await speaker.frameLocator('#current-slide iframe').locator('.reveal.ready').waitFor();
+  await speaker.keyboard.press('PageDown');
+  await expect(frame.locator('body')).not.toHaveAttribute('data-lesson', 'asking');
+  await expect(page.locator('section.present iframe[data-src*=hold]')).toBeVisible();
+  await speaker.keyboard.press('PageUp');
+  await expect(page.locator('section.present iframe[src*="n=7"]')).toBeVisible();
+});

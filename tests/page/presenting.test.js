@@ -1,0 +1,78 @@
+// Page Down and Page Up in a run: they lead through every entry of its story and through its rounds.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { turnPage } from '../../www/app/keyboard.js';
+import { reduce } from '../../www/store/reducer.js';
+import { createStore } from '../../www/store/store.js';
+import { currentEntry, storyOf } from '../../www/views/story/shown.js';
+import { startClock } from './support/player.js';
+import { storeAt } from './support/store.js';
+
+const SCENARIOS = [
+  'v=2&alg=neighbours&n=9&seed=2',
+  'v=2&alg=neighbours&n=36&graph=grid&tie=random',
+  'v=2&alg=neighbours&n=4096&tie=random',
+  'v=2&alg=om&n=7&t=2',
+  'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2',
+  'v=2&alg=raft&n=3',
+];
+
+/**
+ * Opens a run at its start.
+ * @param {string} scenario
+ */
+function present(scenario, reducedMotion = false) {
+  const still = storeAt(scenario, 0);
+  /** @type {(() => void)[]} */
+  const paints = [];
+  const store = createStore(reduce, still.state(), (notify) => paints.push(notify));
+  store.setRun(still.run());
+  const nextFrame = startClock(store, reducedMotion);
+  const story = storyOf(store.state(), store.run());
+  const press = (/** @type {1 | -1} */ by) => turnPage(store, /** @type {any} */ ({}), by);
+  /**
+   * Presses a key until it has no effect.
+   * @param {1 | -1} by
+   * @param {boolean} [isImpatient] a press that starts playing is followed by a second one
+   * @returns {{ now: number, entry: number }[]} where the run stood after each press
+   */
+  function stops(by, isImpatient = false) {
+    const found = [];
+    while (press(by)) {
+      if (isImpatient && store.state().playing) press(by);
+      while (store.state().playing) {
+        for (const paint of paints.splice(0)) paint();
+        nextFrame();
+      }
+      for (const paint of paints.splice(0)) paint();
+      found.push({ now: store.state().now, entry: currentEntry(store.state(), story) });
+      assert.ok(found.length < 60, `too many presses in ${scenario}`);
+    }
+    return found;
+  }
+  return { store, story, stops };
+}
+
+for (const scenario of SCENARIOS) {
+  test(`Page Down shows each entry of the story, and Page Up leads back: ${scenario}`, () => {
+    const { store, story, stops } = present(scenario);
+    const forward = stops(1);
+    assert.deepEqual([...new Set([0, ...forward.map(({ entry }) => entry)])], [...story.keys()]);
+    assert.equal(store.state().now, store.state().ticks);
+    assert.deepEqual(stops(-1), [...forward.toReversed().slice(1), { now: 0, entry: 0 }]);
+    assert.deepEqual(stops(1, true), forward, 'a second press jumps to the same stop');
+    assert.deepEqual(present(scenario, true).stops(1), forward, 'with reduced motion');
+  });
+}
+
+test('three rounds take few presses, and each round is a stop', () => {
+  const { store, stops } = present(SCENARIOS[0]);
+  const ticks = stops(1).map(({ now }) => now);
+  assert.ok(ticks.length <= 7, `${ticks.length} presses`);
+  const ends = store.run()?.trace.header.round_spans.map(({ to }) => to) ?? [];
+  assert.deepEqual(
+    ends.map((tick) => ticks.includes(tick)),
+    [true, true, true],
+  );
+});

@@ -1,0 +1,76 @@
+// What the package for Python calls in the page to make figures and animations
+// (crate/python/bivouac/_browser.py). A function that cannot do its work throws an error whose
+// message is meant for the user.
+
+import { t } from '../i18n/index.js';
+import { withParams } from '../trace/scenario.js';
+import { asPng, asSvg } from '../ui/picture.js';
+import { plainText } from '../ui/values.js';
+import { figuresOf } from '../views/figures.js';
+import { sentenceOf } from '../views/story/sentence.js';
+
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+
+/**
+ * @param {Store} store
+ * @param {Commands} commands
+ */
+export function automation(store, commands) {
+  /**
+   * Opens a run, paused.
+   * @param {string} scenario
+   * @param {string | null} at a time or a named moment, as in a link; null is the end
+   */
+  async function open(scenario, at) {
+    await commands.openRun(withParams(scenario, { at }), { from: 'link', confirmed: true });
+    const run = store.run();
+    const { notices, phase } = store.state();
+    const problem = notices.find(({ key }) => key === 'at' || phase === 'failed');
+    if (problem || !run)
+      throw new Error(problem?.message ?? plainText(sentenceOf(store.state(), null).text));
+    if (at === null) store.dispatch({ type: 'seek', now: Infinity });
+    for (const notice of notices) store.dispatch({ type: 'dismiss', notice });
+    return run;
+  }
+
+  return {
+    /**
+     * @param {{ scenario: string, at: string | null, view: string, node: number | null,
+     *   answers: boolean }} request
+     * @returns {Promise<string>} the SVG that Share saves
+     */
+    async figure({ scenario, at, view, node, answers }) {
+      const run = await open(scenario, at);
+      store.dispatch({ type: 'select', target: node === null ? null : { kind: 'node', id: node } });
+      const figures = figuresOf(run, store.state(), commands);
+      const allowed = Object.keys(figures).join(', ');
+      if (!Object.hasOwn(figures, view)) throw new Error(t('export-no-figure', { view, allowed }));
+      return asSvg(await figures[view](answers), answers ? scenario : '');
+    },
+
+    /**
+     * @param {string} svg
+     * @returns {Promise<string | undefined>} the PNG that Share saves, as a data URL
+     */
+    png: async (svg) => (await asPng(svg))?.toDataURL(),
+
+    /** @param {{ scenario: string, start: string, end: string | null }} request */
+    async prepare({ scenario, start, end }) {
+      await open(scenario, end);
+      const { now } = store.state();
+      await open(scenario, start);
+      return { start: store.state().now, end: now };
+    },
+
+    /** @param {{ end: number, speed: number }} request `end` is a tick */
+    play({ end, speed }) {
+      const stop = end < store.state().ticks ? { now: end } : undefined;
+      store.dispatch({ type: 'speed', speed });
+      store.dispatch({ type: 'play', on: true, stop });
+    },
+
+    /** @returns {number | null} the tick of the playhead, or null once playing has ended */
+    playhead: () => (store.state().playing ? store.state().now : null),
+  };
+}

@@ -1,0 +1,86 @@
+// The space-time diagram as a figure. It has room for the whole run and shows it up to the playhead,
+// with an axis of time and a legend for its arrows.
+
+import { glyph } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { boxAround, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { valueNames } from '../../trace/votes.js';
+import { timeText } from '../../ui/names.js';
+import { FIGURE_SIZE } from '../../ui/picture.js';
+import { markedValue, plainText } from '../../ui/values.js';
+import { drawFrame, frameOf } from '../stage/frame.js';
+import { entry, legendOf, lineSymbol, withLegend } from '../stage/legend.js';
+import { pointAt } from './layout.js';
+import { drawBlockName } from './marks.js';
+import { layOutWhole, spacetime } from './skin.js';
+
+/** @import { Box, Pen } from '../../draw/pen.js' */
+/** @import { Picture } from '../../ui/picture.js' */
+/** @import { Scene } from '../stage/scene.js' */
+/** @import { SpacetimeLayout } from './layout.js' */
+
+/** The room for the axis: beside the lanes if time runs downward, and below them otherwise. */
+const AXIS = { width: 70, height: 30 };
+/** The least distance between two labels of the axis, in px. */
+const LABEL_GAP = 16;
+
+/**
+ * The diagram gives all events the same room, so the axis names the times of some of them.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {SpacetimeLayout} layout
+ */
+function drawAxis(pen, { index, now }, layout) {
+  const { isSideways, size } = layout;
+  const across = isSideways ? size.height : size.width;
+  /** @type {Box[]} */
+  const taken = [];
+  /** @param {number} tick */
+  function drawTick(tick) {
+    const text = timeText(tick);
+    const half = textWidth(text, TEXT_MIN) / 2;
+    const along = layout.along(tick);
+    const at = pointAt(layout, along, across + 8 + (isSideways ? TEXT_MIN / 2 : half));
+    if (!placeLabel([boxAround(at, half + LABEL_GAP, LABEL_GAP)], taken)) return;
+    const [from, to] = [across, across + 5].map((side) => pointAt(layout, along, side));
+    pen.move(from.x, from.y).line(to.x, to.y).paint('route-strong');
+    pen.text(text, at.x, at.y + 4, 'axis-text');
+  }
+  const [from, to] = [0, now].map((tick) => pointAt(layout, layout.along(tick), across));
+  pen.move(from.x, from.y).line(to.x, to.y).paint('route-strong');
+  drawTick(0);
+  drawTick(now);
+  for (let along = layout.along(0); along < layout.along(now); along += LABEL_GAP)
+    drawTick(index.previousTick(layout.moment(along) + 1) ?? 0);
+}
+
+/** @param {string} value */
+const arrowSymbol = (value) => (/** @type {Pen} */ pen) => {
+  lineSymbol(`ride.${value}`, 9)(pen);
+  glyph(pen, valueStyle(value).shape, 7, 0, 4).paint(`dot.${value}`);
+};
+
+/**
+ * @param {Scene} scene of a run with messages
+ * @returns {Picture}
+ */
+export function spacetimeFigure(scene) {
+  const { header } = scene.trace;
+  const layout = layOutWhole(scene, FIGURE_SIZE.width - AXIS.width);
+  const frame = frameOf(scene, { skin: spacetime, layout });
+  const hasBlocks = scene.trace.events.kind.includes(header.kinds.indexOf('mine'));
+  const values = hasBlocks || header.program ? [] : valueNames(header);
+  /** @param {Pen} pen */
+  function draw(pen) {
+    drawFrame(pen, frame);
+    drawAxis(pen, scene, layout.start);
+  }
+  return withLegend({ size: { ...FIGURE_SIZE, height: layout.size.height + AXIS.height }, draw }, [
+    { text: `${t('spacetime-title')}.` },
+    ...values.map((value) => entry(plainText(markedValue(header, value)), arrowSymbol(value))),
+    ...(hasBlocks ? [entry(t('spacetime-block'), (pen) => drawBlockName(pen, '1'))] : []),
+    ...legendOf(frame),
+  ]);
+}
