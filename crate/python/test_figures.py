@@ -138,6 +138,7 @@ class Animations(InAFolder):
         slow, slow_ms = self.frames_of(start=10, end=30, speed=4)
         fast, fast_ms = self.frames_of(start=10, end=30, speed=12)
         self.assertEqual(slow[0].size, (480, 360))
+        self.assertEqual(slow[0].getpixel((0, 0)), (0xFA, 0xF7, 0xF1), "the page's paper")
         self.assertLess(2 * fast_ms, slow_ms)
 
         def difference(one, other):

@@ -44,11 +44,12 @@ const textsOf = (marks) => marks.flatMap(({ text }) => text ?? []);
  * @type {Record<string, (mark: Mark, figure: string) => boolean>}
  */
 const ANSWERS = {
-  'a lie': ({ style }) => /(^|-)lie\b|^strike/.test(style) && !/^(legend|label)/.test(style),
+  'a lie': ({ style }) => /(^|-)lie\b/.test(style) && !/^(legend|label)/.test(style),
+  'a lie in the graph': ({ style, data }) => style === 'strike' && 'message' in data,
   'the word lie': ({ text = '' }) => /\b(a lie|should say|altered)\b/.test(text),
   'a decision in space-time': ({ style }, figure) =>
     figure === 'spacetime' && /^decided/.test(style),
-  'the votes of a general': ({ style, data }) => style === 'graph-count' || 'tally' in data,
+  'the votes of a general': ({ style }) => /^(graph-count|shelf|brick)/.test(style),
   'the votes in a tree': ({ text = '' }) => /^\d+ : \d+$/.test(text),
   'an army': ({ text = '' }) => /^(attacks|retreats)$/.test(text),
   'the flag of a lieutenant': ({ style, data }) => /^flag\.[ar]/.test(style) && data.node > 0,

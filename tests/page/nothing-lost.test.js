@@ -58,11 +58,16 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     link,
     `https://host.example/?theme=dark&view=diagram&layout=network&follow=3#${LINK}`,
   );
-  assert.deepEqual(readViewOptions(link ?? ''), { view: state.view, stage: state.stage });
+  assert.deepEqual(readViewOptions(link ?? ''), {
+    view: state.view,
+    stage: state.stage,
+    selection: null,
+  });
   assert.equal(addressOf(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
   assert.deepEqual(readViewOptions('https://host.example/?view=__proto__&layout=<b>&follow='), {
     view: INITIAL_STATE.view,
     stage: { layout: undefined, follow: undefined },
+    selection: null,
   });
   assert.deepEqual(viewOptionsOf(INITIAL_STATE), {});
 });

@@ -19,7 +19,7 @@ _END_MS = 3000
 # Pillow holds all frames in memory.
 _SECONDS_MAX = 150
 # The palette of an animation is chosen from so many of its frames.
-_PALETTE_FRAMES = 8
+_PALETTE_FRAMES = 16
 
 
 def _one_of(name, value, allowed):
@@ -144,6 +144,10 @@ def _gif(frames):
         sheet.paste(image, (0, i * height))
     # One of the 256 colours stays free, to mark the unchanged pixels.
     palette = sheet.quantize(255, Image.Quantize.MAXCOVERAGE)
+    # The background keeps its exact colour, because a slide around it may have the same one.
+    colours, at = palette.getpalette(), 3 * palette.getpixel((0, 0))
+    colours[at : at + 3] = sheet.getpixel((0, 0))
+    palette.putpalette(colours)
     images = (
         decoded(frame).quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames
     )

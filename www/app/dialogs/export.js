@@ -152,15 +152,14 @@ export function exportPart(store, commands, redraw) {
       hasAnswers = !(/** @type {HTMLInputElement} */ (target).checked);
       redraw();
     }
-    return html`<div class="buttons">
-        <select class="field" data-export-figure aria-label=${t('export-figure')} @change=${choose}
-          >${options(names, view, (name) => viewTitle(state, name))}</select>${offers.map(button)}</div>
-      ${
-        view === 'many-runs'
-          ? nothing
-          : html`<p><label><input type="checkbox" data-without-answers .checked=${!hasAnswers}
-          @change=${toggle}> ${t('export-without-answers')}</label></p>`
-      }`;
+    const answers = html`<label><input type="checkbox" .checked=${!hasAnswers} @change=${toggle}>
+      ${t('export-without-answers')}</label>`;
+    const nameOf = (/** @type {string} */ name) =>
+      name === 'stage' ? t('export-figure.stage') : viewTitle(state, name);
+    return html`<div class="buttons export-figure">
+      <select class="field" data-export-figure aria-label=${t('export-figure')} @change=${choose}
+        >${options(names, view, nameOf)}</select>
+      ${view === 'many-runs' ? nothing : answers}${offers.map(button)}</div>`;
   }
 
   return (link) => html`${figurePart(link)}<div class="buttons">${textsOf(store).map(button)}</div>

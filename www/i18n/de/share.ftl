@@ -26,6 +26,7 @@ export-file =
     .bivouac = Szenario
     .py = Programm
 export-figure = Abbildung
+    .stage = Bild dieses Zeitpunkts
 export-without-answers = Ohne Lösungen, für eine Klausur
 export-no-figure = Dieser Lauf hat keine Abbildung „{ $view }“. Erlaubt: { $allowed }.
 export-writing = Wird gespeichert…

@@ -25,6 +25,7 @@ export-file =
     .bivouac = Scenario
     .py = Program
 export-figure = Figure
+    .stage = Picture of this moment
 export-without-answers = Without answers, for an exam
 export-no-figure = This run has no figure “{ $view }”. Allowed: { $allowed }.
 export-writing = Saving…
