@@ -356,10 +356,10 @@ class ThePackage(unittest.TestCase):
         self.assertEqual(after.decisions, payment["inputs"][:7])
 
     def test_a_notebook_saves_a_summary_of_a_run_and_not_the_page(self):
-        data, widget = outputs_of(bivouac.run("v=2&alg=om&n=3&t=1&m=1"))
+        data, widget = outputs_of(bivouac.run("v=2&alg=om&n=3&t=1"))
         self.assertLess(len(json.dumps([data, widget])), 10_000)
         scenario, verdicts, counts = data["text/plain"].splitlines()
-        self.assertEqual(scenario, "v=2 alg=om n=3 t=1 m=1")
+        self.assertEqual(scenario, "v=2 alg=om n=3 t=1")
         self.assertIn("validity violated", verdicts)
         # The commander sends two orders, and each lieutenant passes its order on.
         self.assertRegex(counts, r"^Messages sent: 4\. ")

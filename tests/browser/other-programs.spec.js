@@ -90,7 +90,8 @@ test('Escape closes the menu and nothing else, and a presenter’s keys step', a
   await page.keyboard.press('PageDown');
   const slider = page.getByRole('slider', { name: 'Time' });
   await expect(slider).not.toHaveAttribute('aria-valuenow', '0');
-  await page.keyboard.press('PageUp');
+  // The keys mean the same while the timeline has the focus.
+  await slider.press('PageUp');
   await expect(slider).toHaveAttribute('aria-valuenow', '0');
   await page.locator('[data-action=more]').click();
   await expect(page.locator('#more')).toBeVisible();

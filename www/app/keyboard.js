@@ -100,11 +100,10 @@ function actionsOf(store, commands, lessons) {
 }
 
 /**
- * Whether Page Down scrolls a parent of an element, or moves the slider that it is.
+ * Whether Page Down scrolls a parent of an element.
  * @param {Element} target
  */
 function scrolls(target) {
-  if (target.closest('[role=slider]')) return true;
   for (let el = /** @type {Element | null} */ (target); el; el = el.parentElement) {
     const isRoot = el === el.ownerDocument.documentElement;
     const free = isRoot || /auto|scroll/.test(getComputedStyle(el).overflowY);

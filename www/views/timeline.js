@@ -18,8 +18,6 @@ import { stepFrom } from './story/step.js';
 
 /** @typedef {(actionOf: () => Action) => void} Move dispatches once the newest run is shown */
 
-const PAGE_STEP = 0.1;
-
 /**
  * Where the ticks of the run are on the slider.
  * @param {Store} store
@@ -58,11 +56,6 @@ function slider(state, store, move) {
   const ready = state.phase === 'ready' && run;
   const { height: share } = scaleOf(store);
   const percent = (/** @type {number} */ tick) => `${(100 * share(tick)).toFixed(3)}%`;
-  const page = (/** @type {number} */ sign) =>
-    move(() => {
-      const { height, moment } = scaleOf(store);
-      return { type: 'seek', now: moment(height(store.state().now) + sign * PAGE_STEP) };
-    });
   const x = percent(state.now);
   const story = listedEntries(storyOf(state, run));
   const lines = story.map(
@@ -78,10 +71,6 @@ function slider(state, store, move) {
       }}
       @pointermove=${(/** @type {PointerEvent} */ event) => {
         if (event.buttons & 1) seekTo(store, move, event);
-      }}
-      @keydown=${(/** @type {KeyboardEvent} */ event) => {
-        if (event.key === 'PageUp') page(1);
-        if (event.key === 'PageDown') page(-1);
       }}>
       <svg class="bands" aria-hidden="true">
         ${lines}<rect class="rail" y="9.5" width="100%" height="5" rx="2.5" />

@@ -268,7 +268,7 @@ fn in_address(text: &str) -> Cow<'_, str> {
 }
 
 /// The keys of a query that set up the page, as `PAGE_KEYS` in `www/store/link.js`.
-const PAGE_KEYS: [&str; 5] = ["theme", "lang", "view", "layout", "follow"];
+const PAGE_KEYS: [&str; 6] = ["theme", "lang", "view", "layout", "follow", "node"];
 
 /// The value of `s`. It may be escaped as a whole; if not, the pairs after it belong to the
 /// scenario.
