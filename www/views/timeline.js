@@ -60,7 +60,7 @@ function slider(state, store, move) {
   const story = listedEntries(storyOf(state, run));
   const lines = story.map(
     ({ tick, wrong }) => svg`<line class="mark" ?data-wrong=${wrong && tick <= state.now}
-    x1=${percent(tick)} x2=${percent(tick)} y1="4" y2="20" />`,
+    x1=${percent(tick)} x2=${percent(tick)} y1="0.4em" y2="2em" />`,
   );
   return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
@@ -73,9 +73,9 @@ function slider(state, store, move) {
         if (event.buttons & 1) seekTo(store, move, event);
       }}>
       <svg class="bands" aria-hidden="true">
-        ${lines}<rect class="rail" y="9.5" width="100%" height="5" rx="2.5" />
-        <rect class="played" y="9.5" width=${x} height="5" rx="2.5" />
-        <circle class="knob" cx=${x} cy="12" r="9" />
+        ${lines}<rect class="rail" y="0.95em" width="100%" height="0.5em" rx="0.25em" />
+        <rect class="played" y="0.95em" width=${x} height="0.5em" rx="0.25em" />
+        <circle class="knob" cx=${x} cy="1.2em" r="0.9em" />
       </svg>
     </div>`;
 }
