@@ -1,7 +1,7 @@
 // Edits the faults of a run: its schedule, and who is faulty from the start. A new fault keeps what
-// happened before the playhead, and drops later faults. At the end of a run, it applies from the
-// start, and all others stay. A change to the set-up, such as a role or a lie, always applies from
-// the start.
+// happened before the playhead, and drops later faults. A fault that is added at the end of a run
+// applies from the start instead, and all other faults are kept. A change to the set-up, such as a
+// role or a lie, always applies from the start.
 
 import { programKindOf } from '../trace/fields.js';
 import { lieIn, listOf, paramsOf, withoutLies, withParams } from '../trace/scenario.js';
@@ -262,7 +262,7 @@ export const lieEntry = (target, code) =>
  * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
  * @param {number} node
  * @param {string[]} targets of its messages
- * @param {string} value its name, or x for silence
+ * @param {string} value the name of the value that the node says, or `x` if it stays silent
  * @returns {EditedRun}
  */
 export function setLies({ run, scenario }, node, targets, value) {

@@ -46,7 +46,8 @@ export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
 
 /**
  * @param {History} history
- * @returns {Step | null} the step before the user's last change, if it has the same algorithm
+ * @returns {Step | null} the undo step before the user's last change, or null if there is none or
+ *   it ran another algorithm
  */
 export function comparableStep(history) {
   const before = undoStep(history);

@@ -211,7 +211,7 @@ export const worldRuns = ({ lesson, comparison }) =>
 
 /**
  * @param {Pick<import('./store.js').Store, 'state' | 'run'>} store
- * @returns the run that sets the speed of playing. Of several, it is the one that lasts longest
+ * @returns the longest of the runs that are shown, which sets the playback speed
  */
 export const longestRun = (store) =>
   worldRuns(store.state()).reduce(

@@ -120,7 +120,7 @@ export const valuesOf = ({ run, valid }) => [
 
 /**
  * @param {Run['trace']['header']} header
- * @param {string} value its name, or x for silence
+ * @param {string} value the name of the value that the node says, or `x` if it stays silent
  * @returns {string} for `coloredText`
  */
 export const choiceText = (header, value) =>

@@ -76,7 +76,7 @@ function paint(scene, size, start, value) {
  * @param {Scene} scene
  * @param {Size} size
  * @param {Point} start
- * @returns {Drag | null} null unless it starts at a node
+ * @returns {Drag | null} null if the drag does not start on a node
  */
 function connect(scene, size, start) {
   const { nodes, r } = neighbours.layOut(scene, size);

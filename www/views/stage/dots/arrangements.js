@@ -38,7 +38,8 @@ function radiusFor(nodes, most) {
 }
 
 /**
- * Where the nodes stand: as the scenario says, or on a circle, on a lattice or by forces.
+ * The positions of the nodes. If the scenario gives none, they are laid out on a circle, on a
+ * lattice, or by a force-directed layout.
  * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
  * @returns {number[]} the setting `positions`: x and y of each node, from 0 to 1000
  */
