@@ -100,9 +100,10 @@ export default defineConfig(
       'no-warning-comments': 'error',
     },
   },
-  { ignores: ['www/**'], languageOptions: { globals: globals.node } },
+  { ignores: ['www/**', '!www/build/**'], languageOptions: { globals: globals.node } },
   {
     files: ['www/**/*.js'],
+    ignores: ['www/build/**'],
     rules: {
       'import-x/no-restricted-paths': ['error', { basePath: import.meta.dirname, zones: ZONES }],
       'no-restricted-syntax': ['error', ...UNSAFE_SYNTAX, PARALLEL_DECLARATION],
@@ -112,7 +113,7 @@ export default defineConfig(
   },
   {
     files: ['www/**/*.js'],
-    ignores: ['www/main.js', ...FOLDERS.map((folder) => `www/${folder}/**`)],
+    ignores: ['www/main.js', 'www/build/**', ...FOLDERS.map((folder) => `www/${folder}/**`)],
     rules: {
       'no-restricted-syntax': [
         'error',

@@ -33,7 +33,7 @@ fn examples() -> String {
     let mut sentences = String::new();
     let mut texts = BTreeMap::new();
     for path in
-        ["www/content/examples", "www/content/programs"].map(Path::new).into_iter().flat_map(files)
+        ["crate/cli/examples", "crate/programs/library"].map(Path::new).into_iter().flat_map(files)
     {
         if path.extension().is_some_and(|end| end == "bivouac") {
             texts.insert(stem(&path), read(&path).trim().to_owned());

@@ -1,4 +1,4 @@
-//! Finds the algorithms of the library, which are the folders of `www/content/programs`, and writes their
+//! Finds the algorithms of the library, which are the folders of `crate/programs/library`, and writes their
 //! list as Rust. So the core reads no file when it runs.
 
 use serde_json::Value;
@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-const LIBRARY: &str = "../../www/content/programs";
+const LIBRARY: &str = "library";
 
 fn main() {
     println!("cargo::rerun-if-changed={LIBRARY}");

@@ -2,7 +2,7 @@
 // slow on a small machine.
 
 import { defineConfig } from '@playwright/test';
-import { chromiumOptions, find } from '../../crate/xtask/build/browsers.js';
+import { chromiumOptions, find } from '../../crate/xtask/scripts/browsers.js';
 
 // A reader's Firefox does not let a page that was opened as a file load its neighbours, so the
 // tests must not either.

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { LONG } from '../page/support/long.js';
 import { expect, test } from './support/test.js';
 
-const LESSONS = new URL('../../www/content/lessons/en/', import.meta.url);
+const LESSONS = new URL('../../www/lessons/content/en/', import.meta.url);
 const PHONES = [
   { width: 390, height: 844 },
   { width: 740, height: 330 },

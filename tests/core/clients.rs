@@ -83,7 +83,7 @@ fn is_read(command: &Command) -> bool {
 
 #[test]
 fn abd_without_write_back_has_two_reads_of_which_the_later_is_older() {
-    let abd = read("www/content/programs/abd/program.py");
+    let abd = read("crate/programs/library/abd/program.py");
     let named = named_commands(&abd, &changed(&abd, "WRITE_BACK = 1", "WRITE_BACK = 0"), "");
     let reads: Vec<_> = named.iter().filter(|it| is_read(it)).collect();
     let differ = |one: &&Command| {

@@ -58,7 +58,8 @@ fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
     }
 }
 
-const LEADER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/content/programs/leader/program.py");
+const LEADER: &str =
+    concat!(env!("CARGO_MANIFEST_DIR"), "/crate/programs/library/leader/program.py");
 /// The subcommands that take any scenario, each with an option that makes it quick.
 const VERBS: [[&str; 2]; 2] = [["run", "--format=text"], ["sweep", "--seeds=5"]];
 
@@ -216,7 +217,7 @@ fn a_wrong_word_gets_advice_that_fits_it() {
 fn list_prints_the_keys_or_the_program_of_one_algorithm() {
     let keys = call(&["list", "om"], "").out;
     assert!(keys.contains("\ntie (default: retreat)\n") && !keys.contains("\nblocks"), "{keys}");
-    let program = include_str!("../../www/content/programs/paxos/program.py");
+    let program = include_str!("../../crate/programs/library/paxos/program.py");
     assert_eq!(call(&["list", "paxos", "--program"], "").out, program);
 }
 
@@ -661,7 +662,7 @@ fn a_run_with_more_faulty_nodes_than_f_says_so() {
     let out = |program| call(&[&["run", program], &settings[..]].concat(), "").out;
     assert!(out("floodset").contains("Faulty nodes: 1. That is more than f=0."));
     // The first line of the file says f=2.
-    assert!(!out("www/content/programs/floodset/program.py").contains("more than f"));
+    assert!(!out("crate/programs/library/floodset/program.py").contains("more than f"));
 }
 
 #[test]
@@ -677,7 +678,7 @@ fn usual_mistakes_get_advice_that_works() {
     let power = format!("power={}oops,1", "1,".repeat(38));
     for (arguments, advice) in [
         (&["run", "om", "--out", "target/figure.svg"][..], "For a picture, use `bivouac open`"),
-        (&["open", "www/content/assignments/floodset.toml"], "drop the file onto the page"),
+        (&["open", "crate/analysis/assignments/floodset.toml"], "drop the file onto the page"),
         (&["sweep", "om", "n=4..7"], "--vary n=4..7"),
         (&["run", "lottery", "n=40", &power], "power: “oops” is not allowed"),
     ] {

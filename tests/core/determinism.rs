@@ -18,7 +18,7 @@ fn root() -> PathBuf {
 
 /// The examples and the further scenarios by name.
 fn scenarios() -> BTreeMap<String, String> {
-    ["www/content/examples", "tests/data/scenarios"]
+    ["crate/cli/examples", "tests/data/scenarios"]
         .into_iter()
         .flat_map(|folder| fs::read_dir(root().join(folder)).expect("a folder of scenarios"))
         .map(|file| file.expect("a file").path())

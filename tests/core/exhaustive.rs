@@ -19,7 +19,7 @@ const PAXOS: &str = include_str!("../data/exhaustive/paxos.py");
 const ELECTION: &str = include_str!("../data/exhaustive/election.py");
 
 fn library(name: &str) -> String {
-    fs::read_to_string(format!("www/content/programs/{name}/program.py")).unwrap()
+    fs::read_to_string(format!("crate/programs/library/{name}/program.py")).unwrap()
 }
 
 fn changed(program: &str, old: &str, new: &str) -> String {

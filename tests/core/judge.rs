@@ -150,7 +150,7 @@ def request(me, command):
 
 #[test]
 fn the_program_of_raft_takes_the_settings_of_raft() {
-    let raft = read("www/content/programs/raft/program.py");
+    let raft = read("crate/programs/library/raft/program.py");
     let model = "n=3&f=1&faults=restart&timing=async&channels=lossy&problem=log";
     let own = report(&raft, &format!("{model}&until=2s&requests=off"));
     let library = Run::begin(&REGISTRY, "alg=raft&n=3&until=2s").unwrap().finish().report();

@@ -19,7 +19,7 @@ fn violated(text: &str, runs: u32) -> Value {
 }
 
 fn expectation(name: &str) -> Value {
-    let file = fs::read_to_string(format!("www/content/programs/{name}/algorithm.json")).unwrap();
+    let file = fs::read_to_string(format!("crate/programs/library/{name}/algorithm.json")).unwrap();
     serde_json::from_str::<Value>(&file).unwrap()["check"].take()
 }
 
@@ -49,7 +49,7 @@ fn each_program_that_passes_fails_in_a_harder_model() {
 
 #[test]
 fn the_exercise_passes_with_its_missing_line() {
-    let program = fs::read_to_string("www/content/programs/missing-line/program.py").unwrap();
+    let program = fs::read_to_string("crate/programs/library/missing-line/program.py").unwrap();
     let solved = program.replace("    pass", "    me.broadcast(message.value)");
     let text = format!("alg=program&py={}", escape(&solved));
     assert_eq!(violated(&text, long::cases(10_000)), Value::Null);

@@ -155,9 +155,8 @@ fn attacks_that_work_have_no_notice() {
 
 #[test]
 fn the_lotteries_of_examples_and_lessons_have_no_notice() {
-    let folders = ["examples", "lessons/en", "lessons/de"];
-    let files =
-        folders.iter().flat_map(|it| fs::read_dir(path(&format!("www/content/{it}"))).unwrap());
+    let folders = ["crate/cli/examples", "www/lessons/content/en", "www/lessons/content/de"];
+    let files = folders.iter().flat_map(|it| fs::read_dir(path(it)).unwrap());
     let mut count = 0;
     for content in files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap()) {
         for text in content.split(['"', '\n']).filter(|it| it.starts_with("v=2&alg=lottery")) {

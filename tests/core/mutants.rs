@@ -145,7 +145,7 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
 /// An ordinary run of the tests tries every tenth mutant.
 fn only_harmless_mutants_survive(name: &str) {
     let mutants =
-        mutants(&fs::read_to_string(format!("www/content/programs/{name}/program.py")).unwrap());
+        mutants(&fs::read_to_string(format!("crate/programs/library/{name}/program.py")).unwrap());
     let harmless = harmless(name);
     for listed in &harmless {
         assert!(mutants.iter().any(|it| it.name == *listed), "{name} has no mutant {listed}");

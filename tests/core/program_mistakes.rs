@@ -149,7 +149,7 @@ fn the_programs_of_the_library_run_with_fifty_nodes() {
 /// three of five servers, and must not commit it. In (e) they also have its own entry.
 #[test]
 fn raft_commits_an_older_entry_only_with_one_of_the_leaders_term() {
-    let raft = read("www/content/programs/raft/program.py").replace("def start(", "def begin(");
+    let raft = read("crate/programs/library/raft/program.py").replace("def start(", "def begin(");
     assert!(raft.contains("An entry of the leader's own term"), "the comment must say so, too");
     let start = "
 def start(me):

@@ -39,7 +39,7 @@ fn with_faults(text: &str, seed: u32) -> String {
 
 /// The scenarios of an algorithm of the library: the text of each, and its entry in the file.
 fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
-    let file = read(&format!("www/content/programs/{name}/algorithm.json"));
+    let file = read(&format!("crate/programs/library/{name}/algorithm.json"));
     let json: Value = serde_json::from_str(&file).expect("JSON");
     let text =
         |entry: &Value| format!("v=2&alg={name}&{}", entry["settings"].as_str().expect("settings"));
@@ -47,7 +47,7 @@ fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
     let valid = |(key, entry): (&String, &Value)| {
         if let Err(errors) = Scenario::parse(&REGISTRY, &text(entry)) {
             panic!(
-                "www/content/programs/{name}/algorithm.json: the settings of {key}: {errors:#?}"
+                "crate/programs/library/{name}/algorithm.json: the settings of {key}: {errors:#?}"
             );
         }
         (key.clone(), (text(entry), entry.clone()))
@@ -59,7 +59,7 @@ fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
 #[test]
 fn scenarios_of_the_library_have_their_stored_digests() {
     for name in describe().library.keys() {
-        let file = format!("www/content/programs/{name}/algorithm.json");
+        let file = format!("crate/programs/library/{name}/algorithm.json");
         let mut json = read(&file);
         for (key, (text, entry)) in scenarios_of(name) {
             let Report { digest, scenario, .. } = report(&text);
@@ -85,7 +85,7 @@ fn scenarios_of_the_library_have_their_stored_digests() {
 fn an_algorithm_of_the_library_with_another_program_is_the_readers_own() {
     for name in describe().library.keys() {
         let program =
-            bivouac::scenario::escape(&read(&format!("www/content/programs/{name}/program.py")));
+            bivouac::scenario::escape(&read(&format!("crate/programs/library/{name}/program.py")));
         for (text, _) in scenarios_of(name).values() {
             let named = report(&format!("{text}&py={program}"));
             assert_eq!(named.scenario, report(text).scenario);
@@ -123,7 +123,7 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
 /// messages. Here each traitor in turn tries everything that it can send.
 #[test]
 fn three_generals_who_sign_agree_whatever_a_traitor_sends() {
-    let program = read("www/content/programs/signed-messages/program.py");
+    let program = read("crate/programs/library/signed-messages/program.py");
     for (traitor, input) in [(0, "a"), (0, "b"), (1, "a"), (1, "b"), (2, "a"), (2, "b")] {
         let others: Vec<u32> = (0..3).filter(|&node| node != traitor).collect();
         for table in 0..9 {
@@ -367,7 +367,7 @@ fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
         let verdicts = decisions.iter().map(|text| report(&format!("{text}{more}")).verdict);
         verdicts.filter(|verdict| verdict["agreement"] != Verdict::Held).count()
     };
-    assert_eq!(failures("www/content/programs/phase-king/program.py"), 0);
+    assert_eq!(failures("crate/programs/library/phase-king/program.py"), 0);
     assert_ne!(failures("crate/programs/src/config/default_program.py"), 0);
 }
 

@@ -36,7 +36,7 @@ const MEGABYTES: u32 = 10;
 
 fn programs() -> Vec<PathBuf> {
     let entries = |folder: &str| fs::read_dir(path(folder)).unwrap().map(|it| it.unwrap().path());
-    let library = entries("www/content/programs").map(|folder| folder.join("program.py"));
+    let library = entries("crate/programs/library").map(|folder| folder.join("program.py"));
     let corpora = CORPORA.iter().flat_map(|folder| entries(&format!("tests/data/{folder}")));
     let mut all: Vec<PathBuf> = library.chain(corpora).collect();
     all.retain(|file| file.is_file() && file.extension().is_some_and(|it| it == "py"));
@@ -130,7 +130,7 @@ def go(): pass
 def idle(): pass
 def invariant_x(nodes): return True";
     assert_eq!(uncalled(&format!("alg=program&n=1&py={}", escape(program))), json!(["idle"]));
-    for folder in fs::read_dir(path("www/content/programs")).unwrap() {
+    for folder in fs::read_dir(path("crate/programs/library")).unwrap() {
         let name = folder.unwrap().file_name().into_string().unwrap();
         assert_eq!(uncalled(&format!("alg={name}&n=4")), json!([]), "{name}");
     }

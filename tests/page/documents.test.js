@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { groupsOfGuides, guide, idOf } from '../../crate/xtask/build/guides.js';
+import { groupsOfGuides, guide, idOf } from '../../www/build/guides.js';
 import { parse, run } from './support/core.js';
 
 const ROOT = new URL('../../', import.meta.url);

@@ -98,7 +98,7 @@ for (const [tag, catalog] of catalogs) {
 
 /** The syntax trees of all scripts of the page. */
 const code = readdirSync(WWW, { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.js') && !file.startsWith('pkg'))
+  .filter((file) => file.endsWith('.js') && !/^(pkg|build)/.test(file))
   .flatMap((file) => nodesOf(parseAst(read(file))));
 const calls = code
   .filter(({ callee }) => ['t', 'tFor'].includes(callee?.name))

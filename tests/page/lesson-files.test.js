@@ -82,7 +82,10 @@ test('a student is not given tens of thousands of lies to choose from', async ()
 
 test('a lesson with Raft, PBFT and a longest program in many steps can be shared', async () => {
   const [raft, pbft] = ['raft', 'pbft'].map((name) =>
-    readFileSync(new URL(`../../www/content/programs/${name}/program.py`, import.meta.url), 'utf8'),
+    readFileSync(
+      new URL(`../../crate/programs/library/${name}/program.py`, import.meta.url),
+      'utf8',
+    ),
   );
   const runOf = (/** @type {string} */ py) => withParams('v=2&alg=program&n=4', { py });
   // These comments are hard to compress, and each of their characters needs an escape.

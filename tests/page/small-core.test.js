@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { messagesOf } from '../../crate/xtask/build/catalogs.js';
+import { messagesOf } from '../../www/build/catalogs.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import * as small from '../../www/pkg/bivouac_small.js';
 import { EXAMPLES } from '../../www/store/examples.js';

@@ -1,5 +1,5 @@
 // Finds the languages and their Fluent files on disk. A catalog is all files of one language,
-// parsed. This module runs in Node. For browsers, crate/xtask/build/catalogs.js replaces it by
+// parsed. This module runs in Node. For browsers, www/build/catalogs.js replaces it by
 // one with the same exports, which contains what was found here.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -9,8 +9,8 @@ import { FluentResource } from '@fluent/bundle';
 
 const I18N = fileURLToPath(new URL('.', import.meta.url));
 /** The directories whose subfolders each have their own Fluent files. */
-const PARTS = ['../families', '../content/programs'].map((folder) => join(I18N, folder));
-const EXAMPLES = join(I18N, '../content/examples');
+const PARTS = ['../families', '../../crate/programs/library'].map((folder) => join(I18N, folder));
+const OF_CLI = ['examples', 'translations'].map((folder) => join(I18N, '../../crate/cli', folder));
 
 /**
  * @param {string} folder
@@ -28,7 +28,7 @@ const pathsIn = (folder) =>
  */
 export const catalogFiles = (language) => [
   ...pathsIn(join(I18N, language)).filter((path) => path.endsWith('.ftl')),
-  ...[EXAMPLES, ...PARTS.flatMap(pathsIn)]
+  ...[...OF_CLI, ...PARTS.flatMap(pathsIn)]
     .map((folder) => join(folder, `${language}.ftl`))
     .filter(existsSync),
 ];

@@ -73,7 +73,7 @@ export async function setLanguage(tag, load = loadCatalog) {
 
 let hasLaterSentences = false;
 
-/** Adds the sentences that no first picture needs. crate/xtask/build/catalogs.js lists them. */
+/** Adds the sentences that no first picture needs. www/build/catalogs.js lists them. */
 export async function loadLaterSentences() {
   if (hasLaterSentences) return;
   const loading = bundles().map(async (bundle) => {

@@ -12,11 +12,11 @@ import { withPrograms } from './programs.js';
 /** @import { Progress } from './progress.js' */
 
 const FILES = /** @type {Record<string, () => Promise<string>>} */ (
-  import.meta.glob('../content/lessons/*/*.md', { query: '?raw', import: 'default' })
+  import.meta.glob('./content/*/*.md', { query: '?raw', import: 'default' })
 );
 
 const PROGRAMS = /** @type {Record<string, string>} */ (
-  import.meta.glob('../content/lesson-programs/*.py', {
+  import.meta.glob('./content/programs/*.py', {
     query: '?raw',
     import: 'default',
     eager: true,
@@ -27,7 +27,7 @@ const PROGRAMS = /** @type {Record<string, string>} */ (
  * @param {string} tag of a language
  * @param {string} name
  */
-const fileOf = (tag, name) => FILES[`../content/lessons/${tag}/${name}.md`];
+const fileOf = (tag, name) => FILES[`./content/${tag}/${name}.md`];
 
 /** The names of their files by course, in the recommended order. */
 const COURSES = {
@@ -58,7 +58,7 @@ export const SUCCESSORS = new Map([
  */
 export async function loadLesson(name) {
   const text = await withRetry(fileOf(language, name) ?? fileOf('en', name));
-  return parseLesson(withPrograms(text, (file) => PROGRAMS[`../content/lesson-programs/${file}`]));
+  return parseLesson(withPrograms(text, (file) => PROGRAMS[`./content/programs/${file}`]));
 }
 
 /**

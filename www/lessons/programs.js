@@ -1,4 +1,4 @@
-// The programs of the page's own lessons are files in content/lesson-programs. A lesson names one
+// The programs of the page's own lessons are files in lessons/content/programs. A lesson names one
 // in a scenario as `py=NAME.py`.
 
 /**

@@ -1,5 +1,5 @@
 // The examples: ready scenarios, each of which shows one idea. The build collects their texts from
-// content/examples and from the library. A sentence `example-<name>` makes one an example, and the
+// crate/cli/examples and from the library. A sentence `example-<name>` makes one an example, and the
 // English sentences give the order.
 
 import { inEnglish, suffixesOf, t } from '../i18n/index.js';

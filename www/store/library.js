@@ -1,4 +1,4 @@
-// The library: algorithms in Python, one in each folder of content/programs. The build finds them.
+// The library: algorithms in Python, one in each folder of crate/programs/library. The build finds them.
 // CONTRIBUTING.md says what a folder contains.
 
 import { paramsOf } from '../trace/scenario.js';

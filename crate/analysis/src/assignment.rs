@@ -19,7 +19,7 @@ use table::{Entry, TomlTable};
 
 macro_rules! sources {
     ($($name:literal)+) => {
-        [$(($name, include_str!(concat!("../../../www/content/assignments/", $name, ".toml")))),+]
+        [$(($name, include_str!(concat!("../assignments/", $name, ".toml")))),+]
     };
 }
 

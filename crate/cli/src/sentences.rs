@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::sync::LazyLock;
 
 static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
-    let text = include_str!("../../../www/i18n/en/core.ftl");
+    let text = include_str!("../translations/en.ftl");
     let resource = FluentResource::try_new(text.into()).expect("the sentences are Fluent");
     let mut bundle = FluentBundle::new_concurrent(vec!["en".parse().expect("a language tag")]);
     bundle.set_use_isolating(false);

@@ -92,7 +92,7 @@ pub struct InPython {
 pub static OWN_PROGRAM: InPython =
     InPython { algorithm: &ALGORITHM, defaults: &[], text: params::DEFAULT_PROGRAM };
 
-/// One algorithm for each folder of `www/content/programs`. `build.rs` writes the list.
+/// One algorithm for each folder of `crate/programs/library`. `build.rs` writes the list.
 #[allow(clippy::unreadable_literal, reason = "the list is generated")]
 pub static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 

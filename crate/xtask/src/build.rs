@@ -1,4 +1,4 @@
-//! `cargo xtask build`: compiles the core, lets `crate/xtask/build/site.js` bundle the page around
+//! `cargo xtask build`: compiles the core, lets `www/build/site.js` bundle the page around
 //! it, and adds the version and the licences of what the site contains.
 
 use std::fs::{self, File};
@@ -21,7 +21,7 @@ pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
     let small = bindings::compile(profile, &["--features", "small"])?;
     bindings::generate(&small, profile, bindings::SMALL)?;
     println!("Bundling the page");
-    shell::run(&["node", "crate/xtask/build/site.js", shell::text(&folder)?])?;
+    shell::run(&["node", "www/build/site.js", shell::text(&folder)?])?;
     notices::of_site(&folder)?;
     fs::write(folder.join("version.txt"), version()).context("cannot write version.txt")?;
     if let Some(out) = out {
@@ -37,9 +37,9 @@ pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
 pub(crate) fn dev(port: u16) -> Result<()> {
     let lock = lock()?;
     core(Profile::Preview)?;
-    shell::run(&["node", "crate/xtask/build/site.js"])?;
+    shell::run(&["node", "www/build/site.js"])?;
     drop(lock);
-    shell::run(&["node", "crate/xtask/build/dev.js", &port.to_string()])
+    shell::run(&["node", "www/build/dev.js", &port.to_string()])
 }
 
 /// `cargo xtask pictures`: takes the pictures of the README from a new site.
@@ -48,8 +48,8 @@ pub(crate) fn pictures() -> Result<()> {
     shell::run(&["cargo", "build", "--bin=bivouac"])?;
     let mut python = package::from_sources()?;
     python.env("BIVOUAC_BROWSER", setup::browser("chromium")?).current_dir(shell::root());
-    shell::complete(python.arg("crate/xtask/build/pictures.py"))?;
-    shell::run(&["node", "crate/xtask/build/pictures.js"])
+    shell::complete(python.arg("crate/xtask/scripts/pictures.py"))?;
+    shell::run(&["node", "crate/xtask/scripts/pictures.js"])
 }
 
 /// Puts the whole core into `www/pkg`. npm downloads its packages while Rust compiles.

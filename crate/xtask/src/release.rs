@@ -37,6 +37,6 @@ fn pack() -> Result<()> {
     let licences = shell::target_dir()?.join("LICENSES.txt");
     notices::of_command(&platform, &licences)?;
     let command = package::wheel(&licences, &folder)?;
-    let script = "crate/xtask/build/release.js";
+    let script = "crate/xtask/scripts/release.js";
     shell::run(&["node", script, text(&command)?, text(&licences)?, &platform, text(&folder)?])
 }

@@ -35,10 +35,10 @@ pub(crate) fn packages() -> Result<()> {
         .context("the page needs the packages of package-lock.json, which could not be installed")
 }
 
-/// The path of a program that `crate/xtask/build/browsers.js` lists. A missing one is installed, if
+/// The path of a program that `crate/xtask/scripts/browsers.js` lists. A missing one is installed, if
 /// that is possible. The error gives the reason and the cure.
 pub(crate) fn browser(name: &str) -> Result<String> {
-    let mut script = shell::command(&["node", "crate/xtask/build/get-browser.js", name]);
+    let mut script = shell::command(&["node", "crate/xtask/scripts/get-browser.js", name]);
     let (output, is_found) = shell::tee(&mut script)?;
     let answer = output.trim().to_owned();
     ensure!(is_found, answer);

@@ -32,7 +32,7 @@ pub(crate) fn format() -> Result<()> {
     setup::ready()?;
     shell::run(&["cargo", "fmt", "--all"])?;
     shell::run(&["npm", "run", "format"])?;
-    ruff(&["check", "--select", "I", "--fix", "--extend-exclude", "www/content/programs"])?;
+    ruff(&["check", "--select", "I", "--fix", "--extend-exclude", "crate/programs/library"])?;
     ruff(&["format"])
 }
 

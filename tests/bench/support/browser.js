@@ -1,7 +1,7 @@
 // Chromium, as the browser tests start it.
 
 import { chromium } from '@playwright/test';
-import { chromiumOptions } from '../../../crate/xtask/build/browsers.js';
+import { chromiumOptions } from '../../../crate/xtask/scripts/browsers.js';
 
 /** @import { Browser } from '@playwright/test' */
 

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
-import { find } from '../../../crate/xtask/build/browsers.js';
+import { find } from '../../../crate/xtask/scripts/browsers.js';
 import { BIVOUAC, PYTHON } from './command.js';
 
 /** @import { Cost, Row } from './rows.js' */

@@ -4,7 +4,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import { find } from '../../../crate/xtask/build/browsers.js';
+import { find } from '../../../crate/xtask/scripts/browsers.js';
 
 const PATIENCE_MS = 60_000;
 const STEP_MS = 100;

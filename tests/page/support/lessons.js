@@ -4,19 +4,19 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { withPrograms } from '../../../www/lessons/programs.js';
 
-const CONTENT = new URL('../../../www/content/', import.meta.url);
+const CONTENT = new URL('../../../www/lessons/content/', import.meta.url);
 
 /** @param {string} path */
 const read = (path) => readFileSync(new URL(path, CONTENT), 'utf8');
 
 export const lessonNames = (language = 'en') =>
-  readdirSync(new URL(`lessons/${language}`, CONTENT))
+  readdirSync(new URL(language, CONTENT))
     .map((file) => file.replace(/\.md$/, ''))
     .sort();
 
 /** @param {string} name */
 export const lessonText = (name, language = 'en') =>
-  withPrograms(read(`lessons/${language}/${name}.md`), (file) => read(`lesson-programs/${file}`));
+  withPrograms(read(`${language}/${name}.md`), (file) => read(`programs/${file}`));
 
 /** @param {string} name */
 export const lessonOf = (name, language = 'en') => parseLesson(lessonText(name, language));

@@ -1,4 +1,4 @@
-### What the page says around a lesson. The lessons themselves are files in www/content/lessons.
+### What the page says around a lesson. The lessons themselves are files in www/lessons/content.
 
 lesson-title = Lessons
 lesson-intro = Each lesson has a few short steps. You watch, guess and try.

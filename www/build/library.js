@@ -2,14 +2,16 @@
 // part of the table of parameters without a worker.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
+import { call, initSync } from '../pkg/bivouac_wasm.js';
 
-const WWW = new URL('../../../www/', import.meta.url);
+const WWW = new URL('../', import.meta.url);
+const LIBRARY = new URL('../crate/programs/library/', WWW);
+const EXAMPLES = new URL('../crate/cli/examples/', WWW);
 
 /** @param {string} name of a folder */
 function algorithm(name) {
   const read = (/** @type {string} */ file) =>
-    readFileSync(new URL(`content/programs/${name}/${file}`, WWW), 'utf8').replaceAll('\r\n', '\n');
+    readFileSync(new URL(`${name}/${file}`, LIBRARY), 'utf8').replaceAll('\r\n', '\n');
   const { sources, defaults, scenarios } = JSON.parse(read('algorithm.json'));
   return { name, program: read('program.py'), sources, defaults, scenarios };
 }
@@ -29,14 +31,13 @@ function params() {
 }
 
 /**
- * The scenarios of content/examples and of the library, each with its algorithm and family.
+ * The scenarios of crate/cli/examples and of the library, each with its algorithm and family.
  * @param {ReturnType<typeof algorithm>[]} library
  */
 function examples(library) {
-  const folder = new URL('content/examples/', WWW);
-  const files = readdirSync(folder)
+  const files = readdirSync(EXAMPLES)
     .filter((file) => file.endsWith('.bivouac'))
-    .map((file) => [file.split('.')[0], readFileSync(new URL(file, folder), 'utf8').trim()]);
+    .map((file) => [file.split('.')[0], readFileSync(new URL(file, EXAMPLES), 'utf8').trim()]);
   const programs = library.flatMap(({ name, scenarios }) =>
     Object.keys(scenarios).map((key) => [
       `${name}-${key}`,
@@ -53,7 +54,7 @@ function examples(library) {
 /** Writes library.json, examples.json and params.json into www/pkg. */
 export function writeLibrary() {
   initSync({ module: readFileSync(new URL('pkg/bivouac_wasm_bg.wasm', WWW)) });
-  const names = readdirSync(new URL('content/programs/', WWW), { withFileTypes: true })
+  const names = readdirSync(LIBRARY, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
     .sort();

@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 
-const ROOT = new URL('../../../', import.meta.url);
+const ROOT = new URL('../../', import.meta.url);
 /** The address in Markdown links to runs. On the site, these links open the site's own page. */
 const LOCAL_PAGE = 'http://127.0.0.1:5173/';
 /** What the guides link to or show. */

@@ -1,4 +1,4 @@
-// Packs the files of a release: node crate/xtask/build/release.js COMMAND LICENCES PLATFORM FOLDER.
+// Packs the files of a release: node crate/xtask/scripts/release.js COMMAND LICENCES PLATFORM FOLDER.
 // The site is that in dist/. The wheel is already in the folder, and gets a checksum too. The same
 // files give the same bytes on every machine.
 

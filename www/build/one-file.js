@@ -7,7 +7,7 @@ import { embedPolicy, guarded } from './policy.js';
 
 /** @import { Plugin, Rolldown } from 'vite' */
 
-const www = new URL('../../../www/', import.meta.url);
+const www = new URL('../', import.meta.url);
 const ICON = readFileSync(new URL('icon.svg', www), 'base64');
 const CORE = new URL('pkg/bivouac_wasm_bg.wasm', www);
 

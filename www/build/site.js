@@ -1,4 +1,4 @@
-// Builds the site from www/ into a folder: node crate/xtask/build/site.js FOLDER. The compiled cores
+// Builds the site from www/ into a folder: node www/build/site.js FOLDER. The compiled cores
 // must already be in www/pkg. Without a folder, it only adds the other files that the page imports
 // from there.
 
@@ -9,7 +9,7 @@ import { writeGuides } from './guides.js';
 import { writeLibrary } from './library.js';
 import { embed, page, worker } from './vite.config.js';
 
-const PKG = new URL('../../../www/pkg/', import.meta.url);
+const PKG = new URL('../pkg/', import.meta.url);
 const [, , folder] = process.argv;
 
 /**

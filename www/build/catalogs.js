@@ -1,7 +1,7 @@
 // The Vite plugin that gives browsers the sentences. It replaces www/i18n/catalogs.js, which reads
 // the disk. Each language becomes two modules: what the first picture may need, and the rest.
 
-import { catalogFiles, LANGUAGES, loadCatalog } from '../../../www/i18n/catalogs.js';
+import { catalogFiles, LANGUAGES, loadCatalog } from '../i18n/catalogs.js';
 
 const PREFIX = 'virtual:catalog/';
 

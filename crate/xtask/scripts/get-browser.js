@@ -1,4 +1,4 @@
-// Prints the path of a browser: node crate/xtask/build/get-browser.js NAME. A missing browser is
+// Prints the path of a browser: node crate/xtask/scripts/get-browser.js NAME. A missing browser is
 // installed first. If there is still none, this prints the reason and the cure, and exits with 1.
 
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-// The server of `cargo xtask dev`: node crate/xtask/build/dev.js PORT. Vite serves the page from
+// The server of `cargo xtask dev`: node www/build/dev.js PORT. Vite serves the page from
 // its sources. What the build makes is built again when its sources have changed.
 
 import { execFile } from 'node:child_process';
@@ -8,11 +8,10 @@ import { promisify } from 'node:util';
 import { createServer, normalizePath, preview } from 'vite';
 import { page } from './vite.config.js';
 
-const ROOT = join(import.meta.dirname, '../../..');
+const ROOT = join(import.meta.dirname, '../..');
 const HOST = '127.0.0.1';
 /** The sources of www/pkg. The page needs it, so a change starts a build at once. */
-const PKG_SOURCES =
-  /\.rs$|Cargo\.toml$|^www\/(content\/(programs|assignments|examples)\/|worker\/)/;
+const PKG_SOURCES = /\.rs$|\.toml$|^crate\/(programs\/library|cli\/examples)\/|^www\/worker\//;
 /** Addresses that only the built site has. It is built when a browser asks for them. */
 const BUILT_URLS = /^\/(embed\.html|docs\/|[\w-]+\.txt)/;
 

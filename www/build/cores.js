@@ -2,9 +2,9 @@
 
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 
-/** @import { Description } from '../../../www/pkg/types.js' */
+/** @import { Description } from '../pkg/types.js' */
 
-const PKG = new URL('../../../www/pkg/', import.meta.url);
+const PKG = new URL('../pkg/', import.meta.url);
 
 /** The names of the two cores' files. */
 export const WHOLE = 'bivouac_wasm';

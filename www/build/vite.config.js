@@ -7,7 +7,7 @@ import { pagePolicy } from './policy.js';
 
 /** @import { UserConfig } from 'vite' */
 
-const root = fileURLToPath(new URL('../../../www', import.meta.url));
+const root = fileURLToPath(new URL('..', import.meta.url));
 const target = 'es2022';
 
 /** In a browser this package would read characters from markup, which the policy forbids. */
