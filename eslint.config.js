@@ -42,7 +42,7 @@ const ZONES = [
   {
     target: ['www/main.js', 'www/app/!(families).js', 'www/app/*/**'],
     from: 'www/families',
-    message: 'Only app/families.js imports a family. Use state.family.',
+    message: 'Only app/algorithms.js imports a family. Use state.family.',
   },
   {
     target: ['www/ui', 'www/views', 'www/families'],

@@ -6,7 +6,7 @@ import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
-import { camps } from '../../www/families/generals/camps/skin.js';
+import { camps } from '../../www/algorithms/generals/stage/renderer.js';
 import { sceneAt } from '../page/support/stage.js';
 
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';

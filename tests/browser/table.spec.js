@@ -7,7 +7,7 @@ import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const GOSSIP =

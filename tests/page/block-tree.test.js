@@ -4,14 +4,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { textWidth } from '../../www/draw/pen.js';
 import { boxAround, overlap } from '../../www/draw/text-layout.js';
-import { minersOf } from '../../www/families/payments/miners.js';
-import { placeTree } from '../../www/families/payments/blocks/layout.js';
+import { minersOf } from '../../www/algorithms/lottery/miners.js';
+import { placeTree } from '../../www/algorithms/lottery/stage/layout.js';
 import { drawFrame, hitTest } from '../../www/views/stage/frame.js';
 import { marksOf } from './claims/observe.js';
 import { scenarios } from './support/scenarios.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load } from './support/store.js';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 
 const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
 const SELFISH =

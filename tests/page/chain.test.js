@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { tablesOf } from '../../www/families/payments/tables.js';
+import { tablesOf } from '../../www/algorithms/gossip/tables.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from './support/core.js';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 
-/** @import { Chain } from '../../www/families/payments/chain.js' */
+/** @import { Chain } from '../../www/algorithms/lottery/chain.js' */
 
 const LOTTERIES = [
   'v=2&alg=lottery&n=12&client=conflicting&network=p2psimpy&block_time=200ms&until=9s',

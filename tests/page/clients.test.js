@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { controls } from '../../www/families/programs/controls.js';
+import { controls } from '../../www/programs/controls.js';
 import { tickOf } from '../../www/trace/time.js';
 import { describeNode } from '../../www/views/stage/frame.js';
 import { parse } from './support/core.js';

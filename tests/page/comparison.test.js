@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { toggleEdges } from '../../www/families/votes/actions.js';
+import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { setInputs, toggleCrashed, toggleFaulty } from '../../www/store/fault-schedule.js';
 import { linkText, withComparison } from '../../www/store/link.js';
 import { worldRuns } from '../../www/store/state.js';

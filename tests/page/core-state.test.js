@@ -8,14 +8,14 @@ import { test } from 'node:test';
 import { eventOf } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { decode } from '../../www/trace/decode.js';
-import { DEFAULT_TABLE, tableModel } from '../../www/families/payments/table/model.js';
+import { DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/model.js';
 import { reportTree, run as compute } from './support/core.js';
 import { eventAt } from '../../www/views/story/step.js';
 import { load, storyTexts } from './support/store.js';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
-/** @import { Payments } from '../../www/families/payments/payments.js' */
+/** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
 const MOMENTS = 200;

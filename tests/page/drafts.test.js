@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { programOf } from '../../www/store/state.js';
 import { shareText } from '../../www/store/share-link.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { scenarioToShare } from '../../www/store/commands/edit-program.js';
+import { scenarioToShare } from '../../www/programs/editor/commands.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { readFile } from '../../www/ui/open-file.js';
 import { pageWith } from './support/commands.js';

@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { canvasPen } from '../../www/draw/canvas.js';
-import { banner, tents } from '../../www/families/generals/camps/figures.js';
-import { arrangeCamps } from '../../www/families/generals/camps/layout.js';
-import '../../www/families/generals/pen-styles.js';
+import { banner, tents } from '../../www/algorithms/generals/stage/figures.js';
+import { arrangeCamps } from '../../www/algorithms/generals/stage/layout.js';
+import '../../www/algorithms/generals/pen-styles.js';
 import { LIGHT, readPalette } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { styleOf } from '../../www/draw/styles.js';

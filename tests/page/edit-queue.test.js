@@ -11,7 +11,7 @@ import {
   toggleCrashed,
   toggleFaulty,
 } from '../../www/store/fault-schedule.js';
-import { toggleEdges } from '../../www/families/votes/actions.js';
+import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { newestScenario } from '../../www/store/history.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { applyFault, menuOf } from '../../www/ui/fault-menus.js';

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodesUnder } from '../../www/families/votes/dragging.js';
-import { field } from '../../www/families/votes/field/skin.js';
+import { nodesUnder } from '../../www/algorithms/neighbours/dragging.js';
+import { field } from '../../www/algorithms/neighbours/field/renderer.js';
 import { setInputs } from '../../www/store/fault-schedule.js';
 import { playedFor } from '../../www/trace/playback-speed.js';
 import { withParams } from '../../www/trace/scenario.js';
@@ -13,7 +13,7 @@ import { parse, sample } from './support/core.js';
 import { sceneAt } from './support/stage.js';
 import { families, load, sentenceAt } from './support/store.js';
 
-/** @import { Family } from '../../www/store/family.js' */
+/** @import { Family } from '../../www/store/algorithm-ui.js' */
 
 const GRID = 'v=2&alg=neighbours&n=400&tie=random';
 /** Stages of a desktop, a tablet, and a phone upright and sideways. */

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { FluentResource } from '@fluent/bundle';
 import { parseAst } from 'vite';
-import { FAMILIES } from '../../www/app/families.js';
+import { FAMILIES } from '../../www/app/algorithms.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core.js';
 import { has, setLanguage, t } from '../../www/i18n/index.js';

@@ -9,14 +9,14 @@ import { changedLesson } from '../../www/store/lesson-state.js';
 import { paramsOf, sameRun, withoutMoment, withParams } from '../../www/trace/scenario.js';
 import { parseTime } from '../../www/trace/time.js';
 import { LIGHT } from '../../www/draw/palette.js';
-import { treePicture } from '../../www/families/generals/tree.js';
+import { treePicture } from '../../www/algorithms/generals/tree.js';
 import { svgOf } from './support/pictures.js';
 import { ask, reportTree, run } from './support/core.js';
 import { lessonNames, lessonOf, lessonText } from './support/lessons.js';
 import { load } from './support/store.js';
 import { draw, sceneAt } from './support/stage.js';
-import { cardOf } from '../../www/families/programs/cards/content.js';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { cardOf } from '../../www/programs/cards/content.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 
 /**
  * @param {string} name

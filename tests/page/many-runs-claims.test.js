@@ -134,7 +134,7 @@ function assertNumbers(plan, page, cell) {
 
 /**
  * Distances are proportional to differences, or to ratios if the label says so.
- * @param {import('../../www/store/family.js').Axis} axis
+ * @param {import('../../www/store/algorithm-ui.js').Axis} axis
  */
 function assertTrueScale(axis) {
   const { label, transform } = scaleOf(axis);

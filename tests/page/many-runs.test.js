@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FAMILIES } from '../../www/app/families.js';
+import { FAMILIES } from '../../www/app/algorithms.js';
 import { has } from '../../www/i18n/index.js';
 import { paramsOf } from '../../www/trace/scenario.js';
 import { figureScale, signOf } from '../../www/views/many-runs/chart.js';
@@ -12,7 +12,7 @@ import { cellName, cellText, expectedText, settingsText } from '../../www/views/
 import { runSweep } from '../../www/worker/sweep.js';
 import { call, describe, parse, sample } from './support/core.js';
 
-/** @import { ManyRunsChoice } from '../../www/store/family.js' */
+/** @import { ManyRunsChoice } from '../../www/store/algorithm-ui.js' */
 
 /** @type {any} */
 const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };

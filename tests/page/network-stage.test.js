@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { following, ITEM, realIndex, smallIndex } from './support/network-run.js';
 import { hitTest } from '../../www/views/stage/frame.js';
-import { contentOf } from '../../www/families/payments/network/nodes.js';
+import { contentOf } from '../../www/algorithms/gossip/stage/nodes.js';
 import { layOut } from '../../www/views/stage/dots/layout.js';
 import { draw, sceneAt } from './support/stage.js';
 

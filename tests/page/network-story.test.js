@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { countPayments, shareHeld } from '../../www/families/payments/counts.js';
+import { countPayments, shareHeld } from '../../www/algorithms/gossip/counts.js';
 import { has, suffixesOf, t } from '../../www/i18n/index.js';
 import { badges } from '../../www/views/verdicts.js';
 import { endingOf } from './support/store.js';

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { carriedBy, isControlMessage, paymentsIn } from '../../www/families/payments/messages.js';
+import { carriedBy, isControlMessage, paymentsIn } from '../../www/algorithms/gossip/messages.js';
 import { kindOf } from '../../www/trace/fields.js';
 import { ITEM, realIndex, smallIndex } from './support/network-run.js';
 

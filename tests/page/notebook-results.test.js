@@ -10,13 +10,13 @@ import { run } from './support/core.js';
 import { scenarios } from './support/scenarios.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { OmReport, Report } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
-/** @import { Payments } from '../../www/families/payments/payments.js' */
+/** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
 
 /** @param {string} text */
 const reportOf = (text) => run(text).report;

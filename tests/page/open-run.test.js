@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { loadFamily } from '../../www/app/families.js';
-import { scenarioToShare } from '../../www/store/commands/edit-program.js';
+import { loadFamily } from '../../www/app/algorithms.js';
+import { scenarioToShare } from '../../www/programs/editor/commands.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
 import { shareText } from '../../www/store/share-link.js';

@@ -5,14 +5,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { VERSION } from '../../www/families/payments/payments.js';
+import { VERSION } from '../../www/algorithms/gossip/payments.js';
 import { run } from './support/core.js';
 import { encode, kind, messageType } from './support/trace-buffer.js';
-import { balanceAt, DEFAULT_TABLE, tableModel } from '../../www/families/payments/table/model.js';
+import { balanceAt, DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/model.js';
 import { runOf } from './support/store.js';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 
-/** @import { Payments } from '../../www/families/payments/payments.js' */
+/** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const CRASHES =

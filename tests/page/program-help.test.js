@@ -9,8 +9,8 @@ import { python } from '@codemirror/lang-python';
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
 import { PROGRAM } from '../../www/store/library.js';
-import { API, membersOf } from '../../www/views/editor/api.js';
-import { complete } from '../../www/views/editor/completion.js';
+import { API, membersOf } from '../../www/programs/editor/api.js';
+import { complete } from '../../www/programs/editor/completion.js';
 import { parse, run } from './support/core.js';
 
 const withProgram = (/** @type {string} */ py) => `${PROGRAM}&n=2&py=${encodeURIComponent(py)}`;

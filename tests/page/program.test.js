@@ -8,7 +8,7 @@ import { serialize, svgPen } from '../../www/draw/svg.js';
 import { errorText } from '../../www/i18n/core.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
-import { algorithmPage } from '../../www/views/algorithm/view.js';
+import { algorithmPage } from '../../www/views/how-it-works/view.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { endingOf, storeAt, inspect, stagePicture } from './support/store.js';

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { forecast } from '../../www/families/generals/counts.js';
+import { forecast } from '../../www/algorithms/generals/counts.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { plainText } from '../../www/ui/values.js';
 import { verdicts } from '../../www/views/verdicts.js';

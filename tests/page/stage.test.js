@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
-import { votesPerBrick } from '../../www/families/generals/camps/tally.js';
+import { votesPerBrick } from '../../www/algorithms/generals/stage/tally.js';
 import { selectionAfter } from '../../www/views/stage/view.js';
 import { load } from './support/store.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';

@@ -10,13 +10,13 @@ import {
   DEFAULT_TABLE,
   storeOf,
   tableModel,
-} from '../../www/families/payments/table/model.js';
+} from '../../www/algorithms/gossip/table/model.js';
 import { parse, run as compute } from './support/core.js';
 import { runOf } from './support/store.js';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 
-/** @import { TableSettings } from '../../www/families/payments/table/model.js' */
-/** @import { Payments } from '../../www/families/payments/payments.js' */
+/** @import { TableSettings } from '../../www/algorithms/gossip/table/model.js' */
+/** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
 
 const BASE = 'v=2&alg=gossip&n=11&client=conflicting&network=p2psimpy&churn=0.2' + '&until=3.5s';
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readersOf } from '../../www/families/payments/readers.js';
+import { readersOf } from '../../www/algorithms/gossip/queries.js';
 import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/playback-speed.js';
 import { spreadOut } from '../../www/trace/time-scale.js';
 import { windowOf } from '../../www/views/events.js';

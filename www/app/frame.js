@@ -10,7 +10,7 @@ import { VIEW_NAMES } from '../views/index.js';
 import { turnPage } from './keyboard.js';
 import { THEMES } from './theme.js';
 
-/** @import { Lessons } from '../lessons/index.js' */
+/** @import { Lessons } from './lessons.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice, State } from '../store/state.js' */
 

@@ -14,7 +14,7 @@ import { menu } from '../ui/menu.js';
 import { titleOf } from '../ui/names.js';
 import { fileInput } from '../ui/open-file.js';
 import { defineView, inputValue } from '../ui/view.js';
-import { FAMILIES } from './families.js';
+import { FAMILIES } from './algorithms.js';
 import { scrollToPanel } from './panel.js';
 import { THEMES } from './theme.js';
 

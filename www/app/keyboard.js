@@ -7,7 +7,7 @@ import { nextStop, stepFrom } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Action } from '../store/state.js' */
-/** @import { Lessons } from '../lessons/index.js' */
+/** @import { Lessons } from './lessons.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 

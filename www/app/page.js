@@ -7,19 +7,19 @@ import * as header from './header.js';
 import * as keys from './keyboard.js';
 import * as panel from './panel.js';
 import * as dialogs from './dialogs/index.js';
-import { createLessons } from '../lessons/index.js';
-import { familyOfWorld, loadFamily } from './families.js';
+import { createLessons } from './lessons.js';
+import { familyOfWorld, loadFamily } from './algorithms.js';
 import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/names.js';
-import { mountWarning } from '../ui/drafts.js';
+import { mountWarning } from '../programs/drafts/view.js';
 import { isFramed, reducesMotion, setTimer, sleep } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
-import { convertOldDrafts } from '../store/old-drafts.js';
+import { convertOldDrafts } from '../programs/drafts/migration.js';
 import { reduce } from '../store/reducer.js';
 import { INITIAL_STATE } from '../store/state.js';
 import { createStore } from '../store/store.js';
@@ -39,7 +39,7 @@ import * as timeline from '../views/timeline.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Lessons } from '../lessons/index.js' */
+/** @import { Lessons } from './lessons.js' */
 /** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Documents } from '../platform/documents.js' */

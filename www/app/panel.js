@@ -7,7 +7,7 @@ import { defineView, switchView } from '../ui/view.js';
 import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
-/** @import { FamilyView } from '../store/family.js' */
+/** @import { FamilyView } from '../store/algorithm-ui.js' */
 
 /** On a narrow screen the panel is below the visible part of the page. */
 export function scrollToPanel() {

@@ -24,7 +24,7 @@ import { t } from '../i18n/index.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Engine } from '../worker/index.js' */
-/** @import { Lessons } from '../lessons/index.js' */
+/** @import { Lessons } from './lessons.js' */
 
 import.meta.glob('../families/*/style.css', { eager: true });
 

@@ -9,7 +9,7 @@ import { VIEWS, viewTitle } from '../views/index.js';
 import { violationIn } from '../views/worlds.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { FamilyView } from '../store/family.js' */
+/** @import { FamilyView } from '../store/algorithm-ui.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 

@@ -140,7 +140,7 @@ export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
 
 /**
  * The loss of messages as an axis of Many runs.
- * @returns {import('./family.js').Axis}
+ * @returns {import('./algorithm-ui.js').Axis}
  */
 export const lossAxis = () => ({
   key: 'loss',

@@ -11,7 +11,7 @@ import {
   withoutParams,
   withParams,
 } from '../trace/scenario.js';
-import { addressInRun } from './assignment.js';
+import { addressInRun } from '../programs/assignments/address.js';
 import { programOf } from './state.js';
 
 /** @import { State } from './state.js' */

@@ -94,7 +94,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {string} scenario canonical text of what is shown, without the playhead
  * @property {FaultEdit | null} edit of the faults that made that scenario
  * @property {Preview | null} preview the result of parsing it
- * @property {import('./family.js').Family | null} family of its algorithm
+ * @property {import('./algorithm-ui.js').Family | null} family of its algorithm
  * @property {number} now the playhead, a tick
  * @property {number} ticks the last tick
  * @property {number | null} entry of the story, if one was chosen among those at the playhead

@@ -2,7 +2,7 @@
 // the core's report, and the family that shows it.
 
 /** @import { Report } from '../pkg/types.js' */
-/** @import { Family } from '../store/family.js' */
+/** @import { Family } from '../store/algorithm-ui.js' */
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
 

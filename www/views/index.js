@@ -6,7 +6,7 @@ import { withRetry } from '../platform/loading.js';
 import { switchView } from '../ui/view.js';
 import * as story from './story/list.js';
 
-/** @import { FamilyView } from '../store/family.js' */
+/** @import { FamilyView } from '../store/algorithm-ui.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
@@ -60,7 +60,7 @@ export const VIEWS = {
   'many-runs': { tab: 'many-runs', mount: lazy(() => import('./many-runs/view.js')) },
   code: {
     tab: 'code',
-    mount: lazy(() => loadLaterSentences().then(() => import('./editor/view.js'))),
+    mount: lazy(() => loadLaterSentences().then(() => import('../programs/editor/view.js'))),
   },
 };
 

@@ -8,7 +8,7 @@ import { worldRuns } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
 import { defineView, paintCanvas, pointIn, roomOf } from '../ui/view.js';
-import { spacetime } from './spacetime/skin.js';
+import { spacetime } from './spacetime/renderer.js';
 import { sideOf } from './comparison.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './stage/frame.js';
 import { sceneOf } from './stage/scene.js';
@@ -117,7 +117,7 @@ function card(state, world, i) {
     ${lesson && run.family.world?.below?.(world)}</li>`;
 }
 
-/** @type {import('../store/family.js').FamilyView} */
+/** @type {import('../store/algorithm-ui.js').FamilyView} */
 export const mount = defineView(({ el, store, update, signal }) => {
   // On a narrow stage, the reader chooses which world is shown.
   el.closest('.stage')?.addEventListener('change', update, { signal });

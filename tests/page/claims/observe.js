@@ -1,13 +1,13 @@
 // What the page shows at a moment of a run, as plain data: passages of English, and the marks that
 // the pen draws. This is the only file of this folder that imports the page.
 
-import * as graph from '../../../www/families/generals/graph/view.js';
-import { resultLine } from '../../../www/families/generals/inbox.js';
-import { inboxContent } from '../../../www/families/generals/reports.js';
-import { treePicture } from '../../../www/families/generals/tree.js';
-import { DEFAULT_TABLE } from '../../../www/families/payments/table/model.js';
-import { view as paymentTable } from '../../../www/families/payments/table/view.js';
-import * as votes from '../../../www/families/votes/diagram.js';
+import * as graph from '../../../www/algorithms/generals/graph/view.js';
+import { resultLine } from '../../../www/algorithms/generals/inbox.js';
+import { inboxContent } from '../../../www/algorithms/generals/reports.js';
+import { treePicture } from '../../../www/algorithms/generals/tree.js';
+import { DEFAULT_TABLE } from '../../../www/algorithms/gossip/table/model.js';
+import { view as paymentTable } from '../../../www/algorithms/gossip/table/view.js';
+import * as votes from '../../../www/algorithms/neighbours/diagram.js';
 import { eventText } from '../../../www/ui/events.js';
 import { titleOf } from '../../../www/ui/names.js';
 import { plainText } from '../../../www/ui/values.js';

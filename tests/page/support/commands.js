@@ -1,6 +1,6 @@
 // The page's store and commands with the real core, without a document.
 
-import { familyOfWorld, loadFamily } from '../../../www/app/families.js';
+import { familyOfWorld, loadFamily } from '../../../www/app/algorithms.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { createCommands } from '../../../www/store/commands/index.js';
 import { reduce } from '../../../www/store/reducer.js';

@@ -2,14 +2,14 @@
 
 import { NAMED, themed } from './themed.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
-import * as graph from '../../../www/families/generals/graph/view.js';
+import * as graph from '../../../www/algorithms/generals/graph/view.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
-import { treePicture } from '../../../www/families/generals/tree.js';
+import { treePicture } from '../../../www/algorithms/generals/tree.js';
 import { sceneOf } from '../../../www/views/stage/scene.js';
 import { reportTree } from './core.js';
-import * as votes from '../../../www/families/votes/diagram.js';
+import * as votes from '../../../www/algorithms/neighbours/diagram.js';
 import { scenarios } from './scenarios.js';
 import { storeAt, stagePicture } from './store.js';
 

@@ -1,6 +1,6 @@
 // A store that stays at one moment of a run, for tests of views.
 
-import { FAMILIES, loadFamily } from '../../../www/app/families.js';
+import { FAMILIES, loadFamily } from '../../../www/app/algorithms.js';
 import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { reduce } from '../../../www/store/reducer.js';

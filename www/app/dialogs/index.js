@@ -4,19 +4,19 @@
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
-import { draftsDialog } from '../../ui/drafts.js';
+import { draftsDialog } from '../../programs/drafts/view.js';
 import * as icons from '../../ui/icons.js';
 import { help } from '../keyboard.js';
 import { glossary } from '../../ui/glossary.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { settingsDialog } from './settings.js';
 import { shareDialog } from './share.js';
-import { translated } from '../../store/assignment.js';
+import { translated } from '../../programs/assignments/address.js';
 import { scrollToPanel } from '../panel.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { DraftServices } from '../../ui/drafts.js' */
+/** @import { DraftServices } from '../../programs/drafts/view.js' */
 
 /** @typedef {{ title: string, body: () => unknown, open?: () => unknown }} Dialog */
 

@@ -13,7 +13,7 @@ import {
   withComparison,
 } from '../../store/link.js';
 import { shareText } from '../../store/share-link.js';
-import { scenarioToShare, withDigest } from '../../store/commands/edit-program.js';
+import { scenarioToShare, withDigest } from '../../programs/editor/commands.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
 import { embedPart } from './embed.js';
 import { exportPart } from './export.js';

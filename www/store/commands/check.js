@@ -5,7 +5,7 @@ import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
 import { runCheck } from '../../worker/checker.js';
-import { assignmentOf, within } from '../assignment.js';
+import { assignmentOf, within } from '../../programs/assignments/address.js';
 import {
   baseScenario,
   checkText,

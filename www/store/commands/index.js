@@ -1,10 +1,10 @@
 // The commands of the page: asynchronous work, mostly of the worker. A command dispatches its
 // results to the store.
 
-import { createAssignments } from './assignment.js';
+import { createAssignments } from '../../programs/assignments/commands.js';
 import { createCheck } from './check.js';
 import { createChangeControl } from './controls.js';
-import { createEditProgram } from './edit-program.js';
+import { createEditProgram } from '../../programs/editor/commands.js';
 import { createEditQueue } from './edit-queue.js';
 import { createEdits } from './edits.js';
 import { createOpenRun } from './open-run.js';

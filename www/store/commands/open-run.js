@@ -31,7 +31,7 @@ import { sleep } from '../../platform/browser.js';
  * @property {string | null} [moment] the name of the moment to show
  */
 /** @typedef {Opened & Options} Request */
-/** @typedef {(name: string) => Promise<import('../family.js').Family>} LoadFamily */
+/** @typedef {(name: string) => Promise<import('../algorithm-ui.js').Family>} LoadFamily */
 /** @typedef {ReturnType<typeof createOpenRun>['openRun']} OpenRun */
 
 /** If a seamless change takes longer than this, the old run is removed and the progress is shown. */

@@ -6,7 +6,7 @@ import { computeRun } from './open-run.js';
 
 /**
  * @typedef {(header: import('../../pkg/types.js').Header) =>
- *   Promise<import('../family.js').Family>} FamilyOfWorld
+ *   Promise<import('../algorithm-ui.js').Family>} FamilyOfWorld
  */
 
 /**

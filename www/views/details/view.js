@@ -30,7 +30,7 @@ import { fact, facts, link, note, section, shownNode } from './parts.js';
 import { NAME_MAX } from './reason.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { FamilyView } from '../../store/family.js' */
+/** @import { FamilyView } from '../../store/algorithm-ui.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Field, Tagged } from '../../trace/fields.js' */

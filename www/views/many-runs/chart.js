@@ -24,7 +24,7 @@ import {
 /** @import { PlotOptions, ScaleOptions } from '@observablehq/plot' */
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { RunSet } from '../../pkg/types.js' */
-/** @import { Axis } from '../../store/family.js' */
+/** @import { Axis } from '../../store/algorithm-ui.js' */
 /** @import { Plan } from './plan.js' */
 
 /** @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell a finished one */

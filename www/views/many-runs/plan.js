@@ -13,7 +13,7 @@ import {
 import { MS } from '../../trace/time.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
-/** @import { Axis, ManyRuns, ManyRunsChoice } from '../../store/family.js' */
+/** @import { Axis, ManyRuns, ManyRunsChoice } from '../../store/algorithm-ui.js' */
 
 /** @typedef {ReturnType<typeof planOf>} Plan */
 

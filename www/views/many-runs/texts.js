@@ -5,7 +5,7 @@ import { capitalize, formatNumber, formatPercent, has, rounded, t } from '../../
 import { labelOf, optionName } from '../../ui/fields.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */
-/** @import { Axis } from '../../store/family.js' */
+/** @import { Axis } from '../../store/algorithm-ui.js' */
 
 export const PER_MILLE = 1e-3;
 

@@ -13,7 +13,7 @@ import { cellName, settingsText, shownName } from './texts.js';
 
 /** @import { RunSet, Valid } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { ManyRuns, ManyRunsChoice } from '../../store/family.js' */
+/** @import { ManyRuns, ManyRunsChoice } from '../../store/algorithm-ui.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { Plan } from './plan.js' */

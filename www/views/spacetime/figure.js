@@ -14,7 +14,7 @@ import { drawFrame, frameOf } from '../stage/frame.js';
 import { entry, legendOf, lineSymbol, withLegend } from '../stage/legend.js';
 import { pointAt } from './layout.js';
 import { drawBlockName } from './marks.js';
-import { layOutWhole, spacetime } from './skin.js';
+import { layOutWhole, spacetime } from './renderer.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */

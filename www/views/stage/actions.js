@@ -154,7 +154,7 @@ function pickingRow(store, menu, { name, edit }, picked) {
       @click=${finish}>${t(`pick-${name}.done`)}</button>`;
 }
 
-/** @type {import('../../store/family.js').FamilyView} */
+/** @type {import('../../store/algorithm-ui.js').FamilyView} */
 export const mount = defineView(({ el, store }, { commands }) => {
   /** The action for which the reader picks nodes. */
   let pending = SPLIT;

@@ -5,7 +5,7 @@ import { cross } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { nodeNamesOf, nodesText } from '../../ui/names.js';
 import { wordOf } from '../../ui/values.js';
-import { spacetime } from '../spacetime/skin.js';
+import { spacetime } from '../spacetime/renderer.js';
 import { drawLabels } from './labels.js';
 import { drawCuts, drawLinks, drawRelayPath } from './links.js';
 import { drawGroupMarks, drawGroupTints, groupsOf } from './partition.js';

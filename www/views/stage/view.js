@@ -181,7 +181,7 @@ export function stageFigure(scene, size) {
 
 /**
  * The toolbar beside the legend is the family's.
- * @type {import('../../store/family.js').FamilyView}
+ * @type {import('../../store/algorithm-ui.js').FamilyView}
  */
 export const toolbar = switchView((state) =>
   stepShows(state, 'tools') && state.lesson?.show.view !== 'spacetime'

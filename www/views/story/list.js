@@ -78,7 +78,7 @@ export const entryIndex = (store) =>
 export const messagesText = ({ trace, report }) =>
   trace.header.has_messages ? t('story-messages', { count: report.messages.sent }) : '';
 
-/** @type {import('../../store/family.js').FamilyView} */
+/** @type {import('../../store/algorithm-ui.js').FamilyView} */
 export const mount = defineView(({ el, store }, { commands }) => {
   const soFar = entriesSoFar();
   return {

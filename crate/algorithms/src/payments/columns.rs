@@ -1,5 +1,5 @@
 //! The tables that gossip and lotteries add to an encoded trace: payments, blocks, and the versions
-//! of payments in messages. `www/families/payments/tables.js` describes them.
+//! of payments in messages. `www/algorithms/gossip/tables.js` describes them.
 
 use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
 use super::lottery::facts;

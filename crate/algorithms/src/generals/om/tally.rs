@@ -1,5 +1,5 @@
 //! The table `votes` of an encoded trace: each vote by which a lieutenant decides, at the event from
-//! which it is certain. `www/families/generals/votes.js` reads it.
+//! which it is certain. `www/algorithms/generals/votes.js` reads it.
 //!
 //! In OM(m), the commander's order is one vote. Each other lieutenant has one, too: the majority of
 //! its branch of the tree (step 3), once that branch is complete. With `rule=flat`, each report is a

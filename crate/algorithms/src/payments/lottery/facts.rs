@@ -1,5 +1,5 @@
 //! What a lottery states about itself in an encoded trace: each miner's power and tip, the secret
-//! blocks, and the merchant's sales. `www/families/payments/tables.js` describes the columns.
+//! blocks, and the merchant's sales. `www/algorithms/gossip/tables.js` describes the columns.
 
 use super::ending::Miners;
 use super::miner::Miner;

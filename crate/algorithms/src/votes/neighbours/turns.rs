@@ -1,5 +1,5 @@
 //! The tables `turns` and `ballots` of an encoded trace: when each node has counted votes, which
-//! ones, and with what result. `www/families/votes/turns.js` reads them.
+//! ones, and with what result. `www/algorithms/neighbours/turns.js` reads them.
 
 use super::params::{VoteRule, VotingConfig};
 use super::vote_counts::VoteCounts;

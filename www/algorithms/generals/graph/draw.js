@@ -1,0 +1,360 @@
+// Draws the execution graph up to the playhead, and finds the messages at a point of it.
+
+import { distanceTo, drawArrow } from '../../../draw/arrow.js';
+import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
+import { ORIGIN } from '../../../draw/points.js';
+import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { formatNumber, t, tFor } from '../../../i18n/index.js';
+import {
+  drawLegend,
+  entry,
+  falseKeyOf,
+  LEGEND_HEIGHT,
+  lineSymbol,
+} from '../../../views/stage/legend.js';
+import { highlightOf, sum } from '../../../views/stage/scene.js';
+import { trailStyle } from '../stage/arrows.js';
+import { votesOf } from '../votes.js';
+import { COLUMN, hasVotes, LINE, MARGIN, NAMES, NODE_RADIUS, subtitleOf } from './layout.js';
+import { chosenBundle, endedIn, graphOf, outcomeOf, shortName, summaryOf } from './rounds.js';
+
+/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+/** @import { GraphLayout } from './layout.js' */
+/** @import { Bundle, Round } from './rounds.js' */
+
+/** @typedef {Scene & { layout: GraphLayout }} Graph */
+
+const ORDERS = ['a', 'r'];
+/** The radius of the disc for a message on an arrow. */
+const DISC = 9;
+/** Where the discs may be on their arrow, the best first. */
+const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
+/** How far beside an arrow the pointer may be, in px. */
+const REACH = 16;
+
+/** @param {string} outcome */
+const letterOf = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
+
+/**
+ * @param {Pen} pen
+ * @param {Graph} graph
+ */
+export function drawGraph(pen, graph) {
+  const { panels, size, head, isMatrix } = graph.layout;
+  for (const { x, y, round, hasNames } of panels) {
+    pen.group({ x, y, data: round ? { round: round.number } : {} }, () => {
+      if (hasNames) drawRowNames(pen, graph, round);
+      if (!round) return drawTable(pen, graph);
+      pen.text(t('graph-round', { number: round.number }), 0, TEXT_MIN - head, 'heading');
+      pen.text(subtitleOf(graph.run, round), 0, TEXT_MIN + LINE - head, 'note');
+      (isMatrix ? drawMatrix : drawRing)(pen, graph, round);
+    });
+  }
+  const legend = { width: size.width - 2 * MARGIN, height: LEGEND_HEIGHT };
+  pen.group({ x: MARGIN, y: size.height - LEGEND_HEIGHT }, () =>
+    drawLegend(pen, legendOf(graph), legend),
+  );
+}
+
+/**
+ * @param {Graph} graph
+ * @param {number} id a general
+ * @param {Round | null} round at whose end it counts; null: now
+ */
+function faultIn({ index: { faults }, now }, id, round) {
+  const tick = Math.min(now, round?.end ?? now);
+  return faults.crashed(tick, id) ? 'crashed' : faults.byzantine(tick, id) ? 'traitor' : null;
+}
+
+/**
+ * @param {Pen} pen
+ * @param {ReturnType<typeof faultIn>} fault
+ * @param {Point} at
+ */
+function drawFault(pen, fault, at) {
+  if (fault === 'traitor') pen.group({ ...at, scale: 0.7 }, () => mask(pen));
+  if (fault === 'crashed') pen.group(at, () => cross(pen, 5).paint('decision'));
+}
+
+/**
+ * @param {Graph} graph
+ * @param {number} id
+ * @param {Round | null} round
+ */
+const nameStyle = (graph, id, round) =>
+  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'graph-name';
+
+/**
+ * Draws what stands for a general. A click on it selects the general.
+ * @param {Pen} pen
+ * @param {Graph} graph
+ * @param {number} node
+ * @param {Box} box
+ * @param {() => void} draw
+ */
+function drawSelectable(pen, graph, node, box, draw) {
+  const highlight = highlightOf(graph, 'node', node);
+  pen.group({ data: { node } }, () => {
+    draw();
+    if (highlight) roundedRect(pen, box).paint(highlight);
+  });
+}
+
+/**
+ * A round among few generals: an arrow for each bundle, with a disc for each of its messages.
+ * @param {Pen} pen
+ * @param {Graph} graph
+ * @param {Round} round
+ */
+function drawRing(pen, graph, round) {
+  const { nodes, route } = graph.layout;
+  const chosen = chosenBundle(graph);
+  for (const bundle of round.bundles) {
+    const ids = endedIn(graph, bundle);
+    const path = route(bundle.from, bundle.to);
+    const values = ids
+      .map((id) => outcomeOf(graph, id))
+      .map((one) => (one === 'lost' ? null : one));
+    if (bundle === chosen) drawArrow(pen, path, 'relay-path', { width: 12, tip: null });
+    if (ids.length > 0) drawArrow(pen, path, trailStyle(values, ids.some(graph.index.isFalse)));
+  }
+  const taken = nodes.map((node) => boxAround(node, NODE_RADIUS - 3));
+  for (const bundle of round.bundles) drawDiscs(pen, graph, bundle, taken);
+  nodes.forEach(({ x, y }, id) => {
+    drawSelectable(pen, graph, id, boxAround({ x, y }, NODE_RADIUS + 3), () => {
+      pen.ellipse(x, y, NODE_RADIUS).paint('node');
+      pen.text(shortName(graph, id), x, y + 5, nameStyle(graph, id, round), { size: 14 });
+    });
+    // The mark stands outside the ring, where no arrow ends.
+    const side = x < graph.layout.side / 2 - 1 ? -1 : 1;
+    drawFault(pen, faultIn(graph, id, round), {
+      x: x + side * (NODE_RADIUS - 2),
+      y: y + NODE_RADIUS - 2,
+    });
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Graph} graph
+ * @param {Bundle} bundle
+ * @param {Box[]} taken
+ */
+function drawDiscs(pen, graph, bundle, taken) {
+  const { at } = graph.layout.route(bundle.from, bundle.to);
+  const { angle } = at(0);
+  const step = { x: 2 * DISC * Math.cos(angle), y: 2 * DISC * Math.sin(angle) };
+  const half = (bundle.ids.length - 1) / 2;
+  const candidates = LABEL_POSITIONS.map((share) =>
+    boxAround(at(share), DISC + half * Math.abs(step.x), DISC + half * Math.abs(step.y)),
+  );
+  const box = placeLabel(candidates, taken) ?? candidates[0];
+  endedIn(graph, bundle).forEach((id, i) => {
+    const outcome = outcomeOf(graph, id);
+    const x = box.x + box.width / 2 + (i - half) * step.x;
+    const y = box.y + box.height / 2 + (i - half) * step.y;
+    pen.group({ x, y, data: { message: id } }, () => {
+      pen.ellipse(0, 0, DISC).paint(`order-${outcome}`);
+      if (graph.index.isFalse(id)) pen.ellipse(0, 0, DISC + 1).paint('strike');
+      pen.text(letterOf(outcome), 0, 4.3, `letter-${outcome}`);
+    });
+  });
+}
+
+/**
+ * @param {Graph} graph
+ * @param {Round} round
+ * @param {Bundle} bundle
+ * @returns {Box} in its panel
+ */
+const squareOf = ({ run, layout: { side } }, { senders }, { from, to }) => ({
+  x: side * senders.indexOf(from) + 1,
+  y: side * graphOf(run).receivers.indexOf(to) + 1,
+  width: side - 2,
+  height: side - 2,
+});
+
+/**
+ * Adds the upper right corner of a square to the pen's path.
+ * @param {Pen} pen
+ * @param {Box} square
+ */
+function corner(pen, { x, y, width }, side = Math.max(7, 0.42 * width)) {
+  const right = x + width;
+  return pen
+    .move(right - side, y)
+    .line(right, y)
+    .line(right, y + side)
+    .close();
+}
+
+/**
+ * A round among many generals: a square for each bundle, filled in the proportions of its orders.
+ * @param {Pen} pen
+ * @param {Graph} graph
+ * @param {Round} round
+ */
+function drawMatrix(pen, graph, round) {
+  const { side, isStaggered } = graph.layout;
+  round.senders.forEach((id, column) => {
+    const at = { x: side * (column + 0.5), y: isStaggered && column % 2 === 1 ? -LINE - 2 : -4 };
+    pen.text(shortName(graph, id), at.x, at.y, nameStyle(graph, id, round));
+    // A general sends nothing to itself, so that square is free.
+    const row = graphOf(graph.run).receivers.indexOf(id);
+    const free = row < 0 ? { x: at.x + LINE, y: at.y - 4 } : { x: at.x, y: side * (row + 0.5) };
+    drawFault(pen, faultIn(graph, id, round), free);
+  });
+  const squares = round.bundles.map((bundle) => ({
+    ...summaryOf(graph, bundle),
+    bundle,
+    box: squareOf(graph, round, bundle),
+    filled: 0,
+  }));
+  for (const { box } of squares) rect(pen, box);
+  pen.paint('ground');
+  for (const outcome of [...ORDERS, 'lost']) {
+    for (const square of squares) {
+      const { box, bundle, byOutcome } = square;
+      const height = (box.height * (byOutcome.get(outcome)?.length ?? 0)) / bundle.ids.length;
+      if (height > 0) rect(pen, { ...box, y: box.y + square.filled, height });
+      square.filled += height;
+    }
+    pen.paint(`order-${outcome}`);
+  }
+  for (const { box, hasFalse } of squares) if (hasFalse) corner(pen, box);
+  pen.paint('lie-corner');
+  const chosen = chosenBundle(graph);
+  for (const { box, bundle, byOutcome } of squares) {
+    const [only] = bundle.ids.length === 1 && !isStaggered ? byOutcome.keys() : [];
+    const outcome = byOutcome.has('lost') ? 'lost' : only;
+    const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    if (outcome) pen.text(letterOf(outcome), center.x, center.y + 5, `letter-${outcome}`);
+    if (bundle === chosen) rect(pen, boxAround(center, side / 2 + 1)).paint('selected');
+  }
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Graph} graph
+ * @param {Round | null} round
+ */
+function drawRowNames(pen, graph, round) {
+  const x = -NAMES / 2;
+  if (round) pen.text(t('graph-from'), x, -4, 'axis-text');
+  graphOf(graph.run).receivers.forEach((id, row) => {
+    const name = shortName(graph, id);
+    const y = graph.layout.row * (row + 0.5) + 4;
+    drawSelectable(pen, graph, id, boxAround({ x, y: y - 4 }, NAMES / 2 - 1, DISC), () =>
+      pen.text(round ? t('graph-to', { name }) : name, x, y, nameStyle(graph, id, null)),
+    );
+  });
+}
+
+/**
+ * What each general has heard, its votes, and its decision.
+ * @param {Pen} pen
+ * @param {Graph} graph
+ */
+function drawTable(pen, graph) {
+  const { run, trace, index, now, layout } = graph;
+  const { values } = trace.header;
+  const { receivers } = graphOf(run);
+  // The totals stand directly below the last row.
+  const baseline = (/** @type {number} */ row) =>
+    row < receivers.length ? layout.row * (row + 0.5) + 4 : layout.row * row + LINE;
+  const small = { size: TEXT_MIN };
+  /**
+   * @param {'heard' | 'votes'} name
+   * @param {number} left
+   * @param {(number[] | null)[]} rows counts by value
+   */
+  function drawCounts(name, left, rows) {
+    pen.text(t(`graph-column.${name}`), left + COLUMN[name], -LINE - 4, 'graph-name');
+    ORDERS.forEach((order, i) => {
+      const x = left + COLUMN[name] * (i + 0.5);
+      pen.text(letterOf(order), x, -4, `tag-text.${order}`, small);
+      rows.forEach((counts, row) => {
+        if (counts && graph.hasAnswers)
+          pen.text(
+            formatNumber(counts[values.indexOf(order)] ?? 0),
+            x,
+            baseline(row),
+            'graph-count',
+          );
+      });
+    });
+    return left + 2 * COLUMN[name];
+  }
+  const heard = receivers.map((id) => index.heard(now, id));
+  const total = values.map((_, value) => sum(heard.map((counts) => counts[value])));
+  let left = drawCounts('heard', 0, [...heard, total]);
+  pen
+    .move(0, layout.row * receivers.length)
+    .line(left, layout.row * receivers.length)
+    .paint('route');
+  if (hasVotes(run)) {
+    const votes = receivers.map((id) =>
+      faultIn(graph, id, null) ? null : votesOf(trace).tally(now, id),
+    );
+    left = drawCounts('votes', left, votes);
+  }
+  const x = left + COLUMN.decision / 2;
+  pen.text(t('graph-column.decision'), x, -LINE - 4, 'graph-name');
+  receivers.forEach((id, row) => {
+    const fault = faultIn(graph, id, null);
+    const order = !fault && values[index.decision(now, id) ?? -1];
+    if (order) pen.text(t(`value-${order}.inline`), x, baseline(row), `tag-text.${order}`, small);
+    else drawFault(pen, fault, { x, y: baseline(row) - 4 });
+  });
+}
+
+/** @param {Graph} graph */
+function legendOf({ run, trace: { header, messages }, index, layout }) {
+  const { length: count } = graphOf(run).generals;
+  const square = boxAround(ORIGIN, 7);
+  /**
+   * @param {string} text
+   * @param {(pen: Pen) => void} draw
+   */
+  const symbol = (text, draw) => entry(text, draw, { width: square.width });
+  const sample = (/** @type {string} */ outcome) => (/** @type {Pen} */ pen) => {
+    rect(pen, square).paint(`order-${outcome}`);
+    pen.text(letterOf(outcome), 0, 4.3, `letter-${outcome}`);
+  };
+  const lieText = tFor(header, falseKeyOf(index));
+  const lie = layout.isMatrix
+    ? symbol(lieText, (pen) => corner(pen, square, square.width).paint('lie-corner'))
+    : entry(lieText, lineSymbol('lie-strong', 10));
+  const delivered = header.outcomes.indexOf('delivered');
+  return [
+    count < header.n && { text: t('graph-some', { count, n: header.n }) },
+    ...ORDERS.map((order) => symbol(t(`value-${order}.inline`), sample(order))),
+    index.falseMessages.length > 0 && lie,
+    messages.outcome.some((one) => one !== delivered) && symbol(t('graph-lost'), sample('lost')),
+    header.faulty.some(index.faults.everFaulty) &&
+      symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
+    index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),
+    { text: t('graph-commander.legend'), optional: true },
+    hasVotes(run) && { text: t('graph-column.legend'), optional: true },
+  ].flatMap((one) => one || []);
+}
+
+/**
+ * @param {Graph} graph
+ * @param {Point} point
+ * @returns {Bundle | undefined} that of the square or the nearest arrow
+ */
+export function bundleAt(graph, point) {
+  const { panels, isMatrix, route } = graph.layout;
+  const panel = panels.find((one) => overlap(one, boxAround(point, 1)));
+  if (!panel?.round) return undefined;
+  const { round } = panel;
+  const inside = { x: point.x - panel.x, y: point.y - panel.y };
+  const drawn = round.bundles.filter((one) => endedIn(graph, one).length > 0);
+  if (isMatrix)
+    return drawn.find((one) => overlap(squareOf(graph, round, one), boxAround(inside, 1)));
+  const distances = drawn.map(({ from, to }) => distanceTo(route(from, to), inside));
+  return drawn[distances.indexOf(Math.min(REACH, ...distances))];
+}

@@ -1,0 +1,52 @@
+// The generals: oral messages, OM(m), and the two generals.
+
+import { describeValues } from '../../views/stage/frame.js';
+import { resultWithoutRun } from './stage/result.js';
+import { camps } from './stage/renderer.js';
+import { controls } from './controls.js';
+import { details } from './details.js';
+import * as graph from './graph/view.js';
+import { manyRuns } from './many-runs.js';
+import { isOral, orderHeld } from './orders.js';
+import * as reports from './reports.js';
+import { event, roundOf, status, story } from './story.js';
+import { world } from './worlds/parts.js';
+import './pen-styles.js';
+
+/** @type {import('../../store/algorithm-ui.js').Family} */
+export default {
+  name: 'generals',
+  questions: [
+    { id: 'three-m', on: ['om'], file: 'three-m' },
+    { id: 'counting', on: ['om'], file: 'seven-generals', change: { rule: 'flat' } },
+    { id: 'finished', on: ['om'], file: 'notebook-4-2' },
+  ],
+  sources: {
+    om: [
+      'Lamport, Shostak, Pease: The Byzantine Generals Problem. ACM TOPLAS 4(3), 1982, ' +
+        'algorithm OM(m), Lemma 1, Theorem 1.',
+      'Pease, Shostak, Lamport: Reaching Agreement in the Presence of Faults. JACM 27(2), 1980.',
+      'Bar-Noy, Dolev, Dwork, Strong: Shifting Gears. Information and Computation 97, 1992 (EIG).',
+    ],
+  },
+  manyRuns,
+  controls,
+  skin: () => camps,
+  describe: (scene, node) => describeValues(scene, node, orderHeld(scene.run, scene.now, node)),
+  story,
+  status,
+  roundOf,
+  event,
+  details,
+  diagram: () => graph.mount,
+  figures: (run) => ({
+    diagram: graph.figure,
+    ...(isOral(run) && run.trace.header.n > 1 && { tree: reports.figure }),
+  }),
+  beside: ({ lesson, preview }) =>
+    lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
+  world,
+  resultWithoutRun,
+  // The armies march.
+  epilogue: 0.25,
+};

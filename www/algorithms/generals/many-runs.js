@@ -1,0 +1,53 @@
+// What Many runs offers for generals. It begins with: how many generals tolerate how many traitors?
+
+import { t } from '../../i18n/index.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
+
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
+export function manyRuns({ n, m, faulty }) {
+  /** @type {Axis} */
+  const loss = {
+    key: 'loss',
+    label: t('runs-setting-loss'),
+    values: [0, 0.1, 0.2, 0.3, 0.4, 0.5],
+    unit: 'share',
+  };
+  if (m === undefined) {
+    const first = { show: 'all=held', keys: ['loss'] };
+    return {
+      question: t('runs-question-loss'),
+      first,
+      measures: ['messages'],
+      axes: [loss],
+      runs: 100,
+    };
+  }
+  // By default, m follows the number of traitors.
+  const hasOwnDepth = m !== Math.max(0, Math.min(faulty.length, n - 2));
+  return {
+    question: t(hasOwnDepth ? 'runs-question-generals.depth' : 'runs-question-generals', { m }),
+    fixed: hasOwnDepth ? { m } : {},
+    first: { show: 'all=held', keys: ['n', 't'] },
+    measures: ['messages', 'heard_attack', 'heard_retreat'],
+    axes: [
+      { key: 'n', label: t('runs-setting-generals'), values: [3, 4, 5, 6, 7, 8, 9, 10] },
+      { key: 't', label: t('runs-setting-traitors'), values: [0, 1, 2, 3] },
+      {
+        key: 'm',
+        label: t('runs-setting-depth'),
+        values: [1, 2, 3, 4],
+        // OM(0) would have a commander and nobody else.
+        current: Math.max(m, 1),
+        tied: (depth) => ({ n: 3 * depth + 1, t: depth }),
+        needs: { rule: null },
+      },
+      loss,
+    ],
+    runs: 100,
+  };
+}

@@ -1,0 +1,142 @@
+// What one general heard, and how it decides: the inbox for one round of reports, the tree for
+// more. Details shows it, and so does a lesson beside the stage.
+
+import { html, noChange, nothing } from 'lit';
+import { ORIGIN } from '../../draw/points.js';
+import { t, tFor } from '../../i18n/index.js';
+import { listenerOf } from '../../trace/run.js';
+import { nodeNamesOf } from '../../ui/names.js';
+import { defineView, paint, roomOf, selectClicked, textScale, trackHover } from '../../ui/view.js';
+import { shownNode } from '../../views/details/parts.js';
+import { entry, falseKeyOf, lineSymbol, withLegend } from '../../views/stage/legend.js';
+import { sceneOf } from '../../views/stage/scene.js';
+import { forecast } from './counts.js';
+import { inboxTable, resultLine } from './inbox.js';
+import { COMMANDER, isFlat, isOral, tracedGeneral } from './orders.js';
+import { drawOrder, shownLevels, treePicture } from './tree.js';
+
+/** @import { ReportTree } from '../../pkg/types.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+
+/** The greatest height of a tree in Details, in px. */
+const TREE_HEIGHT = 800;
+/** The room for a tree on a sheet of A4, in px. */
+const FIGURE_TREE = { width: 750, height: 960, isWhole: true };
+/** Beside the stage, so much of the height is for the legend and the words around the tree. */
+const WORDS_HEIGHT = 170;
+
+/**
+ * How high the tree may be.
+ * @param {HTMLElement} el
+ */
+function roomIn(el) {
+  const stage = el.closest('.stage');
+  return stage ? Math.max(110, stage.clientHeight / textScale() - WORDS_HEIGHT) : TREE_HEIGHT;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {ReportTree | null} tree
+ * @param {number} height
+ */
+function treePart(scene, tree, height) {
+  const isTraced = tracedGeneral(scene) !== null;
+  const legend = isTraced ? 'tree-legend.traced' : 'tree-legend';
+  const hidden = tree && !isTraced ? tree.levels.length - shownLevels(tree, height).length : 0;
+  // The majorities about each general, for screen readers.
+  const direct = tree?.levels[1];
+  const votes = direct?.from.flatMap((from, i) =>
+    direct.complete[i] === '1' && !isFlat(scene)
+      ? t('tree-vote', {
+          node: nodeNamesOf(scene.trace.header).name(from),
+          value: t(`value-${direct.answer[i]}.inline`),
+        })
+      : [],
+  );
+  return html`<p class="inbox-note">${t(isFlat(scene) ? 'tree-legend.flat' : legend)}
+      ${hidden > 0 ? t('tree-hidden', { count: hidden }) : nothing}</p>
+    <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {number} node
+ * @param {ReportTree | null} tree null until the core has answered
+ * @param {number} height available for the tree, in px
+ */
+export function inboxContent(scene, node, tree, height) {
+  const { header } = scene.trace;
+  return html`<b>${t('inbox-of', { node: nodeNamesOf(header).name(node) })}</b>
+    ${Number(header.settings.m) > 1 ? treePart(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
+}
+
+/**
+ * The tree of the selected lieutenant, for paper.
+ * @type {import('../../views/figures.js').Figure}
+ */
+export async function figure(scene, commands) {
+  const {
+    run,
+    now,
+    selection,
+    trace: { header },
+  } = scene;
+  // The commander, with the id 0, has no tree. So a lieutenant is chosen in its place.
+  const node = selection?.id || listenerOf(run) || 1;
+  const tree = await commands.query({ report_tree: { tick: now, node } });
+  const hidden = tree.levels.length - shownLevels(tree, FIGURE_TREE.height).length;
+  const symbol = (/** @type {string} */ value) =>
+    entry(t(`value-${value}.inline`), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
+  return withLegend(
+    treePicture(scene, tree, FIGURE_TREE),
+    [
+      { text: `${t('inbox-of', { node: nodeNamesOf(header).name(node) })}.` },
+      { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
+      hidden > 0 && { text: t('tree-hidden', { count: hidden }) },
+      symbol('a'),
+      symbol('r'),
+      run.index.falseMessages.length > 0 &&
+        entry(tFor(header, falseKeyOf(run.index)), lineSymbol('lie', 10)),
+      tree.levels.some(({ heard }) => heard.includes('s')) &&
+        entry(t('stage-missing'), lineSymbol('silence', 10)),
+    ].flatMap((one) => one || []),
+  );
+}
+
+/** @type {import('../../store/algorithm-ui.js').FamilyView} */
+export const mount = defineView((host, { commands }) => {
+  const { el, store, query, update } = host;
+  const ask = commands.createQuery(update);
+  /** @type {{ scene: Scene, tree: ReportTree } | null} */
+  let drawn = null;
+  trackHover(host);
+  return {
+    responsive: true,
+    render(state) {
+      const run = store.run();
+      drawn = null;
+      // The inbox of the run before stays until the new one is there, so the stage keeps its size.
+      if (!run) return state.phase === 'refused' ? forecast(state.preview?.valid) : noChange;
+      const scene = sceneOf(run, state);
+      const node = shownNode(state, run);
+      if (!isOral(run) || node === COMMANDER) return nothing;
+      const isDeep = Number(run.trace.header.settings.m) > 1;
+      const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
+      drawn = tree && { scene, tree };
+      // Outside a lesson, the reason in Details has the result.
+      return html`<div class="inbox" ?data-deep=${isDeep}
+        @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
+        >${inboxContent(scene, node, tree, roomIn(el))}
+        ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
+    },
+    updated() {
+      if (!drawn) return;
+      const { width, scale } = roomOf(query('.inbox-note'));
+      paint(
+        query('svg.tree'),
+        treePicture(drawn.scene, drawn.tree, { width, height: roomIn(el) }),
+        scale,
+      );
+    },
+  };
+});

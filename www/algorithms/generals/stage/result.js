@@ -1,0 +1,38 @@
+// The end of a run that is too large to carry out, if the core knows it: the camps with the flags of
+// their decisions, and a sentence.
+
+import { t } from '../../../i18n/index.js';
+import { markedValue } from '../../../ui/values.js';
+import { COMMANDER } from '../orders.js';
+import { arrangeCamps } from './layout.js';
+import { drawBackground, drawCampFigure } from './renderer.js';
+
+/** @type {NonNullable<import('../../../store/algorithm-ui.js').Family['resultWithoutRun']>} */
+export function resultWithoutRun(valid) {
+  const { n, faulty, order = null, result } = valid;
+  if (!result) return null;
+  const countOf = (/** @type {string} */ value) =>
+    result.decisions.filter((decision) => decision === value).length;
+  return {
+    text: t('story-computed', {
+      a: countOf('a'),
+      r: countOf('r'),
+      attack: markedValue(valid, 'a'),
+      retreat: markedValue(valid, 'r'),
+    }),
+    picture: (size) => ({
+      size,
+      draw(pen) {
+        const layout = arrangeCamps(n, size);
+        drawBackground(pen, { layout });
+        for (const { id, x, y } of layout.nodes.toSorted((a, b) => a.y - b.y)) {
+          const traitor = faulty.includes(id);
+          const value = id === COMMANDER && !traitor ? order : result.decisions[id];
+          pen.group({ x, y, scale: layout.scale }, () =>
+            drawCampFigure(pen, layout, { id, value, traitor }),
+          );
+        }
+      },
+    }),
+  };
+}

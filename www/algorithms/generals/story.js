@@ -1,0 +1,189 @@
+// The story of a run of generals, and the sentences about its events.
+
+import { t, tFor } from '../../i18n/index.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { byKind } from '../../trace/events-by-kind.js';
+import { present } from '../../trace/decode.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { runningHonest } from '../../trace/votes.js';
+import { sentences } from '../../ui/events.js';
+import { nodeNamesOf, nodesText } from '../../ui/names.js';
+import { markedValue, valueText } from '../../ui/values.js';
+import {
+  decidedText,
+  decisionEntries,
+  decisionsOf,
+  lieEntries,
+  silenceEntries,
+} from '../../views/story/decisions.js';
+import { eventEntry, participantsText, tell } from '../../views/story/entries.js';
+import { COMMANDER, isFlat, isOral, reportOf, silencesOf } from './orders.js';
+import { votesOf } from './votes.js';
+
+/** @import { Family } from '../../store/algorithm-ui.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Entry } from '../../views/story/entries.js' */
+
+export const story = memoizeWeak((/** @type {Run} */ run) =>
+  tell(run, {
+    start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
+    events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
+    end: endText(run),
+  }),
+);
+
+/**
+ * How many of the lieutenants that are loyal and running at a tick have decided.
+ * @type {NonNullable<Family['status']>}
+ */
+export function status(run, tick) {
+  const loyal = runningHonest(run, tick).filter((node) => node !== COMMANDER);
+  const count = loyal.filter((node) => run.index.decision(tick, node) !== null).length;
+  return isOral(run) ? t('story-generals.status', { count, all: loyal.length }) : '';
+}
+
+/**
+ * In OM(m), an event about a message has the round of that message, and a decision belongs to the
+ * last round.
+ * @type {NonNullable<Family['roundOf']>}
+ */
+export function roundOf(run, event) {
+  const { header, events } = run.trace;
+  if (!isOral(run)) return undefined;
+  if (header.kinds[events.kind[event]] === 'decide') return Number(header.settings.m) + 1;
+  return present(events.message, event) === null ? undefined : events.round[event];
+}
+
+/**
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function oralEntries(run) {
+  const { events, messages } = run.trace;
+  const sends = groupBy(byKind(run.trace).events('send', 'withhold'), (one) => events.round[one]);
+  const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
+  return [
+    ...orderEntries(run),
+    ...[...sends]
+      .filter(([round]) => round > 1)
+      .map(([round, [first]]) => eventEntry(run, first, t('story-relay', { round }))),
+    ...lieEntries(run, falseRelays).map((one, i) => ({
+      ...one,
+      round: messages.round[falseRelays[i]],
+    })),
+    ...silenceEntries(run),
+    ...decisionEntries(run, generalsDecisions(run), (event) => voteText(run, event)),
+  ];
+}
+
+/**
+ * In OM(m), the commander gives an order and decides nothing.
+ * @param {Run} run
+ */
+const generalsDecisions = (run) =>
+  decisionsOf(run).filter((event) => !isOral(run) || run.trace.events.node[event] !== COMMANDER);
+
+/**
+ * What the commander tells whom.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function orderEntries(run) {
+  const { header, messages } = run.trace;
+  const orders = byKind(run.trace)
+    .messages('send')
+    .filter((id) => messages.round[id] === 1 && !run.index.faults.isExtra(id));
+  if (orders.length === 0) return [];
+  const lie = orders.find(run.index.isLie);
+  // If a fault alters the order of a loyal commander, the fault's own entry reports that.
+  const said = (/** @type {number} */ id) => messages[run.index.isLie(id) ? 'value' : 'held'][id];
+  const texts = Array.from(groupBy(orders, said), ([value, ids]) => {
+    const to = ids.map((id) => messages.to[id]);
+    const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
+    return t(id, { nodes: nodesText(header, to), value: valueText(run.trace.header, value) });
+  });
+  return [
+    {
+      tick: messages.departed[lie ?? orders[0]],
+      round: 1,
+      text: sentences(texts.length > 1 && t('story-order.split'), ...texts),
+      names: lie === undefined ? [] : ['first-lie'],
+    },
+  ];
+}
+
+/**
+ * How a lieutenant comes to its decision.
+ * @param {Run} run
+ * @param {number} event
+ */
+function voteText(run, event) {
+  const { header, events } = run.trace;
+  const node = events.node[event];
+  const [retreat, attack] = votesOf(run.trace).tally(events.time[event], node);
+  const args = {
+    node: nodeNamesOf(header).name(node),
+    attack,
+    retreat,
+    a: markedValue(header, 'a'),
+    r: markedValue(header, 'r'),
+    isTie: attack === retreat,
+    value: valueText(header, events.value[event]),
+  };
+  const silences = isFlat(run) ? [] : silencesOf(run, events.time[event], node);
+  const count = silences.filter((one) => events.round[one] > 1).length;
+  return sentences(
+    silences.length > count && t('story-vote.no-order', args),
+    t('story-vote', args),
+    count > 0 && t('story-vote.missing', { count }),
+  );
+}
+
+/** @param {Run} run */
+function endText(run) {
+  const { header, events } = run.trace;
+  const { decisions, verdict } = run.report;
+  const loyal = decisions.filter((_, node) => node !== COMMANDER && !header.faulty.includes(node));
+  if (loyal.length === 0) return t('story-generals.nobody');
+  const isAgreed = verdict.agreement === 'held' && verdict.termination === 'held';
+  const isCorrect = (/** @type {number} */ event) => !header.faulty.includes(events.node[event]);
+  if (!isAgreed) return decidedText(run, generalsDecisions(run).filter(isCorrect));
+  return t('story-generals.agreed', {
+    commander: isOral(run) ? commanderOf(run, loyal[0]) : 'none',
+    value: markedValue(header, loyal[0]),
+    order: markedValue(header, reportOf(run).order ?? null),
+  });
+}
+
+/**
+ * What the last sentence says of the commander.
+ * @param {Run} run
+ * @param {string | null} decision of the loyal lieutenants
+ */
+function commanderOf(run, decision) {
+  const { byzantine, faulty } = run.trace.header;
+  if (byzantine.includes(COMMANDER)) return 'traitor';
+  if (run.index.faults.everFaulty(COMMANDER)) return 'turned';
+  if (faulty.includes(COMMANDER)) return 'crashed';
+  return decision === reportOf(run).order ? 'obeyed' : 'disobeyed';
+}
+
+/**
+ * A report is quoted with all who have passed it on.
+ * @type {NonNullable<Family['event']>}
+ */
+export function event({ trace: { header }, index }, { node, message, letter }) {
+  const sources = message === null ? [] : index.path(message).slice(0, -1);
+  const names = sources.map(nodeNamesOf(header).name);
+  const value = markedValue(header, letter);
+  const claim = names.reduce(
+    (said, source) =>
+      t(said ? 'event-claim.nested' : 'event-claim', { node: source, claim: said, value }),
+    '',
+  );
+  return {
+    variants: [sources.length > 0 && 'relay', node === COMMANDER && 'commander'],
+    args: { claim },
+    hasFields: !header.program,
+  };
+}

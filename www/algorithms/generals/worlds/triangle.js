@@ -1,0 +1,250 @@
+// Draws a commander and two lieutenants, with an arrow for what each tells the others. Each of the
+// three may be a group of generals: their tents begin on a ring, and move together as the run
+// plays.
+
+import { crown, flag, glyph, mask, roundedRect } from '../../../draw/figures.js';
+import { distanceBetween, pointBetween } from '../../../draw/points.js';
+import { banner, rider, tents } from '../stage/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { orderHeld } from '../orders.js';
+import { drawTag, drawTrail, textSize, wordOf } from '../stage/arrows.js';
+import { straightRoute } from '../../../views/stage/route.js';
+
+/** @import { Pen, Point, Size } from '../../../draw/pen.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { Route } from '../../../views/stage/route.js' */
+
+/** @typedef {{ run: Run, tick: number, groupSize: number }} Moment */
+/** @typedef {Moment & ReturnType<typeof layOut>} Triangle */
+
+/** The tents have merged after this share of the run. */
+const MERGE = 0.3;
+/** How far apart the tents of a group stand, at scale 1. */
+const SPACING = 50;
+/** From this width on, names and values are words. */
+const WORDS_FROM = 250;
+/** Groups that are nearer to the middle leave no room for arrows between them, in px. */
+const ARROW_ROOM_MIN = 26;
+/** An arrow up to this length has no room for a word, in px. */
+const SHORT_ARROW_MAX = 80;
+/** Who tells whom, by corner. */
+const SIDES = [
+  [0, 1],
+  [0, 2],
+  [1, 2],
+  [2, 1],
+];
+
+/**
+ * Maps a value to an order: `a` is attack, and any other value, such as a program's `b`, is
+ * retreat.
+ * @param {Run} run
+ * @param {number | null} value
+ */
+export const orderOf = ({ trace }, value) => {
+  const name = trace.header.values[value ?? -1];
+  return name === undefined ? null : name === 'a' ? 'a' : 'r';
+};
+
+/** @param {number} corner */
+export const roleName = (corner) =>
+  corner === 0 ? t('generals-node-name.label') : t('node-general', { name: String(corner) });
+
+/**
+ * @param {Moment} moment
+ * @param {Size} size
+ */
+function layOut({ run, tick, groupSize }, { width, height }) {
+  const { n, ticks } = run.trace.header;
+  const wide = SPACING * (groupSize - 1);
+  const hasWords = width >= WORDS_FROM;
+  const scale = Math.min(1.15, width / ((hasWords ? 270 : 225) + 2.6 * wide), height / 290);
+  const text = textSize(scale);
+  const side = Math.min(width / 2 - (wide / 2 + (wide ? 52 : 38)) * scale, 0.6 * height);
+  const half = (wide / 2 + 34) * scale;
+  // Between close groups there is no space for arrows, so they run under them.
+  const isClose = groupSize > 1 && side - half < ARROW_ROOM_MIN;
+  const names = groupSize > 1 ? text + 14 * scale + (isClose ? 62 : 10) : text + 18;
+  const drop = Math.min(height - names - 104 * scale, Math.max(2.2 * side, 170));
+  const top = (height - names - drop + 104 * scale) / 2;
+  const corners = [0, -1, 1].map((x) => ({ x: width / 2 + x * side, y: top + (x ? drop : 0) }));
+  const merged = groupSize === 1 ? 1 : Math.min(1, tick / Math.max(1, MERGE * ticks));
+  const nodes = Array.from({ length: n }, (_, id) => {
+    const corner = Math.floor(id / groupSize);
+    const angle = (2 * Math.PI * (id - (groupSize - 1) / 2)) / n;
+    const apart = {
+      x: width / 2 - (side + (wide / 2) * scale) * Math.sin(angle),
+      y: top + (drop * (Math.cos(Math.PI / n) - Math.cos(angle))) / (1 + Math.cos(Math.PI / n)),
+    };
+    const offset = (corner === 0 ? -1 : 1) * (SPACING * (id % groupSize) - wide / 2) * scale;
+    return pointBetween(apart, { x: corners[corner].x + offset, y: corners[corner].y }, merged);
+  });
+  return { scale, hasWords, text, corners, nodes, merged, half, isClose };
+}
+
+/**
+ * @param {Triangle} triangle
+ * @param {number} from
+ * @param {number} to corners
+ * @returns {Route}
+ */
+function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
+  const a = corners[from];
+  const b = corners[to];
+  const sign = Math.sign(b.x - a.x);
+  const gap = groupSize > 1 ? 16 * scale : 0;
+  const lane = a.y + (isClose ? 40 : -22 * scale) - sign * Math.max(10, 17 * scale);
+  const inset = isClose ? -half / 2 : half + gap - 4;
+  // In a low picture there is no space under the commander's name.
+  const isLow = b.y - a.y - 92 * scale - gap < 2 * text + 30;
+  const start = isLow
+    ? { x: a.x + sign * (half + gap), y: a.y - 36 * scale }
+    : { x: a.x + sign * 22 * scale, y: a.y + text + 14 + gap };
+  const ends =
+    from === 0
+      ? [start, { x: b.x - sign * 14 * scale, y: b.y - 92 * scale - gap / 2 }]
+      : [
+          { x: a.x + sign * inset, y: lane },
+          { x: b.x - sign * inset, y: lane },
+        ];
+  // Without a radius, a route leaves 6 px free at each end.
+  return straightRoute(ends[0], ends[1], 0, a);
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Moment} moment
+ * @param {Size} size
+ */
+export function drawTriangle(pen, moment, size) {
+  const triangle = { ...moment, ...layOut(moment, size) };
+  const { merged, nodes, groupSize, corners } = triangle;
+  if (merged === 1) for (const [from, to] of SIDES) drawSide(pen, triangle, from, to);
+  if (groupSize > 1) {
+    pen.group({ opacity: merged ** 4 }, () =>
+      corners.forEach((_, i) => drawGroup(pen, triangle, i)),
+    );
+  }
+  nodes.forEach((_, id) => drawGeneral(pen, triangle, id));
+  const inFlight = moment.tick === 0 ? [] : moment.run.index.inFlight(moment.tick);
+  for (const id of inFlight) drawMessage(pen, triangle, id);
+}
+
+/**
+ * The first message from one corner to another, if it has arrived.
+ * @param {Moment} moment
+ * @param {number} from
+ * @param {number} to corners
+ */
+export function firstMessage({ run, tick, groupSize }, from, to) {
+  const { messages, header } = run.trace;
+  const cornerOf = (/** @type {number} */ node) => Math.floor(node / groupSize);
+  const id = messages.from.findIndex(
+    (sender, i) => cornerOf(sender) === from && cornerOf(messages.to[i]) === to,
+  );
+  const isThere =
+    messages.arrived[id] <= tick && header.outcomes[messages.outcome[id]] === 'delivered';
+  return isThere ? { value: orderOf(run, messages.value[id]), isLie: run.index.isLie(id) } : null;
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Triangle} triangle
+ * @param {number} from
+ * @param {number} to
+ */
+function drawSide(pen, triangle, from, to) {
+  const message = firstMessage(triangle, from, to);
+  if (!message) return;
+  const { text, hasWords, corners } = triangle;
+  const other = from === 0 && firstMessage(triangle, 0, 3 - to);
+  const differs = Boolean(other && other.value !== message.value);
+  const route = routeOf(triangle, from, to);
+  const at = route.at(0.48);
+  const values = [message.value];
+  drawTrail(pen, { route, values, hasFalse: message.isLie || differs });
+  const length = distanceBetween(route.from, route.to);
+  drawTag(pen, at, wordOf(values[0], hasWords && length > SHORT_ARROW_MAX), text);
+  if (message.isLie && from > 0) {
+    pen.text(t('worlds-lie'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
+  }
+  if (!differs || to === 1 || !hasWords || route.to.y < corners[0].y + 2 * text + 14) return;
+  wrapText(t('worlds-two-orders'), 94, TEXT_MIN).forEach((line, i) =>
+    pen.text(line, corners[0].x, route.to.y - 4 + 13 * i, 'label-lie'),
+  );
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Triangle} triangle
+ * @param {number} corner
+ */
+function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corner) {
+  const { x, y } = corners[corner];
+  const top = y - 102 * scale;
+  const left = x - half - 12 * scale;
+  const right = x + half + 12 * scale;
+  const bottom = y + 14 * scale;
+  const box = { x: left, y: top, width: right - left, height: bottom - top };
+  roundedRect(pen, box, 14 * scale).paint('group-ring');
+  const role = t('worlds-acts-as', { role: roleName(corner) });
+  const fits = hasWords && textWidth(role, text, 600) < 1.3 * (right - left);
+  const isCovered = corner === 0 && corners[1].y - 102 * scale < bottom + text + 6;
+  if (isCovered) return;
+  const short = isClose && corner > 0 ? String(corner) : roleName(corner);
+  pen.text(fits ? role : short, x, bottom + text + 3, 'group-name', { size: text });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Triangle} triangle
+ * @param {number} id
+ */
+function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, merged }, id) {
+  const { x, y } = nodes[id];
+  const isTraitor = run.index.faults.byzantine(tick, id);
+  const value = id === 0 ? orderHeld(run, tick, id) : run.index.decision(tick, id);
+  pen.group({ x, y, scale, data: { node: id } }, () => {
+    tents(pen, 'tent');
+    if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));
+    // The group of the commander only gives the order, so its other generals have no flag.
+    else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value), scale);
+    if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
+  });
+  // A group has one name, under its frame.
+  if (groupSize > 1 && merged === 1) return;
+  const name = groupSize === 1 && (hasWords || id === 0) ? roleName(id) : String(id);
+  pen.text(name, x, y + text + 9 * scale, isTraitor ? 'name-traitor' : 'name', { size: text });
+}
+
+/**
+ * Between groups there are too many messages for riders. Those inside a group are not drawn once
+ * it has merged.
+ * @param {Pen} pen
+ * @param {Triangle} triangle
+ * @param {number} id
+ */
+function drawMessage(pen, triangle, id) {
+  const { run, tick, nodes, groupSize, scale, merged } = triangle;
+  const { from, to, departed, arrived, value } = run.trace.messages;
+  const share = (tick - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+  const order = orderOf(run, value[id]) ?? 'u';
+  const [start, end] = [from[id], to[id]].map((node) => Math.floor(node / groupSize));
+  if (start === end && merged === 1) return;
+  if (groupSize > 1 || end === 0 || start === end) {
+    const { x, y } = pointBetween(nodes[from[id]], nodes[to[id]], share);
+    glyph(pen, valueStyle(order).shape, x, y - 20 * scale, 4).paint(`dot.${order}`);
+    return;
+  }
+  const { x, y, angle } = routeOf(triangle, start, end).at(0.15 + 0.75 * share);
+  const size = Math.max(0.3, 0.42 * scale);
+  pen.group({ x, y: y + 24 * size, scale: size, data: { message: id } }, () => {
+    pen.move(0, -34).line(0, -100).paint('lance', { width: 3 });
+    const style = run.index.isLie(id) ? 'rider-lie' : 'rider';
+    pen.group({ flip: Math.cos(angle) < 0 }, () => rider(pen, style));
+    pen.group({ y: -100, scale: 1.7 }, () => flag(pen, order, 1.7 * size));
+  });
+}

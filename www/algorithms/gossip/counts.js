@@ -1,0 +1,28 @@
+// Counts at a tick: how far the payments have spread, and how many of them have a certain verdict
+// of the core.
+
+import { readersOf } from './queries.js';
+
+/** @import { Run } from '../../trace/run.js' */
+
+/**
+ * The share of all payments that the honest nodes hold.
+ * @param {Run} run
+ * @param {number} tick
+ */
+export function shareHeld(run, tick) {
+  const { payments, network } = readersOf(run);
+  const held = network.correct.reduce((sum, node) => sum + payments.holds(tick, node).count, 0);
+  return held / Math.max(1, payments.madeBy(tick) * network.correct.length);
+}
+
+/**
+ * For how many payments a property holds.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {string} property
+ */
+export const countPayments = (run, tick, property) =>
+  readersOf(run).payments.list.filter(
+    ({ id }) => run.index.verdict(tick, property, id).verdict === 'held',
+  ).length;

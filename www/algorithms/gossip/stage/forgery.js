@@ -1,0 +1,68 @@
+// Shows why a forgery is rejected: the payment and its signature, on the way to the forger and on
+// the way from it.
+
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { valueName } from '../../../trace/votes.js';
+import { followedIn } from '../queries.js';
+import { rejectedCopies } from './links.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
+
+const LINE = 18;
+/** How far a label may be from the middle of its arrow, in px. */
+const GAPS = [4, 20, 40];
+
+/**
+ * The first forgery that was rejected, and the payment that it was made from.
+ * @param {DotFrame} frame
+ */
+function paymentsOf(frame) {
+  const { trace, layout } = frame;
+  const followed = followedIn(frame);
+  const { from, to, value } = trace.messages;
+  const id = rejectedCopies(frame).find((one) => valueName(trace.header, value[one]) === 't');
+  const got = id === undefined ? null : followed?.by[from[id]];
+  if (id === undefined || !got || got.from === null) return [];
+  const real = valueName(trace.header, got.value) ?? 'u';
+  const { letter } = valueStyle(real);
+  const signature = t('stage-payment.signature', { letter });
+  const taken = frame.skin.obstacles(frame);
+  return [
+    { route: layout.route(got.from, from[id]), name: real, text: t('stage-payment', { letter }) },
+    { route: layout.route(from[id], to[id]), name: 't', text: t('stage-payment.forged') },
+  ].flatMap(({ route, name, text }) => {
+    const width = Math.max(...[text, signature].map((line) => textWidth(line, TEXT_MIN, 700))) + 4;
+    const lines = [
+      { text, name },
+      { text: signature, name: real },
+    ];
+    const middle = route.at(0.5);
+    const beside = boxesBeside(
+      boxAround(middle, 0),
+      { width, height: 2 * LINE },
+      layout.size,
+      GAPS,
+    );
+    taken.push(boxAround(route.to, 7));
+    const box = placeLabel([boxAround(middle, width / 2, LINE), ...beside], taken, layout.size);
+    return box ? { lines, box } : [];
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ */
+export function drawPayments(pen, frame) {
+  for (const { lines, box } of paymentsOf(frame)) {
+    lines.forEach(({ text, name }, i) => {
+      const y = box.y + (i * box.height) / 2;
+      pen.rect(box.x, y, box.width, box.height / 2).paint(`flag.${name}`);
+      pen.text(text, box.x + box.width / 2, y + 13, 'flag-text', { size: TEXT_MIN });
+    });
+  }
+}

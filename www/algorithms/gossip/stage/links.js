@@ -1,0 +1,93 @@
+// The lines between the nodes of gossip: who listens to whom, how the followed payment has spread,
+// and where messages were just lost.
+
+import { drawArrow } from '../../../draw/arrow.js';
+import { cross } from '../../../draw/figures.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { valueName } from '../../../trace/votes.js';
+import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
+import { crossbar } from '../../../views/stage/route.js';
+import { reachOf } from '../../../views/stage/messages.js';
+import { faultOf } from '../../../views/stage/scene.js';
+import { followedIn, readersOf } from '../queries.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Frame, Scene } from '../../../views/stage/scene.js' */
+
+const ARROWS_MAX = 24;
+/** How long an undelivered message is marked, in milliseconds at normal speed. */
+const UNDELIVERED_MS = 700;
+
+/** @type {typeof linkStyle} */
+export function connectionStyle(scene, ends) {
+  const { links } = readersOf(scene).network;
+  const ways = links.recorded ? links.ways(scene.now, ...ends) : 2;
+  const usual = linkStyle(scene, ends);
+  if (ways === 0 || usual === 'link-closed') return 'link-closed';
+  if (ways === 1) return 'link-one-way';
+  if (usual === 'link-related') return usual;
+  return followedIn(scene) && scene.trace.header.edges.length > DARK_MAX ? 'link-faint' : 'link';
+}
+
+/**
+ * Draws from whom each node got the payment that the reader follows. A small network has arrows,
+ * also for rejected copies.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
+export function drawSpread(pen, frame) {
+  const { layout, trace, now } = frame;
+  const followed = followedIn(frame);
+  if (!followed) return;
+  const { header, messages } = trace;
+  const isSmall = followed.order.length <= ARROWS_MAX;
+  for (const { node, from, value, tick } of followed.order) {
+    if (from === null || tick > now) continue;
+    const route = layout.route(from, node);
+    const name = valueName(header, value);
+    const isForgery = isSmall && name === 't' && faultOf(frame, from) === 'byzantine';
+    drawArrow(pen, route, isForgery ? 'lie' : `spread.${name}`, { tip: isSmall ? 'head' : null });
+  }
+  for (const id of rejectedCopies(frame)) {
+    const route = layout.route(messages.from[id], messages.to[id]);
+    drawArrow(pen, route, 'lie', { tip: 'lost' });
+  }
+}
+
+/**
+ * @param {Scene} scene
+ * @returns {number[]} messages with the followed payment, in a small network
+ */
+export function rejectedCopies(scene) {
+  const { header, events, messages } = scene.trace;
+  const followed = followedIn(scene);
+  if (!followed || followed.order.length > ARROWS_MAX) return [];
+  return Array.from(readersOf(scene).network.undelivered(scene.now, Infinity))
+    .filter((event) => header.kinds[events.kind[event]] === 'reject')
+    .map((event) => events.message[event])
+    .filter((id) => messages.about[id] === followed.id);
+}
+
+/**
+ * Marks where messages were just lost or refused.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
+export function drawUndelivered(pen, frame) {
+  const { trace, layout, now } = frame;
+  const { header, events, messages } = trace;
+  const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));
+  for (const event of readersOf({ trace }).network.undelivered(now, span)) {
+    const id = events.message[event];
+    const kind = header.kinds[events.kind[event]];
+    if (id >= messages.length) continue;
+    const route = layout.route(messages.from[id], messages.to[id]);
+    const { x, y, angle } = route.at(kind === 'lose' ? Math.min(0.5, reachOf(frame, id)) : 1);
+    const opacity = 1 - (0.75 * (now - events.time[event])) / span;
+    pen.group({ x, y, opacity, data: { undelivered: id } }, () => {
+      if (kind === 'refuse') crossbar(pen, { x: 0, y: 0, angle });
+      else cross(pen, 4);
+      pen.paint('undelivered');
+    });
+  }
+}

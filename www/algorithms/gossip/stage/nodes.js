@@ -1,0 +1,177 @@
+// What the nodes of gossip show: their version of the followed payment, or how
+// many payments they have. The tally counts the same.
+
+import { TEXT_MIN } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
+import { drawDisc } from '../../../views/stage/dots/nodes.js';
+import { countedNodes, countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
+import { highlightOf, sum } from '../../../views/stage/scene.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { paymentName, versionLetter } from '../names.js';
+import { VERSIONS } from '../payments.js';
+import { followedIn, readersOf } from '../queries.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
+/** @import { NodeLook } from '../../../views/stage/dots/nodes.js' */
+/** @import { Segment } from '../../../views/stage/dots/tally.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+/** @import { Wave } from '../payments.js' */
+
+/** How long a node that just got the payment has a ring, in milliseconds at normal speed. */
+const RIPPLE_MS = 900;
+/** How many straight lines approximate a circle. */
+const SEGMENTS = 40;
+
+/**
+ * A node's version of a payment.
+ * @param {Scene} scene
+ * @param {Wave} wave
+ * @param {number} id
+ */
+function versionAt(scene, wave, id) {
+  const receipt = wave.by[id];
+  return versionLetter(receipt && receipt.tick <= scene.now ? receipt.value : null);
+}
+
+/**
+ * How many payments these nodes hold together, by version.
+ * @param {Scene} scene
+ * @param {number[]} ids
+ * @returns {[string, number][]}
+ */
+function countVersions(scene, ids) {
+  const held = ids.map((id) => readersOf(scene).payments.holds(scene.now, id).values);
+  return VERSIONS.flatMap((version) => {
+    const count = sum(held.map((counts) => counts.get(version) ?? 0));
+    return count > 0 ? [[versionLetter(version) ?? 'u', count]] : [];
+  });
+}
+
+/**
+ * What a node's disc shows: one version, or the number of payments by version.
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {{value?: string | null, parts?: [string, number][]}}
+ */
+export function contentOf(scene, id) {
+  const { payments } = readersOf(scene);
+  const followed = followedIn(scene);
+  // A client that made two versions has neither.
+  if (id >= payments.nodeCount && followed?.versions.length !== 1) return {};
+  if (followed) return { value: versionAt(scene, followed, id) };
+  return { parts: countVersions(scene, [id]) };
+}
+
+const inboxesOf = memoizeWeak((/** @type {Scene} */ scene) =>
+  readersOf(scene).network.inboxes(scene.now),
+);
+
+/** @type {NodeLook} */
+export const look = {
+  disc(pen, frame, id) {
+    const { r } = frame.layout;
+    const { payments } = readersOf(frame);
+    const { value = null, parts } = contentOf(frame, id);
+    if (parts) drawPie(pen, r, parts, payments.madeBy(frame.now));
+    else drawDisc(pen, r, value, id >= payments.nodeCount);
+  },
+
+  marks(pen, frame, id) {
+    const { r } = frame.layout;
+    const followed = followedIn(frame);
+    if (followed) drawRipple(pen, frame, followed.by[id]);
+    const waiting = inboxesOf(frame).get(id);
+    if (waiting && (r >= LABEL_RADIUS_MIN || highlightOf(frame, 'node', id)))
+      drawInbox(pen, r, waiting.length);
+  },
+
+  square(scene, id) {
+    const { value, parts = [] } = contentOf(scene, id);
+    if (value) return `cell.${value}`;
+    if (parts.length === 0) return 'mark';
+    const hasAll =
+      sum(parts.map(([, count]) => count)) === readersOf(scene).payments.madeBy(scene.now);
+    return hasAll ? 'square-all' : 'square-some';
+  },
+};
+
+/**
+ * @param {Pen} pen
+ * @param {DotFrame} frame
+ * @param {Wave['by'][number]} receipt
+ */
+function drawRipple(pen, { trace, layout, now }, receipt) {
+  if (!receipt || receipt.tick > now || now >= trace.header.ticks) return;
+  const age = (now - receipt.tick) / (RIPPLE_MS * playbackSpeedAt(trace, now));
+  if (age > 1) return;
+  pen.group({ opacity: 1 - 0.8 * age }, () =>
+    pen
+      .ellipse(0, 0, layout.r * (1.15 + 0.75 * age))
+      .paint(`ripple.${versionLetter(receipt.value)}`),
+  );
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {[string, number][]} parts
+ * @param {number} total
+ */
+export function drawPie(pen, r, parts, total) {
+  pen.ellipse(0, 0, r).paint('mark');
+  let drawn = 0;
+  for (const [value, count] of parts) {
+    const steps = Math.ceil((SEGMENTS * count) / Math.max(1, total));
+    pen.move(0, 0);
+    for (let i = 0; i <= steps; i++) {
+      const angle = (2 * Math.PI * (drawn + (count * i) / steps)) / Math.max(1, total);
+      pen.line(0.97 * r * Math.sin(angle), -0.97 * r * Math.cos(angle));
+    }
+    pen.close().paint(`cell.${value}`);
+    drawn += count;
+  }
+  const size = Math.max(TEXT_MIN, r * 0.68);
+  if (r < size) return;
+  pen.ellipse(0, 0, 0.75 * size).paint('pie-middle');
+  pen.text(String(drawn), 0, 0.36 * size, 'disc-count', { size });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {number} count
+ */
+function drawInbox(pen, r, count) {
+  const x = r * 0.7;
+  const y = -r * 1.05;
+  pen.group({ x, y, data: { inbox: count } }, () => {
+    pen.rect(0, -5, 14, 10).paint('scroll');
+    pen.move(0, -5).line(7, 1).line(14, -5).paint('scroll-line');
+    pen.text(String(count), 17, 4, 'inbox-text');
+  });
+}
+
+/**
+ * @param {Scene} scene
+ * @returns {{title: string, segments: Segment[]}}
+ */
+export function tallyOf(scene) {
+  const { payments } = readersOf(scene);
+  const followed = followedIn(scene);
+  const nodes = countedNodes(scene);
+  const count = nodes.length;
+  if (followed) {
+    const payment = paymentName(followed);
+    const title = t(payments.list.length === 1 ? 'stage-count.versions' : 'stage-count.payment', {
+      count,
+      payment,
+    });
+    const versions = nodes.map((id) => versionAt(scene, followed, id));
+    return { title, segments: segmentsOf(countValues(versions), count) };
+  }
+  const segments = segmentsOf(countVersions(scene, nodes), count * payments.madeBy(scene.now));
+  return { title: t('stage-count.payments', { count }), segments };
+}

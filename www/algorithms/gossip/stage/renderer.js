@@ -1,0 +1,142 @@
+// The stage of gossip: the dots, with payments. A message is a flag with its version, or a row of
+// symbols for several payments.
+
+import { cross, glyph } from '../../../draw/figures.js';
+import { boxAround } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { byKind } from '../../../trace/events-by-kind.js';
+import { valueName } from '../../../trace/votes.js';
+import { layOut } from '../../../views/stage/dots/layout.js';
+import { drawNodes } from '../../../views/stage/dots/nodes.js';
+import { dots } from '../../../views/stage/dots/renderer.js';
+import { drawTally } from '../../../views/stage/dots/tally.js';
+import { entry } from '../../../views/stage/legend.js';
+import { drawLinks } from '../../../views/stage/links.js';
+import { carriedBy, hasControlMessages, isControlMessage, paymentsIn } from '../messages.js';
+import { followedIn } from '../queries.js';
+import { forgeriesIn } from '../story.js';
+import { drawPayments } from './forgery.js';
+import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
+import { drawPie, look, tallyOf } from './nodes.js';
+
+/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { DotFrame, DotLayout } from '../../../views/stage/dots/layout.js' */
+/** @import { Scene, Skin } from '../../../views/stage/scene.js' */
+
+/** How many payments a message shows; a number stands for the rest. */
+const PAYMENTS_MAX = 4;
+
+/** @type {Skin<DotLayout>} */
+export const network = {
+  ...dots,
+  layOut(scene, size) {
+    /** @type {(at: Point, r: number) => Box[]} */
+    const inbox = ({ x, y }, r) => [boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5)];
+    return layOut(scene, size, { marks: inbox });
+  },
+  contentOf,
+  messageBox(scene, layout, message) {
+    if (message.content !== 'versions') return dots.messageBox(scene, layout, message);
+    const { length } = carriedBy(scene.trace, message.id);
+    const box = boxAround(message, 4.5 + 4.5 * Math.min(PAYMENTS_MAX, length), 4.5);
+    return length > PAYMENTS_MAX ? { ...box, width: box.width + 16 } : box;
+  },
+  drawLinks(pen, frame) {
+    drawLinks(pen, frame, connectionStyle);
+    drawSpread(pen, frame);
+  },
+  drawNodes: (pen, frame) => drawNodes(pen, frame, look),
+  drawMessage(pen, frame, message, box) {
+    const { id, x, y, content } = message;
+    if (content === 'value') return dots.drawMessage(pen, frame, message, box);
+    if (message.isHighlighted) pen.ellipse(x, y, box.width / 2 + 10, 17).paint('halo');
+    pen.group({ x, y }, () => drawVersions(pen, frame, id));
+  },
+  drawForeground(pen, frame) {
+    if (!frame.layout.nodesOnly) drawUndelivered(pen, frame);
+    drawPayments(pen, frame);
+    const { bar } = frame.layout.tally;
+    const { title, segments } = tallyOf(frame);
+    if (bar) drawTally(pen, bar, title, segments);
+  },
+  legend,
+};
+
+/**
+ * While a payment is followed, only messages with it count as having content.
+ * @param {Scene} scene
+ * @param {number} id
+ */
+function contentOf(scene, id) {
+  const { trace } = scene;
+  const followed = followedIn(scene);
+  const carried = carriedBy(trace, id);
+  const version = carried.find(({ payment }) => payment === followed?.id) ?? carried[0];
+  const value = valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';
+  if (isControlMessage(trace, id)) return { content: 'other', value };
+  if (followed)
+    return { content: paymentsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
+  return { content: carried.length === 1 ? 'value' : 'versions', value };
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {number} id
+ */
+function drawVersions(pen, { trace }, id) {
+  const carried = carriedBy(trace, id);
+  const shown = carried
+    .slice(0, PAYMENTS_MAX)
+    .map(({ value }) => valueName(trace.header, value) ?? 'u');
+  const half = 4.5 * (shown.length - 1);
+  pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('versions');
+  shown.forEach((value, i) =>
+    glyph(pen, valueStyle(value).shape, 9 * i - half, 0, 3.8).paint(`dot.${value}`),
+  );
+  if (carried.length > PAYMENTS_MAX)
+    pen.text(`+${carried.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
+}
+
+/**
+ * The symbols of the legend by the id of their text.
+ * @satisfies {Record<string, (pen: Pen) => void>}
+ */
+const SYMBOLS = {
+  'stage-forged': (pen) => glyph(pen, 'cross', 0, 0, 5).paint('dot.t'),
+  'stage-pie': (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3),
+  'stage-client': (pen) => pen.rect(-7, -7, 14, 14).paint('mark'),
+  'stage-request': (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint'),
+};
+
+/** @param {DotFrame} frame */
+function legend(frame) {
+  const { trace, layout } = frame;
+  /**
+   * Which symbols occur, the most important first.
+   * @type {Record<keyof typeof SYMBOLS, unknown>}
+   */
+  const occurs = {
+    'stage-forged': forgeriesIn(trace).length > 0,
+    'stage-pie': !followedIn(frame) && trace.header.clients > 0,
+    'stage-client': trace.header.clients > 0,
+    'stage-request': hasControlMessages(trace),
+  };
+  const own = /** @type {(keyof typeof SYMBOLS)[]} */ (Object.keys(occurs))
+    .filter((id) => occurs[id])
+    .map((id) => entry(t(id), SYMBOLS[id]));
+  const { events } = byKind(trace);
+  const isLost = events('lose').length + events('refuse').length + events('miss').length > 0;
+  const failure = isLost ? 'stage-undelivered' : events('reject').length > 0 && 'stage-rejected';
+  const isComplete = trace.header.complete && !frame.index.faults.partitioned(frame.now);
+  const mark = (/** @type {Pen} */ pen) => cross(pen, 4).paint('undelivered');
+  return {
+    entries: [
+      ...dots.legend(frame).entries,
+      ...own,
+      failure && entry(t(failure), mark, { width: 10, isFault: true }),
+    ],
+    captions: [isComplete && !layout.nodesOnly && t('stage-complete')],
+  };
+}

@@ -1,0 +1,289 @@
+// The table of nodes and payments as plain values: the visible cells, the sums, and the differences
+// between the stores of two nodes.
+
+import { VERSION } from '../payments.js';
+import { versionLetter } from '../names.js';
+import { readersOf } from '../queries.js';
+import { sum } from '../../../views/stage/scene.js';
+
+/** @import { Payment, Payments } from '../payments.js' */
+/** @import { Run } from '../../../trace/run.js' */
+
+/**
+ * What the table shows.
+ * @typedef {object} TableSettings
+ * @property {'versions' | 'balances' | 'stores'} show
+ * @property {'before' | 'after'} stage before or after a chain has confirmed versions
+ * @property {[number, number] | null} stores the two nodes whose stores are compared
+ * @property {number} column
+ * @property {number} row where a table begins that is too large to show
+ * @property {{ node: number, payment: number } | null} cell that is selected
+ */
+/** @type {TableSettings} */
+export const DEFAULT_TABLE = {
+  show: 'versions',
+  stage: 'before',
+  stores: null,
+  column: 0,
+  row: 0,
+  cell: null,
+};
+
+/** More cells at once would be slow to draw, and nobody could read them. */
+export const COLUMNS_MAX = 60;
+export const ROWS_MAX = 120;
+
+/** @typedef {'true' | 'false' | 'tampered' | 'none' | 'unmade'} Truth */
+/**
+ * @typedef {object} Cell
+ * @property {Truth} truth
+ * @property {string | null} letter  of the version
+ * @property {number | null} number  the balance, where the cell does not say a version
+ * @property {boolean} short  below 0
+ */
+/**
+ * @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
+ *   byzantine: boolean}} Row
+ */
+/**
+ * @typedef {{payment: Payment, falses: number, nones: number, made: boolean, overdraft: boolean}}
+ *   Head
+ */
+/**
+ * @typedef {object} TableModel
+ * @property {Head[]} heads       of the visible columns
+ * @property {Row[]} rows         of the visible nodes
+ * @property {Cell[]} record      what the client itself holds of the visible columns
+ * @property {number} falses
+ * @property {number} nones
+ * @property {number} cells  over the whole table, of what is made
+ * @property {{from: number, to: number, all: number}} columns
+ * @property {{from: number, to: number, all: number}} nodes
+ */
+
+/**
+ * @param {number} from
+ * @param {number} all
+ * @param {number} most
+ */
+function windowOf(from, all, most) {
+  const start = Math.max(0, Math.min(from, all - 1));
+  return { from: start, to: Math.min(all, start + most), all };
+}
+
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {TableSettings} settings
+ * @returns {TableModel}
+ */
+export function tableModel(run, tick, settings) {
+  const { payments } = readersOf(run);
+  const made = payments.madeBy(tick);
+  const columns = windowOf(settings.column, payments.list.length, COLUMNS_MAX);
+  const nodes = windowOf(settings.row, payments.nodeCount, ROWS_MAX);
+  const shown = payments.list.slice(columns.from, columns.to);
+  const byzantine = new Set(
+    run.trace.header.faulty.filter((node) => run.index.faults.byzantine(tick, node)),
+  );
+  const held = settings.stage === 'after' ? payments.settled : payments.held;
+  const sums = sumsOf(payments, held, tick, made);
+  const balance = run.trace.header.payments?.balance ?? 0;
+  const scene = { list: payments.list, columns, made, show: settings.show, balance };
+  const ids = Array.from({ length: nodes.to - nodes.from }, (_, i) => nodes.from + i);
+  return {
+    columns,
+    nodes,
+    record: cellsOf(scene, (payment) => payment.record),
+    rows: ids.map((node) => ({
+      node,
+      cells: cellsOf(scene, (payment) => held(tick, node, payment.position)?.value),
+      byzantine: byzantine.has(node),
+      falses: sums.falses[node],
+      nones: sums.nones[node],
+      balance: balanceAt(payments, tick, node, balance),
+    })),
+    heads: shown.map((payment) => ({
+      payment,
+      made: payment.position < made,
+      falses: sums.columnFalses[payment.position] ?? 0,
+      nones: sums.columnNones[payment.position] ?? 0,
+      overdraft: payment.versions.some(({ balance }) => balance < 0),
+    })),
+    falses: sum(sums.falses),
+    nones: sum(sums.nones),
+    cells: made * payments.nodeCount,
+  };
+}
+
+/**
+ * The client's balance, as a node computes it from its payments.
+ * @param {Payments} payments
+ * @param {number} tick
+ * @param {number} node
+ * @param {number} start
+ */
+export const balanceAt = (payments, tick, node, start) =>
+  start -
+  sum(
+    payments.list.map((payment) =>
+      paid(payment, payments.held(tick, node, payment.position)?.value),
+    ),
+  );
+
+/**
+ * A version that was tampered with pays nobody.
+ * @param {Payment} payment
+ * @param {number} [value]
+ */
+const paid = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 0;
+
+/** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
+
+/**
+ * Counts false and empty cells over the whole table.
+ * @param {Payments} payments
+ * @param {Payments['held']} held
+ * @param {number} tick
+ * @param {number} made
+ * @returns {Sums}
+ */
+function sumsOf(payments, held, tick, made) {
+  const falses = new Array(payments.nodeCount).fill(0);
+  const nones = new Array(payments.nodeCount).fill(0);
+  const columnFalses = new Array(made).fill(0);
+  const columnNones = new Array(made).fill(0);
+  for (let position = 0; position < made; position++) {
+    for (let node = 0; node < payments.nodeCount; node++) {
+      const truth = truthOf(held(tick, node, position)?.value, payments.list[position]);
+      if (truth === 'true') continue;
+      const [rows, columns] = truth === 'none' ? [nones, columnNones] : [falses, columnFalses];
+      rows[node]++;
+      columns[position]++;
+    }
+  }
+  return { falses, nones, columnFalses, columnNones };
+}
+
+/**
+ * @typedef {{list: Payment[], columns: TableModel['columns'], made: number, balance: number, show:
+ *   TableSettings['show']}} Scene
+ */
+
+/**
+ * @param {number | undefined} value
+ * @param {Payment} payment
+ * @returns {Truth}
+ */
+function truthOf(value, payment) {
+  if (value === VERSION.tampered) return 'tampered';
+  if (value !== VERSION.a && value !== VERSION.b) return 'none';
+  return value === payment.record ? 'true' : 'false';
+}
+
+/**
+ * The visible cells of a row. A balance is what is left after the payments that the row has so
+ * far.
+ * @param {Scene} scene
+ * @param {(payment: Payment) => number | undefined} versionOf
+ * @returns {Cell[]}
+ */
+function cellsOf({ list, columns, made, show, balance }, versionOf) {
+  let left = balance;
+  const cells = list.slice(0, columns.to).map((payment) => {
+    const value = versionOf(payment);
+    left -= paid(payment, value);
+    const truth = payment.position < made ? truthOf(value, payment) : 'unmade';
+    const number = show === 'balances' && truth !== 'unmade' && value !== undefined ? left : null;
+    return { truth, letter: versionLetter(value), number, short: (number ?? 0) < 0 };
+  });
+  return cells.slice(columns.from);
+}
+
+/** @typedef {{rank: number, payment: Payment, value: number, since: number}} Entry */
+/** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
+/**
+ * @typedef {Entry & {differs: Difference, there: number | null}} Marked `there` is its rank in the
+ *   other store
+ */
+/**
+ * @typedef {object} Stores
+ * @property {[Marked | null, Marked | null][]} lines  by rank
+ * @property {number} both
+ * @property {number} versions
+ * @property {number} places
+ * @property {number} missing
+ */
+
+/**
+ * @param {Payments} payments
+ * @param {number} tick
+ * @param {number} node
+ * @param {ArrayLike<number>} values of the rows
+ * @param {ArrayLike<number>} times
+ * @returns {Entry[]}
+ */
+export function storeOf(payments, tick, node, values, times) {
+  return Array.from(payments.arrivals(tick, node), (event, i) => ({
+    rank: i + 1,
+    payment: payments.list[payments.positionAt(event)],
+    value: values[event],
+    since: times[event],
+  }));
+}
+
+/**
+ * @param {Entry[]} store
+ * @param {Entry[]} other
+ * @returns {Marked[]}
+ */
+function marked(store, other) {
+  const there = new Map(other.map((entry) => [entry.payment.id, entry]));
+  return store.map((entry) => {
+    const match = there.get(entry.payment.id);
+    const differs = !match
+      ? 'missing'
+      : match.value !== entry.value
+        ? 'version'
+        : match.rank !== entry.rank
+          ? 'place'
+          : 'same';
+    return { ...entry, differs, there: match?.rank ?? null };
+  });
+}
+
+/**
+ * @param {Entry[]} one
+ * @param {Entry[]} other
+ * @returns {Stores}
+ */
+export function compareStores(one, other) {
+  const left = marked(one, other);
+  const right = marked(other, one);
+  const both = left.filter(({ differs }) => differs !== 'missing');
+  return {
+    lines: Array.from({ length: Math.max(left.length, right.length) }, (_, i) => [
+      left[i] ?? null,
+      right[i] ?? null,
+    ]),
+    both: both.length,
+    versions: both.filter(({ differs }) => differs === 'version').length,
+    places: both.filter(({ there, rank }) => there !== rank).length,
+    missing: left.length + right.length - 2 * both.length,
+  };
+}
+
+/**
+ * The two nodes that are compared: at first 3 and 17.
+ * @param {{table: TableSettings, names: string[]}} state
+ * @param {number} nodes
+ * @returns {[number, number]}
+ */
+export function storesShown({ table, names }, nodes) {
+  if (table.stores) return table.stores;
+  const called = (/** @type {string} */ name, /** @type {number} */ otherwise) => {
+    const position = names.length > 0 ? names.indexOf(name) : Number(name);
+    return position >= 0 && position < nodes ? position : otherwise;
+  };
+  return [called('3', 0), called('17', Math.max(0, nodes - 1))];
+}

@@ -1,0 +1,491 @@
+// The table view: which node holds which version of each payment at the moment shown. For a lottery
+// it can also show the confirmed versions, and for gossip balances, or two stores side by side.
+
+import { html } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
+import { valueStyle } from '../../../draw/values.js';
+import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
+import { upperBound } from '../../../trace/binary-search.js';
+import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
+import { readersOf } from '../queries.js';
+import { namesIn, nodeName, nodeNamesOf, timeText } from '../../../ui/names.js';
+import { coloredText, shape } from '../../../ui/values.js';
+import * as icons from '../../../ui/icons.js';
+import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
+import {
+  balanceAt,
+  COLUMNS_MAX,
+  compareStores,
+  DEFAULT_TABLE,
+  ROWS_MAX,
+  storeOf,
+  storesShown,
+  tableModel,
+} from './model.js';
+
+/** @import { Store } from '../../../store/store.js' */
+/** @import { Payment, Payments } from '../payments.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { Cell, Head, Marked, Row, TableModel, TableSettings } from './model.js' */
+
+/**
+ * @typedef {import('../../../store/state.js').State & { table: TableSettings, names: string[],
+ *   change: (settings: Partial<TableSettings>) => void }} State with that of the table
+ */
+
+const SHOWS = /** @type {TableSettings['show'][]} */ (['versions', 'balances', 'stores']);
+
+/**
+ * A row of buttons; the chosen one is pressed.
+ * @template {string} T
+ * @param {'show' | 'stage'} setting
+ * @param {T[]} choices
+ * @param {T} chosen
+ * @param {(choice: T) => void} choose
+ */
+function choice(setting, choices, chosen, choose) {
+  return html`<div class="choices" role="group" aria-label=${t(`table-${setting}-legend`)}>${choices.map(
+    (one) => html`
+    <button data-choice=${one} aria-pressed=${one === chosen}
+      @click=${() => choose(one)}>${t(`table-${setting}.${one}`)}</button>`,
+  )}</div>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
+function controls({ table, change }, run) {
+  if (readersOf(run).chain)
+    return choice('stage', ['before', 'after'], table.stage, (stage) => change({ stage }));
+  return choice('show', SHOWS, table.show, (show) => change({ show }));
+}
+
+/**
+ * Buttons to page through a table that is too large to show at once.
+ * @param {State} state
+ * @param {TableModel} model
+ */
+function pages({ change }, { columns, nodes }) {
+  const page = (
+    /** @type {string} */ what,
+    /** @type {'column' | 'row'} */ key,
+    /** @type {TableModel['columns']} */ { from, to, all },
+    /** @type {number} */ step,
+  ) => {
+    if (all <= step) return null;
+    const move = (/** @type {number} */ start) => change({ [key]: start });
+    return html`<p class="pages"><button ?disabled=${from === 0}
+      @click=${() => move(Math.max(0, from - step))}>${t('table-earlier')}</button>
+      <span>${t('table-page', { what, from: from + 1, to, all })}</span><button ?disabled=${to >= all}
+      @click=${() => move(from + step)}>${t('table-later')}</button></p>`;
+  };
+  return html`${page(t('table-payments'), 'column', columns, COLUMNS_MAX)}${page(
+    t('table-nodes'),
+    'row',
+    nodes,
+    ROWS_MAX,
+  )}`;
+}
+
+/**
+ * The entries of the legend. Which version is the true one differs from run to run.
+ * @param {TableModel} model
+ * @returns {string[][]} style, letter, meaning
+ */
+function keysOf({ record, rows, heads }) {
+  const recorded = record[0]?.letter ?? 'a';
+  const other = recorded === 'b' ? 'a' : 'b';
+  const tampered = rows.some(({ cells }) => cells.some(({ truth }) => truth === 'tampered'));
+  const two = heads.some(({ payment }) => payment.versions.length > 1);
+  const keys = [[`cell-true cell-${recorded}`, valueStyle(recorded).letter, t('table-true')]];
+  if (two) keys.push([`cell-false cell-${other}`, valueStyle(other).letter, t('table-false')]);
+  if (tampered) keys.push(['cell-tampered cell-t', valueStyle('t').letter, t('table-tampered')]);
+  return [...keys, ['cell-none', '', t('table-empty-key')]];
+}
+
+/**
+ * The legend of the table.
+ * @param {Run} run
+ * @param {TableModel} model
+ * @param {State} state
+ */
+function legend(run, model, { table }) {
+  if (table.show !== 'versions') {
+    return html`<p class="small quiet">${t(`table-legend.${table.show}`)}</p>`;
+  }
+  return html`<p class="small quiet">${tFor(run.trace.header, 'table-versions', { stage: table.stage })}</p>
+    <p class="small table-legend">${keysOf(model).map(
+      ([style, letter, text]) => html`
+      <span class="cell ${style}" aria-hidden="true">${letter}</span> ${text}`,
+    )}</p>
+    <p data-sums>${t('table-totals', { falses: model.falses, cells: model.cells, nones: model.nones })}</p>`;
+}
+
+/**
+ * Whether the stage follows a payment.
+ * @param {State} state
+ * @param {Payment} payment
+ */
+const isFollowed = ({ stage }, payment) => stage.follow === String(payment.id);
+
+/**
+ * @param {State} state
+ * @param {Run} run
+ * @param {Payment} payment
+ */
+function cellSentence({ table, now }, run, payment) {
+  const { payments } = readersOf(run);
+  if (!table.cell || table.cell.payment !== payment.id) return null;
+  const { node } = table.cell;
+  const who = capitalize(nodeNamesOf(run.trace.header).name(node));
+  const name = paymentName(payment);
+  const held = payments.held(now, node, payment.position);
+  const from = held?.from ?? null;
+  const received = held
+    ? t('table-cell-holds', {
+        who,
+        payment: name,
+        version: versionMarkup(versionLetter(held.value)),
+        since: timeText(held.since),
+        delay: timeText(held.since - payment.tick),
+        hasSender: from !== null,
+        sender: from === null ? '' : nodeNamesOf(run.trace.header).name(from),
+      })
+    : t('table-cell-none', { who, payment: name });
+  return html`<p>${coloredText(received)}</p>`;
+}
+
+/**
+ * @param {Payment} payment
+ * @param {Payment['versions'][number]} version
+ */
+function versionLine(payment, { value, amount, balance, hash }) {
+  const text = t('table-version', {
+    version: versionMarkup(versionLetter(value)),
+    amount,
+    balance: formatAmount(balance),
+    hash,
+    hasHash: Boolean(hash),
+    recorded: value === payment.record,
+  });
+  return html`<li>${coloredText(text)}
+    ${balance < 0 ? html`<b class="wrong">${t('table-overdrawn')}</b>` : null}</li>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
+function details(state, run) {
+  const { payments } = readersOf(run);
+  const payment = payments.payment(Number(state.stage.follow));
+  if (!payment || payment.position >= payments.madeBy(state.now)) return null;
+  return html`<section class="part" data-detail aria-live="polite">
+    <h3>${t('table-payment', { name: paymentName(payment), time: timeText(payment.tick) })}</h3>
+    ${cellSentence(state, run, payment)}
+    <ul>${payment.versions.map((version) => versionLine(payment, version))}</ul>
+    ${payment.versions.length === 1 ? html`<p class="quiet">${t('table-one-version')}</p>` : null}
+    </section>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
+export function view(state, run) {
+  const model = tableModel(run, state.now, state.table);
+  const title = tFor(run.trace.header, 'table-title');
+  const pair = state.table.show === 'stores' ? twoStores(state, run) : null;
+  return html`<div class="table-section">
+    <h2>${title}</h2>
+    ${controls(state, run)}
+    ${pair ? html`${pair.controls}${pair.notes}` : legend(run, model, state)}
+    <div class="grid-scroll" tabindex="0" role="region" aria-label=${title}>${
+      pair ? pair.body : grid(state, run, model)
+    }</div>
+    ${pair ? null : pages(state, model)}
+    ${readersOf(run).chain ? null : details(state, run)}
+    </div>`;
+}
+
+/**
+ * A key of everything that the table shows. In gossip it only changes with the time if a payment
+ * was made or stored, or if a node has changed sides.
+ * @param {{ now: number }} state
+ * @param {Store} store
+ */
+function contentKey({ now }, store) {
+  const run = store.run();
+  if (!run) return '';
+  const { payments, chain } = readersOf(run);
+  if (chain) return upperBound(run.trace.events.time, now);
+  const faults = run.index.faults.all.filter(({ tick }) => tick <= now);
+  return [payments.stored(now), payments.madeBy(now), faults.length].join();
+}
+
+/**
+ * @param {Event} event
+ * @returns {number | null} the node whose row is under the pointer
+ */
+function nodeAt({ target }) {
+  const id = /** @type {Element} */ (target).closest('[data-row-of]')?.getAttribute('data-row-of');
+  return id ? Number(id) : null;
+}
+
+/** @type {import('../../../store/algorithm-ui.js').FamilyView} */
+export const mount = defineView((host) => {
+  const { store, update } = host;
+  let table = DEFAULT_TABLE;
+  /** @type {Run | null} */
+  let shown = null;
+  /** @type {State['change']} */
+  function change(settings) {
+    table = { ...table, ...settings };
+    update();
+  }
+  trackHover(host, (event) => {
+    const id = nodeAt(event);
+    return id === null ? null : { kind: 'node', id };
+  });
+  /**
+   * A click on a payment lets the stage follow it.
+   * @param {Event} event
+   */
+  function onClick(event) {
+    const clicked = /** @type {Element} */ (event.target).closest('[data-payment]');
+    if (!clicked) return selectClicked(store, event);
+    const { stage } = store.state();
+    const node = nodeAt(event);
+    const id = clicked.getAttribute('data-payment') ?? '';
+    const follow = node === null && stage.follow === id ? undefined : id;
+    store.dispatch({ type: 'stage', options: { ...stage, follow } });
+    change({ cell: node === null ? null : { node, payment: Number(id) } });
+  }
+  return {
+    reads: ['stage', 'selection', 'hover', store.run, (state) => contentKey(state, store)],
+    render(state) {
+      const run = store.run();
+      if (!run) return null;
+      const show = readersOf(run).chain ? 'versions' : table.show;
+      if (run !== shown) [table, shown] = [{ ...DEFAULT_TABLE, show }, run];
+      const own = { ...state, table, change, names: namesIn(run.trace.header) };
+      return html`<div @click=${onClick}>${view(own, run)}</div>`;
+    },
+  };
+});
+
+/** @type {Record<Cell['truth'], string>} */
+const TRUTH = {
+  true: t('table-true'),
+  false: t('table-false'),
+  tampered: t('table-tampered'),
+  none: t('table-empty'),
+  unmade: '',
+};
+
+/** @param {string} text */
+const unseen = (text) => html`<span class="unseen"> ${text}</span>`;
+
+/**
+ * @param {Cell} cell
+ * @param {boolean} numbers whether cells say numbers
+ */
+function inside({ truth, letter, number, short }, numbers) {
+  if (truth === 'unmade') return null;
+  if (numbers && number === null) return unseen(t('table-empty'));
+  if (numbers) {
+    return html`${formatAmount(number ?? 0)}${short ? unseen(t('table-overdraft-mark')) : null}`;
+  }
+  return letter === null
+    ? unseen(t('table-empty'))
+    : html`${shape(letter)}${valueStyle(letter).letter}${unseen(TRUTH[truth])}`;
+}
+
+/**
+ * @param {State} state
+ * @param {Head} head
+ * @param {Cell} cell
+ * @param {number | null} node
+ */
+function cellOf(state, { payment }, cell, node) {
+  const { table } = state;
+  const numbers = table.show !== 'versions';
+  const isFocused = table.cell?.node === node && table.cell.payment === payment.id;
+  const classes = classMap({
+    [`cell-${cell.truth}`]: true,
+    [`cell-${cell.letter}`]: !numbers && cell.letter !== null,
+    'cell-number': numbers,
+    'cell-short': cell.short,
+    'cell-looked': isFocused,
+    'cell-chosen': isFollowed(state, payment),
+  });
+  return html`<td class="cell ${classes}" data-truth=${cell.truth}
+    data-payment=${payment.id}>${inside(cell, numbers)}</td>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Run['trace']['header']} header
+ * @param {TableModel} model
+ * @param {Row} row
+ */
+function line(state, header, model, { node, cells, falses, byzantine, balance }) {
+  const { selection, hover, names, table } = state;
+  const is = (/** @type {State['hover']} */ target) =>
+    target?.kind === 'node' && target.id === node;
+  const classes = classMap({ 'row-chosen': is(selection), 'row-near': is(hover) });
+  const mark = html`<span class="faulty-mark">${icons.mask}</span>${unseen(tFor(header, 'stage-byzantine'))}`;
+  const balanceCell = html`<td class="sum ${classMap({ 'cell-short': balance < 0 })}"
+    >${formatAmount(balance)}</td>`;
+  return html`<tr data-row-of=${node} class=${classes}>
+    <th scope="row"><button class="plain" data-node=${node} aria-pressed=${is(selection)}
+      >${nodeName(names, node)}${byzantine ? mark : null}</button></th>
+    <td class="sum" data-falses=${falses}>${falses}</td>
+    ${table.show === 'balances' ? balanceCell : null}
+    ${cells.map((cell, i) => cellOf(state, model.heads[i], cell, node))}</tr>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Head} head
+ */
+function columnHead(state, { payment, made, overdraft }) {
+  const chosen = isFollowed(state, payment);
+  const mark = html`<b class="wrong" aria-hidden="true">!</b>${unseen(t('table-overdraft-mark'))}`;
+  return html`<th scope="col" class=${classMap({ 'cell-chosen': chosen })}><button
+    class="plain ${classMap({ unmade: !made })}" data-payment=${payment.id} aria-pressed=${chosen}
+    >${paymentName(payment)}${overdraft && made ? mark : null}</button></th>`;
+}
+
+/**
+ * Draws a share as a column inside the cell.
+ * @param {number} share
+ * @param {boolean} made
+ */
+function shareCell(share, made) {
+  if (!made) return html`<td></td>`;
+  const height = Math.round(24 * share * 10) / 10;
+  return html`<td><svg class="share" viewBox="0 0 20 24" aria-hidden="true"><rect
+    x="2" y=${24 - height} width="16" height=${height} /></svg>${formatShortPercent(share)}</td>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Run} run
+ * @param {TableModel} model
+ */
+function grid(state, { trace: { header } }, model) {
+  const { heads, rows, record } = model;
+  const { show } = state.table;
+  const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
+  const nodeCount = model.nodes.all;
+  const recorded = record.map((cell, i) => cellOf(state, heads[i], cell, null));
+  const falseCounts = heads.map(
+    ({ falses, made }) => html`<td data-falses=${falses}>${made ? falses : null}</td>`,
+  );
+  const noneCounts = heads.map(
+    ({ nones, made }) => html`<td data-nones=${nones}>${made ? nones : null}</td>`,
+  );
+  const shares = heads.map(({ nones, made }) => shareCell(nones / Math.max(1, nodeCount), made));
+  return html`<table class="cells">
+    <caption class="unseen">${t(`table-show.${show}`)}</caption>
+    <thead><tr><th scope="col">${tFor(header, 'table-node-head')}</th><th scope="col">${t('table-falses')}</th>
+      ${show === 'balances' ? html`<th scope="col">${t('table-balance')}</th>` : null}
+      ${heads.map((head) => columnHead(state, head))}</tr></thead>
+    <tbody>
+      <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${recorded}</tr>
+      ${rows.map((row) => line(state, header, model, row))}</tbody>
+    <tfoot>
+      <tr data-sum="false"><th scope="row">${t('table-sum-false')}</th>${gap}${falseCounts}</tr>
+      <tr data-sum="none"><th scope="row">${t('table-sum-none')}</th>${gap}${noneCounts}</tr>
+      <tr class="shares"><th scope="row">${t('table-share')}</th>${gap}${shares}</tr>
+    </tfoot></table>`;
+}
+
+/** @param {Head['payment']} payment */
+const paymentButton = (payment) =>
+  html`<button class="plain" data-payment=${payment.id}>${paymentName(payment)}</button>`;
+
+/** @param {Marked} entry */
+function differenceOf({ differs, there }) {
+  if (differs === 'version') return html`<b class="differs">≠ ${t('table-other-version')}</b>`;
+  if (differs === 'missing') return html`<b class="differs">∅ ${t('table-missing')}</b>`;
+  if (differs === 'place') return html`↕ ${t('table-elsewhere', { rank: there ?? 0 })}`;
+  return html`<span class="quiet">= ${t('table-same')}</span>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Marked | null} entry
+ */
+function entryCells(state, entry) {
+  if (!entry) return html`<td></td><td></td><td></td><td></td>`;
+  const { payment, value, since, differs } = entry;
+  const classes = classMap({ 'cell-chosen': isFollowed(state, payment) });
+  return html`<td class=${classes}>${paymentButton(payment)}</td>
+    <td class=${classes} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
+    <td class="small">${timeText(since)}</td>
+    <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Payments} payments
+ * @param {0 | 1} side
+ * @param {[number, number]} pair
+ */
+function chooser({ names, change }, payments, side, pair) {
+  const set = (/** @type {Event} */ { target }) => {
+    /** @type {[number, number]} */
+    const stores = [...pair];
+    stores[side] = Number(/** @type {HTMLSelectElement} */ (target).value);
+    change({ stores });
+  };
+  const options = Array.from(
+    { length: payments.nodeCount },
+    (_, node) => html`<option value=${node}
+      .selected=${node === pair[side]}>${nodeName(names, node)}</option>`,
+  );
+  const label = t(side === 0 ? 'table-left' : 'table-right');
+  return html`<label>${label} <select @change=${set}>${options}</select></label>`;
+}
+
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
+function twoStores(state, run) {
+  const { payments } = readersOf(run);
+  const { events, header } = run.trace;
+  const { now, names } = state;
+  const pair = storesShown(state, payments.nodeCount);
+  const [left, right] = pair.map((node) => storeOf(payments, now, node, events.value, events.time));
+  const { lines, both, versions, places, missing } = compareStores(left, right);
+  const [one, other] = pair.map((node) => nodeName(names, node));
+  const [mine, yours] = pair.map((node) =>
+    balanceAt(payments, now, node, header.payments?.balance ?? 0),
+  );
+  return {
+    controls: html`<p class="pair-choice">${chooser(state, payments, 0, pair)}
+      ${chooser(state, payments, 1, pair)}</p>`,
+    notes:
+      lines.length === 0
+        ? html`<p>${t('table-empty-stores')}</p>`
+        : html`<p data-stores>${t('table-stores-sum', { both, versions, places, missing })}</p>
+      <p>${t('table-balances', { one, other, left: formatAmount(mine), right: formatAmount(yours), same: mine === yours })}</p>`,
+    body: html`<table class="cells pair">
+    <caption class="unseen">${t('table-legend.stores')}</caption>
+    <thead><tr><th scope="col" rowspan="2">#</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: one })}</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: other })}</th></tr>
+      <tr>${[0, 1].map(
+        () => html`<th scope="col">${t('table-payment-head')}</th>
+        <th scope="col">${t('table-version-head')}</th><th scope="col">${t('table-since')}</th>
+        <th scope="col">${t('table-marks')}</th>`,
+      )}</tr></thead>
+    <tbody>${lines.map(
+      ([first, second], i) => html`<tr data-rank=${i + 1}>
+      <th scope="row">${i + 1}</th>${entryCells(state, first)}${entryCells(state, second)}</tr>`,
+    )}
+    </tbody></table>`,
+  };
+}

@@ -1,0 +1,78 @@
+// The merchant's ledger: for every payment, when the merchant first saw it, how many blocks deep it
+// is, and whether goods were shipped and are still paid for. The core states the sales.
+
+import { groupBy } from '../../trace/binary-search.js';
+import { tablesOf } from '../gossip/tables.js';
+
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Chain } from './chain.js' */
+/** @import { Payment, Payments } from '../gossip/payments.js' */
+
+/** @typedef {{tick: number, value: number}} Moment  a tick and a version */
+/**
+ * The merchant has shipped, or its chain has lost or regained that payment. `head` is the end of its
+ * last chain with the payment.
+ * @typedef {Moment & {payment: number, isPaid: boolean, head: number}} Sale
+ */
+/**
+ * @typedef {Object} Entry one payment in the merchant's ledger at a tick
+ * @property {Payment} payment
+ * @property {Moment | null} seen the first version that it received
+ * @property {number} depth its confirmations now, 0 if the chain does not contain it
+ * @property {Sale | null} shipped
+ * @property {number} head the end of its chain; if unpaid, of its last chain with the payment
+ * @property {boolean} unpaid goods were shipped, and their payment was reversed and is not
+ *   back in the chain
+ */
+/**
+ * @typedef {Object} Ledger
+ * @property {number} shop  the merchant
+ * @property {number} confirmations  how many the merchant waits for before shipping
+ * @property {Sale[]} sales  by time
+ * @property {(tick: number) => Entry[]} entries  every payment made up to the tick
+ */
+
+/**
+ * @param {Trace} trace
+ * @param {Payments} payments
+ * @param {Chain | null} chain
+ * @returns {Ledger | null}  null if there is no merchant, or nobody who could pay
+ */
+export function ledgerOf(trace, payments, chain) {
+  const { header } = trace;
+  if (header.payments?.merchant == null || !chain || !payments.list.length) return null;
+  const { merchant: shop, confirmations } = header.payments;
+  const table = tablesOf(trace).sales;
+  const sales = Array.from(table.tick, (tick, row) => ({
+    tick,
+    payment: table.payment[row],
+    value: table.value[row],
+    isPaid: table.paid[row] === 1,
+    head: Number(chain.positionOf(table.head[row])),
+  }));
+  const byPayment = groupBy(sales, ({ payment }) => payment);
+  /** @type {(tick: number, payment: Payment) => Entry} */
+  const entry = (tick, payment) => {
+    const held = payments.held(tick, shop, payment.position);
+    const head = chain.head(tick, shop);
+    const past = byPayment.get(payment.id)?.filter((sale) => sale.tick <= tick) ?? [];
+    const last = past.at(-1);
+    const unpaid = last?.isPaid === false;
+    return {
+      payment,
+      seen: held && { tick: held.since, value: held.value },
+      depth: chain.depthIn(payment.id, head)?.depth ?? 0,
+      shipped: past[0] ?? null,
+      head: unpaid ? last.head : head,
+      unpaid,
+    };
+  };
+  const entries = (/** @type {number} */ tick) =>
+    payments.list.slice(0, payments.madeBy(tick)).map((payment) => entry(tick, payment));
+  return {
+    shop,
+    confirmations,
+    sales,
+    entries,
+  };
+}

@@ -1,0 +1,133 @@
+// What Many runs offers for gossip and the lottery. With an attacker it begins with: what does its
+// computing power get it?
+
+import { formatPercent, t } from '../../i18n/index.js';
+import { lossAxis } from '../../store/controls.js';
+import { attackerPower } from './controls.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
+
+/**
+ * So many blocks follow the confirmations. The formulas for attackers are about long chains, and
+ * with the usual six confirmations, a number of blocks is a percentage.
+ */
+const FURTHER_BLOCKS = { attacked: 94, honest: 14 };
+/** The most decimal places of a share in a scenario. */
+const SHARE_DIGITS = 6;
+
+/** Beyond six, the confirmations double. */
+const CONFIRMATIONS = [1, 2, 3, 4, 5, 6, 12, 24, 48, 96];
+const USUAL_CONFIRMATIONS = 6;
+
+/**
+ * The axis of confirmations. It goes on until Rosenfeld's formula puts the risk below 1 %.
+ * @param {number} power of the attacker
+ * @param {number | null | undefined} safe the fewest confirmations with such a risk, if any
+ * @param {(confirmations: number) => number} blocksFor
+ * @returns {Axis}
+ */
+function confirmationsAxis(power, safe, blocksFor) {
+  const last = CONFIRMATIONS.find(
+    (count) => count >= Math.max(safe ?? Infinity, USUAL_CONFIRMATIONS),
+  );
+  const values = CONFIRMATIONS.filter((count) => count <= (last ?? Infinity));
+  const most = Math.max(...values);
+  const kind = safe ? 'safe' : power < 0.5 ? 'beyond' : 'never';
+  return {
+    key: 'confirmations',
+    label: t('runs-setting-confirmations'),
+    values,
+    needs: { blocks: blocksFor(most) },
+    note: t(`runs-confirmations.${kind}`, { power: formatPercent(power), count: safe ?? most }),
+  };
+}
+
+/** @returns {ManyRuns} */
+const gossip = () => ({
+  question: t('runs-question-gossip'),
+  first: { show: 'last_heard_ms', keys: ['n'] },
+  measures: ['last_heard_ms', 'messages', 'coverage_pm', 'tampered_pm'],
+  axes: [
+    { key: 'n', label: t('runs-setting-n'), values: [8, 16, 32, 64, 128] },
+    { key: 't', label: t('runs-setting-t'), values: [0, 1, 2, 3, 4, 5] },
+    lossAxis(),
+  ],
+  runs: 20,
+});
+
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
+function lottery(valid) {
+  const { n, faulty, values, given } = valid;
+  /** @type {Axis} */
+  const delay = {
+    key: 'delay',
+    label: t('runs-setting-delay'),
+    values: [10, 50, 100, 200, 500, 1000],
+    unit: 'ms',
+    needs: { network: null, latency: null, regions: null },
+  };
+  /** @type {Axis} */
+  const power = {
+    key: 'power',
+    label: t('runs-setting-power'),
+    values: [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45],
+    current: Number(Number(attackerPower(valid)).toFixed(SHARE_DIGITS)),
+    unit: 'share',
+    needs: values.draw === 'normal' ? { draw: null } : {},
+  };
+  const measures = [...(valid.clients > 0 ? ['settled_blocks'] : []), 'stale', 'forks', 'messages'];
+  const further = faulty.length > 0 ? FURTHER_BLOCKS.attacked : FURTHER_BLOCKS.honest;
+  const blocksFor = (/** @type {number} */ confirmations) =>
+    Math.max(
+      given.includes('blocks') ? Number(values.blocks) : 0,
+      Math.max(Number(values.confirmations), confirmations) + further,
+    );
+  const blocks = blocksFor(USUAL_CONFIRMATIONS);
+  const confirmations = confirmationsAxis(
+    Number(power.current),
+    valid.safe_confirmations,
+    blocksFor,
+  );
+  const shared = { fixed: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
+  if (faulty.length === 0 && values.client === 'conflicting') {
+    /** @type {Axis} */
+    const blockTime = {
+      key: 'block_time',
+      label: t('runs-setting-block-time'),
+      values: [100, 250, 500, 1000, 2000],
+      unit: 'ms',
+    };
+    const first = { show: 'settled_blocks', keys: ['block_time'] };
+    return {
+      question: t('runs-question-settled'),
+      first,
+      measures,
+      axes: [blockTime, delay],
+      ...shared,
+    };
+  }
+  if (faulty.length === 0) {
+    const first = { show: 'stale', keys: ['delay'] };
+    return { question: t('runs-question-forks'), first, measures, axes: [delay], ...shared };
+  }
+  const spendsTwice = values.strategy === 'private';
+  const show = spendsTwice ? 'shipped_lost=1' : 'faulty_blocks';
+  return {
+    question: t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker'),
+    first: { show, keys: ['power'] },
+    measures: [show, ...measures],
+    axes: [power, ...(spendsTwice ? [confirmations] : []), delay],
+    baseline: spendsTwice ? undefined : { label: t('runs-honest'), at: (share) => share * blocks },
+    ...shared,
+  };
+}
+
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
+export const manyRuns = (valid) => (valid.algorithm === 'gossip' ? gossip : lottery)(valid);

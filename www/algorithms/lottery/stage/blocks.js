@@ -1,0 +1,227 @@
+// Draws blocks: in the tree, and small, at a miner or on their way.
+
+import { glyph, mask, roundedRect } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { ORIGIN } from '../../../draw/points.js';
+import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { clamp } from '../../../trace/clamp.js';
+import { nodeNamesOf } from '../../../ui/names.js';
+import { GENESIS } from '../chain.js';
+import { minersOf } from '../miners.js';
+import { versionLetter } from '../../gossip/names.js';
+import { shop } from './figures.js';
+
+/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { Block } from '../chain.js' */
+/** @import { Placed } from './layout.js' */
+
+/** The values whose colours miners and branches have. A and B are last, as payments have them. */
+const HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
+/** The least height in px at which a block has a second line below its name. */
+const TWO_LINES_FROM = 30;
+/** The distance between the signs of two payments. */
+const SIGN = 11;
+
+/**
+ * Beside an attacker, all honest miners have one colour.
+ * @param {Placed} tree
+ * @param {number} miner
+ */
+export const minerHue = ({ scene }, miner) =>
+  scene.trace.header.byzantine.length > 0 ? HUES[0] : HUES[miner % HUES.length];
+
+/**
+ * A block has the colour of its miner, or among dots that of its branch.
+ * @param {Placed} tree
+ * @param {number} position
+ * @returns {{ plate: string, ink: string }} the styles of the block and of its texts
+ */
+export function stylesOf(tree, position) {
+  const kind = kindOf(tree, position);
+  if (kind !== 'honest') return { plate: `block-${kind}`, ink: `title-${kind}` };
+  if (position === GENESIS) return { plate: 'plate.u', ink: 'cell-text' };
+  const branchHue = HUES.at(tree.lanes.of(position) % HUES.length);
+  const hue =
+    tree.scene.layout.form === 'dots'
+      ? branchHue
+      : minerHue(tree, tree.chain.blocks[position].miner);
+  return { plate: `plate.${hue}`, ink: 'cell-text' };
+}
+
+/**
+ * The box of a small block.
+ * @param {Point} at
+ * @param {string} name
+ * @param {number} height
+ */
+export const chipBox = (at, name, height) =>
+  boxAround(at, Math.max(height, textWidth(name, TEXT_MIN, 700) + 8) / 2, height / 2);
+
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {number} position
+ * @param {Box} box
+ */
+export function drawChip(pen, tree, position, box) {
+  const { plate, ink } = stylesOf(tree, position);
+  roundedRect(pen, box, 4).paint(plate);
+  pen.text(tree.chain.nameOf(position), box.x + box.width / 2, box.y + box.height / 2 + 4.5, ink);
+}
+
+/**
+ * @param {Placed} tree
+ * @param {number} position
+ * @returns {string} the end of its styles' names
+ */
+function kindOf({ scene, chain, isStale, isSecret }, position) {
+  if (position === GENESIS) return 'honest';
+  if (isStale(position)) return 'stale';
+  if (isSecret(position)) return 'secret';
+  return minersOf(scene.run).isOfAttacker(chain.blocks[position]) ? 'attacker' : 'honest';
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Point} from
+ * @param {Point} to
+ * @param {number} half a block's width
+ */
+function connect(pen, from, to, half) {
+  const start = from.x + half;
+  const end = to.x - half;
+  const middle = (start + end) / 2;
+  return pen.move(start, from.y).curve(middle, from.y, middle, to.y, end, to.y);
+}
+
+/**
+ * Draws the blocks. Each is joined to the last one of its chain that is shown. A number counts
+ * those in between.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @returns {Box[]} around the links
+ */
+export function drawTree(pen, tree) {
+  const { chain, grid } = tree;
+  const half = grid.block.width / 2;
+  const latestFirst = [...tree.blocks].reverse();
+  const boxes = [];
+  for (const [position, at] of tree.blocks) {
+    if (position === GENESIS) continue;
+    const [earlier, from] = latestFirst.find(
+      ([other]) => other !== position && chain.isAncestorOrSelf(other, position),
+    ) ?? [null, { x: at.x - 1.5 * grid.pitch, y: at.y }];
+    const hidden = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS) - 1;
+    const isGap = hidden > 0 || earlier === null;
+    connect(pen, from, at, half).paint(isGap ? 'block-gap' : `link-${kindOf(tree, position)}`);
+    const middle = { x: (from.x + at.x) / 2, y: (from.y + at.y) / 2 };
+    boxes.push(boxAround(middle, middle.x - from.x - half, Math.abs(middle.y - from.y)));
+    if (hidden === 0 || earlier === null) continue;
+    const x = at.x - 0.75 * grid.pitch;
+    pen.text(t('blocks-more', { count: hidden }), x, at.y - 6, 'count');
+  }
+  for (const [position, at] of tree.blocks) {
+    // A branch whose end is folded away must not look as if it ended here.
+    const isLastShown =
+      latestFirst.find(([other]) => chain.isAncestorOrSelf(position, other))?.[0] === position;
+    if (isLastShown && chain.blocks[position]?.children[0] < tree.mined.length)
+      pen
+        .move(at.x + half, at.y)
+        .line(at.x + grid.pitch / 2, at.y)
+        .paint('block-gap');
+    drawBlock(pen, tree, position, at);
+  }
+  return boxes;
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {number} position
+ * @param {Point} at
+ */
+function drawBlock(pen, tree, position, at) {
+  const { chain } = tree;
+  const { width, height } = tree.grid.block;
+  const kind = kindOf(tree, position);
+  const block = position === GENESIS ? null : chain.blocks[position];
+  const { plate, ink } = stylesOf(tree, position);
+  const name = chain.nameOf(position);
+  const subtitle = subtitlesOf(tree, block).find((text) => textWidth(text, TEXT_MIN) <= width);
+  const hasSecondLine = height >= TWO_LINES_FROM && Boolean(subtitle || block?.payments.length);
+  const size = clamp(Math.min(0.38 * height, (1.3 * width) / name.length), TEXT_MIN, 30);
+  pen.group({ ...at, data: block ? { block: block.id, kind } : {} }, () => {
+    roundedRect(pen, boxAround(ORIGIN, width / 2, height / 2), Math.min(6, height / 3)).paint(
+      plate,
+    );
+    if (height < TEXT_MIN) return;
+    pen.text(name, 0, 0.36 * size - (hasSecondLine ? 0.21 * height : 0), ink, { size });
+    if (!hasSecondLine) return;
+    const lower = { x: 2 - width / 2, y: 1, width: width - 4, height: height / 2 - 3 };
+    if (block?.payments.length) drawPayments(pen, tree, block, lower);
+    else pen.text(subtitle ?? '', 0, height / 4 + 3, ink);
+  });
+}
+
+/**
+ * @param {Placed} tree
+ * @param {Block | null} block
+ * @returns {string[]} from long to short
+ */
+function subtitlesOf({ scene }, block) {
+  if (!block) return [t('blocks-genesis')];
+  const { name } = nodeNamesOf(scene.trace.header);
+  return [name(block.miner), t('blocks-by', { name: String(block.miner) })];
+}
+
+/**
+ * Whether the other version of a payment goes to the attacker.
+ * @param {{ trace: import('../../../trace/decode.js').Trace }} scene
+ */
+export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === 'private';
+
+/**
+ * The payment of a double spend shows who gets it. Other payments are signs of their versions.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Block} block
+ * @param {Box} box
+ */
+function drawPayments(pen, { purchase, scene }, { payments }, box) {
+  const middle = box.y + box.height / 2;
+  const watched = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
+  roundedRect(pen, box, 4).paint('ground-plain');
+  if (watched && isDoubleSpend(scene) && payments.length === 1) {
+    const scale = Math.min(1, box.height / 24);
+    return pen.group({ y: middle, scale }, () => drawPayee(pen, watched.value === purchase?.value));
+  }
+  if (payments.length === 1) {
+    const value = versionLetter(payments[0].value) ?? 'u';
+    const { letter } = valueStyle(value);
+    const long = t('blocks-version', { letter });
+    const text = textWidth(long, TEXT_MIN, 700) <= box.width ? long : letter;
+    return pen.text(text, 0, middle + 4, `title-miner.${value}`);
+  }
+  const fits = Math.max(1, Math.floor(box.width / SIGN));
+  const shown = payments.slice(0, payments.length > fits ? Math.max(0, fits - 2) : fits);
+  const left = payments.length - shown.length;
+  const x = (-SIGN * (left > 0 ? fits - 1 : shown.length - 1)) / 2;
+  shown.forEach(({ payment, value }, i) => {
+    const letter = versionLetter(value) ?? 'u';
+    if (payment === watched?.payment) pen.ellipse(x + SIGN * i, middle, 7).paint('confirmation');
+    glyph(pen, valueStyle(letter).shape, x + SIGN * i, middle, 4).paint(`dot.${letter}`);
+  });
+  if (left > 0)
+    pen.text(t('blocks-more', { count: left }), x + SIGN * shown.length - 4, middle + 4, 'note');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {boolean} isMerchant or else the attacker
+ */
+export function drawPayee(pen, isMerchant) {
+  if (isMerchant) pen.group({ y: 10, scale: 0.42 }, () => shop(pen));
+  else mask(pen);
+}

@@ -1,0 +1,225 @@
+// Where the parts of a lottery are: the miners above, and the block tree below. In the tree, heights
+// run from left to right, and branches lie in lanes.
+
+import { clamp } from '../../../trace/clamp.js';
+import { withoutClients } from '../../../trace/clients.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { asSquares } from '../../../views/stage/dots/arrangements.js';
+import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
+import { readersOf } from '../../gossip/queries.js';
+import { fold, lanesOf, steadyTick, treeOf } from './tree.js';
+
+/** @import { Point, Size } from '../../../draw/pen.js' */
+/** @import { Frame, Scene } from '../../../views/stage/scene.js' */
+/** @import { Tree } from './tree.js' */
+
+/** @typedef {Frame<ReturnType<typeof layOut>>} LotteryFrame */
+/** @typedef {ReturnType<typeof placeTree>} Placed */
+/**
+ * How the miners stand. `height` is that of their part of the stage. `panel` is the room of each
+ * for its name, its dice and its block: three lines beside it in a ring, and below it in a row.
+ * @typedef {{ form: 'ring' | 'row' | 'dots', nodes: Point[], r: number, height: number,
+ *   panel: { width: number, line: number } }} Miners
+ */
+
+/** More miners are dots. */
+const MINERS_MAX = 8;
+/** More dots stand in rows, and their messages are not drawn. */
+const RING_DOTS_MAX = 40;
+/** A narrower stage has no room for panels beside the miners. */
+const RING_FROM = 540;
+/** The least height of a miner in the ring, and of the whole row, in px. */
+const MINER_HEIGHT = { ring: 64, row: 104 };
+/** The share of the height for the miners: usually, above a merchant, and at most. */
+const SHARE = { usual: 0.52, merchant: 0.42, most: 0.56 };
+/** The heights of a line of labels and of the merchant, and the widths of a label after a tip. */
+export const NOTE = { line: 17, merchant: 28, long: 110, short: 24 };
+const FIGURES_MAX = 60;
+/** How long the columns take to move after a new block, in milliseconds at normal speed. */
+const SLIDE_MS = 300;
+
+/**
+ * Two columns that bulge outwards, so that no link passes through a miner. Ids go clockwise.
+ * @param {number} count
+ * @param {Size} area
+ * @returns {Miners}
+ */
+function inRing(count, { width, height }) {
+  const rows = Math.ceil(count / 2);
+  const line = clamp(height / rows / 3.6, 19, 27);
+  const r = 1.2 * line;
+  const panel = { width: clamp(0.17 * width, 120, 160), line };
+  const rx = width / 2 - panel.width - r - 22;
+  const ry = height / 2 - 1.5 * line - 8;
+  const nodes = Array.from({ length: count }, (_, id) => {
+    const side = id < rows ? 1 : -1;
+    const inColumn = id < rows ? rows : count - rows;
+    const down = inColumn === 1 ? 0 : (2 * (id % rows)) / (inColumn - 1) - 1;
+    const inset = rows > 2 ? 0.45 * down ** 2 : 0;
+    return { x: width / 2 + side * rx * (1 - inset), y: height / 2 + side * ry * down };
+  });
+  return { form: 'ring', nodes, r, height, panel };
+}
+
+/**
+ * @param {number} count
+ * @param {Size} area
+ * @returns {Miners}
+ */
+function inRow(count, { width, height }) {
+  const pitch = width / count;
+  const line = clamp(height / 9, 17, 24);
+  const r = Math.min(0.36 * pitch, clamp(height / 9, 12, 26));
+  const y = height - 3 * line - r - 8;
+  const nodes = Array.from({ length: count }, (_, id) => ({ x: pitch * (id + 0.5), y }));
+  return { form: 'row', nodes, r, height, panel: { width: pitch - 4, line } };
+}
+
+/**
+ * @param {number} count
+ * @param {Size} area
+ * @returns {Miners}
+ */
+function asDots(count, { width, height }) {
+  const common = { form: /** @type {const} */ ('dots'), height, panel: { width: 0, line: 0 } };
+  if (count > RING_DOTS_MAX) {
+    const { nodes, r } = asSquares(count, { x: 10, y: 2, width: width - 20, height: height - 14 });
+    return { ...common, nodes, r: 0.8 * r };
+  }
+  // Two arcs with equal distances from left to right. The ends of an ellipse would be crowded.
+  const columns = Math.ceil(count / 2);
+  const r = Math.min(18, height / 9, (0.38 * width) / columns);
+  const nodes = Array.from({ length: count }, (_, id) => {
+    const side = id < columns ? 1 : -1;
+    const across = (2 * (id % columns)) / (columns - 1) - 1;
+    const rise = (height / 2 - r - 10) * (1 - 0.6 * across ** 2);
+    return { x: width / 2 + side * across * (width / 2 - r - 16), y: height / 2 - side * rise };
+  });
+  return { ...common, nodes, r };
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+function arrangeMiners({ trace: { header } }, { width, height }) {
+  const count = withoutClients(header);
+  const wanted = height * (header.clients > 0 ? SHARE.merchant : SHARE.usual);
+  if (count > MINERS_MAX) return asDots(count, { width, height: 0.8 * wanted });
+  const ring = Math.max(wanted, MINER_HEIGHT.ring * Math.ceil(count / 2));
+  if (width >= RING_FROM && ring <= SHARE.most * height)
+    return inRing(count, { width, height: ring });
+  return inRow(count, { width, height: Math.max(wanted, MINER_HEIGHT.row) });
+}
+
+/**
+ * The route between two miners of a row is an arc above it. A longer arc is higher.
+ * @param {Point} one
+ * @param {Point} other
+ * @param {Miners} miners
+ */
+function arcRoute(one, other, { nodes, r }) {
+  const y = one.y - r;
+  const share = Math.abs(other.x - one.x) / (nodes[nodes.length - 1].x - nodes[0].x || 1);
+  const from = { x: one.x, y };
+  const bend = { x: (one.x + other.x) / 2, y: y - 2 * share * (y - 12) };
+  const to = { x: other.x, y };
+  return bentRoute(from, bend, to);
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+export function layOut(scene, size) {
+  const miners = arrangeMiners(scene, size);
+  const { form, r, height } = miners;
+  // The client is not drawn. Its payments come in from beyond the right edge.
+  const client = { x: size.width + 3 * r, y: height + NOTE.merchant / 2 };
+  const nodes = [...miners.nodes, ...Array(scene.trace.header.clients).fill(client)];
+  return {
+    ...miners,
+    size,
+    nodes,
+    grid: gridOf(scene, size, height),
+    outline: { x: 0, y: 0, rx: r, ry: r },
+    route: cacheRoutes(nodes, (from, to) =>
+      form === 'row' && from.y === to.y
+        ? arcRoute(from, to, miners)
+        : straightRoute(from, to, r - 6, client, 0),
+    ),
+    nodesOnly: miners.nodes.length > RING_DOTS_MAX,
+    figuresMax: form === 'dots' ? 0 : FIGURES_MAX,
+  };
+}
+
+/**
+ * The sizes of the tree. They are the same during a whole run.
+ * @param {Scene} scene
+ * @param {Size} size
+ * @param {number} start where the part of the miners ends
+ */
+function gridOf(scene, { width, height }, start) {
+  const { publicLanes, secret, byHeight } = lanesOf(scene.run);
+  const hasShop = readersOf(scene).ledger !== null;
+  const margin = width >= RING_FROM ? 20 : 10;
+  const length = width - 2 * margin - (width >= RING_FROM ? NOTE.long : NOTE.short);
+  // A short chain has larger blocks.
+  const pitch = clamp(length / Math.min(byHeight.size + 1, 9), 45, 140);
+  const top = start + (hasShop ? NOTE.merchant : 8);
+  const free = Math.max(20, height - top - (secret > 0 ? NOTE.line : 0));
+  const row = free / (publicLanes + secret);
+  /** The room between two lanes, for labels. */
+  const between = Math.min(0.36 * row, 2 * NOTE.line);
+  const side = Math.min(0.78 * pitch, 76);
+  /**
+   * With secret lanes, the first public lane is next to them.
+   * @param {number} lane
+   */
+  const y = (lane) => top + row * (0.5 + (secret > 0 ? publicLanes - 1 - lane : lane));
+  const block = { width: side, height: Math.min(row - between, Math.max(side, 46)) };
+  return { margin, pitch, block, y, capacity: Math.max(2, (length + 1) / pitch) };
+}
+
+/**
+ * Folds the tree. While the run plays, its columns move from where they were.
+ * @param {Scene} scene
+ * @param {Tree} tree
+ * @param {number} capacity
+ * @param {number} now
+ */
+function foldAndSlide(scene, tree, capacity, now) {
+  const folded = fold(tree, capacity);
+  const { columns } = folded;
+  const since = tree.mined.at(-1)?.tick ?? 0;
+  const left = 1 - (now - since) / (SLIDE_MS * playbackSpeedAt(scene.trace, now));
+  if (scene.paused || left <= 0 || since === 0) return folded;
+  const before = fold(treeOf({ ...scene, now: since - 1 }), capacity).columns;
+  let shift = 0;
+  for (const [height, column] of columns) {
+    shift = (before.get(height) ?? column + shift) - column;
+    columns.set(height, column + shift * left * left);
+  }
+  return folded;
+}
+
+/** Everything in one picture of the tree, with its place. */
+export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
+  const scene = { ...frame, now: steadyTick(frame) };
+  const tree = treeOf(scene);
+  const { grid } = frame.layout;
+  const { shown, columns } = foldAndSlide(scene, tree, grid.capacity, frame.now);
+  const { block, pitch } = grid;
+  /**
+   * @param {number} position
+   * @returns {Point}
+   */
+  const at = (position) => ({
+    x: grid.margin + block.width / 2 + pitch * (columns.get(tree.chain.heightOf(position)) ?? NaN),
+    y: grid.y(tree.lanes.of(position)),
+  });
+  /** The middle of each block that is shown. */
+  const blocks = new Map(shown.map((position) => [position, at(position)]));
+  return { ...tree, scene, grid, blocks };
+});

@@ -1,0 +1,188 @@
+// Draws the miners. Each of a few has its share of the power, its dice, and the block on which it
+// builds. The dice only illustrate: their faces follow from the moment, and wins come from the core.
+
+import { mask } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { ORIGIN } from '../../../draw/points.js';
+import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
+import { capitalize, formatPercent, t } from '../../../i18n/index.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { nodeNamesOf } from '../../../ui/names.js';
+import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
+import { highlightOf } from '../../../views/stage/scene.js';
+import { minersOf } from '../miners.js';
+import { readersOf } from '../../gossip/queries.js';
+import { chipBox, drawChip, drawPayee, minerHue, stylesOf } from './blocks.js';
+import { die, DIE_SIDE, pickaxe } from './figures.js';
+import { chainIn } from './tree.js';
+
+/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+/** @import { LotteryFrame, Placed } from './layout.js' */
+
+/** All miners together have about so many dice. */
+const DICE = 10;
+/** How long a throw lasts, and how long a win is shown, in milliseconds at normal speed. */
+const THROW_MS = 300;
+const WIN_MS = 1500;
+
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ */
+export function drawMiners(pen, tree) {
+  const { scene, mined } = tree;
+  const { nodes, form, r } = scene.layout;
+  const since = Math.max(0, scene.now - WIN_MS * playbackSpeedAt(scene.trace, scene.now));
+  const { ids, isHeadStart } = minersOf(scene.run);
+  const wins = mined.slice(tree.chain.countMinedUntil(since)).filter((one) => !isHeadStart(one));
+  const winners = new Set(wins.map(({ miner }) => miner));
+  for (const node of ids) {
+    const isOnline = !scene.index.faults.offline(scene.now, node);
+    const highlight = highlightOf(scene, 'node', node);
+    pen.group({ opacity: isOnline ? 1 : 0.4, data: { miner: node } }, () => {
+      pen.group({ ...nodes[node], data: { node } }, () => {
+        if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
+        drawDisc(pen, tree, node);
+        if (form === 'dots' && winners.has(node))
+          pen.group({ x: r, y: -r / 2, scale: 0.7 }, () => die(pen, 'win'));
+      });
+      if (form !== 'dots') drawPanel(pen, tree, node, winners.has(node));
+    });
+  }
+}
+
+/**
+ * Draws a miner's disc. In the form `dots`, the disc has the colour of the block being extended.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {number} node
+ */
+function drawDisc(pen, tree, node) {
+  const { scene } = tree;
+  const { form, r } = scene.layout;
+  const isAttacker = tree.isAttacker(node);
+  const { plate, ink } =
+    form === 'dots' && scene.hasAnswers
+      ? stylesOf(tree, minersOf(scene.run).tip(scene.now, node))
+      : minerStyles(tree, node);
+  pen.ellipse(0, 0, r).paint(plate);
+  if (form === 'ring' || (isAttacker && form === 'dots'))
+    pen.group({ scale: r / 21 }, () => (isAttacker ? mask : pickaxe)(pen));
+  else if (r >= LABEL_RADIUS_MIN) {
+    const size = Math.max(TEXT_MIN, 0.85 * r);
+    pen.text(String(node), 0, 0.36 * size, ink, { size });
+  }
+  const isMerchant = readersOf(scene).ledger?.shop === node;
+  if (isMerchant || (isAttacker && form === 'row'))
+    pen.group({ x: 0.8 * r, y: 0.7 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));
+}
+
+/**
+ * @param {Placed} tree
+ * @param {number} node
+ */
+function minerStyles(tree, node) {
+  if (tree.isAttacker(node)) return { plate: 'attacker', ink: 'title-secret' };
+  return { plate: `node-held.${minerHue(tree, node)}`, ink: `title-miner.${minerHue(tree, node)}` };
+}
+
+/**
+ * @param {LotteryFrame['layout']} layout
+ * @param {number} node
+ * @returns {Box & { align: number }} its lines are aligned from 0, left, to 1, right
+ */
+export function panelBox({ form, nodes, r, size, panel: { width, line } }, node) {
+  const { x, y } = nodes[node];
+  const height = 3 * line;
+  if (form === 'row') return { x: x - width / 2, y: y + r + 4, width, height, align: 0.5 };
+  const isLeft = x < size.width / 2;
+  const left = isLeft ? x - r - 14 - width : x + r + 14;
+  return { x: left, y: y - height / 2, width, height, align: Number(isLeft) };
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {number} node
+ * @param {boolean} hasWon
+ */
+function drawPanel(pen, tree, node, hasWon) {
+  const { scene, chain } = tree;
+  const { run, now, layout } = scene;
+  const { share, tip, isRelay, isMining } = minersOf(run);
+  const panel = panelBox(layout, node);
+  const { line } = layout.panel;
+  /**
+   * The left end of a line.
+   * @param {number} row
+   * @param {number} width
+   */
+  const startOf = (row, width) => ({
+    x: panel.x + panel.align * (panel.width - width),
+    y: panel.y + line * (row + 0.5),
+  });
+
+  const size = Math.max(TEXT_MIN, Math.min(0.55 * line, panel.width / 10));
+  const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
+  const name = scene.names[node] || capitalize(nodeNamesOf(scene.trace.header).name(node));
+  const room = panel.width - textWidth(` · ${percent}`, size, 700);
+  // In a row, the disc has the id.
+  const hasName = layout.form === 'ring' || textWidth(name, size, 700) <= room;
+  const title = hasName ? `${fitted(name, room, size, 700)} · ${percent}` : percent;
+  const titleWidth = textWidth(title, size, 700);
+  const { x, y } = startOf(0, titleWidth);
+  pen.text(title, x + titleWidth / 2, y + 0.36 * size, minerStyles(tree, node).ink, { size });
+  if (!isMining(now, node)) return;
+
+  const count = Math.max(1, Math.round(DICE * share(now, node)));
+  const pitch = Math.min(line, panel.width / count);
+  pen.group({ ...startOf(1, count * pitch), data: { dice: count } }, () =>
+    drawDice(pen, scene, node, { count, pitch, hasWon }),
+  );
+
+  if (!scene.hasAnswers) return;
+  const block = tip(now, node);
+  const chip = chipBox(ORIGIN, chain.nameOf(block), line - 2);
+  const words = textWidth(t('blocks-builds'), TEXT_MIN) + 2;
+  const indent = words + chip.width <= panel.width ? words : 0;
+  pen.group({ ...startOf(2, indent + chip.width), data: { builds: chain.nameOf(block) } }, () => {
+    if (indent > 0) pen.text(t('blocks-builds'), 0, 4.5, 'note');
+    drawChip(pen, tree, block, { ...chip, x: indent });
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {number} node
+ * @param {{ count: number, pitch: number, hasWon: boolean }} dice
+ */
+function drawDice(pen, { trace, now }, node, { count, pitch, hasWon }) {
+  const throws = Math.floor(now / (THROW_MS * playbackSpeedAt(trace, now)));
+  for (let i = 0; i < count; i++) {
+    // The digits of a square root look random, and are the same in every browser.
+    const face = Math.floor(1e6 * Math.sqrt(0.5 + i + DICE * (node + DICE * throws)));
+    const isWin = hasWon && i === count - 1;
+    const scale = ((isWin ? 0.9 : 0.82) * pitch) / DIE_SIDE;
+    pen.group({ x: pitch * (i + 0.5), scale }, () => die(pen, isWin ? 'win' : face));
+  }
+}
+
+/**
+ * A miner, for screen readers.
+ * @param {Scene} scene
+ * @param {number} id
+ */
+export function describeMiner(scene, id) {
+  const { ids, share, tip, isRelay, isSecret, isMining } = minersOf(scene.run);
+  if (id >= ids.length) return '';
+  if (isRelay(scene.now, id)) return t('blocks-miner.relay');
+  const block = tip(scene.now, id);
+  return t('blocks-miner', {
+    share: formatPercent(share(scene.now, id)),
+    name: chainIn(scene).nameOf(block),
+    secret: isSecret(scene.now, block),
+    isMining: isMining(scene.now, id),
+  });
+}

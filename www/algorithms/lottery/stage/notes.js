@@ -1,0 +1,191 @@
+// The labels of the block tree: how much power builds on each tip, how far the merchant's payment is
+// confirmed, and what the attacker has.
+
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { formatPercent, t } from '../../../i18n/index.js';
+import { paymentName } from '../../gossip/names.js';
+import { readersOf } from '../../gossip/queries.js';
+import { shop } from './figures.js';
+import { NOTE } from './layout.js';
+import { attackersShareText } from '../story.js';
+
+/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { Placed } from './layout.js' */
+/** @import { Purchase } from './tree.js' */
+
+/**
+ * Writes the first text that has a free box, and says whether any has.
+ * @typedef {(texts: string[], style: string, boxesFor: (width: number) => Box[]) => boolean} Write
+ */
+
+const TEXT_SIZE = 13;
+/** The radius of the number of a confirmation. */
+const CONFIRMATION = 8;
+
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Box[]} links between blocks, which no label may cross
+ */
+export function drawNotes(pen, tree, links) {
+  const { scene, purchase, grid, blocks, teams, lanes } = tree;
+  const { size, height } = scene.layout;
+  const boxOf = (/** @type {Point} */ at) =>
+    boxAround(at, grid.block.width / 2, grid.block.height / 2);
+  const taken = [
+    { x: 0, y: 0, width: size.width, height },
+    ...links,
+    ...Array.from(blocks.values(), boxOf),
+    ...(purchase ? drawConfirmations(pen, tree, purchase) : []),
+  ];
+  /** @type {Write} */
+  function write(texts, style, boxesFor) {
+    const candidates = texts.flatMap((text) =>
+      boxesFor(textWidth(text, TEXT_SIZE, 600)).map((box) => ({ ...box, text })),
+    );
+    const label = placeLabel(candidates, taken, size);
+    if (label) pen.text(label.text, label.x, label.y + TEXT_MIN - 1, style, { size: TEXT_SIZE });
+    return label !== undefined;
+  }
+  if (purchase) drawMerchant(pen, tree, purchase, write);
+  if (lanes.secret > 0)
+    writeLine(write, attackerTexts(tree), 'remark-attacker', {
+      x: grid.margin,
+      y: size.height - NOTE.line,
+    });
+  for (const { tip, share } of teams) {
+    const at = blocks.get(tip);
+    if (!at) continue;
+    const percent = formatPercent(share);
+    const texts = [t('blocks-builds.share', { percent }), percent];
+    const right = { x: at.x + grid.block.width / 2 + 6, y: at.y - TEXT_MIN / 2 };
+    pen.group({ data: { tip: tree.chain.nameOf(tip) } }, () =>
+      write(texts, 'remark', (width) => [
+        { ...right, width, height: TEXT_MIN },
+        ...boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2])
+          .slice(0, 2)
+          .map((box) => ({ ...box, x: Math.max(box.x, grid.margin) })),
+      ]),
+    );
+  }
+  if (purchase) drawDoubleSpend(pen, tree, purchase, write);
+}
+
+/**
+ * @param {Write} write
+ * @param {string[]} texts from long to short
+ * @param {string} style
+ * @param {Point} at the upper left corner
+ */
+const writeLine = (write, texts, style, at) =>
+  write(texts, style, (width) => [{ ...at, width, height: TEXT_MIN }]);
+
+/**
+ * How the secret chain, if there is only one, compares with the public chain, and how many blocks
+ * attackers have there.
+ * @param {Placed} tree
+ * @returns {string[]} from long to short
+ */
+function attackerTexts({ scene, teams, chain, best, purchase, isSecret }) {
+  const leads = teams
+    .filter(({ tip }) => isSecret(tip))
+    .map(({ tip }) => chain.heightOf(tip) - chain.heightOf(best));
+  const [lead] = leads;
+  const standing = lead === 0 ? 'equal' : lead > 0 ? 'ahead' : 'behind';
+  const parts = [
+    leads.length === 1 && t(`blocks-race.${standing}`, { count: Math.abs(lead) }),
+    !purchase && attackersShareText(scene.run, chain, scene.now),
+  ].flatMap((part) => part || []);
+  return [parts.join(' · '), ...parts];
+}
+
+/**
+ * Numbers the blocks that confirm a payment, at their upper right corner.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Purchase} purchase
+ * @returns {Box[]} of the numbers
+ */
+function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) {
+  const needed = readersOf(scene).ledger?.confirmations ?? 0;
+  return [...blocks].flatMap(([position, { x, y }]) => {
+    if (
+      block === null ||
+      !chain.isAncestorOrSelf(block, position) ||
+      !chain.isAncestorOrSelf(position, end)
+    )
+      return [];
+    const count = chain.heightOf(position) - chain.heightOf(block) + 1;
+    if (count > needed || grid.block.height < 2 * CONFIRMATION) return [];
+    const at = { x: x + grid.block.width / 2, y: y - grid.block.height / 2 };
+    pen.group({ ...at, data: { confirmations: count } }, () => drawConfirmation(pen, count));
+    return boxAround(at, CONFIRMATION);
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} count
+ */
+export function drawConfirmation(pen, count) {
+  pen.ellipse(0, 0, CONFIRMATION).paint('confirmation');
+  pen.text(String(count), 0, 4.3, 'title-merchant');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Purchase} purchase
+ * @param {Write} write
+ */
+function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
+  const { payment, shipped, unpaid, depth } = entry;
+  const { ledger, payments } = readersOf(scene);
+  const isDown = scene.index.faults.offline(scene.now, Number(ledger?.shop));
+  const state = unpaid ? 'lost' : shipped ? 'shipped' : isDown ? 'down' : 'waits';
+  const name =
+    payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
+  // A merchant that catches up may get more confirmations at once than it needs.
+  const atShipment = shipped && chain.depthIn(payment.id, shipped.head)?.depth;
+  const args = { depth, confirmations: atShipment ?? ledger?.confirmations };
+  const short = t(`blocks-merchant-${state}.short`, args);
+  const top = scene.layout.height;
+  pen.group({ x: grid.margin + 13, y: top + NOTE.merchant - 2, scale: 0.5 }, () => shop(pen));
+  writeLine(
+    write,
+    [name + t(`blocks-merchant-${state}`, args), name + short, short],
+    unpaid ? 'remark-attacker' : 'remark-merchant',
+    { x: grid.margin + 34, y: top + 8 },
+  );
+}
+
+/**
+ * Joins the two blocks of different branches that spend the same coin.
+ * @param {Pen} pen
+ * @param {Placed} tree
+ * @param {Purchase} purchase
+ * @param {Write} write
+ */
+function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block, value }, write) {
+  const rival = chain
+    .placements(entry.payment.id)
+    .find((one) => one.value !== value && lanes.of(one.block) === -1);
+  if (
+    !rival ||
+    block === null ||
+    lanes.of(block) !== 0 ||
+    chain.isAncestorOrSelf(block, rival.block)
+  )
+    return;
+  const from = blocks.get(block);
+  const to = blocks.get(rival.block);
+  if (!from || !to) return;
+  const half = grid.block.height / 2;
+  pen
+    .move(from.x, from.y + half)
+    .line(to.x, to.y - half)
+    .paint('same-coin');
+  const at = { x: Math.max(from.x, to.x) + 4, y: (from.y + to.y - TEXT_MIN) / 2 };
+  writeLine(write, [t('blocks-twice')], 'same-coin-text', at);
+}

@@ -1,0 +1,272 @@
+// The entries of a lottery's story: blocks, forks, secret chains, and what happens to the merchant.
+
+import { formatPercent, t, tFor } from '../../i18n/index.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { earlierFirst, tickOf } from '../../trace/time.js';
+import { sentences } from '../../ui/events.js';
+import { nodeNamesOf, nodesText } from '../../ui/names.js';
+import { firstAfterEachFault } from '../../views/story/entries.js';
+import { sum } from '../../views/stage/scene.js';
+import { minersOf } from './miners.js';
+import { paymentName, versionMarkup } from '../gossip/names.js';
+import { readersOf } from '../gossip/queries.js';
+
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Entry } from '../../views/story/entries.js' */
+/** @import { Block, Chain, Reorganisation } from './chain.js' */
+
+/** So many forks, publications and changes of chain are told, from the start and after a fault. */
+const TOLD_MAX = 2;
+
+/**
+ * The miners at the start. Several attackers are one pool or rivals, depending on their strategy.
+ * @param {Run} run
+ */
+export function minersText(run) {
+  const { header } = run.trace;
+  const { ids, share, isRelay } = minersOf(run);
+  const count = tFor(header, 'story-participants', { n: ids.length });
+  const attackers = ids.filter((node) => run.index.faults.faulty(0, node));
+  if (attackers.length === 0) return sentences(count, t('story-lottery'));
+  const isPool = attackers.some((node) => isRelay(0, node));
+  const kind = isPool ? 'pool' : attackers.length > 1 ? 'rivals' : 'attacker';
+  return sentences(
+    count,
+    t(`story-lottery.${kind}`, {
+      nodes: nodesText(header, attackers),
+      node: nodeNamesOf(header).name(attackers[0]),
+      share: formatPercent(sum(attackers.map((node) => share(0, node)))),
+      strategy: header.settings.strategy,
+    }),
+  );
+}
+
+/**
+ * @param {Run} run
+ * @param {Chain} chain
+ * @returns {Entry[]}
+ */
+export function chainEntries(run, chain) {
+  const { secrets, isSecret, isHeadStart } = minersOf(run);
+  const secret = chain.blocks.filter(({ position }) => secrets.has(position));
+  const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
+  const open = chain.blocks.filter(({ position }) => !secrets.has(position));
+  const { name } = nodeNamesOf(run.trace.header);
+  /**
+   * @param {string} id
+   * @returns {(block: Block) => Entry}
+   */
+  const mined =
+    (id) =>
+    ({ tick, position, miner }) => ({
+      tick,
+      text: t(id, { node: name(miner), name: chain.nameOf(position) }),
+      names: ['first-block'],
+    });
+  return [
+    ...kept
+      .slice(0, 1)
+      .map((one) => mined(`story-block.${isHeadStart(one) ? 'given' : 'secret'}`)(one)),
+    ...open.slice(0, 1).map(mined('story-block')),
+    ...forkEntries(run, chain, open),
+    ...publicationEntries(run, chain, secret),
+    ...switchEntries(run, chain),
+    ...merchantEntries(run, chain),
+    ...settlementEntries(run),
+  ];
+}
+
+/**
+ * @param {Run} run
+ * @param {Chain} chain
+ * @param {Block[]} open the blocks that were never secret
+ * @returns {Entry[]}
+ */
+function forkEntries(run, chain, open) {
+  const { name } = nodeNamesOf(run.trace.header);
+  const siblings = [...groupBy(open, ({ parent }) => parent).values()];
+  const forks = siblings
+    .flatMap(([first, second]) => (second ? { ...second, first } : []))
+    .sort(earlierFirst);
+  return firstAfterEachFault(run, forks, TOLD_MAX, ({ tick, miner, position, first }) => ({
+    tick,
+    text: t('story-fork', {
+      node: name(miner),
+      name: chain.nameOf(position),
+      first: chain.nameOf(first.position),
+      rival: name(first.miner),
+      isUnaware: chain.head(tick - 1, miner) === first.parent,
+    }),
+  }));
+}
+
+/**
+ * @param {Run} run
+ * @param {Chain} chain
+ * @param {Block[]} secret
+ * @returns {Entry[]}
+ */
+function publicationEntries(run, chain, secret) {
+  const { secrets, publicTip } = minersOf(run);
+  const byTick = groupBy(secret, ({ position }) => secrets.get(position)?.published ?? Infinity);
+  const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
+    .filter(({ tick }) => tick < Infinity)
+    .sort(earlierFirst);
+  return firstAfterEachFault(run, publications, TOLD_MAX, ({ tick, blocks }) => {
+    const { miner, position } = blocks[blocks.length - 1];
+    const text = t('story-publication', {
+      node: nodeNamesOf(run.trace.header).name(miner),
+      name: chain.nameOf(position),
+      height: chain.heightOf(publicTip(tick, tick - 1)),
+      isInvalid: Boolean(secrets.get(position)?.isInvalid),
+    });
+    return { tick, text };
+  });
+}
+
+/**
+ * The arguments of a sentence about a change to another branch.
+ * @param {Chain} chain
+ * @param {Reorganisation} change
+ */
+export const switchArguments = (chain, { old, head, depth }) => ({
+  depth,
+  name: chain.nameOf(old),
+  isLonger: chain.heightOf(head) > chain.heightOf(old),
+});
+
+/**
+ * Correct miners leave a branch for another one. Those that give up the same blocks share an entry.
+ * It stands at a violation among these changes, or else at the last of them.
+ * @param {Run} run
+ * @param {Chain} chain
+ * @returns {Entry[]}
+ */
+function switchEntries(run, chain) {
+  const { header } = run.trace;
+  const violated = new Set(run.report.violations.map(tickOf));
+  const changes = chain.reorganisations.filter(({ node }) => !header.faulty.includes(node));
+  const alike = groupBy(changes, (change) => JSON.stringify(switchArguments(chain, change)));
+  const switches = Array.from(alike.values(), (all) => {
+    const told = all.find(({ tick }) => violated.has(tick)) ?? all[all.length - 1];
+    const nodes = all.filter(({ tick }) => tick <= told.tick).map(({ node }) => node);
+    return { ...told, nodes: [...new Set(nodes)] };
+  }).sort(earlierFirst);
+  /**
+   * @param {(typeof switches)[number]} change
+   * @returns {Entry}
+   */
+  const entryOf = (change) => ({
+    tick: change.tick,
+    text: t('story-switch', {
+      ...switchArguments(chain, change),
+      nodes: nodesText(header, change.nodes),
+      count: change.nodes.length,
+    }),
+  });
+  const harmless = switches.filter(({ tick }) => !violated.has(tick));
+  const harmful = switches.filter(({ tick }) => violated.has(tick));
+  return [...firstAfterEachFault(run, harmless, TOLD_MAX, entryOf), ...harmful.map(entryOf)];
+}
+
+/**
+ * The first payment that the merchant loses, or else the first for which it ships.
+ * @param {Run} run
+ * @param {Chain} chain
+ * @returns {Entry[]}
+ */
+function merchantEntries(run, chain) {
+  const { ledger, payments } = readersOf(run);
+  if (!ledger?.sales.length) return [];
+  const subject = (ledger.sales.find(({ isPaid }) => !isPaid) ?? ledger.sales[0]).payment;
+  const [shipment, ...changes] = ledger.sales.filter(({ payment }) => payment === subject);
+  const found = chain.depthIn(subject, shipment.head);
+  if (!found) return [];
+  const block = chain.blocks[found.block];
+  const args = {
+    payment: nameInStory(payments, subject),
+    merchant: nodeNamesOf(run.trace.header).name(ledger.shop),
+    confirmations: found.depth,
+    name: chain.nameOf(block.position),
+  };
+  return [
+    { tick: block.tick, text: t('story-payment.block', args) },
+    { tick: shipment.tick, text: t('story-payment.shipped', args), names: ['first-confirm'] },
+    ...changes.map(({ tick, isPaid }) => ({
+      tick,
+      text: t(isPaid ? 'story-payment.back' : 'story-payment.reversed', args),
+      names: ['first-reverse'],
+    })),
+  ];
+}
+
+/**
+ * @param {import('../gossip/payments.js').Payments} payments
+ * @param {number} id
+ */
+function nameInStory({ list, payment }, id) {
+  const found = payment(id);
+  return found && list.length > 1 ? paymentName(found) : 'only';
+}
+
+/**
+ * If the client sends two versions: the payment that took the most blocks until all kept one.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function settlementEntries(run) {
+  const { payments = [], measures } = run.report;
+  const slowest = payments.find(({ settled }) => settled?.blocks === measures.settled_blocks);
+  if (!slowest?.settled || run.trace.header.settings.client !== 'conflicting') return [];
+  const text = t('story-payment.settled', {
+    payment: nameInStory(readersOf(run).payments, slowest.subject),
+    version: versionMarkup(slowest.settled.version),
+    count: slowest.settled.blocks,
+    hasCrash: run.index.faults.hasCrash,
+  });
+  return [{ tick: tickOf(slowest.settled), text }];
+}
+
+/**
+ * @param {Run} run
+ * @param {Chain} chain
+ * @param {number} tick
+ * @returns {string | false} false while the public chain is empty
+ */
+export function attackersShareText(run, chain, tick) {
+  const { publicTip, isOfAttacker } = minersOf(run);
+  const tip = publicTip(tick);
+  const blocks = chain.blocks.filter(({ position }) => chain.isAncestorOrSelf(position, tip));
+  const count = blocks.filter(isOfAttacker).length;
+  return blocks.length > 0 && t('blocks-share', { count, all: blocks.length });
+}
+
+/**
+ * How a lottery ends. The newest blocks may still be on their way, so whether the chains are the
+ * same is the verdict of the core.
+ * @param {Run} run
+ */
+export function chainsText(run) {
+  const { ticks, byzantine } = run.trace.header;
+  const { hasCrash } = run.index.faults;
+  const { chain, ledger, network } = readersOf(run);
+  if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
+  if (!chain?.blocks.length) return t('story-chains.no-blocks');
+  const best = chain.best(ticks);
+  const nodeCount = network.correct.length;
+  const same = network.correct.filter((node) => chain.head(ticks, node) === best).length;
+  const isAgreed = run.report.verdict.same_chain === 'held';
+  const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
+  const { secrets, isSecret } = minersOf(run);
+  const count = [...secrets.keys()].filter((position) => isSecret(ticks, position)).length;
+  const share = byzantine.length > 0 && !ledger && attackersShareText(run, chain, ticks);
+  const shipped = ledger?.entries(ticks).filter((entry) => entry.shipped) ?? [];
+  const unpaid = shipped.filter((entry) => entry.unpaid).length;
+  const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
+  return sentences(
+    t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
+    share && `${share}.`,
+    count > 0 && t('story-chains.secret', { count }),
+    shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
+  );
+}

@@ -1,0 +1,70 @@
+// The actions of a node among neighbours: they change its first value, or its edges. Each change
+// makes a new scenario, so it has an undo and a link.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { setInputs } from '../../store/fault-schedule.js';
+import { edgesOf } from '../../trace/run.js';
+import { keysOf, withoutParams, withParams } from '../../trace/scenario.js';
+import { valueNames } from '../../trace/votes.js';
+import { letterLabel } from '../../ui/values.js';
+import { positionsOf } from '../../views/stage/dots/arrangements.js';
+import { hasRoundTable } from './stage-choice.js';
+
+/** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
+
+/**
+ * Adds or removes the edge from a node to each of some others. The scenario then lists all its
+ * edges, and the positions of its nodes, so that none of them moves.
+ * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
+ * @param {number[]} nodes the common end comes first
+ * @returns {EditedRun | null} null without another end
+ */
+export function toggleEdges({ run, scenario }, [node, ...peers]) {
+  if (peers.length === 0) return null;
+  const { header } = run.trace;
+  const edges = new Set(edgesOf(header).map((ends) => ends.join('-')));
+  for (const peer of peers) {
+    const edge = `${Math.min(node, peer)}-${Math.max(node, peer)}`;
+    if (!edges.delete(edge)) edges.add(edge);
+  }
+  const graph = edges.size > 0 ? { edges: [...edges] } : { graph: 'random', p: 0 };
+  const positions = positionsOf(header);
+  return {
+    text: withParams(withoutParams(scenario, keysOf('graph')), { ...graph, positions }),
+    edit: { kind: 'edges', node, nodes: peers, tick: 0 },
+  };
+}
+
+/** @type {import('../../views/stage/actions.js').GroupAction} */
+const EDGES = { name: 'edges', edit: toggleEdges };
+
+/**
+ * A button for each value of a run.
+ * @param {import('../../trace/run.js').Run} run
+ * @param {string} label
+ * @param {number} chosen the number of a value
+ * @param {(value: number) => void} choose
+ */
+export function valueChoice({ trace }, label, chosen, choose) {
+  const buttons = valueNames(trace.header).map(
+    (name, value) => html`<button class="layout-choice" data-input=${name}
+      aria-pressed=${value === chosen} @click=${() => choose(value)}
+      >${letterLabel(name)}</button>`,
+  );
+  return html`<span>${label}</span><div class="layouts" role="group" aria-label=${label}>${buttons}</div>`;
+}
+
+/** @type {import('../../store/algorithm-ui.js').Family['actions']} */
+export const actions = ({ run, editRun, pickButton }, node) => {
+  const { algorithm, inputs, values } = run.trace.header;
+  if (algorithm !== 'neighbours') return null;
+  const choose = (/** @type {number} */ value) =>
+    editRun((newest) =>
+      newest.run.trace.header.inputs[node] === value
+        ? null
+        : setInputs(newest.run, newest.scenario, [node], values[value]),
+    );
+  return html`${valueChoice(run, t('neighbours-input'), inputs[node], choose)}
+    ${hasRoundTable(run) ? pickButton(EDGES, node) : nothing}`;
+};

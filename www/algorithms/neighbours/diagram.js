@@ -1,0 +1,129 @@
+// The diagram of a vote: the table of nodes by rounds, with the rounds that are still to come. A
+// click on a cell goes to the end of its round, and selects its node.
+
+import { html } from 'lit';
+import { t } from '../../i18n/index.js';
+import { sentences } from '../../ui/events.js';
+import { defineView, paint, pointIn, roomOf } from '../../ui/view.js';
+import { withLegend } from '../../views/stage/legend.js';
+import { sceneOf } from '../../views/stage/scene.js';
+import { hasRoundTable } from './stage-choice.js';
+import {
+  COUNTS,
+  currentRound,
+  drawTable,
+  labelWidth,
+  nodeInTable,
+  NOTE,
+  roundInTable,
+} from './table.js';
+import { FIGURE_SIZE } from '../../ui/picture.js';
+
+/** @import { Size } from '../../draw/pen.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Picture } from '../../ui/picture.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+/** @import { Table } from './table.js' */
+
+const ROWS_MAX = 20;
+const ROW_HEIGHT = 24;
+const TOP = 34;
+/** So many rows fill a sheet of A4. */
+const FIGURE_ROWS_MAX = 42;
+/** If columns would be narrower than this many px, some nodes are left out. */
+const COLUMN_MIN = 4;
+const COLUMN_MAX = 96;
+
+/**
+ * @param {Run} run
+ * @param {number} width
+ * @returns {Table}
+ */
+export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
+  const { n } = run.trace.header;
+  const { rounds } = run.index.votes;
+  const left = labelWidth(rounds);
+  // The stage of a larger vote has the counts as a bar or a chart.
+  const beside = hasRoundTable(run) ? 'counts' : null;
+  const free = Math.max(60, width - left - (beside ? COUNTS + 6 : 14));
+  const stride = Math.ceil((n * COLUMN_MIN) / free);
+  const nodes = [...Array(n).keys()].filter((node) => node % stride === 0);
+  const cell = { width: Math.min(COLUMN_MAX, free / nodes.length), height: ROW_HEIGHT };
+  const rows = Math.min(rounds + 1, rowsMax);
+  return { nodes, rows, cell, left, top: TOP, width, beside, showsLater: true };
+}
+
+/**
+ * @param {Store} store
+ * @param {Size} size of which the width counts
+ * @returns {Picture | null}
+ */
+export function picture(store, { width }) {
+  const run = store.run();
+  return run && pictureOf(sceneOf(run, store.state()), layOutDiagram(run, width));
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Table} table
+ * @returns {Picture}
+ */
+const pictureOf = (scene, table) => ({
+  size: { width: table.width, height: TOP + table.rows * ROW_HEIGHT + NOTE.height + 6 },
+  draw: (pen) => drawTable(pen, scene, table),
+});
+
+/**
+ * @param {Run | null} run
+ * @param {number} width
+ */
+export function noteText(run, width, hasAnswers = true) {
+  if (!run) return '';
+  const { nodes, beside } = layOutDiagram(run, width);
+  const { n } = run.trace.header;
+  return sentences(
+    t(beside && hasAnswers ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
+    (hasAnswers ? run.index.lies : run.trace.header.byzantine).length > 0 &&
+      t('votes-diagram.liars'),
+    nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
+  );
+}
+
+/**
+ * The rounds up to the playhead, for paper. Of too many, it has the latest. Without answers it has
+ * the earliest, because the reader needs the starting values.
+ * @param {Scene} scene
+ */
+export function figure(scene) {
+  const { run, hasAnswers } = scene;
+  const now = hasAnswers
+    ? scene.now
+    : Math.min(scene.now, run.index.votes.endOf(FIGURE_ROWS_MAX - 1));
+  const rows = Math.min(currentRound(scene) + 1, FIGURE_ROWS_MAX);
+  const table = { ...layOutDiagram(run, FIGURE_SIZE.width, rows), showsLater: false };
+  const text = noteText(run, FIGURE_SIZE.width, hasAnswers);
+  return withLegend(pictureOf({ ...scene, now }, table), [{ text }]);
+}
+
+export const mount = defineView(({ el, store, query }) => {
+  /** @param {MouseEvent} event */
+  function onClick(event) {
+    const run = store.run();
+    if (!run) return;
+    const { width, scale } = roomOf(el);
+    const { x, y } = pointIn(query('svg'), event, scale);
+    const table = layOutDiagram(run, width);
+    const id = nodeInTable(table, x, y);
+    const round = roundInTable(sceneOf(run, store.state()), table, y);
+    if (round !== undefined) store.dispatch({ type: 'seek', now: run.index.votes.endOf(round) });
+    if (id !== null) store.dispatch({ type: 'select', target: { kind: 'node', id } });
+  }
+  return {
+    responsive: true,
+    render: () => html`<svg class="diagram" role="img" aria-label=${t('votes-diagram')}
+      @click=${onClick}></svg><p class="quiet small pad">${noteText(store.run(), roomOf(el).width)}
+      ${t('votes-diagram.click')}</p>`,
+    updated: () => paint(query('svg'), picture(store, roomOf(el)), roomOf(el).scale),
+  };
+});

@@ -1,0 +1,102 @@
+// The neighbours of one node of a field, as a picture and as a sentence. Both show their present state,
+// because a large vote records no messages.
+
+import { drawArrow } from '../../../draw/arrow.js';
+import { cross, mask } from '../../../draw/figures.js';
+import { wrapText } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { capitalize, t } from '../../../i18n/index.js';
+import { groupBy } from '../../../trace/binary-search.js';
+import { neighboursOf } from '../../../trace/run.js';
+import { nodeNamesOf } from '../../../ui/names.js';
+import { straightRoute } from '../../../views/stage/route.js';
+import { drawVote } from '../stage/figures.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { FieldFrame } from './renderer.js' */
+
+/** With more neighbours, there is only the sentence. */
+const DRAWN_MAX = 8;
+/** The heights of the title and of a line of the sentence, in px. */
+const TITLE_HEIGHT = 20;
+const LINE_HEIGHT = 15;
+/** The distance of a neighbour, in radii of its disc. */
+const DISTANCE = 3.8;
+/** The side of the whole figure, in the same radii. */
+const FIGURE_SIDE = 2 * DISTANCE + 2.4;
+const RADIUS = { least: 6, most: 19 };
+
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ * @returns {string} `crashed`, `liar`, or the name of its value
+ */
+export function stateOf({ trace, index: { faults, votes } }, tick, node) {
+  if (faults.crashed(tick, node)) return 'crashed';
+  if (faults.byzantine(tick, node)) return 'liar';
+  return trace.header.values[votes.held(tick, node) ?? -1] ?? 'u';
+}
+
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
+export function hearingText(run, tick, node) {
+  const states = neighboursOf(run.trace.header, node).map((id) => stateOf(run, tick, id));
+  const parts = [...groupBy(states.sort(), String)].map(([state, { length: count }]) =>
+    t('field-neighbours.part', { state, count, letter: valueStyle(state).letter }),
+  );
+  return t('field-neighbours', { parts: parts.join(', '), count: states.length });
+}
+
+/**
+ * On a grid, each neighbour stands on its side.
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ * @param {number} node
+ */
+export function drawHearing(pen, { run, trace: { header }, now, layout }, node) {
+  const { hearing: box, nodes } = layout;
+  pen.text(capitalize(nodeNamesOf(header).name(node)), box.x, box.y + 13, 'heading');
+  const neighbours = neighboursOf(header, node);
+  const lines = wrapText(hearingText(run, now, node), box.width, 12.5);
+  // Two lines are kept free, so that the figure stays in its place when the sentence changes.
+  const room = Math.min(box.width, box.height - TITLE_HEIGHT - 2 * LINE_HEIGHT);
+  const r = Math.min(RADIUS.most, room / FIGURE_SIDE);
+  const isDrawn = neighbours.length <= DRAWN_MAX && r >= RADIUS.least;
+  const side = isDrawn ? r * FIGURE_SIDE : 0;
+  lines.forEach((line, i) => {
+    const y = box.y + TITLE_HEIGHT + side + LINE_HEIGHT * (i + 1) - 2;
+    pen.text(line, box.x, y, 'remark', { size: 12.5 });
+  });
+  if (!isDrawn) return;
+  const center = { x: box.x + box.width / 2, y: box.y + TITLE_HEIGHT + side / 2 };
+  /**
+   * @param {string} state
+   * @param {typeof center} at
+   */
+  function drawNode(state, at) {
+    pen.group(at, () => {
+      if (state === 'crashed') return cross(pen, r / 2).paint('crashed');
+      if (state !== 'liar') return drawVote(pen, state, 0, 0, r);
+      pen.ellipse(0, 0, r).paint('disc-faulty');
+      pen.group({ scale: r / 17 }, () => mask(pen));
+    });
+  }
+  neighbours.forEach((from, i) => {
+    const angle =
+      header.settings.graph === 'grid'
+        ? Math.atan2(nodes[from].y - nodes[node].y, nodes[from].x - nodes[node].x)
+        : (2 * Math.PI * i) / neighbours.length;
+    const at = {
+      x: center.x + DISTANCE * r * Math.cos(angle),
+      y: center.y + DISTANCE * r * Math.sin(angle),
+    };
+    drawArrow(pen, straightRoute(at, center, r - 3, center, 0), 'link-dark');
+    drawNode(stateOf(run, now, from), at);
+  });
+  drawNode(stateOf(run, now, node), center);
+}

@@ -1,0 +1,175 @@
+// The stage of many neighbours: a field with one square for each node. Beside it are the shares of
+// the values, and the neighbours of one node.
+
+import { t } from '../../../i18n/index.js';
+import { gridWidth } from '../../../views/stage/dots/arrangements.js';
+import { dots } from '../../../views/stage/dots/renderer.js';
+import { entry, MARGIN, NARROW } from '../../../views/stage/legend.js';
+import { faultOf } from '../../../views/stage/scene.js';
+import { straightRoute } from '../../../views/stage/route.js';
+import { drawHearing, stateOf } from './hearing.js';
+import { drawShares } from './shares.js';
+
+/** @import { Box, Pen, Size } from '../../../draw/pen.js' */
+/** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
+
+/** @typedef {Frame<ReturnType<typeof layOut>>} FieldFrame */
+
+/** The sides of a panel, and the space between two parts of the stage, in px. */
+const PANEL = { least: 96, most: 300, gap: 14 };
+/** From this side on, a square is drawn by itself, with its letter. */
+const LETTER_SIDE_MIN = 15;
+/** @type {Record<string, string>} */
+const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
+
+/** @param {FieldFrame} frame */
+const hasLetters = ({ layout }) => 2 * layout.r >= LETTER_SIDE_MIN;
+
+/** @type {Skin<ReturnType<typeof layOut>>} */
+export const field = {
+  ...dots,
+  layOut,
+  obstacles: () => [],
+  drawNodes(pen, frame) {
+    if (hasLetters(frame)) dots.drawNodes(pen, frame);
+    else drawRegions(pen, frame);
+    drawStroke(pen, frame);
+  },
+  drawForeground(pen, frame) {
+    const { selection, layout } = frame;
+    const node = selection?.kind === 'node' ? selection.id : layout.middle;
+    drawFocus(pen, frame, node);
+    drawShares(pen, frame, layout.shares);
+    drawHearing(pen, frame, node);
+  },
+  legend(frame) {
+    const { n, settings, faulty } = frame.trace.header;
+    const hasLiars = faulty.some((node) => faultOf(frame, node) === 'byzantine');
+    const liar = entry(t('neighbours-stage-byzantine'), (pen) =>
+      pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'field-liar'),
+    );
+    const graph = ['grid', 'ring'].includes(settings.graph) ? settings.graph : 'other';
+    return {
+      entries: [hasLiars && liar],
+      captions: [t('stage-squares', { count: n }), t(`field-caption.${graph}`)],
+      isWhole: true,
+    };
+  },
+};
+
+/**
+ * Two panels in a box, beside each other or one above the other.
+ * @param {Box} box
+ */
+function halves({ x, y, width, height }) {
+  const isWide = width > height;
+  const size = {
+    width: Math.min(PANEL.most, isWide ? (width - PANEL.gap) / 2 : width),
+    height: Math.min(PANEL.most, isWide ? height : (height - PANEL.gap) / 2),
+  };
+  const second = isWide
+    ? { x: x + size.width + PANEL.gap, y }
+    : { x, y: y + size.height + PANEL.gap };
+  return { shares: { x, y, ...size }, hearing: { ...second, ...size } };
+}
+
+/**
+ * Divides the stage into the largest square for the field, and the panels beside it or under it.
+ * @param {Size} size
+ * @returns {{ square: Box, shares: Box, hearing: Box }}
+ */
+function divide({ width, height }) {
+  const margin = width < NARROW ? MARGIN / 2 : MARGIN;
+  const inner = width - 2 * margin;
+  const beside = Math.min(height, inner - PANEL.gap - PANEL.least);
+  const above = Math.min(inner, height - PANEL.gap - PANEL.least);
+  const side = Math.max(beside, above, 1);
+  const taken = side + PANEL.gap;
+  const rest =
+    beside >= above
+      ? { x: margin + taken, y: 0, width: inner - taken, height }
+      : { x: margin, y: taken, width: inner, height: height - taken };
+  return { square: { x: margin, y: 0, width: side, height: side }, ...halves(rest) };
+}
+
+/**
+ * A grid has its own rows. A ring turns at the end of each row, so that neighbours touch.
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+function layOut({ trace: { header } }, size) {
+  const { n, edges, settings } = header;
+  const { square, shares, hearing } = divide(size);
+  const columns = settings.graph === 'grid' ? gridWidth(n, edges) : Math.ceil(Math.sqrt(n));
+  const side = square.width / columns;
+  const nodes = Array.from({ length: n }, (_, id) => {
+    const row = Math.floor(id / columns);
+    const isReversed = settings.graph === 'ring' && row % 2 === 1;
+    const column = isReversed ? columns - 1 - (id % columns) : id % columns;
+    return { x: square.x + side * (column + 0.5), y: square.y + side * (row + 0.5) };
+  });
+  const r = side / 2;
+  return {
+    size,
+    nodes,
+    r,
+    columns,
+    square,
+    shares,
+    hearing,
+    /** The node that is explained until the reader selects one. */
+    middle: Math.floor(n / columns / 2) * columns + Math.floor(columns / 2),
+    nodesOnly: true,
+    names: [],
+    tally: { top: size.height, bar: null },
+    outline: { x: 0, y: 0, rx: r, ry: r, isBox: true },
+    route: (/** @type {number} */ from, /** @type {number} */ to) =>
+      straightRoute(nodes[from], nodes[to], r, nodes[0]),
+    figuresMax: 0,
+  };
+}
+
+/**
+ * Equal squares that follow each other in a row are one rectangle. That is several times as fast.
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ */
+function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
+  const states = nodes.map((_, id) => stateOf(run, now, id));
+  for (const state of new Set(states)) {
+    for (let first = states.indexOf(state); first >= 0;) {
+      let last = first;
+      while ((last + 1) % columns > 0 && states[last + 1] === state) last += 1;
+      const left = Math.min(nodes[first].x, nodes[last].x) - r;
+      // Whole pixels leave no seam between two rectangles.
+      const x = Math.round(left);
+      const y = Math.round(nodes[first].y - r);
+      const right = Math.round(left + 2 * r * (last - first + 1));
+      pen.rect(x, y, right - x, Math.round(nodes[first].y + r) - y);
+      first = states.indexOf(state, last + 1);
+    }
+    pen.paint(FAULTY_STYLES[state] ?? `cell.${state}`);
+  }
+}
+
+/**
+ * The starting values that the reader is painting.
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ */
+function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
+  if (!stroke) return;
+  for (const id of stroke.nodes) pen.rect(nodes[id].x - r, nodes[id].y - r, 2 * r, 2 * r);
+  pen.paint(`cell.${stroke.value}`);
+}
+
+/**
+ * A frame around the node that is explained, and its neighbours on a grid.
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ * @param {number} node
+ */
+function drawFocus(pen, { layout: { nodes, r } }, node) {
+  const half = 2 * r >= LETTER_SIDE_MIN ? r - 1 : Math.max(3 * r, 7);
+  pen.rect(nodes[node].x - half, nodes[node].y - half, 2 * half, 2 * half).paint('field-focus');
+}

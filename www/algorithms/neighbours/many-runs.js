@@ -1,0 +1,99 @@
+// What Many runs offers for votes. It begins with: does agreement last in spite of liars? Where the
+// nodes decide by themselves, it begins with: how many rounds do they need?
+
+import { t } from '../../i18n/index.js';
+import { lossAxis } from '../../store/controls.js';
+import { amountOf, listOf } from '../../trace/scenario.js';
+import { LETTERS } from '../../trace/votes.js';
+import { sum } from '../../views/stage/scene.js';
+
+/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
+
+/** Runs with faulty nodes often use all their rounds, so they get a tenth of the usual limit. */
+const FAULTY_ROUNDS = { usual: 100, large: 1000 };
+/** Among more nodes than this, regions need more rounds to grow. */
+const LARGE_FROM = 256;
+/** Liars cause lucky rounds in which all agree, so a run must go on for so many rounds after one. */
+const LASTING_ROUNDS = 10;
+const SIZES = [4, 6, 8, 11, 16, 21];
+/** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
+const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
+
+/**
+ * The chance that a node starts with A. The other values share the rest equally.
+ * @param {Valid['values']} values
+ * @returns {Axis}
+ */
+function shareAxis({ values, shares }) {
+  const others = Number(values) - 1;
+  const weights = shares ? listOf(shares).map(amountOf) : Array(others + 1).fill(1);
+  const rounded = (/** @type {number} */ share) => Number(share.toFixed(4));
+  return {
+    key: 'shares',
+    label: t('runs-setting-share'),
+    values: [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9],
+    unit: 'share',
+    current: rounded(weights[0] / sum(weights)),
+    written: (share) => `[${[share * others, ...Array(others).fill(1 - share)].map(rounded)}]`,
+    needs: { inputs: null },
+  };
+}
+
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
+export function manyRuns({ algorithm, n, given, values, faulty }) {
+  const tosses = algorithm === 'ben-or';
+  const isObserved = values.stop === 'agreed';
+  const stable = Math.max(Number(values.stable), LASTING_ROUNDS);
+  const ownRounds = given.includes('rounds') ? Number(values.rounds) : 0;
+  const rounds = n > LARGE_FROM ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
+  const withFaults = { rounds: Math.max(ownRounds, rounds), ...(isObserved && { stable }) };
+  const limits =
+    faulty.length > 0 || tosses ? withFaults : { rounds: Math.max(ownRounds, 10 * rounds) };
+  const winners = [
+    ...[...LETTERS.slice(0, +values.values)].map((it) => `winner=${it}`),
+    'winner_pm',
+  ];
+  const step = Math.ceil(n / 15);
+  const counts = [0, 1, 2, 3, 4, 5].map((i) => i * step).filter((count) => 2 * count <= n);
+  const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
+  /** @type {(Axis | false)[]} */
+  const axes = [
+    {
+      key: 't',
+      label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
+      values: counts,
+      // The first liars are placed as their control places them.
+      needs: {
+        ...withFaults,
+        ...(algorithm === 'neighbours' && faulty.length === 0 && { faulty: 'random' }),
+      },
+    },
+    { key: 'n', label: t('runs-setting-n'), values: isField ? FIELD_SIZES : SIZES },
+    !tosses && {
+      key: 'values',
+      label: t('runs-setting-values'),
+      values: [2, 3, 4, 6, 8],
+      needs: { inputs: null, shares: null },
+    },
+    algorithm === 'neighbours' && {
+      key: 'degree',
+      label: t('runs-setting-degree'),
+      values: [2, 4, 6, 8, 10],
+      needs: { graph: 'regular', p: null, edges: null },
+    },
+    algorithm === 'neighbours' && shareAxis(values),
+    lossAxis(),
+  ];
+  return {
+    question: t(`runs-question-votes${isObserved ? '.lasting' : ''}`, { rounds: stable }),
+    first: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
+    measures: ['rounds', 'messages', ...(tosses ? ['tosses'] : winners)],
+    axes: axes.filter((axis) => axis !== false),
+    fixed: { ...limits, until: null },
+    runs: n > (tosses ? 16 : 100) ? 20 : 100,
+  };
+}

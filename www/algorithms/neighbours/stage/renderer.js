@@ -1,0 +1,319 @@
+// The stage of a vote: the network as in dots/, and the table of nodes by rounds. Among neighbours
+// it also shows what one node hears, and what it makes of it.
+
+import { drawArrow } from '../../../draw/arrow.js';
+import { roundedRect } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { distanceBetween, pointBetween } from '../../../draw/points.js';
+import {
+  boxAround,
+  boxesBeside,
+  overlap,
+  placeLabel,
+  wrapText,
+} from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { flawOf, lastSaid, lastTurn, MIXED, notesOn } from '../turns.js';
+import { runningHonest, valueName } from '../../../trace/votes.js';
+import { sentences } from '../../../ui/events.js';
+import { nodeName } from '../../../ui/names.js';
+import { countValues } from '../../../ui/values.js';
+import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
+import { dots } from '../../../views/stage/dots/renderer.js';
+import { entry } from '../../../views/stage/legend.js';
+import { straightRoute } from '../../../views/stage/route.js';
+import { faultOf } from '../../../views/stage/scene.js';
+import { drawTable, layOutTable, nodeInTable } from '../table.js';
+import { drawVote } from './figures.js';
+
+/** @import { Box, Pen, Size } from '../../../draw/pen.js' */
+/** @import { Turn } from '../turns.js' */
+/** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
+
+/** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
+/** @typedef {{node: number, turn: Turn}} Focus */
+
+/** A smaller network has a caption above it in place of the bubble. */
+const BUBBLE_FROM = { width: 520, height: 280 };
+/** If the table would leave the network less room than this, in px, it is left out. */
+const NETWORK_HEIGHT_MIN = 100;
+/** Among more nodes, the bubble would cover some. */
+const BUBBLE_NODES_MAX = 12;
+/** The distance between two votes in the bubble, in px. */
+const VOTE = 28;
+/** The height of a line of the bubble's notes. */
+const NOTE_HEIGHT = 16;
+/** The height of a line of the caption. */
+const LINE = 14;
+/** Up to so many arrows have labels. */
+const FEW = 6;
+const FLAGS_MAX = 16;
+
+/** How far the bubble may be from its node, in px. */
+const GAPS = [4, 16, 32, 64, 100, 150, 220];
+
+/** @type {Skin<ReturnType<typeof layOut>>} */
+export const neighbours = {
+  ...dots,
+  layOut,
+  drawNodes(pen, frame) {
+    const { focus, bubble } = explanationOf(frame);
+    if (focus) drawHeard(pen, frame, focus);
+    const names = frame.layout.names.map((name) =>
+      bubble && name.box && overlap(name.box, bubble.box) ? { ...name, box: null } : name,
+    );
+    dots.drawNodes(pen, { ...frame, layout: { ...frame.layout, names } });
+    drawClaims(pen, frame);
+    if (focus) drawFocus(pen, frame, focus);
+  },
+  drawMessage(pen, frame, message, box) {
+    const { focus, bubble } = explanationOf(frame);
+    // The next message on a link would cover the arrow, which has the value of an earlier one.
+    const { from, to } = frame.trace.messages;
+    const ends = [from[message.id], to[message.id]];
+    const isOnArrow =
+      focus && ends.includes(focus.node) && focus.turn.heard.some((id) => ends.includes(from[id]));
+    if (isOnArrow || (bubble && overlap(box, bubble.box))) return;
+    dots.drawMessage(pen, frame, message, box);
+  },
+  drawForeground(pen, frame) {
+    const { focus, bubble } = explanationOf(frame);
+    const [from, to] = frame.options.edge ?? [];
+    if (from) pen.move(from.x, from.y).line(to.x, to.y).paint('selected');
+    if (frame.layout.table) drawTable(pen, frame, frame.layout.table, focus?.node);
+    if (bubble) drawBubble(pen, frame, bubble);
+    else if (focus) drawCaption(pen, frame, focus);
+  },
+  legend(frame) {
+    const { entries, captions } = dots.legend(frame);
+    const mixed = entry(t('votes-said'), (pen) => drawVote(pen, MIXED, 0, 0, 8));
+    return { entries: [...entries, frame.index.lies.length > 0 && mixed], captions };
+  },
+  targetAt({ layout }, x, y) {
+    const id = layout.table && nodeInTable(layout.table, x, y);
+    return id === null ? null : { kind: 'node', id };
+  },
+};
+
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+function layOut(scene, size) {
+  const wanted = layOutTable(scene, size);
+  const table = wanted.rest.height >= NETWORK_HEIGHT_MIN ? wanted : null;
+  const rest = table?.rest ?? size;
+  const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
+  const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
+  // The caption also stands in for a bubble that finds no room.
+  const lines = isNeighbourVote(scene) ? 2 : 0;
+  const top = LINE * lines + 4;
+  // The table takes the place of the tally.
+  const network = layOutDots(scene, rest, { top, hasTally: false });
+  // Among neighbours, a flag for each message would hide what one node hears.
+  const figuresMax = isNeighbourVote(scene) ? FLAGS_MAX : network.figuresMax;
+  return { ...network, figuresMax, size, rest, table, lines, hasBubble };
+}
+
+const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
+  const focus = isNeighbourVote(frame) ? focusOf(frame) : null;
+  return { focus, bubble: focus && frame.layout.hasBubble ? bubbleOf(frame, focus) : null };
+});
+
+/**
+ * Whether arrows show what a node hears. In a complete graph they would say nothing.
+ * @param {Scene} scene
+ */
+const isNeighbourVote = ({ trace }) => trace.header.algorithm === 'neighbours';
+
+/**
+ * The node whose vote is explained: the selected one, or the one whose turn it is. Otherwise one
+ * that changes in this round, or else the one that hears most other values.
+ * @param {Scene} scene
+ * @returns {Focus | null}
+ */
+function focusOf(scene) {
+  const { run, now, selection, trace } = scene;
+  const voters = runningHonest(scene, now);
+  const areTakingTurns = trace.header.settings.update === 'in_place' && now < trace.header.ticks;
+  /** @param {number} node */
+  const interest = (node) => {
+    const last = lastTurn(run, now, node);
+    if (!last) return -1;
+    if (areTakingTurns) return last.tick;
+    const others = last.heard.filter((id) => trace.messages.value[id] !== last.after);
+    return last.before === last.after ? others.length : trace.header.n;
+  };
+  const scores = selection?.kind === 'node' ? null : voters.map(interest);
+  const node = scores ? voters[scores.indexOf(Math.max(...scores))] : (selection?.id ?? -1);
+  const turn = voters.includes(node) && lastTurn(run, now, node);
+  return turn ? { node, turn } : null;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {number | null} value
+ */
+const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
+
+/**
+ * What a node heard, and what follows.
+ * @param {Scene} scene
+ * @param {Focus} focus
+ */
+function textsOf(scene, { node, turn }) {
+  const { round, heard, before, after } = turn;
+  const { header, messages } = scene.trace;
+  const values = heard.map((id) => messages.value[id]);
+  const counts = countValues(header, values).sort((a, b) => b.count - a.count);
+  const list = counts.map(({ letter, count }) => `${count} × ${valueStyle(letter).letter}`);
+  const [was, is] = [before, after].map((value) => valueStyle(nameOf(scene, value)).letter);
+  return {
+    heading: t('neighbours-hears', { round, name: nodeName(scene.names, node) }),
+    votes: list.join(', ') || t('neighbours-nothing'),
+    result: t(before === after ? 'neighbours-keeps' : 'neighbours-changes', { was, is }),
+    notes: notesOn(scene.run, turn),
+  };
+}
+
+/**
+ * An arrow from each neighbour, with the vote that was counted.
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ */
+function drawHeard(pen, frame, { node, turn }) {
+  const { heard } = turn;
+  const { nodes, r } = frame.layout;
+  const { from, value } = frame.trace.messages;
+  const to = nodes[node];
+  const width = Math.max(1.5, r / (heard.length <= FEW ? 7 : 10));
+  for (const id of heard) {
+    const name = nameOf(frame, value[id]);
+    const start = nodes[from[id]];
+    const style = frame.index.isFalse(id) ? 'lie-strong' : `ripple.${name}`;
+    const flaw = flawOf(frame.run, turn, id);
+    const isLong = distanceBetween(to, start) > 5 * r;
+    pen.group({ data: { heard: from[id] } }, () => {
+      const route = straightRoute(start, to, 1.3 * r, to, 0);
+      drawArrow(pen, { from: start, to: route.to }, style, { width });
+      const { x, y } = pointBetween(to, start, 0.6);
+      if (flaw || (heard.length <= FEW && isLong))
+        drawVote(pen, name, x, y, Math.min(11, r * 0.6), flaw !== null);
+    });
+  }
+}
+
+/**
+ * Beside the mask of each liar, what it last said.
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ */
+function drawClaims(pen, frame) {
+  const { nodes, r } = frame.layout;
+  nodes.forEach(({ x, y }, node) => {
+    const said = faultOf(frame, node) === 'byzantine' && lastSaid(frame.run, frame.now, node);
+    if (!said) return;
+    pen.group({ data: { node } }, () => drawVote(pen, said, x + 0.8 * r, y + 0.8 * r, r / 2));
+  });
+}
+
+/**
+ * Marks the node that is explained. If the reader has selected it, all nodes that it has not heard
+ * are pale.
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ */
+function drawFocus(pen, { layout: { nodes, r }, trace, selection }, { node, turn }) {
+  if (selection?.kind === 'node') {
+    const involved = [node, ...turn.heard.map((id) => trace.messages.from[id])];
+    nodes.forEach(({ x, y }, id) => involved.includes(id) || pen.ellipse(x, y, r * 1.3));
+    pen.paint('veil');
+  } else pen.ellipse(nodes[node].x, nodes[node].y, r * 1.3).paint('selected');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ */
+function drawCaption(pen, frame, focus) {
+  const { heading, votes, result, notes } = textsOf(frame, focus);
+  const sentence = `${heading} ${votes}: ${result}.`;
+  const options = [sentences(sentence, ...notes), sentence, `${heading} …: ${result}.`].map(
+    (text) => wrapText(text, frame.layout.size.width - 16, 13),
+  );
+  const lines = options.find(({ length }) => length <= frame.layout.lines) ?? [];
+  lines.forEach((line, i) => pen.text(line, 10, LINE * (i + 1), 'remark-honest', { size: 12 }));
+}
+
+/**
+ * A place near a node that covers no node and no arrow.
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ * @param {Size} size
+ */
+function bubbleBox({ layout: { nodes, r, rest }, trace }, { node, turn }, size) {
+  const at = nodes[node];
+  const senders = turn.heard.map((id) => nodes[trace.messages.from[id]]);
+  const arrows = senders.flatMap((sender) =>
+    [0.3, 0.6].map((share) => pointBetween(at, sender, share)),
+  );
+  const candidates = boxesBeside(
+    boxAround(at, r),
+    size,
+    { ...rest, width: rest.width - GAPS[0] },
+    GAPS,
+  );
+  const taken = [...nodes, ...arrows].map((point) => boxAround(point, r));
+  return placeLabel(candidates, taken, rest);
+}
+
+/**
+ * @param {NeighbourFrame} frame
+ * @param {Focus} focus
+ */
+function bubbleOf(frame, focus) {
+  const { heading, votes, result, notes } = textsOf(frame, focus);
+  const { heard } = focus.turn;
+  const { value } = frame.trace.messages;
+  const shown = heard.toSorted((one, other) => value[one] - value[other]);
+  const line = `${votes}: ${result}`;
+  const widths = [heading, ...notes].map((text) => textWidth(text, 12));
+  const size = {
+    width: 16 + Math.max(...widths, textWidth(line, 15, 700), VOTE * heard.length),
+    height: 78 + NOTE_HEIGHT * notes.length,
+  };
+  const box = bubbleBox(frame, focus, size);
+  return box && { ...focus, box, heading, shown, line, notes };
+}
+
+/**
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ * @param {NonNullable<ReturnType<typeof bubbleOf>>} bubble
+ */
+function drawBubble(pen, frame, { node, turn, box, heading, shown, line, notes }) {
+  const { nodes, r } = frame.layout;
+  const at = nodes[node];
+  const x = box.x + box.width / 2;
+  const angle = Math.atan2(box.y + box.height / 2 - at.y, x - at.x);
+  pen.move(at.x + 1.3 * r * Math.cos(angle), at.y + 1.3 * r * Math.sin(angle));
+  pen.line(x, box.y + box.height / 2).paint('link-related');
+  pen.group({ data: { explains: node } }, () => {
+    roundedRect(pen, box, 8).paint('bubble');
+    pen.text(heading, x, box.y + 18, 'axis-text', { size: 12 });
+    shown.forEach((id, i) => {
+      const name = nameOf(frame, frame.trace.messages.value[id]);
+      const offset = VOTE * (i - (shown.length - 1) / 2);
+      drawVote(pen, name, x + offset, box.y + 37, 11, flawOf(frame.run, turn, id) !== null);
+    });
+    pen.text(line, x, box.y + 67, 'title-honest', { size: 15 });
+    notes.forEach((note, i) =>
+      pen.text(note, x, box.y + 84 + NOTE_HEIGHT * i, 'axis-text', { size: 12 }),
+    );
+  });
+}

@@ -1,0 +1,118 @@
+// The story of a vote, its state at a moment, and the sentences about its events.
+
+import { t } from '../../i18n/index.js';
+import { byKind } from '../../trace/events-by-kind.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { runningHonest } from '../../trace/votes.js';
+import { sentences } from '../../ui/events.js';
+import { countsText } from '../../ui/values.js';
+import {
+  agreementText,
+  decisionEntries,
+  decisionsOf,
+  inputsText,
+  lieEntries,
+  silenceEntries,
+} from '../../views/story/decisions.js';
+import { firstEvent, tell } from '../../views/story/entries.js';
+import { neutralLabel, reasonText } from '../../views/verdicts.js';
+import { isBenOr } from './stage-choice.js';
+import { roundsOver } from './turns.js';
+
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Entry } from '../../views/story/entries.js' */
+
+/** Of the rounds in which values change, the story reports these, and the last one. */
+const REPORTED = [1, 2, 3, 10, 100, 1000];
+
+export const story = memoizeWeak((/** @type {Run} */ run) => {
+  const { header, events } = run.trace;
+  const { algorithm, settings } = header;
+  const kinds = byKind(run.trace);
+  // Whether nodes decide by themselves. If not, an observer ends the vote.
+  const decides = isBenOr(run) || settings.stop === 'decided';
+  const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
+  const unanimous = kinds.events('unanimous');
+  return tell(run, {
+    start: inputsText(run),
+    events: [
+      { tick: 0, text: t(`story-rule.${algorithm}`, { rule: settings.rule }) },
+      ...lieEntries(run, run.index.lies),
+      ...silenceEntries(run),
+      ...(isBenOr(run) ? firstEvent(run, kinds.events('toss')) : []),
+      ...roundEntries(run),
+      // The observer looks one tick after the round that the entry is about.
+      ...firstEvent(run, unanimous, names).map((entry) => ({
+        ...entry,
+        tick: run.index.votes.endOf(events.round[unanimous[0]]),
+      })),
+      ...decisionEntries(run, decisionsOf(run)),
+    ],
+    end: sentences(
+      agreementText(run),
+      ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
+    ),
+  });
+});
+
+/**
+ * The arguments of a sentence about the values of some nodes.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number[]} nodes
+ */
+function censusOf({ trace, index: { votes, faults } }, tick, nodes) {
+  const values = nodes.map((node) => votes.held(tick, node));
+  const counts = countsText(trace.header, values);
+  return { round: votes.roundOf(tick), counts, hasCrash: faults.hasCrash };
+}
+
+/** @type {NonNullable<import('../../store/algorithm-ui.js').Family['status']>} */
+export function status(run, tick) {
+  const nodes = runningHonest(run, tick);
+  const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
+  return nodes.length > 0 ? t('story-votes', { ...censusOf(run, tick, nodes), decided }) : '';
+}
+
+/**
+ * Some of the finished rounds in which values change. Most happens early.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function roundEntries(run) {
+  const { endOf, roundOf, held } = run.index.votes;
+  const { header, events } = run.trace;
+  const { time, node } = events;
+  const holds = byKind(run.trace)
+    .events('hold')
+    .filter((event) => !run.index.faults.byzantine(time[event], node[event]));
+  const changing = [...new Set(holds.map((event) => roundOf(time[event])))].filter(
+    (round) => round > 0 && round <= roundsOver(run, Infinity),
+  );
+  return changing
+    .filter((_, i) => REPORTED.includes(i + 1) || i === changing.length - 1)
+    .flatMap((round) => {
+      const tick = endOf(round);
+      const nodes = runningHonest(run, tick);
+      // A node that crashes at tick 0 takes its starting value only when it restarts.
+      const before = (/** @type {number} */ id) => held(endOf(round - 1), id) ?? header.inputs[id];
+      const changed = nodes.filter((id) => held(tick, id) !== before(id)).length;
+      const text = t('story-round', { ...censusOf(run, tick, nodes), changed });
+      return changed > 0 ? { tick, text } : [];
+    });
+}
+
+/**
+ * In Ben-Or, the messages of phase 2 are proposals, and each node counts its own rounds. A majority
+ * vote has the rounds of its observer, even for a node that has missed some.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').Family['event']>}
+ */
+export const event = (run, { kind, tick, message, letter }) => ({
+  variants: [
+    run.trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),
+  ],
+  args: {
+    strategy: run.trace.header.settings.strategy,
+    ...(!isBenOr(run) && kind !== 'unanimous' && { round: run.index.votes.roundOf(tick) || 1 }),
+  },
+});

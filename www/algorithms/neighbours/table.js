@@ -1,0 +1,319 @@
+// The table of nodes by rounds: a column for each node, and a row with the values after each round.
+// It names how the run ends: in agreement, in a fixed point, or in a cycle. The stage has the
+// latest rounds, and the diagram has more.
+
+import { cross, rect, roundedRect } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { clamp } from '../../trace/clamp.js';
+import { valueName } from '../../trace/votes.js';
+import { nodeName } from '../../ui/names.js';
+import { countValues } from '../../ui/values.js';
+import { highlightOf } from '../../views/stage/scene.js';
+import { isBenOr } from './stage-choice.js';
+import { lastSaid, lastTurn, roundsOver } from './turns.js';
+
+/** @import { Box, Pen, Size } from '../../draw/pen.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+
+/**
+ * @typedef {object} Table
+ * @property {number[]} nodes its columns
+ * @property {number} rows how many it has room for
+ * @property {Size} cell
+ * @property {number} left
+ * @property {number} top of the first cell
+ * @property {number} width of the whole picture
+ * @property {'note' | 'counts' | null} beside what stands to the right of the cells
+ * @property {boolean} [showsLater] it has the rounds after the playhead too, pale
+ */
+/** @typedef {ReturnType<typeof stateAfter> & { box: Box }} Cell */
+
+/** The width of the column of counts, in px. */
+export const COUNTS = 90;
+/** The width of the note beside the table, and its height under the table, in px. */
+export const NOTE = { width: 170, height: 32 };
+/**
+ * The room for the labels of the rows, in px.
+ * @param {number} rounds
+ */
+export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
+/** Notes are beside the table only if that leaves columns of this width. */
+const COLUMN_MIN = 20;
+const LATER_OPACITY = 0.25;
+/** A lower stage has no room for the table below the network. */
+const TABLE_BELOW_FROM = 330;
+/** A narrower stage has no room for the table beside the network. */
+const TABLE_BESIDE_FROM = 420;
+/** A lower stage has no room for rows of the full height. */
+const HIGH_ROWS_FROM = 480;
+/** Cells up to this width have no room for the full gap. */
+const NARROW_CELL_MAX = 14;
+/** A narrower cell has no room for its letter. */
+const LETTER_FROM = 10;
+
+/**
+ * The table is under the network, or beside it on a low stage. `rest` is left for the network.
+ * @param {Scene} scene
+ * @param {Size} size
+ * @returns {Table & { rest: Size }}
+ */
+export function layOutTable(scene, { width, height }) {
+  const { n } = scene.trace.header;
+  const { rounds } = scene.index.votes;
+  const label = labelWidth(rounds);
+  // The room of the table does not depend on the number of rounds, which a fault can change.
+  const margins = labelWidth(0) + 20;
+  const isBeside =
+    height < TABLE_BELOW_FROM && width >= TABLE_BESIDE_FROM && margins + 12 * n <= 0.56 * width;
+  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
+  const wanted = isBenOr(scene) ? 'counts' : 'note';
+  const aside = isBenOr(scene) ? COUNTS : NOTE.width;
+  const beside = whole - labelWidth(0) - aside >= COLUMN_MIN * n ? wanted : null;
+  const free = Math.max(2 * n, whole - label - (beside ? aside : 14));
+  const cell = { width: free / n, height: height >= HIGH_ROWS_FROM ? 22 : 18 };
+  const note = beside === 'note' ? 8 : NOTE.height + 4;
+  const most = Math.floor(((isBeside ? height - 36 : 0.3 * height) - note) / cell.height) - 1;
+  const rows = clamp(most, 3, 7);
+  const high = (rows + 1) * cell.height + note;
+  const left = width - whole + label + (free - cell.width * n) / 2;
+  const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;
+  const rest = {
+    width: isBeside ? width - whole : width,
+    height: isBeside ? height : height - high - 6,
+  };
+  return { nodes: [...Array(n).keys()], rows, cell, left, top, beside, rest, width };
+}
+
+/**
+ * @param {Scene} scene
+ * @param {number} node
+ * @returns {number} the rounds that it has finished
+ */
+function roundOf({ run, index, now }, node) {
+  const hasDecided = isBenOr(run) && index.decision(now, node) !== null;
+  const own = hasDecided ? index.votes.decidedIn(node) : lastTurn(run, now, node)?.round;
+  return Math.max(own ?? 0, roundsOver(run, now));
+}
+
+/**
+ * @param {Scene} scene
+ * @param {number[]} [nodes]
+ * @returns {number} the latest round that one of the nodes has finished
+ */
+export const currentRound = (scene, nodes = [...Array(scene.trace.header.n).keys()]) =>
+  Math.max(...nodes.map((node) => roundOf(scene, node)));
+
+/**
+ * The rounds in the table, and the current one.
+ * @param {Scene} scene
+ * @param {Table} table
+ */
+function roundsIn(scene, { nodes, rows, showsLater }) {
+  const current = currentRound(scene, nodes);
+  // Later rounds are shown a page at a time, so that a row stays where it was clicked.
+  const pageEnd = Math.min((Math.floor(current / rows) + 1) * rows - 1, scene.index.votes.rounds);
+  const last = showsLater ? Math.max(current, pageEnd) : current;
+  const first = Math.max(0, last - rows + 1);
+  return { current, rounds: Array.from({ length: last - first + 1 }, (_, i) => first + i) };
+}
+
+/**
+ * @param {Table} table
+ * @param {number} x
+ * @param {number} y
+ * @returns {number | null}
+ */
+export function nodeInTable({ nodes, rows, cell, left, top }, x, y) {
+  const row = (y - top) / cell.height;
+  return row >= -1 && row < rows ? (nodes[Math.floor((x - left) / cell.width)] ?? null) : null;
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Table} table
+ * @param {number} y
+ * @returns {number | undefined}
+ */
+export const roundInTable = (scene, table, y) =>
+  roundsIn(scene, table).rounds[Math.floor((y - table.top) / table.cell.height)];
+
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Table} table
+ * @param {number} [marked] a node
+ */
+export function drawTable(pen, scene, table, marked) {
+  const { nodes, cell, left, top } = table;
+  const { current, rounds } = roundsIn(scene, table);
+  const gap = cell.width > NARROW_CELL_MAX ? 1.5 : 0.5;
+  const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
+  const finished = nodes.map((node) => roundOf(scene, node));
+  const cells = rounds.flatMap((round, row) =>
+    nodes.map((node, column) => {
+      const box = {
+        x: left + cell.width * column + gap,
+        y: top + cell.height * row + gap,
+        ...size,
+      };
+      const isOver = round <= finished[column];
+      const tick = Math.min(isOver ? scene.now : Infinity, scene.index.votes.endOf(round));
+      return { ...stateAfter(scene, node, round, tick), round, box, isOver };
+    }),
+  );
+  const [over, later] = [true, false].map((is) => cells.filter(({ isOver }) => isOver === is));
+  drawCells(pen, scene, over);
+  if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
+  rounds.forEach((round, row) => {
+    const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
+    const y = top + cell.height * (row + 0.5) + 4;
+    pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
+    const ofRound = cells.filter((one) => one.round === round);
+    const counted = ofRound.filter(({ isHonest }) => isHonest);
+    // Counts of a part of the nodes would show a lead that may not exist.
+    if (scene.hasAnswers && table.beside === 'counts' && ofRound.every(({ isOver }) => isOver))
+      drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
+  });
+  drawColumns(pen, scene, table, rounds.length, marked);
+  (isBenOr(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
+}
+
+/**
+ * The state of a node at the end of a round. In Ben-Or each node ends it at its own time, and a node
+ * that has decided goes on voting for the others; its decision is what counts.
+ * @param {Scene} scene
+ * @param {number} node
+ * @param {number} round
+ * @param {number} tick at which the round ends, or the playhead if that is earlier
+ */
+function stateAfter({ run, index: { votes, faults, decision } }, node, round, tick) {
+  const decided = isBenOr(run)
+    ? decision((votes.decidedIn(node) ?? Infinity) <= round ? Infinity : -1, node)
+    : decision(tick, node);
+  const isCrashed = faults.crashed(tick, node);
+  const isLiar = faults.byzantine(tick, node);
+  return {
+    value: decided ?? (isBenOr(run) ? votes.heldAfter(round, node) : votes.held(tick, node)),
+    said: isLiar ? lastSaid(run, tick, node) : null,
+    hasDecided: decided !== null,
+    isTossed: votes.toss(round, node) !== null,
+    isCrashed,
+    isHonest: !isLiar && !isCrashed,
+  };
+}
+
+/**
+ * A value from a coin is a circle, and a decision has a frame. A faulty node has only an outline,
+ * around a cross or around what it last said.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Cell[]} cells
+ */
+function drawCells(pen, scene, cells) {
+  for (const { value, said, hasDecided, isTossed, isCrashed, isHonest, box } of cells) {
+    const name = isHonest ? valueName(scene.trace.header, value) : said;
+    const x = box.x + box.width / 2;
+    const y = box.y + box.height / 2;
+    const r = Math.min(box.width, box.height) / 2;
+    if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
+    else rect(pen, box);
+    const isBlank = !scene.hasAnswers && name === null;
+    pen.paint(!isHonest ? 'cell-faulty' : isBlank ? 'label-plate' : `cell.${name ?? 'u'}`);
+    if (isHonest && hasDecided)
+      rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
+    if (isCrashed) pen.group({ x, y }, () => cross(pen, r / 2).paint('crashed', { width: r / 5 }));
+    else if (name && box.width >= LETTER_FROM)
+      pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'cell-text-faulty');
+  }
+}
+
+/**
+ * How often the two most common values occur in the cells of a row.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Cell[]} cells
+ * @param {number} x
+ * @param {number} y
+ */
+function drawCounts(pen, scene, cells, x, y) {
+  const values = cells.map(({ value }) => value);
+  const counts = countValues(scene.trace.header, values).sort((a, b) => b.count - a.count);
+  counts.slice(0, 2).forEach(({ letter, count }, i) => {
+    const text = `${count}×${valueStyle(letter).letter}`;
+    pen.text(text, x + (i * (COUNTS - 12)) / 2, y, `share-text.${letter}`);
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Table} table
+ * @param {number} rows that are filled
+ * @param {number} [marked] a node
+ */
+function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
+  const names = nodes.map((node) => nodeName(scene.names, node));
+  const widest = Math.max(...names.map((name) => textWidth(name, TEXT_MIN)));
+  const stride = Math.ceil((widest + 5) / cell.width);
+  pen.text(t('neighbours-node'), left - 6, top - 5, 'axis-end');
+  nodes.forEach((node, column) => {
+    const x = left + cell.width * column;
+    if (column % stride === 0) pen.text(names[column], x + cell.width / 2, top - 5, 'axis-text');
+    const style = node === marked ? 'row-chosen' : highlightOf(scene, 'node', node);
+    const box = { x, y: top - 18, width: cell.width, height: 19 + rows * cell.height };
+    if (style) roundedRect(pen, box, Math.min(4, box.width / 4, box.height / 4)).paint(style);
+  });
+}
+
+/**
+ * Explains the shapes of the cells.
+ * @param {Pen} pen
+ * @param {Scene} _
+ * @param {Table} table
+ */
+function drawKey(pen, _, { rows, cell, left, top, width }) {
+  const x = Math.max(6, left - 56);
+  wrapText(t('votes-key'), width - x - 4, TEXT_MIN, ' · ')
+    .slice(0, 2)
+    .forEach((line, i) => pen.text(line, x, top + rows * cell.height + 14 * (i + 1), 'note'));
+}
+
+/**
+ * @param {Scene} scene
+ * @returns {{id: string, since: number} | null} how it ends, once it has
+ */
+function endingOf({ run, trace, index, now, hasAnswers }) {
+  if (!hasAnswers || now < trace.header.ticks || index.votes.correct.length === 0) return null;
+  const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
+  if (lost === 0 && run.report.verdict.convergence === 'held')
+    return { id: 'agreement', since: run.report.rounds };
+  return period === undefined ? null : { id: period === 1 ? 'fixed-point' : 'cycle', since };
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Table} table
+ * @param {number[]} rounds shown
+ */
+function drawEnding(pen, scene, { nodes, cell, left, top, beside }, rounds) {
+  const ending = endingOf(scene);
+  if (!ending) return;
+  const { id, since } = ending;
+  const x = left + cell.width * nodes.length + 4;
+  const row = Math.min(rounds.length - 1, Math.max(0, since - rounds[0]));
+  const from = top + cell.height * row;
+  const to = top + cell.height * rounds.length;
+  pen
+    .move(x, from + 2)
+    .line(x + 6, from + 2)
+    .line(x + 6, to - 2)
+    .line(x, to - 2)
+    .paint('route-strong');
+  const style = id === 'agreement' ? 'remark-merchant' : 'remark-attacker';
+  const at = beside === 'note' ? { x: x + 14, y: (from + to) / 2 + 4 } : { x: left, y: to + 15 };
+  pen.group({ ...at, data: { ending: id } }, () => pen.text(t(`neighbours-${id}`), 0, 0, style));
+}

@@ -1,0 +1,95 @@
+// Opens assignments: with their starting code, or with the reader's draft.
+
+import { errorText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { paramsOf } from '../../trace/scenario.js';
+import { addressInRun, addressOfSource, sourceAt, within } from './address.js';
+import { INITIAL_STATE, NO_CHECK, showNotice } from '../../store/state.js';
+import { EXERCISE } from '../editor/commands.js';
+
+/** @import { DraftEditor } from '../../platform/documents.js' */
+/** @import { Client } from '../../worker/client.js' */
+/** @import { OpenAssignment, Opened } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { createEditProgram } from '../editor/commands.js' */
+/** @import { OpenedFile } from '../../store/commands/index.js' */
+/** @import { OpenRun } from '../../store/commands/open-run.js' */
+
+/**
+ * @param {Store} store
+ * @param {{ client: Client, openRun: OpenRun, programDrafts: DraftEditor,
+ *   program: ReturnType<typeof createEditProgram> }} parts
+ */
+export function createAssignments(store, { client, openRun, programDrafts, program }) {
+  const shippedAssignments = () => client.request({ assignments: {} });
+
+  /**
+   * @param {string} address
+   * @returns {Promise<OpenAssignment>}
+   * @throws {Error} with a sentence for the reader
+   */
+  async function read(address) {
+    const names = (await shippedAssignments()).map(([name]) => name);
+    const source = await sourceAt(address, names);
+    if (!source) throw new Error(t('assignment-damaged', { names: names.join(', ') }));
+    const answer = await client.request({ assignment: { source } });
+    if ('Ok' in answer) return { address, content: answer.Ok };
+    const { line, error } = answer.Err;
+    throw new Error(t('assignment-wrong', { line: String(line), error: errorText(error) }));
+  }
+
+  /** @param {OpenAssignment} assignment */
+  function select(assignment) {
+    const isNew = assignment.address !== store.state().program.assignment?.address;
+    store.dispatch({ type: 'editProgram', change: { assignment } });
+    if (isNew) store.dispatch({ type: 'check', change: NO_CHECK });
+  }
+
+  /** @param {Error} error */
+  const report = ({ message }) => store.dispatch(showNotice('E_ASSIGNMENT', message));
+
+  // A reload, a draft or a shared run brings its assignment with it.
+  store.subscribe((state, before) => {
+    const address = state.preview !== before.preview && addressInRun(state);
+    if (!address || address === state.program.assignment?.address) return;
+    read(address).then((assignment) => {
+      if (address !== addressInRun(store.state())) return;
+      select(assignment);
+      if (store.state().view === INITIAL_STATE.view) program.showEditor();
+    }, report);
+  });
+
+  /**
+   * Opens the starting code as a new document.
+   * @param {OpenAssignment} assignment
+   * @param {Opened['from']} [from]
+   */
+  function restartAssignment(assignment, from) {
+    const { start, cases } = assignment.content;
+    return program.openProgramText(start, within(cases[0].scenario, assignment), from);
+  }
+
+  /**
+   * @param {string} address
+   * @param {Opened['from']} [from]
+   */
+  async function openAssignment(address, from = 'example', isFromFile = false) {
+    const assignment = await read(address).catch(async (error) => {
+      if (!store.state().scenario) await openRun(EXERCISE, { from });
+      report(error);
+    });
+    if (!assignment) return;
+    select({ ...assignment, isFromFile });
+    const draft = programDrafts.findOwn(({ base }) => paramsOf(base).assignment === address);
+    await (draft ? program.openProgramDraft(draft, from) : restartAssignment(assignment, from));
+    program.showEditor();
+  }
+
+  return {
+    shippedAssignments,
+    openAssignment,
+    restartAssignment,
+    /** @param {OpenedFile} file */
+    openAssignmentFile: ({ text }) => openAssignment(addressOfSource(text), 'example', true),
+  };
+}

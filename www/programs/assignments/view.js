@@ -1,0 +1,133 @@
+// Shows the task of an assignment above the editor, and its test cases below.
+
+import { html, nothing } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { until } from 'lit/directives/until.js';
+import { errorText, titleOfProperty } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { drawText, problemList } from '../../markdown/draw.js';
+import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
+import { readSource } from '../../markdown/source.js';
+import { copyText } from '../../platform/browser.js';
+import { translated } from './address.js';
+import { isChecked } from '../../store/fault-model.js';
+import { showNotice } from '../../store/state.js';
+import * as icons from '../../ui/icons.js';
+import { resultLine } from '../../views/check.js';
+
+/** @import { AssignmentCase, Grade } from '../../pkg/types.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Problem } from '../../store/lesson-state.js' */
+/** @import { Check, OpenAssignment } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+
+/**
+ * A task with mistakes stays readable, as plain text below them.
+ * @param {string} text in Markdown
+ */
+function taskText(text) {
+  const plain = (/** @type {Problem[]} */ problems) =>
+    html`<p>${t('assignment-task-wrong')}</p>${problemList(problems)}
+      <p class="assignment-plain">${text}</p>`;
+  const { markdown, pictures, problems } = readSource(text);
+  if (problems.length > 0) return plain(problems);
+  const read = readMarkdown(markdown, pictures, (node, problem) =>
+    problems.push({ line: lineOf(node), problem }),
+  );
+  if (problems.length > 0) return plain(problems);
+  const draw = () => drawText(read.tree.children);
+  // Until the formulas are typeset, and if that cannot be loaded, they are shown in TeX.
+  const whole = typeset(read).then((wrong) => (wrong.length > 0 ? plain(wrong) : draw()), draw);
+  return until(whole, draw());
+}
+
+/**
+ * For the lecturer, who has the file. The link has none of their code and settings.
+ * @param {string} address
+ * @param {Store} store
+ */
+async function copyLink(address, { dispatch }) {
+  const link = `${location.href.split(/[?#]/, 1)[0]}#assignment=${address}`;
+  const isCopied = await copyText(link);
+  dispatch(showNotice('COPIED', t(`assignment-link.${isCopied ? 'copied' : 'refused'}`, { link })));
+}
+
+/**
+ * @param {OpenAssignment} assignment
+ * @param {Store} store
+ * @param {Commands} commands
+ */
+export function assignmentTask(assignment, store, { restartAssignment }) {
+  const { address, content, isFromFile } = assignment;
+  const [title, task] = [content.title, content.task].map(translated);
+  /**
+   * @param {string} name
+   * @param {() => void} onClick
+   */
+  const button = (name, onClick) => html`<button class="plain link" data-action="assignment-${name}"
+    @click=${onClick}>${t(`assignment-${name}`)}</button>`;
+  return html`<details class="task" open><summary><bdi>${title}</bdi></summary>
+    <div class="assignment-text">${guard([task], () => taskText(task))}</div>
+    <p class="workbench-row">${button('restart', () => restartAssignment(assignment))}
+      ${isFromFile ? button('link', () => copyLink(address, store)) : nothing}</p></details>`;
+}
+
+/**
+ * @param {Grade} grade
+ * @param {AssignmentCase} graded
+ */
+function resultText({ result, runs, unjudged, report, errors }, { budget }) {
+  const property = report?.heading && titleOfProperty(report.heading);
+  const sentence = t(`core-grade.${result}`, { runs, unjudged, budget, property });
+  return [sentence, ...errors.map(errorText)].join(' ');
+}
+
+/**
+ * @param {OpenAssignment} assignment
+ * @param {Check} check
+ */
+export function points({ content }, { grades, message }) {
+  const sum = (/** @type {({ points: number } | null)[]} */ all) =>
+    all.reduce((total, one) => total + (one?.points ?? 0), 0);
+  const hasPassed = grades.every((grade) => grade?.result === 'passed');
+  const text = t('assignment-points', { points: sum(grades), max: sum(content.cases) });
+  return message || resultLine(hasPassed, text);
+}
+
+/**
+ * A click on the result of a failed case opens its counterexample.
+ * @param {OpenAssignment} assignment
+ * @param {Store} store
+ * @param {Commands} commands
+ */
+export function assignmentCases({ content }, { state, dispatch }, { showCounterexample }) {
+  const grades = isChecked(state()) ? state().check.grades : [];
+  /**
+   * @param {Grade} grade
+   * @param {AssignmentCase} one
+   */
+  function result(grade, one) {
+    function show() {
+      dispatch({ type: 'check', change: { report: grade.report } });
+      showCounterexample();
+    }
+    const text = resultText(grade, one);
+    return grade.report ? html`<button class="plain link" @click=${show}>${text}</button>` : text;
+  }
+  /**
+   * @param {AssignmentCase} one
+   * @param {number} index
+   */
+  function item(one, index) {
+    const grade = grades.at(index);
+    const verdict = grade ? (grade.result === 'passed' ? 'held' : 'violated') : 'open';
+    return html`<li data-result=${grade?.result ?? 'unknown'}>
+      <span class="check-${verdict}">${icons.verdict[verdict]}</span>
+      <details><summary><bdi>${translated(one.name)}</bdi></summary>
+        <pre>${one.model}\n${one.properties}</pre></details>
+      <span>${grade && result(grade, one)}</span>
+      <b>${grade?.points ?? '–'} / ${one.points}</b></li>`;
+  }
+  return html`<ol class="assignment-cases" aria-label=${t('assignment-cases')}>
+    ${content.cases.map(item)}</ol>`;
+}

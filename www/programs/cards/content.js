@@ -1,0 +1,288 @@
+// What cards and messages show, from the states and the fields that a program recorded. It knows no
+// algorithm, only the names of fields that docs/programs.md lists.
+
+import { valueStyle } from '../../draw/values.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { withoutClients } from '../../trace/clients.js';
+import { fieldsOf, shortText } from '../../trace/fields.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../trace/node-state.js';
+import { valueName } from '../../trace/votes.js';
+
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Data, Field, Tagged } from '../../trace/fields.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+
+/** @typedef {ReturnType<typeof entryOf>} LogEntry */
+/** @typedef {ReturnType<typeof cardOf>} Card */
+/** @typedef {ReturnType<typeof tallyOf>} Tally */
+/**
+ * @typedef {string | boolean | null | undefined} Answer of a node: a value, yes or no, nothing in
+ *   particular, or none yet
+ */
+
+/** The usual names of an epoch: the number that grows with each new leader. */
+const EPOCHS = ['term', 'view', 'ballot'];
+/** The usual names of the role of a leader. */
+const LEADERS = ['leader', 'primary', 'coordinator'];
+/** These fields have their own place on a card. */
+const PLACED = ['role', 'value', 'log', 'committed', 'quorum'];
+export const TALLIES_MAX = 2;
+/** A longer name of a timer would run into the field beside it. */
+const TIMER_MAX = 9;
+/** Epochs take the colours of these values in turn. */
+const HUES = 'abcdeg';
+
+/**
+ * @param {number | null} epoch
+ * @returns {string} the value whose colour it has
+ */
+export const hueOf = (epoch) =>
+  epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
+
+/** @param {Data} role */
+export const isLeader = (role) => LEADERS.includes(shortText(role).toLowerCase());
+
+/**
+ * @param {Field[]} fields
+ * @returns {number | null}
+ */
+const epochIn = (fields) =>
+  /** @type {number | undefined} */ (
+    fields.find(([name, data]) => EPOCHS.includes(name) && Number.isInteger(data))?.[1]
+  ) ?? null;
+
+/**
+ * @param {Trace} trace
+ * @param {Data | undefined} data
+ * @returns {string | null} the data if it is the letter of a value
+ */
+const letterIn = ({ header }, data) =>
+  typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
+
+/**
+ * An entry is a command, or a tuple or an object that ends in one and may begin with an epoch.
+ * @param {Data} data
+ */
+export function entryOf(data) {
+  const parts = /** @type {Tagged | null} */ (data)?.record?.map(([, one]) => one) ?? itemsOf(data);
+  const command = parts.at(-1) ?? null;
+  return {
+    epoch: parts.length > 1 && Number.isInteger(parts[0]) ? Number(parts[0]) : null,
+    command: command === null ? '' : shortText(command),
+  };
+}
+
+/**
+ * @param {LogEntry} entry
+ * @returns {string}
+ */
+export const entryText = ({ epoch, command }) => `${epoch ?? ''} ${command}`.trim();
+
+/**
+ * A tally is a dictionary from nodes to their answers. Beside a quorum, a set of nodes is one too.
+ * @param {Trace} trace
+ * @param {Data} data
+ * @returns {Map<Data, Data> | null} null if it is none
+ */
+function answersIn(trace, data) {
+  const { set, dict } = /** @type {Tagged | null} */ (data) ?? {};
+  /** @type {[Data, Data][] | undefined} */
+  const pairs = fieldHistory(trace).has('quorum') && set ? set.map((node) => [node, true]) : dict;
+  const isTally = pairs?.every(
+    ([node, answer]) =>
+      Number.isInteger(node) &&
+      Number(node) >= 0 &&
+      Number(node) < withoutClients(trace.header) &&
+      (answer === null || typeof answer === 'boolean' || letterIn(trace, answer)),
+  );
+  return isTally ? new Map(pairs) : null;
+}
+
+/**
+ * Answers with different values do not add up.
+ * @param {Trace} trace
+ * @param {Map<string, Data>} fields
+ * @param {string} name
+ */
+function tallyOf(trace, fields, name) {
+  const given = answersIn(trace, fields.get(name) ?? null);
+  const answers = Array.from(
+    { length: withoutClients(trace.header) },
+    (_, node) => /** @type {Answer} */ (given?.get(node)),
+  );
+  const letters = answers.filter((answer) => typeof answer === 'string').sort();
+  /** @type {[string, number][]} */
+  const values = Array.from(groupBy(letters, String), ([value, all]) => [value, all.length]);
+  const others = answers.filter((answer) => answer === true || answer === null).length;
+  const count = others + Math.max(0, ...values.map(([, times]) => times));
+  const quorum = Number.isInteger(fields.get('quorum')) ? Number(fields.get('quorum')) : null;
+  return { name, answers, values, count, quorum, entry: entryNamed(name, fields) };
+}
+
+/**
+ * The entry of the log that a name such as `copies of entry 3` speaks of.
+ * @param {string} name
+ * @param {Map<string, Data>} fields
+ */
+function entryNamed(name, fields) {
+  const index = Number(/entry[ _](\d+)$/.exec(name)?.[1]);
+  const data = itemsOf(fields.get('log') ?? [])[index - 1];
+  if (data === undefined) return null;
+  const { epoch } = entryOf(data);
+  const epochName = EPOCHS.find((one) => epoch !== null && Number(fields.get(one)) > epoch);
+  return {
+    hue: hueOf(epoch),
+    isCommitted: index <= Number(fields.get('committed')),
+    /** The entry's epoch, such as “term 1”, if the node is in a later one. */
+    earlier: epochName && `${epochName} ${epoch}`,
+  };
+}
+
+/**
+ * A field as a line of a card. A pair such as `(3, 'a')` is a value with its epoch.
+ * @param {Trace} trace
+ * @param {string} name
+ * @param {Data | undefined} data
+ */
+function lineOf(trace, name, data) {
+  const { hasLog, epochName } = formatOf(trace);
+  const [epoch, second, ...rest] = itemsOf(data ?? null);
+  const isPair = epochName !== undefined && Number.isInteger(epoch) && rest.length === 0;
+  const value = hasLog ? null : letterIn(trace, isPair ? (second ?? data) : data);
+  const letter = value && valueStyle(value).letter + (isPair ? `, ${epochName} ${epoch}` : '');
+  const text = letter ?? (data === undefined ? '' : shortText(data));
+  return { name, text, value, isEpoch: EPOCHS.includes(name) };
+}
+
+/** What all cards of a run have in common, so that nothing on them moves. */
+export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
+  const history = fieldHistory(trace);
+  const free = [...history.keys()].filter((name) => !PLACED.includes(name));
+  const tallies = free.filter((name) =>
+    history.get(name)?.every(({ json }) => answersIn(trace, JSON.parse(json))),
+  );
+  const others = free.filter((name) => !tallies.includes(name));
+  const first = stateAt(trace, 0, 0)?.fields ?? new Map();
+  const starts = (history.get('role') ?? [])
+    .slice(0, withoutClients(trace.header))
+    .map(({ json }) => json);
+  const [usual = []] = [...groupBy(starts, String).values()].sort((a, b) => b.length - a.length);
+  const longestLog = history
+    .get('log')
+    ?.map(({ json }) => json)
+    .reduce((a, b) => (b.length > a.length ? b : a));
+  const entries = itemsOf(JSON.parse(longestLog ?? '[]')).map(entryOf);
+  return {
+    /** The fields that get a line, the epoch first. */
+    names: others.sort((a, b) => Number(EPOCHS.includes(b)) - Number(EPOCHS.includes(a))),
+    epochName: others.find((name) => EPOCHS.includes(name)),
+    /** How many of `names` need a line. Lists that appear later, such as a leader's, do not. */
+    needed: others.filter((name) => first.has(name) || history.get(name)?.[0].json[0] !== '[')
+      .length,
+    tallies,
+    /** How many tallies a card has space for. */
+    slots: Math.min(TALLIES_MAX, mostAtOnce(trace, tallies)),
+    /** The name of a timer that stands in the legend, and not on the cards. */
+    longTimer: Array.from({ length: trace.header.n }, (_, id) => stateAt(trace, 0, id))
+      .map((state) => state?.timers[0]?.name ?? '')
+      .find((name) => name.length > TIMER_MAX),
+    hasQuorum: history.has('quorum'),
+    hasRole: history.has('role'),
+    /** The role in which most nodes start. All others stand out. */
+    usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
+    /** With logs, colours stand for epochs. Otherwise they stand for values. */
+    hasLog: history.has('log'),
+    hasFoot:
+      history.has('log') || (history.has('value') && trace.header.settings.problem !== 'custom'),
+    entryLength: entries.reduce((most, entry) => Math.max(most, entryText(entry).length), 0),
+  };
+});
+
+/**
+ * @param {Pick<Scene, 'trace' | 'index' | 'now'>} scene
+ * @param {number} id a node
+ */
+export function cardOf({ trace, index, now }, id) {
+  const { names, usualRole, hasLog, tallies, slots } = formatOf(trace);
+  const { fields = new Map(), timers = [] } = stateAt(trace, now, id) ?? {};
+  const role = fields.has('role') ? shortText(fields.get('role')) : '';
+  const decision = index.decision(now, id);
+  const value = valueName(trace.header, decision ?? index.votes.held(now, id));
+  const [timer] = timers;
+  return {
+    role,
+    isLeader: isLeader(role),
+    epoch: epochIn([...fields]),
+    standsOut: role !== '' && role !== usualRole,
+    hue: hasLog ? hueOf(epochIn([...fields])) : 'u',
+    lines: names.map((name) => lineOf(trace, name, fields.get(name))),
+    tallies: tallies
+      .filter((name) => fields.has(name))
+      .slice(0, slots)
+      .map((name) => tallyOf(trace, fields, name)),
+    value:
+      decision !== null || (fields.has('value') && trace.header.settings.problem !== 'custom')
+        ? value
+        : null,
+    hasDecided: decision !== null,
+    log: itemsOf(fields.get('log') ?? []).map(entryOf),
+    committed: Number(fields.get('committed')) || 0,
+    /** The next timer, and the share of its time that is left. */
+    timer: timer && {
+      name: timer.name,
+      left: Math.max(0, timer.due - now) / Math.max(1, timer.due - timer.since),
+    },
+  };
+}
+
+/**
+ * The value that all messages inside a field have, if there are any.
+ * @param {Trace} trace
+ * @param {Field} field
+ */
+function provenIn(trace, [, data]) {
+  const [value, ...others] = itemsOf(data).map((item) => {
+    const inner = new Map(/** @type {Tagged | null} */ (item)?.record);
+    return inner.has('signers') ? letterIn(trace, inner.get('value')) : null;
+  });
+  return value && others.every((other) => other === value) ? value : null;
+}
+
+/**
+ * A field such as `accepted_ballot` says that the value of a message is from an earlier epoch.
+ * @param {Field[]} fields
+ * @returns {{name: string, epoch: number} | null}
+ */
+function earlierIn(fields) {
+  for (const [field, data] of fields) {
+    const [, name, kind] = /^(.+)_(.+)$/.exec(field) ?? [];
+    if (EPOCHS.includes(kind) && Number.isInteger(data) && Number(data) < (epochIn(fields) ?? 0))
+      return { name, epoch: Number(data) };
+  }
+  return null;
+}
+
+/**
+ * @param {Trace} trace
+ * @param {number} id a message
+ */
+export function contentOf(trace, id) {
+  const { hasLog } = formatOf(trace);
+  const fields = fieldsOf(trace, id);
+  const epoch = epochIn(fields);
+  const proven = fields.map((field) => provenIn(trace, field)).find(Boolean) ?? null;
+  const value = valueName(trace.header, trace.messages.value[id]) ?? 'u';
+  const answers = fields.filter(([, data]) => typeof data === 'boolean');
+  const entries = hasLog ? fields.find(([name]) => name === 'entries')?.[1] : null;
+  return {
+    epoch,
+    proven,
+    earlier: hasLog || value === 'u' ? null : earlierIn(fields),
+    value: value === 'u' ? proven : value,
+    hue: hasLog && epoch !== null ? hueOf(epoch) : value === 'u' ? (proven ?? 'u') : value,
+    /** Yes or no, if exactly one field is a Boolean. */
+    answer: answers.length === 1 ? Boolean(answers[0][1]) : null,
+    entries: itemsOf(entries ?? []).map(entryOf),
+  };
+}

@@ -1,0 +1,272 @@
+// Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them show
+// most. Ids go clockwise. A route bends round the cards between its ends.
+
+import { distanceBetween } from '../../draw/points.js';
+import { boxAround } from '../../draw/text-layout.js';
+import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
+import { formatOf, TALLIES_MAX } from './content.js';
+
+/** @import { Box, Point, Size } from '../../draw/pen.js' */
+/** @import { Route } from '../../views/stage/route.js' */
+/** @import { Frame, Scene } from '../../views/stage/scene.js' */
+
+/** @typedef {ReturnType<typeof layOut>} CardLayout */
+/** @typedef {Frame<CardLayout>} CardFrame */
+
+/**
+ * The measures of a card, in px. The first lines stand `beside` the disc with its name and timer.
+ * `gap` is the least space between two cards.
+ */
+const LARGE = {
+  width: 200,
+  padding: 9,
+  line: 19,
+  beside: 3,
+  disc: 19,
+  foot: 30,
+  gap: { x: 70, y: 36 },
+};
+const MEDIUM = {
+  width: 168,
+  padding: 5,
+  line: 17,
+  beside: 1,
+  disc: 9,
+  foot: 24,
+  gap: { x: 50, y: 26 },
+};
+const SMALL = { ...MEDIUM, width: 140, gap: { x: 36, y: 20 } };
+const TINY = { ...MEDIUM, width: 112, gap: { x: 16, y: 14 } };
+/** The height of a tally with its chips, and without them. */
+export const TALLY = { full: 38, short: 17 };
+/** More nodes are dots. */
+export const CARDS_MAX = 9;
+const LINES = { least: 2, most: 5 };
+/** The room for the tags on the upper and the lower edge of a card, in px. */
+export const TAG = 15;
+/** From low to high: how far the control point of a route may lie beside the straight line. */
+const BOWS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
+const SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+const FIGURES_MAX = 150;
+
+/**
+ * @param {Box} box
+ * @param {Point} point
+ */
+const contains = (box, { x, y }) =>
+  box.x <= x && x <= box.x + box.width && box.y <= y && y <= box.y + box.height;
+
+/**
+ * The cards with the tags on their upper and lower edges.
+ * @param {{boxes: Box[]}} layout
+ * @returns {Box[]}
+ */
+export const withTags = ({ boxes }) =>
+  boxes.map((box) => ({ ...box, y: box.y - TAG, height: box.height + 2 * TAG }));
+
+/**
+ * @param {number} n
+ * @returns {Point[]}
+ */
+function onEllipse(n) {
+  const angles = Array.from({ length: n }, (_, i) => (2 * Math.PI * i) / n);
+  return angles.map((angle) => ({ x: Math.sin(angle), y: -Math.cos(angle) }));
+}
+
+/**
+ * An odd node stands above both columns.
+ * @param {number} n
+ * @returns {Point[]}
+ */
+function inColumns(n) {
+  const right = Array.from({ length: n >> 1 }, (_, i) => ({ x: 1, y: i + 1 }));
+  const left = right.map(({ y }) => ({ x: -1, y })).reverse();
+  return n % 2 === 1
+    ? [{ x: 0, y: 0 }, ...right, ...left]
+    : [...left.splice(-1), ...right, ...left];
+}
+
+/**
+ * @param {number} n
+ * @returns {Point[]}
+ */
+const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
+
+/**
+ * Stretches points so that their cards fill an area.
+ * @param {Point[]} points
+ * @param {Box} area
+ * @param {Size} card
+ * @returns {Point[]}
+ */
+function stretch(points, area, card) {
+  const along = (/** @type {'x' | 'y'} */ axis, /** @type {'width' | 'height'} */ side) => {
+    const all = points.map((point) => point[axis]);
+    const least = Math.min(...all);
+    const span = Math.max(...all) - least;
+    const share = (/** @type {number} */ at) => (span < 1e-6 ? 0.5 : (at - least) / span);
+    return all.map((at) => area[axis] + card[side] / 2 + share(at) * (area[side] - card[side]));
+  };
+  const ys = along('y', 'height');
+  return along('x', 'width').map((x, i) => ({ x, y: ys[i] }));
+}
+
+/**
+ * The first shape in which the cards keep their distance. A flat ellipse has little space in its
+ * middle, so it is first tried with larger gaps.
+ * @param {number} n
+ * @param {Box} area
+ * @param {Size} card
+ * @param {Point} gap
+ * @returns {Point[] | undefined}
+ */
+function arrange(n, area, card, gap) {
+  if (card.height > area.height) return undefined;
+  const areApart = (/** @type {Point[]} */ all, /** @type {number} */ gaps) =>
+    all.every((a, i) =>
+      all
+        .slice(0, i)
+        .every(
+          (b) =>
+            Math.abs(a.x - b.x) >= card.width + gaps * gap.x ||
+            Math.abs(a.y - b.y) >= card.height + gaps * gap.y,
+        ),
+    );
+  // Between four high cards on an ellipse, labels would have no space.
+  const first = n === 4 && card.height > 0.8 * card.width ? inColumns : onEllipse;
+  return [first, inColumns, inRows, onEllipse]
+    .map((shape) => stretch(shape(n), area, card))
+    .find((all, i) => areApart(all, i === 0 ? 1.3 : 1));
+}
+
+/**
+ * @param {Point} from
+ * @param {Point} to
+ * @param {Point[]} nodes
+ * @param {Size} card
+ * @param {Size} size of the stage
+ * @returns {Route}
+ */
+function routeBetween(from, to, nodes, card, size) {
+  const rx = card.width / 2 + 4;
+  const ry = card.height / 2 + 4;
+  /**
+   * Where the line from the middle of a card to a point leaves the card.
+   * @param {Point} node
+   * @param {Point} point
+   */
+  const edge = (node, { x, y }) => {
+    const share = Math.min(rx / Math.abs(x - node.x), ry / Math.abs(y - node.y));
+    return { x: node.x + share * (x - node.x), y: node.y + share * (y - node.y) };
+  };
+  if (from === to) {
+    const side = from.y < size.height / 2 ? 1 : -1;
+    const y = from.y + side * ry;
+    const bend = { x: from.x, y: y + side * 50 };
+    return bentRoute({ x: from.x - 16, y }, bend, { x: from.x + 16, y });
+  }
+  const length = distanceBetween(from, to);
+  const start = edge(from, to);
+  const end = edge(to, from);
+  const routes = BOWS.map((bow) => {
+    const bend = {
+      x: (start.x + end.x) / 2 + (bow * (from.y - to.y)) / length,
+      y: (start.y + end.y) / 2 + (bow * (to.x - from.x)) / length,
+    };
+    return bentRoute(edge(from, bend), bend, edge(to, bend));
+  });
+  const others = nodes
+    .filter((one) => one !== from && one !== to)
+    .map((one) => boxAround(one, rx, ry));
+  const isFree = (/** @type {Point} */ point) =>
+    contains({ x: 0, y: 0, ...size }, point) && !others.some((box) => contains(box, point));
+  return routes.find(({ at }) => SHARES.every((share) => isFree(at(share)))) ?? routes[0];
+}
+
+/**
+ * The lines and tallies that a card has, and those for which there is room around it. A fault can
+ * keep some from ever appearing. So that no card moves then, a program with a quorum gets room for
+ * all, or beside a log for one tally.
+ * @param {Scene['trace']} trace
+ */
+function contentsOf(trace) {
+  const { names, needed, hasRole, hasQuorum, hasLog, slots } = formatOf(trace);
+  const role = Number(hasRole);
+  const beside = trace.header.program?.wake
+    ? LARGE.beside
+    : Math.min(LARGE.beside, names.length + role);
+  const lines = Math.max(LINES.least, Math.min(Math.max(needed + role, beside), LINES.most));
+  const own = { lines, slots };
+  if (!hasQuorum) return { own, room: own };
+  const room = hasLog
+    ? { lines, slots: Math.max(1, slots) }
+    : { lines: LINES.most, slots: TALLIES_MAX };
+  return { own, room };
+}
+
+/**
+ * The forms of a card, from the one that shows most to the one that shows least.
+ * @param {number} most lines
+ */
+function formsOf(most) {
+  const { full, short } = TALLY;
+  const fewer = Math.min(most, LINES.most - 1);
+  return [
+    { ...LARGE, lines: most, tally: full },
+    { ...LARGE, lines: fewer, tally: full },
+    { ...MEDIUM, lines: fewer, tally: full },
+    { ...SMALL, lines: fewer, tally: full },
+    { ...MEDIUM, lines: fewer, tally: short },
+    { ...SMALL, lines: fewer, tally: short },
+    { ...SMALL, lines: LINES.least, tally: short },
+    { ...TINY, lines: LINES.least, tally: short },
+    { ...TINY, lines: LINES.least, tally: 0 },
+    { ...TINY, lines: 1, tally: 0 },
+    { ...TINY, lines: 1, tally: 0, foot: 0 },
+  ];
+}
+
+/**
+ * Cards with as much as fits. Their texts never shrink.
+ * @param {Scene['trace']} trace
+ * @param {Box} area
+ */
+function fit(trace, area) {
+  const { n } = trace.header;
+  const { own, room } = contentsOf(trace);
+  const forms = formsOf(room.lines);
+  /**
+   * @param {(typeof forms)[number]} form
+   * @param {typeof own} content
+   */
+  function sizeOf({ width, padding, line, lines, disc, tally, foot }, content) {
+    const head = Math.max(2 * disc + 4, line * Math.min(lines, content.lines) + 2);
+    const below = content.slots * tally + (formatOf(trace).hasFoot ? foot : 6);
+    return { width, height: 2 * padding + head + below };
+  }
+  const arrangements = forms.map((form) => arrange(n, area, sizeOf(form, room), form.gap));
+  const form = forms[arrangements.findIndex(Boolean)] ?? forms[forms.length - 1];
+  const card = sizeOf(form, own);
+  const nodes = arrangements.find(Boolean) ?? stretch(inColumns(n), area, card);
+  return { nodes, card, form: { ...form, lines: Math.min(form.lines, own.lines) } };
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+export function layOut({ trace }, size) {
+  const margin = Math.max(10, size.width / 40);
+  const area = { x: margin, y: TAG, width: size.width - 2 * margin, height: size.height - 2 * TAG };
+  const arranged = fit(trace, area);
+  const { nodes, card } = arranged;
+  return {
+    ...arranged,
+    size,
+    boxes: nodes.map((node) => boxAround(node, card.width / 2, card.height / 2)),
+    outline: { x: 0, y: 0, rx: card.width / 2, ry: card.height / 2, isBox: true },
+    route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
+    nodesOnly: false,
+    figuresMax: FIGURES_MAX,
+  };
+}

@@ -1,0 +1,80 @@
+// What the states of a replicated log say about a run: which entries are committed, and what became
+// of a client's command.
+
+import { groupBy } from '../../trace/binary-search.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { fieldHistory, itemsOf, stateAt } from '../../trace/node-state.js';
+import { earlierFirst } from '../../trace/time.js';
+import { entryOf } from './content.js';
+
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Data } from '../../trace/fields.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/** @param {Trace} trace */
+export const isReplicatedLog = (trace) =>
+  ['log', 'committed'].every((name) => fieldHistory(trace).has(name));
+
+/**
+ * The fields of each node that is not Byzantine, after each tick in which one of them changes.
+ * @param {Run} run
+ * @param {string[]} names
+ */
+function* statesOf({ trace, index }, names) {
+  const changes = names
+    .flatMap((name) => (fieldHistory(trace).get(name) ?? []).map((one) => ({ ...one, name })))
+    .sort(earlierFirst);
+  /** @type {Record<string, Data>[]} */
+  const states = [];
+  for (const all of groupBy(changes, ({ tick, node }) => `${tick} ${node}`).values()) {
+    const [{ tick, node }] = all;
+    for (const { name, json } of all) (states[node] ??= {})[name] = JSON.parse(json);
+    if (!index.faults.byzantine(tick, node)) yield { tick, node, state: states[node] };
+  }
+}
+
+const logHistory = memoizeWeak((/** @type {Run} */ run) => {
+  /**
+   * By index: the entry that was committed first.
+   * @type {{tick: number, command: string}[]}
+   */
+  const commits = [];
+  /**
+   * When each command first stood in a log.
+   * @type {Map<string, number>}
+   */
+  const appended = new Map();
+  for (const { tick, state } of statesOf(run, ['log', 'committed'])) {
+    itemsOf(state.log ?? []).forEach((entry, i) => {
+      const { command } = entryOf(entry);
+      if (!appended.has(command)) appended.set(command, tick);
+      if (i < Number(state.committed)) commits[i] ??= { tick, command };
+    });
+  }
+  return { commits, appended };
+});
+
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @returns {number} how many entries any node has committed
+ */
+export const committedBy = (run, tick) =>
+  logHistory(run).commits.filter((one) => one.tick <= tick).length;
+
+/**
+ * @param {Run} run
+ * @param {number} tick
+ * @param {string} command
+ * @returns {'committed' | 'lost' | 'open'} lost: it stood in a log, and now no log has it
+ */
+export function fateOf(run, tick, command) {
+  const { commits, appended } = logHistory(run);
+  if (commits.some((one) => one.command === command && one.tick <= tick)) return 'committed';
+  const hasIt = (/** @type {number} */ node) =>
+    itemsOf(stateAt(run.trace, tick, node)?.fields.get('log') ?? []).some(
+      (entry) => entryOf(entry).command === command,
+    );
+  const wasAppended = (appended.get(command) ?? Infinity) <= tick;
+  return wasAppended && ![...Array(run.trace.header.n).keys()].some(hasIt) ? 'lost' : 'open';
+}

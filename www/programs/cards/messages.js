@@ -1,0 +1,268 @@
+// Draws the messages between cards: an arrow, and on it a label with the kind and the main fields.
+// Where a label has no space, an envelope travels. A cross marks a loss.
+
+import { along, drawArrow } from '../../draw/arrow.js';
+import { cross, roundedRect } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { ORIGIN } from '../../draw/points.js';
+import { boxAround, overlap, placeLabel } from '../../draw/text-layout.js';
+import { KIND_MAX, messageLabel, valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { clamp } from '../../trace/clamp.js';
+import { clipped, programKindOf } from '../../trace/fields.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { playbackSpeedAt } from '../../trace/playback-speed.js';
+import { nodeName } from '../../ui/names.js';
+import { progress, reachOf } from '../../views/stage/messages.js';
+import { contentOf, formatOf } from './content.js';
+import { withTags } from './layout.js';
+import { drawEntry, tagBoxes } from './nodes.js';
+
+/** @import { Box, Pen } from '../../draw/pen.js' */
+/** @import { Message } from '../../views/stage/messages.js' */
+/** @import { Route } from '../../views/stage/route.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+/** @import { CardFrame, CardLayout } from './layout.js' */
+
+/** The measures of a label. */
+const LABEL = { height: 22, size: 12, start: 5, answer: 14, entry: 29 };
+const ENTRIES_MAX = 2;
+/** From this width of the stage on, a label names its epoch in words. */
+const WORDS_FROM = 800;
+/** The radius of the mark of a lost message. */
+const LOSS = 7.5;
+/** How far such a mark may move along its route to find room, as shares of the route. */
+const LOSS_SHIFTS = [0, 0.04, -0.04, 0.08, -0.08, 0.16, -0.16, 0.3];
+const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
+/** On a shorter share of its route a label would seem to stand still. */
+const SPAN_MIN = 0.1;
+/** With more messages in flight, arrows are faint. */
+const ARROWS_MAX = 12;
+/** How long a loss is marked after the message would have arrived, in ms at normal speed. */
+const LOSS_MS = 600;
+
+/**
+ * The parts of a label. With logs, the colour already tells the epoch.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
+function createLabel({ trace, index, names }, { size }, id) {
+  const content = contentOf(trace, id);
+  const { hasLog, epochName } = formatOf(trace);
+  const { epoch, proven, earlier, value } = content;
+  const signers = index.signers(id).map((node) => nodeName(names, node));
+  const text = [
+    earlier ? clipped(programKindOf(trace, id), KIND_MAX) : messageLabel(trace, id),
+    proven && t('stage-proof', { value: valueStyle(proven).letter }),
+    !hasLog &&
+      !proven &&
+      epoch !== null &&
+      `(${size.width >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
+    earlier &&
+      value &&
+      `· ${clipped(earlier.name, KIND_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
+    signers.join('·'),
+  ]
+    .filter(Boolean)
+    .join(' ');
+  const entries = content.entries.slice(-ENTRIES_MAX);
+  const textEnd = LABEL.start + textWidth(text, LABEL.size, 700) + 8;
+  const more = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
+  return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
+}
+
+/**
+ * What is computed once for each message.
+ * @type {(layout: CardLayout) => {labels: ReturnType<typeof createLabel>[], spans: number[][]}}
+ */
+const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
+
+/**
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
+const labelOf = (scene, layout, id) =>
+  (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
+
+/**
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {Pick<Message, 'id' | 'x' | 'y'>} message
+ * @returns {Box}
+ */
+export function messageBox(scene, layout, { id, x, y }) {
+  const half = labelOf(scene, layout, id).width / 2;
+  // A message that a partition stops leaves space for its cross.
+  const aside = reachOf(scene, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
+  const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + aside };
+  return boxAround(center, half, LABEL.height / 2);
+}
+
+/**
+ * The part of its route on which a label covers no card, or else the whole route.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
+function freeSpan(scene, layout, id) {
+  const { from, to } = scene.trace.messages;
+  const { at } = layout.route(from[id], to[id]);
+  const free = SHARES.filter((share) => {
+    const label = messageBox(scene, layout, { id, ...at(share) });
+    return !layout.boxes.some((box) => overlap(box, label));
+  });
+  const span = [free[0], free[free.length - 1]];
+  return span[1] - span[0] >= SPAN_MIN ? span : [0, 1];
+}
+
+/**
+ * A message crosses its free span at a constant speed, unless a partition stops it.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
+export function shareOf(scene, layout, id) {
+  const [start, end] = (cacheOf(layout).spans[id] ??= freeSpan(scene, layout, id));
+  return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, id));
+}
+
+/**
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @param {number} id
+ */
+function isStopped(scene, layout, id) {
+  const reach = reachOf(scene, id);
+  return reach < 1 && shareOf(scene, layout, id) >= reach;
+}
+
+/**
+ * @param {Pen} pen
+ * @param {string} hue
+ * @param {boolean} [hasFlap]
+ */
+export function drawEnvelope(pen, hue, hasFlap = true) {
+  roundedRect(pen, boxAround(ORIGIN, 10, 7.5), 2).paint(`message.${hue}`);
+  if (hasFlap) pen.move(-9, -6).line(0, 1.5).line(9, -6).paint(`message-route.${hue}`);
+}
+
+/**
+ * @param {Pen} pen
+ * @param {boolean} isYes
+ */
+function drawAnswer(pen, isYes) {
+  if (isYes) pen.move(-4, 0).line(-1, 3.5).line(4.5, -4).paint('answer-yes');
+  else cross(pen, 3.5).paint('undelivered');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {Message} message
+ * @param {Box} box
+ */
+export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
+  const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
+  pen.group({ x: box.x, y: box.y + box.height / 2 }, () => {
+    const outline = (by = 0) =>
+      roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
+    if (isHighlighted) outline(4).paint('halo');
+    outline().paint(isFalse ? 'message-lie' : `message.${hue}`);
+    pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `card-strong.${hue}`, { size: LABEL.size });
+    entries.forEach((entry, i) => {
+      const cell = { x: textEnd + 2 + i * LABEL.entry, y: -8, width: LABEL.entry - 3, height: 16 };
+      drawEntry(pen, cell, entry, false);
+    });
+    if (answer !== null) pen.group({ x: width - 13 }, () => drawAnswer(pen, answer));
+  });
+}
+
+/**
+ * An envelope shows the answer or the value, if there is one. Where a label or another envelope
+ * would cover it, the arrow must do.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
+export function drawDots(pen, frame) {
+  const taken = frame.messages.flatMap(({ box }) => box ?? []);
+  for (const { id, x, y, box } of frame.messages) {
+    const own = boxAround({ x, y }, 10, 7.5);
+    if (box || isStopped(frame, frame.layout, id) || !placeLabel([own], taken)) continue;
+    const { hue, answer, value } = labelOf(frame, frame.layout, id);
+    const isFree =
+      value && !withTags(frame.layout).some((card) => overlap(boxAround({ x, y }, 6), card));
+    pen.group({ x, y, data: { message: id } }, () => {
+      drawEnvelope(pen, hue, answer === null && !isFree);
+      if (answer !== null) drawAnswer(pen, answer);
+      else if (isFree) pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`);
+    });
+  }
+}
+
+/**
+ * An arrow ends where its message will stop. The route of a lost message is dotted up to there.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
+export function drawRoutes(pen, frame) {
+  const isCrowded = frame.messages.length > ARROWS_MAX;
+  /** @param {{ id: number, route: Route }} message */
+  const wayOf = ({ id, route }) =>
+    reachOf(frame, id) < 1 ? { from: route.from, to: route.at(reachOf(frame, id)) } : route;
+  for (const loss of lossesOf(frame, frame.layout)) along(pen, wayOf(loss)).paint('route-lost');
+  for (const { id, route, isFalse, isRelated } of frame.messages) {
+    const { hue } = labelOf(frame, frame.layout, id);
+    const style = isFalse ? 'lie' : `message-route.${hue}`;
+    pen.group({ opacity: isCrowded && !isRelated && !isFalse ? 0.3 : 1 }, () =>
+      drawArrow(pen, wayOf({ id, route }), style),
+    );
+  }
+}
+
+/** @param {Pen} pen */
+export function drawLoss(pen) {
+  pen.ellipse(0, 0, LOSS).paint('plate.t');
+  cross(pen, 3).paint('sign-light');
+}
+
+/**
+ * The marks of the messages that were just lost, or that a crashed node has just missed. They keep
+ * clear of each other, and of the tags of a card.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ */
+export function lossesOf(scene, layout) {
+  const { trace, index, now } = scene;
+  const { from, to, outcome } = trace.messages;
+  /** @type {{id: number, route: Route, box: Box}[]} */
+  const marks = [];
+  for (const id of index.inFlightDuring(now - LOSS_MS * playbackSpeedAt(trace, now), now)) {
+    if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
+    if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
+    const route = layout.route(from[id], to[id]);
+    const reach = reachOf(scene, id);
+    const card = withTags(layout)[to[id]];
+    const isClear = (/** @type {number} */ share) => !overlap(card, boxAround(route.at(share), 5));
+    const end = reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1);
+    const boxes = LOSS_SHIFTS.map((shift) => boxAround(route.at(clamp(end + shift, 0, 1)), LOSS));
+    const others = [
+      ...layout.boxes,
+      ...tagBoxes(scene, layout),
+      ...marks.filter((one) => one.route !== route).map(({ box }) => box),
+    ];
+    const box = placeLabel(boxes, others);
+    if (box) marks.push({ id, route, box });
+  }
+  return marks;
+}
+
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
+export function drawLosses(pen, frame) {
+  for (const { id, box } of lossesOf(frame, frame.layout))
+    pen.group({ x: box.x + LOSS, y: box.y + LOSS, data: { undelivered: id } }, () => drawLoss(pen));
+}

@@ -1,0 +1,395 @@
+// Draws a node as a card: its name in the ring of its next timer, its role and other fields, and at
+// the foot its log or its value. All measures are from the upper left corner.
+
+import { crown, glyph, mask, roundedRect } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { ORIGIN } from '../../draw/points.js';
+import { boxAround, fitted, TEXT_MIN } from '../../draw/text-layout.js';
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { commandText, commandsOf, isClient } from '../../trace/clients.js';
+import { clipped } from '../../trace/fields.js';
+import { playbackSpeedAt } from '../../trace/playback-speed.js';
+import { literalOf } from '../../trace/votes.js';
+import { nodeName } from '../../ui/names.js';
+import { drawCheck } from '../../views/stage/dots/nodes.js';
+import { faultOf, highlightOf, isCrashed } from '../../views/stage/scene.js';
+import { cardOf, entryText, formatOf, hueOf } from './content.js';
+import { TAG, TALLY } from './layout.js';
+import { fateOf, isReplicatedLog } from './logs.js';
+import { drawTally } from './tallies.js';
+
+/** @import { Box, Pen, Size } from '../../draw/pen.js' */
+/** @import { Card, LogEntry } from './content.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+/** @import { CardFrame, CardLayout } from './layout.js' */
+
+/** @typedef {CardLayout['form']} Form */
+
+/** The longest name that takes the place of the id. */
+const NAME_MAX = 2;
+/** The width of a cell of a log with short entries, and with longer ones. */
+const CELL = { short: 32, long: 46 };
+/** The space for the word before the entries of a log. */
+const LOG_TITLE = 24;
+/** How many straight lines approximate a circle. */
+const SEGMENTS = 48;
+/** How long a card tells what the schedule did to it, in milliseconds at normal speed. */
+const EVENT_MS = 2500;
+const EVENTS = ['request', 'fire_early', 'restart'];
+
+/**
+ * The middle of the disc.
+ * @param {Form} form
+ */
+const discOf = ({ padding, disc }) => ({ x: padding + 1.25 * disc, y: padding + disc });
+
+/**
+ * Where the lines beside the disc begin.
+ * @param {Form} form
+ */
+const indentOf = ({ padding, disc }) => padding + 3 * disc;
+
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
+export function drawCards(pen, frame) {
+  frame.layout.boxes.forEach(({ x, y }, id) => {
+    pen.group({ x, y, data: { node: id } }, () => drawCard(pen, frame, id));
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ */
+function drawCard(pen, frame, id) {
+  const { form } = frame.layout;
+  const { width, height } = frame.layout.card;
+  const card = cardOf(frame, id);
+  const crashed = isCrashed(frame, id);
+  const fault = faultOf(frame, id);
+  const outline = (/** @type {number} */ by) =>
+    roundedRect(
+      pen,
+      { x: -by, y: -by, width: width + 2 * by, height: height + 2 * by },
+      form.padding + 3 + by,
+    );
+  const highlight = highlightOf(frame, 'node', id);
+  if (highlight) outline(5).paint(highlight);
+  outline(0).paint(crashed ? 'card-crashed' : card.isLeader ? `card-leader.${card.hue}` : 'card');
+  pen.group({ opacity: crashed ? 0.7 : 1 }, () => {
+    drawName(pen, frame, id, card);
+    if (isClient(frame.trace.header, id)) return drawCommand(pen, frame, id);
+    drawLines(pen, frame, card);
+    drawLowerPart(pen, frame, card);
+  });
+  if (crashed) {
+    // Without a role, the first line belongs to a field.
+    const y = formatOf(frame.trace).hasRole ? 0 : -form.line;
+    pen.group({ y, data: { crashed: id } }, () =>
+      drawRole(pen, form, t('stage-crashed'), 'plate.t'),
+    );
+  } else if (card.role) drawRoleOf(pen, form, card);
+  if (fault === 'byzantine') pen.group({ x: width - 2, y: height - 4 }, () => mask(pen));
+  if (fault === 'crash' && !crashed) outline(-3).paint('may-crash');
+  drawEvent(pen, frame, id);
+  drawClient(pen, frame, id);
+}
+
+/**
+ * Draws the tallies, and below them the log or the value.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {Card} card
+ */
+function drawLowerPart(pen, frame, card) {
+  const { hasLog, hasFoot, slots } = formatOf(frame.trace);
+  const { padding, foot, tally } = frame.layout.form;
+  const { height } = frame.layout.card;
+  const width = frame.layout.card.width - 2 * padding;
+  const bottom = height - padding - (hasFoot ? foot : 6);
+  card.tallies.slice(0, tally && slots).forEach((one, i) => {
+    const data = { tally: one.name, count: one.count };
+    pen.group({ x: padding, y: bottom - (slots - i) * tally, data }, () =>
+      drawTally(pen, one, width, tally === TALLY.full),
+    );
+  });
+  // Without a foot, a decision lies on the lower edge.
+  const isInside = hasFoot && foot > 0;
+  const size = { width, height: isInside ? foot - 4 : 18 };
+  pen.group({ x: padding, y: isInside ? bottom + 4 : height - 8 }, () => {
+    if (!hasLog) drawValue(pen, card, size);
+    else if (isInside) drawLog(pen, frame, card, size);
+  });
+}
+
+/**
+ * The card of a client has its latest command.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ */
+function drawCommand(pen, { run, now, layout: { form } }, id) {
+  const { width, padding, line, lines, beside } = form;
+  drawRole(pen, form, t('spacetime-client'), 'plate.u');
+  const command = commandsOf(run, id, now).at(-1);
+  if (!command || lines < 2) return;
+  const space = width - padding - (beside > 1 ? indentOf(form) : padding);
+  const text = fitted(commandText(command, now), space, TEXT_MIN, 700);
+  pen.text(text, width - padding, padding + 2 * line, 'card-field.u');
+}
+
+/**
+ * A ring that runs down.
+ * @param {Pen} pen
+ * @param {number} r
+ * @param {number} left 0 to 1
+ */
+export function drawTimer(pen, r, left) {
+  const width = r / 4.5;
+  pen.ellipse(0, 0, r).paint('timer-track', { width });
+  pen.move(0, -r);
+  const steps = Math.ceil(SEGMENTS * left);
+  for (let i = 1; i <= steps; i++) {
+    const angle = (2 * Math.PI * left * i) / steps;
+    pen.line(r * Math.sin(angle), -r * Math.cos(angle));
+  }
+  pen.paint('timer', { width });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ * @param {Card} card
+ */
+function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
+  const name = nodeName(names, id);
+  const isShort = name.length <= NAME_MAX;
+  // A longer name stands above the card, to the right of a crown.
+  if (!isShort)
+    pen.text(fitted(name, form.width - indentOf(form), TEXT_MIN), indentOf(form), -4, 'note');
+  pen.group(discOf(form), () => {
+    if (timer) drawTimer(pen, form.disc, timer.left);
+    else pen.ellipse(0, 0, form.disc).paint('timer-track', { width: 1.5 });
+    const size = Math.max(TEXT_MIN, form.disc);
+    pen.text(isShort ? name : String(id), 0, 0.36 * size, 'card-name', { size });
+    const hasRoom = form.beside > 1 && form.lines >= form.beside;
+    if (timer && timer.name !== formatOf(trace).longTimer && hasRoom)
+      pen.text(fitted(timer.name, indentOf(form) - 4, TEXT_MIN), 0, form.disc + 15, 'card-note');
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Form} form
+ * @param {string} text
+ * @param {string} plate its style
+ */
+function drawRole(pen, form, text, plate, ink = 'entry-text') {
+  const x = indentOf(form);
+  const box = { x, y: form.padding - 1, width: form.width - form.padding - x, height: form.line };
+  roundedRect(pen, box, 6).paint(plate);
+  const center = box.x + box.width / 2;
+  pen.text(fitted(text, box.width, TEXT_MIN, 700), center, box.y + box.height / 2 + 4.5, ink, {
+    size: 12.5,
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Form} form
+ * @param {Card} card
+ */
+function drawRoleOf(pen, form, { role, isLeader, standsOut, hue }) {
+  if (isLeader) {
+    drawRole(pen, form, role, `plate.${hue}`);
+    pen.group({ x: discOf(form).x, y: form.padding - 3 }, () => crown(pen));
+  } else if (standsOut) drawRole(pen, form, role, `plate-outline.${hue}`, `card-strong.${hue}`);
+  else drawRole(pen, form, role, 'ground', 'card-role');
+}
+
+/**
+ * The role takes the first line.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {Card} card
+ */
+function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
+  const first = Number(formatOf(trace).hasRole);
+  lines.slice(0, form.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
+    if (text === '') return;
+    const left = i + first < form.beside ? indentOf(form) : form.padding;
+    const right = form.width - form.padding;
+    const y = form.padding + (i + first) * form.line + 15;
+    if (isEpoch && text.length <= 4) {
+      pen.text(`${name} ${text}`, (left + right) / 2, y + 1, `card-strong.${hue}`, { size: 15 });
+      return;
+    }
+    const space = right - left - 4;
+    // A word that fits only without its name, such as a phase, is clearer whole.
+    const isCrowded = textWidth(name, TEXT_MIN) + textWidth(text, TEXT_MIN, 700) > space;
+    if (isCrowded && /^\p{L}[\p{L}-]{7,}$/u.test(text) && textWidth(text, TEXT_MIN, 700) <= space) {
+      pen.text(text, right, y, 'card-field.u');
+      return;
+    }
+    const forValue = Math.max(space / 2, space - textWidth(name, TEXT_MIN));
+    const shown = fitted(text, forValue, TEXT_MIN, 700);
+    pen.text(fitted(name, space - textWidth(shown, TEXT_MIN, 700), TEXT_MIN), left, y, 'note');
+    pen.text(shown, right, y, `card-field.${value ?? 'u'}`);
+  });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Box} box
+ * @param {LogEntry} entry
+ * @param {boolean} isCommitted
+ */
+export function drawEntry(pen, box, entry, isCommitted) {
+  const hue = hueOf(entry.epoch);
+  const size = Math.max(TEXT_MIN, box.height / 2 + 1);
+  roundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'plate-outline'}.${hue}`);
+  const text = fitted(entryText(entry), box.width + 2, size, 700);
+  const style = isCommitted ? 'entry-text' : `card-strong.${hue}`;
+  if (text)
+    pen.text(text, box.x + box.width / 2, box.y + box.height / 2 + 0.36 * size, style, { size });
+}
+
+/**
+ * Draws a card's log. Of a long one the end is shown, after the number of earlier entries.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {Card} card
+ * @param {Size} size
+ */
+function drawLog(pen, { trace }, { log, committed }, { width, height }) {
+  const least = formatOf(trace).entryLength <= 3 ? CELL.short : CELL.long;
+  const left = width >= LOG_TITLE + 4 * CELL.short ? LOG_TITLE : 0;
+  const cells = Math.floor((width - left) / least);
+  const pitch = (width - left + 3) / cells;
+  const baseline = height / 2 + 4;
+  if (left > 0) pen.text(t('stage-log.title'), 0, baseline, 'note');
+  const skipped = log.length > cells ? log.length - cells : 0;
+  for (let cell = 0; cell < cells; cell++) {
+    const box = { x: left + cell * pitch, y: 0, width: pitch - 3, height };
+    const at = skipped + cell;
+    if (skipped > 0 && cell === 0)
+      pen.text(`+${at + 1}`, box.x + box.width / 2, baseline, 'card-role');
+    else if (at >= log.length) roundedRect(pen, box, 4).paint('ground');
+    else {
+      const data = { entry: at + 1, committed: String(at < committed) };
+      pen.group({ data }, () => drawEntry(pen, box, log[at], at < committed));
+    }
+  }
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Card} card
+ * @param {Size} size
+ */
+function drawValue(pen, { value, hasDecided }, { width, height }) {
+  const box = { x: 0, y: 0, width, height };
+  if (value === null) return;
+  const { letter, shape } = valueStyle(value, 9);
+  const text = t(hasDecided ? 'stage-card.decided' : 'stage-card.holds', { value: letter });
+  roundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'plate-outline'}.${value}`);
+  const size = Math.max(TEXT_MIN, height / 2 + 1);
+  const free = width - textWidth(text, size, 700);
+  if (!literalOf(value) && free > 2 * height)
+    glyph(pen, shape, height / 2, height / 2, 5).paint(hasDecided ? 'flag-shape' : `dot.${value}`);
+  const style = hasDecided ? 'entry-text' : `card-strong.${value}`;
+  pen.text(free > 0 ? text : letter, width / 2, height / 2 + 0.36 * size, style, { size });
+  if (hasDecided) pen.group({ x: width - 2, y: 2 }, () => drawCheck(pen, 7, 0));
+}
+
+/**
+ * @param {CardFrame} frame
+ * @param {number} event of a request
+ */
+const commandIn = ({ index }, event) =>
+  index.faults.detail(event)?.payload.replace(/["']/g, '') ?? '';
+
+/**
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns the last request to a node of a replicated log
+ */
+const requestTo = ({ trace, index, now }, id) =>
+  isReplicatedLog(trace) &&
+  index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.tick <= now);
+
+/**
+ * The edges of cards that have a tag: events above, and commands of clients or decisions below.
+ * @param {Scene} scene
+ * @param {CardLayout} layout
+ * @returns {Box[]}
+ */
+export function tagBoxes(scene, { boxes }) {
+  const { hasFoot } = formatOf(scene.trace);
+  const upper = boxes
+    .filter((_, id) => eventAt(scene, id))
+    .map((box) => ({ ...box, y: box.y - TAG, height: TAG }));
+  const lower = boxes
+    .filter((_, id) =>
+      hasFoot ? requestTo(scene, id) : scene.index.decision(scene.now, id) !== null,
+    )
+    .map((box) => ({ ...box, y: box.y + box.height, height: TAG - 2 }));
+  return [...upper, ...lower];
+}
+
+/**
+ * A tag on the lower edge tells what became of the last command that a client sent to the node.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ */
+function drawClient(pen, frame, id) {
+  const request = requestTo(frame, id);
+  if (!request) return;
+  const command = commandIn(frame, request.event);
+  const fate = fateOf(frame.run, frame.now, command);
+  const { width, height } = frame.layout.card;
+  const short = t(`stage-command.${fate}`, { command: clipped(command, 6) });
+  const long = t('stage-command', { fate: short });
+  const text = textWidth(long, TEXT_MIN, 700) < width ? long : short;
+  pen.group({ x: width / 2, y: height + 5, data: { command, fate } }, () => {
+    const box = boxAround(ORIGIN, textWidth(text, TEXT_MIN, 700) / 2 + 4, 8);
+    roundedRect(pen, box).paint({ committed: 'tally-chip', lost: 'plate.t', open: 'event' }[fate]);
+    pen.text(text, 0, 4.2, 'entry-text');
+  });
+}
+
+/**
+ * What the schedule has just done to a node. A request to a replicated log has the lower tag.
+ * @param {Scene} scene
+ * @param {number} id
+ */
+function eventAt({ trace, index, now }, id) {
+  const since = now - EVENT_MS * playbackSpeedAt(trace, now);
+  const event = index.faults.all.findLast(
+    (one) => one.node === id && EVENTS.includes(one.kind) && since < one.tick && one.tick <= now,
+  );
+  return event?.kind === 'request' && isReplicatedLog(trace) ? undefined : event;
+}
+
+/**
+ * A tag on the upper edge tells of a request, an early timer or a restart.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {number} id
+ */
+function drawEvent(pen, frame, id) {
+  const event = eventAt(frame, id);
+  if (!event) return;
+  const command = clipped(commandIn(frame, event.event), 6);
+  const text = t(`stage-event.${event.kind}`, { command });
+  const half = textWidth(text, TEXT_MIN, 700) / 2 + 6;
+  const center = { x: frame.layout.card.width - half, y: -6 };
+  roundedRect(pen, boxAround(center, half, 8.5)).paint('event');
+  pen.text(text, center.x, center.y + 4.3, 'entry-text');
+}

@@ -1,0 +1,145 @@
+// The skin of programs with few nodes: each node is a card with its state, and each message is a
+// label with its kind.
+
+import { along } from '../../draw/arrow.js';
+import { roundedRect } from '../../draw/figures.js';
+import { ORIGIN } from '../../draw/points.js';
+import { boxAround } from '../../draw/text-layout.js';
+import { KIND_MAX } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { clipped, programKindOf } from '../../trace/fields.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { entry, maskSymbol } from '../../views/stage/legend.js';
+import { faultOf } from '../../views/stage/scene.js';
+import { cardOf, entryText, formatOf } from './content.js';
+import { layOut } from './layout.js';
+import {
+  drawRoutes,
+  drawDots,
+  drawEnvelope,
+  drawLoss,
+  drawLosses,
+  drawMessage,
+  lossesOf,
+  messageBox,
+  shareOf,
+} from './messages.js';
+import { drawCards, drawTimer, tagBoxes } from './nodes.js';
+import { tallyText } from './tallies.js';
+
+/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Scene, Skin } from '../../views/stage/scene.js' */
+/** @import { CardFrame, CardLayout } from './layout.js' */
+
+/** How many entries of a log a screen reader gets, from its end. */
+const SPOKEN_MAX = 6;
+
+/** @type {Skin<CardLayout>} */
+export const cards = {
+  detailed: false,
+  showsCrashes: true,
+  layOut,
+  obstacles: ({ layout }) => layout.boxes,
+  reserved: (scene, layout) => [
+    ...tagBoxes(scene, layout),
+    ...lossesOf(scene, layout).map(({ box }) => box),
+  ],
+  shareOf,
+  messageBox,
+  drawBackground() {},
+  drawLinks,
+  drawDots,
+  drawNodes: drawCards,
+  drawMessage,
+  drawForeground: drawLosses,
+  legend,
+};
+
+/**
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ */
+function drawLinks(pen, frame) {
+  const { route } = frame.layout;
+  const { edges, complete } = frame.trace.header;
+  for (const edge of complete ? [] : edges)
+    if (!frame.index.faults.isCut(frame.now, ...edge)) along(pen, route(...edge)).paint('link');
+  drawRoutes(pen, frame);
+  for (const message of frame.withheld) along(pen, message.route).paint('silence');
+}
+
+const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
+  ['lost', 'missed', 'rejected'].some((name) =>
+    messages.outcome.includes(header.outcomes.indexOf(name)),
+  ),
+);
+
+/** @param {CardFrame} frame */
+function legend(frame) {
+  const { trace } = frame;
+  const { hasLog, epochName, longTimer } = formatOf(trace);
+  const unnamed = frame.messages
+    .filter(({ box }) => !box)
+    .map(({ id }) => programKindOf(trace, id));
+  const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => clipped(kind, KIND_MAX));
+  const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
+  /**
+   * @param {string} id
+   * @param {(pen: Pen) => void} draw
+   */
+  const symbol = (id, draw, more = {}) => entry(t(id), draw, { width: 14, ...more });
+  const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
+    roundedRect(pen, boxAround(ORIGIN, 6), 3).paint(style);
+  const entries = [
+    kinds.length > 0 && entry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
+    hasLog && symbol('stage-log.committed', square('plate.a')),
+    hasLog && symbol('stage-log.uncommitted', square('plate-outline.a')),
+    hasLog &&
+      epochName !== undefined &&
+      entry(
+        t('stage-log.entry', { epoch: epochName }),
+        (pen) => pen.text('2 x', 0, 4, 'card-strong.b'),
+        { optional: true },
+      ),
+    trace.header.program?.wake &&
+      entry(
+        longTimer
+          ? t('stage-timer.named', { name: clipped(longTimer, KIND_MAX) })
+          : t('stage-timer'),
+        (pen) => drawTimer(pen, 6.5, 0.7),
+        { width: 14, optional: true },
+      ),
+    hasLosses(trace) &&
+      symbol(faults.includes('byzantine') ? 'stage-lost-or-withheld' : 'stage-lost', drawLoss, {
+        isFault: true,
+      }),
+    faults.includes('byzantine') && symbol('stage-byzantine', maskSymbol),
+    faults.includes('crash') && symbol('stage-may-crash', square('may-crash'), { optional: true }),
+    trace.signatures.length > 0 &&
+      symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
+  ];
+  return { entries, captions: [] };
+}
+
+/**
+ * What a card shows besides its value, for screen readers.
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {(string | false)[]}
+ */
+export function describeCard(scene, id) {
+  const { trace } = scene;
+  const { role, lines, tallies, log, committed } = cardOf(scene, id);
+  return [
+    role,
+    ...lines.map(({ name, text }) => text && `${name} ${clipped(text, 40)}`),
+    ...tallies.map((tally) => `${tally.name} ${tallyText(tally)}`),
+    formatOf(trace).hasLog &&
+      t('stage-log', {
+        count: log.length,
+        committed: Math.min(committed, log.length),
+        entries: log.slice(-SPOKEN_MAX).map(entryText).join('; '),
+      }),
+  ];
+}

@@ -1,0 +1,84 @@
+// Draws what a node has collected from the others, such as votes: one chip for each node, and above
+// them how many there are and how many it needs.
+
+import { roundedRect } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { fitted, TEXT_MIN } from '../../draw/text-layout.js';
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+
+/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Answer, Tally } from './content.js' */
+
+/** A chip up to this width has no room for a colon, in px. */
+const NARROW_CHIP_MAX = 28;
+
+/**
+ * @param {Tally} tally
+ * @returns {string} such as "2×A 1×B", or "3" for answers without a value
+ */
+export function countText({ values, count }) {
+  const byValue = values.map(([value, times]) => `${times}×${valueStyle(value).letter}`);
+  return values.length > 1 || values[0]?.[1] === count ? byValue.join(' ') : `${count}`;
+}
+
+/**
+ * @param {Tally} tally
+ * @returns {string} such as "2×A 1×B, needs 3"
+ */
+export function tallyText(tally) {
+  const { count, quorum, entry } = tally;
+  const counted = countText(tally);
+  if (quorum !== null && count >= quorum && entry?.earlier && !entry.isCommitted)
+    return t('stage-quorum.earlier', { counted, epoch: entry.earlier });
+  if (quorum !== null) return t('stage-quorum', { counted, quorum });
+  return count === 0 ? t('stage-no-answers') : counted;
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Tally} tally
+ * @param {number} width
+ * @param {boolean} hasChips
+ */
+export function drawTally(pen, tally, width, hasChips) {
+  const { name, answers, count, quorum, entry } = tally;
+  const spaceBeside = (/** @type {string} */ text) => width - textWidth(text, TEXT_MIN, 700);
+  const fits = (/** @type {string} */ text) => spaceBeside(text) >= textWidth(name, TEXT_MIN);
+  const needed = quorum === null ? '' : ` ${count < quorum ? '<' : '≥'} ${quorum}`;
+  const short = (fits(countText(tally) + needed) ? countText(tally) : count) + needed;
+  // Why enough copies do not commit an entry matters more than the name of the tally.
+  const isExplained = entry?.earlier && !entry.isCommitted;
+  const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : short;
+  const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
+  pen.text(fitted(name, spaceBeside(text), TEXT_MIN), 0, 13, 'note');
+  pen.text(text, width, 13, isReached ? 'tally-reached' : 'tally-open');
+  if (!hasChips) return;
+  const pitch = (width + 3) / answers.length;
+  answers.forEach((answer, node) =>
+    pen.group({ x: node * pitch, y: 18 }, () => drawChip(pen, node, answer, pitch - 3, entry)),
+  );
+}
+
+/**
+ * A chip about an entry of the log looks like that entry.
+ * @param {Pen} pen
+ * @param {number} node
+ * @param {Answer} answer
+ * @param {number} width
+ * @param {Tally['entry']} [entry]
+ */
+function drawChip(pen, node, answer, width, entry) {
+  const isValue = typeof answer === 'string';
+  const sign = isValue ? valueStyle(answer).letter : answer === false ? '×' : '';
+  const text = sign ? [node, sign].join(width > NARROW_CHIP_MAX ? ': ' : '') : `${node}`;
+  const hue = isValue ? answer : answer === false ? 't' : entry?.hue;
+  const [plate, ink] =
+    answer === undefined
+      ? ['tally-missing', 'card-note']
+      : entry?.isCommitted === false
+        ? [`plate-outline.${hue}`, `card-strong.${hue}`]
+        : [hue ? `plate.${hue}` : 'tally-chip', 'entry-text'];
+  roundedRect(pen, { x: 0, y: 0, width, height: 16 }).paint(plate);
+  pen.text(text, width / 2, 12, ink);
+}

@@ -1,0 +1,33 @@
+// The controls above a program: its nodes, and the network between them.
+
+import { t } from '../i18n/index.js';
+import {
+  delayControl,
+  lossControl,
+  setting,
+  sizeControls,
+  wholeNumbers,
+} from '../store/controls.js';
+
+/** @import { Valid } from '../pkg/types.js' */
+
+/** With more, a program whose messages grow exponentially runs out of steps. */
+const NODES_MAX = 7;
+const FAULTY_MAX = 3;
+const CLIENTS_MAX = 8;
+
+/** @param {Valid} valid */
+const clientsControl = (valid) =>
+  setting(valid, 'clients', {
+    form: 'stepper',
+    label: t('param-clients'),
+    positions: wholeNumbers(1, CLIENTS_MAX),
+  });
+
+/** @param {Valid} valid */
+export const controls = (valid) => [
+  ...sizeControls(valid, { most: NODES_MAX, faultyMost: FAULTY_MAX }),
+  ...(valid.clients > 0 ? [clientsControl(valid)] : []),
+  lossControl(valid),
+  delayControl(valid),
+];

@@ -1,0 +1,130 @@
+// Shows the reader's programs: the list of drafts, and a warning about those that the browser did
+// not store. Both offer each program as a file.
+
+import { html, nothing, render } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import { fileName, download, isFramed } from '../../platform/browser.js';
+import { language, t } from '../../i18n/index.js';
+import { FIRST_LINE } from '../../store/fault-model.js';
+import { paramsOf } from '../../trace/scenario.js';
+
+/** @import { Store } from '../../store/store.js' */
+/** @import { Documents, Draft } from '../../platform/documents.js' */
+
+/**
+ * @typedef {{ documents: Documents, openDraft: (draft: Draft) => void }} DraftServices
+ */
+
+const TITLE_MAX = 80;
+
+/**
+ * The title of its assignment. Else its first line that is no fault model, which is usually a
+ * comment.
+ * @param {Draft} draft
+ */
+function titleOf({ text, base }) {
+  const { assignment, title } = paramsOf(base);
+  const line = /[^#\s].*/.exec(text.replace(FIRST_LINE, ''))?.[0];
+  return ((assignment && title) || line || t('drafts-untitled')).slice(0, TITLE_MAX);
+}
+
+/** @param {Draft} draft */
+const timeOf = ({ time }) =>
+  new Date(time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
+
+/** @param {Draft} draft */
+const nameOf = (draft) => `${fileName(titleOf(draft))}.py`;
+
+/** @param {Draft} draft */
+const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
+
+/**
+ * @param {Store} store
+ * @param {DraftServices} services
+ * @param {() => void} redraw
+ * @returns {() => unknown} the body of the dialog
+ */
+export function draftsDialog(store, { documents, openDraft }, redraw) {
+  /**
+   * The deleted drafts, the last one first.
+   * @type {Draft[]}
+   */
+  const removed = [];
+  /** @param {Draft} draft */
+  function remove(draft) {
+    removed.unshift(draft);
+    documents.remove('python', draft.id);
+    document.getElementById('undo-delete')?.focus();
+  }
+  function undo() {
+    const draft = /** @type {Draft} */ (removed.shift());
+    documents.write('python', draft.id, draft);
+  }
+  /** @param {Draft} draft */
+  function open(draft) {
+    store.dispatch({ type: 'dialog', dialog: null });
+    openDraft(draft);
+  }
+  /** @param {Draft} draft */
+  const row = (draft) => html`<li>
+    <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
+      <b>${titleOf(draft)}</b><span class="quiet small">${timeOf(draft)}
+        ${draft.isFromLink ? t('drafts-from-link') : nothing}</span></button>
+    <button class="ghost" data-action="save-draft"
+      aria-label="${t('drafts-save-file')}: ${titleOf(draft)}"
+      @click=${() => saveFile(draft)}>${t('drafts-save-file')}</button>
+    <button class="ghost" data-action="delete-draft"
+      aria-label="${t('drafts-remove')}: ${titleOf(draft)}"
+      @click=${() => remove(draft)}>${t('drafts-remove')}</button></li>`;
+
+  documents.subscribe(() => {
+    if (store.state().dialog === 'drafts') redraw();
+  });
+  return () => {
+    const drafts = documents.drafts();
+    // The rows have keys. Without them, a focused button could act on the wrong draft.
+    const rows = repeat(drafts, ({ id }) => id, row);
+    return html`<p class="dialog-intro">${t('drafts-intro')}</p>
+      ${drafts.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
+      <p role="status">${
+        removed.length === 0
+          ? nothing
+          : html`${t('drafts-removed', { title: titleOf(removed[0]) })}
+        <button class="plain link" id="undo-delete" @click=${undo}>${t('drafts-undo')}</button>`
+      }</p>`;
+  };
+}
+
+/**
+ * Offers what is not stored as files. Until the reader has them, the browser asks before it leaves
+ * the page.
+ * @param {HTMLElement} el
+ * @param {Documents} documents
+ */
+export function mountWarning(el, documents) {
+  /** @type {Draft[]} */
+  let unsaved = [];
+  const textsInFiles = new Set();
+  /** @param {Draft} draft */
+  const button = (draft) =>
+    html`<button @click=${() => {
+      saveFile(draft);
+      textsInFiles.add(draft.text);
+    }}>${nameOf(draft)}</button>`;
+
+  documents.subscribe(() => {
+    unsaved = documents.unsavedDrafts();
+    render(
+      unsaved.length === 0
+        ? nothing
+        : html`<p class="notice">
+      <span role="alert">${t('drafts-unsaved')}</span>${unsaved.map(button)}</p>`,
+      el,
+    );
+  });
+  // A frame must not keep the reader on the page around it.
+  if (isFramed()) return;
+  window.addEventListener('beforeunload', (event) => {
+    if (unsaved.some(({ text }) => !textsInFiles.has(text))) event.preventDefault();
+  });
+}

@@ -1,0 +1,263 @@
+// The text in the editor for programs. It follows the program of the run on the page. What the
+// reader types is saved as a draft, which comes back whenever that program is on the page.
+
+import { unpack } from '../../platform/packed-text.js';
+import { baseScenario, firstLineOf } from '../../store/fault-model.js';
+import { newestScenario } from '../../store/history.js';
+import { stepShows } from '../../store/lesson-state.js';
+import { LINK_MAX } from '../../store/link.js';
+import { programOf } from '../../store/state.js';
+import { paramsOf, withoutSize, withParams } from '../../trace/scenario.js';
+import { EXAMPLES } from '../../store/examples.js';
+import { DEFAULT_SCENARIO, programIn } from '../../store/library.js';
+
+/** @import { InputError } from '../../pkg/types.js' */
+/** @import { EditedProgram, Opened, State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Client } from '../../worker/client.js' */
+/** @import { Draft, DraftEditor } from '../../platform/documents.js' */
+/** @import { EditQueue } from '../../store/commands/edit-queue.js' */
+
+/** What a reader without a draft begins with. */
+export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
+
+/**
+ * The exercise keeps its task as long as it keeps its first comment.
+ * @param {string} program
+ */
+export const isExercise = (program) => program.includes(programIn(EXERCISE).split('\n')[1]);
+
+/**
+ * The title of an example does not fit another program. A new problem in the first line
+ * replaces that of the scenario, unless an assignment sets it.
+ * @param {string} scenario
+ * @param {string} py
+ */
+function withProgramText(scenario, py) {
+  const { title, problem, assignment } = paramsOf(scenario);
+  const before = programIn(scenario);
+  const losesTitle = py !== before && EXAMPLES.some(({ text }) => paramsOf(text).title === title);
+  const keepsProblem = assignment || firstLineOf(py)?.problem === firstLineOf(before)?.problem;
+  return withParams(scenario, {
+    py,
+    title: losesTitle ? null : title,
+    problem: keepsProblem ? problem : null,
+  });
+}
+
+/** How many characters of the digest a link has. */
+const DIGEST_SHARED = 8;
+
+/**
+ * A link has the digest of its run, so that it notices if a later version changes the run. It has
+ * the text of the editor, also if that cannot run.
+ * @param {State} state
+ * @param {string} [digest] of the run on the page
+ */
+export function scenarioToShare(state, digest) {
+  const { scenario, phase, program } = state;
+  const isEdited =
+    ![programOf(state), program.text].includes('') && programOf(state) !== program.text;
+  if (isEdited) return withParams(withProgramText(scenario, program.text), { d: null });
+  return phase === 'ready' ? withDigest(scenario, digest) : scenario;
+}
+
+/**
+ * @param {string} scenario
+ * @param {string} [digest] of its run
+ */
+export const withDigest = (scenario, digest) =>
+  digest ? withParams(scenario, { d: digest.slice(0, DIGEST_SHARED) }) : scenario;
+
+/**
+ * A new size in the first line replaces that of the scenario.
+ * @param {string} scenario
+ * @param {string} text of the program
+ */
+function withSizeOf(scenario, text) {
+  const [after, before] = [text, programIn(scenario)].map((one) => firstLineOf(one) ?? {});
+  const resizes = after.n && after.n !== before.n && after.n !== paramsOf(scenario).n;
+  const sized = resizes
+    ? withParams(withoutSize(scenario), { n: after.n, schedule: null })
+    : scenario;
+  return after.f && (resizes || after.f !== before.f) ? withParams(sized, { f: after.f }) : sized;
+}
+
+/**
+ * @param {Store} store
+ * @param {DraftEditor} drafts
+ */
+function followRuns(store, drafts) {
+  /** The last run with a program. */
+  let scenario = '';
+  let program = '';
+  /** @type {Opened | null} */
+  let openedByEditor = null;
+
+  /**
+   * Puts another document into the editor.
+   * @param {Draft | null} draft
+   */
+  function show(draft, text = draft?.text ?? program, isFromLink = false) {
+    drafts.select(draft, isFromLink);
+    const change = { text, isRestored: draft !== null, error: null };
+    store.dispatch({ type: 'editProgram', change });
+  }
+
+  function follow() {
+    const state = store.state();
+    if (baseScenario(state) === scenario || !programOf(state)) return;
+    const isTypedEarly = !program && state.program.text !== '';
+    const keepsText =
+      isTypedEarly || programOf(state) === program || state.opened === openedByEditor;
+    [scenario, program] = [baseScenario(state), programOf(state)];
+    if (keepsText) return drafts.rebase(scenario);
+    const draft = drafts.find(({ base }) => programIn(base) === programIn(scenario));
+    return show(draft, draft?.text, state.opened?.from === 'link' && 'py' in paramsOf(scenario));
+  }
+
+  /**
+   * The core leaves out a program with an error. Its sender may be asking for help with it.
+   * @param {State} state
+   */
+  async function showRefused({ opened, preview }) {
+    const error = preview?.errors.find(({ key }) => key === 'py');
+    if (!error || opened?.from !== 'link') return;
+    const { z } = paramsOf(opened.text);
+    const { py } = paramsOf(z ? ((await unpack(z, LINK_MAX)) ?? '') : opened.text);
+    if (!py || store.state().opened !== opened) return;
+    show(null, py, true);
+    store.dispatch({ type: 'editProgram', change: { error } });
+    store.dispatch({ type: 'view', view: 'code' });
+  }
+
+  store.subscribe((state, before) => {
+    follow();
+    if (state.preview !== before.preview) showRefused(state);
+  });
+
+  return {
+    show,
+    scenario: () => scenario || DEFAULT_SCENARIO,
+    /**
+     * Opens a run, and leaves the text as it is.
+     * @param {() => Promise<boolean>} openRun
+     */
+    async open(openRun) {
+      follow();
+      const isNewest = openRun();
+      openedByEditor = store.state().opened;
+      return isNewest.finally(follow);
+    },
+  };
+}
+
+/**
+ * @param {Store} store
+ * @param {Client} client
+ * @param {EditQueue} queue
+ * @param {DraftEditor} drafts
+ */
+export function createEditProgram(store, client, { openRun, afterEdits }, drafts) {
+  const runs = followRuns(store, drafts);
+  /** @param {Partial<EditedProgram>} change */
+  const update = (change) => store.dispatch({ type: 'editProgram', change });
+  /**
+   * @param {string} scenario
+   * @returns {Promise<InputError | null>} of its program
+   */
+  async function errorIn(scenario) {
+    // If the worker is broken, the run says so.
+    const preview = await client.parse(scenario, true).catch(() => null);
+    return preview?.errors.find(({ key }) => key === 'py') ?? null;
+  }
+
+  function showEditor() {
+    // The reader may have opened another run in the meantime.
+    if (programOf(store.state())) store.dispatch({ type: 'view', view: 'code' });
+  }
+
+  /**
+   * @param {Draft} draft
+   * @param {Opened['from']} [from]
+   */
+  async function openProgramDraft(draft, from = 'example') {
+    runs.show(draft);
+    await runs.open(() => openRun(draft.base, { from }));
+    showEditor();
+  }
+
+  /**
+   * Opens a program as a new document, and runs it unless it has an error.
+   * @param {string} text
+   * @param {string} [scenario]
+   * @param {Opened['from']} [from]
+   */
+  async function openProgramText(text, scenario = runs.scenario(), from = 'example') {
+    const withProgram = withProgramText(scenario, text);
+    const error = await errorIn(withProgram);
+    runs.show(null, text);
+    update({ error });
+    await runs.open(() => openRun(withProgram, { from }));
+  }
+
+  return {
+    openProgramDraft,
+    openProgramText,
+    /**
+     * Opens a scenario with the reader's latest draft, if any.
+     * @param {string} scenario
+     * @param {Opened['from']} from
+     */
+    async openWithDraft(scenario, from) {
+      const draft = drafts.findOwn();
+      await (draft ? openProgramText(draft.text, scenario, from) : openRun(scenario, { from }));
+      showEditor();
+    },
+    /** Opens the program that a lesson shows, else the reader's draft, else the exercise. */
+    async openProgram() {
+      const state = store.state();
+      const draft = drafts.findOwn();
+      if (state.lesson && programOf(state) && stepShows(state, 'program')) {
+        store.dispatch({ type: 'lesson', change: null });
+      } else await (draft ? openProgramDraft(draft) : openRun(EXERCISE));
+      showEditor();
+    },
+    showEditor,
+    /** Shows the program of the run in place of the draft, which stays stored. */
+    closeProgramDraft: () => runs.show(null),
+    /** @param {string} text what the editor holds now */
+    typeProgram(text) {
+      const before = store.state().program;
+      if (text === before.text) return;
+      drafts.save(text, runs.scenario());
+      update({ text, isRestored: before.isRestored && before.text !== programOf(store.state()) });
+    },
+    /**
+     * Finds out why the text of the editor cannot run, without running it.
+     * @returns {Promise<InputError | null>}
+     */
+    async lintProgram() {
+      const state = store.state();
+      const { text } = state.program;
+      const isKnown = text === '' || text === programOf(state);
+      const error = isKnown ? null : await errorIn(withProgramText(runs.scenario(), text));
+      if (store.state().program.text === text) update({ error });
+      return error;
+    },
+    /** Runs the text of the editor. It keeps the size of the run if its own does not fit. */
+    runProgram() {
+      const { text } = store.state().program;
+      return afterEdits(async (open) => {
+        const state = store.state();
+        const base = baseScenario({ ...state, scenario: newestScenario(state) });
+        const sized = withProgramText(withSizeOf(base, text), text);
+        const fits = (await client.parse(sized, true).catch(() => null))?.ok;
+        const withProgram = fits ? sized : withProgramText(base, text);
+        const error = fits ? null : await errorIn(withProgram);
+        update({ error, isRestored: false });
+        if (!error) await runs.open(() => open(withProgram, { from: 'settings' }));
+      });
+    },
+  };
+}

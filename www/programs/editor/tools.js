@@ -1,0 +1,125 @@
+// What stands above the editor: the task, the fault model, Run and Check, and the result.
+
+import { html, nothing } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { until } from 'lit/directives/until.js';
+import { algorithmTitle } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { assignmentOf, translated } from '../assignments/address.js';
+import { EXERCISE, isExercise } from './commands.js';
+import { firstLineEdit, isChecked } from '../../store/fault-model.js';
+import { programIn } from '../../store/library.js';
+import { programOf } from '../../store/state.js';
+import * as icons from '../../ui/icons.js';
+import { algorithmPage } from '../../views/how-it-works/view.js';
+import { buttonText, progress, result } from '../../views/check.js';
+import { assignmentTask, points } from '../assignments/view.js';
+import { modelRow } from './model.js';
+
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { ViewServices } from '../../views/index.js' */
+/** @import { Editor } from './editor.js' */
+
+/**
+ * A program without a task has “How it works” in its place.
+ * @param {Store} store
+ * @param {ViewServices} services
+ */
+function task(store, services) {
+  const state = store.state();
+  const assignment = assignmentOf(state);
+  if (assignment) return assignmentTask(assignment, store, services.commands);
+  if (isExercise(programOf(state))) {
+    return html`<details class="task" open><summary>${algorithmTitle('missing-line')}</summary>
+      <p>${t('editor-exercise')}</p></details>`;
+  }
+  return html`<details class="task"><summary>${t('algorithm-page')}</summary>
+    ${algorithmPage(state, store, services)}</details>`;
+}
+
+/**
+ * Whether an assignment has full marks, or the exercise has passed with its own fault model.
+ * @param {State} state
+ */
+function isSolved(state) {
+  const { isBusy, grades, report } = state.check;
+  if (isBusy || !isChecked(state)) return false;
+  if (assignmentOf(state))
+    return grades.length > 0 && grades.every((one) => one?.result === 'passed');
+  const [model] = programIn(EXERCISE).split('\n');
+  const { text } = state.program;
+  return isExercise(text) && text.startsWith(`${model}\n`) && report?.result === 'holds';
+}
+
+/**
+ * The exercise leads to the first of the page's assignments, and each of these to the next.
+ * @param {string | undefined} address of the solved assignment
+ * @param {ViewServices['commands']} commands
+ */
+async function nextButton(address, { shippedAssignments, openAssignment }) {
+  const all = await shippedAssignments();
+  const position = all.findIndex(([name]) => name === address);
+  const next = (!address || position >= 0) && all.at(position + 1);
+  if (!next) return nothing;
+  const [name, { title }] = next;
+  return html`<button data-action="next-exercise" @click=${() => openAssignment(name)}
+    >${t('editor-solved.next', { title: translated(title) })}</button>`;
+}
+
+/**
+ * @param {State} state
+ * @param {ViewServices['commands']} commands
+ */
+function solved(state, commands) {
+  if (!isSolved(state)) return nothing;
+  const address = assignmentOf(state)?.address;
+  return html`<p class="workbench-row"><b>${t('editor-solved')}</b>
+    ${guard([address], () => until(nextButton(address, commands)))}</p>`;
+}
+
+/** @param {State} state */
+function status(state) {
+  const { check } = state;
+  const assignment = assignmentOf(state);
+  if (check.isBusy) return nothing;
+  if (!isChecked(state)) return html`<span class="small quiet">${t('check-hint')}</span>`;
+  return assignment ? points(assignment, check) : result(check);
+}
+
+/**
+ * @param {Store} store
+ * @param {ViewServices} services
+ * @param {Editor | null} editor
+ * @param {() => void} run
+ */
+export function tools(store, services, editor, run) {
+  const state = store.state();
+  const { commands } = services;
+  const { isBusy } = state.check;
+  /** @param {Record<string, string>} changes */
+  function changeModel(changes) {
+    editor?.change(firstLineEdit(store.state(), changes));
+    commands.runProgram();
+  }
+  /**
+   * One button starts and stops, so that it keeps the focus.
+   * @param {Event} event
+   */
+  function check(event) {
+    event.preventDefault();
+    const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);
+    if (isBusy) commands.stopCheck();
+    else if (form?.reportValidity()) commands.check();
+  }
+  return html`${task(store, services)}<form>
+    ${assignmentOf(state) ? nothing : modelRow(state, changeModel)}
+    <div class="workbench-row">
+      <button type="button" data-action="run-program"
+        @click=${run}>${icons.play}${t('editor-run')}</button>
+      <button class="primary" data-action="check"
+        @click=${check}>${buttonText(state, 'check-start')}</button>
+      <div class="workbench-status">${progress(state.check)}
+        <div class="check-result" role="status">${status(state)}</div></div></div></form>
+    ${solved(state, commands)}`;
+}

@@ -1,0 +1,168 @@
+// The tab Code. For a program it is the workbench: the editor, the lines that ran last, and the
+// variables of the node that ran them. For a built-in algorithm it is “How it works”.
+
+import { html, nothing } from 'lit';
+import { violationText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { withRetry } from '../../platform/loading.js';
+import { assignmentOf } from '../assignments/address.js';
+import { showsCounterexample } from '../../store/fault-model.js';
+import { programOf } from '../../store/state.js';
+import { tickOf } from '../../trace/time.js';
+import { defineView } from '../../ui/view.js';
+import { algorithmPage } from '../../views/how-it-works/view.js';
+import * as spacetime from '../../views/spacetime/view.js';
+import { assignmentCases } from '../assignments/view.js';
+import { help } from './help.js';
+import { failure, locationOf, printed, refusal, variables } from './output.js';
+import { tools } from './tools.js';
+
+/** @import { ProgramCall } from '../../pkg/types.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Mount } from '../../ui/view.js' */
+/** @import { ViewServices } from '../../views/index.js' */
+/** @import { Editor } from './editor.js' */
+
+/**
+ * What is wrong with the text, or went wrong in its run. It stands below the editor, because
+ * nothing may move the text while the reader types.
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {Editor | null} editor
+ */
+function problems(store, { closeProgramDraft }, editor) {
+  const program = programOf(store.state());
+  const run = store.run();
+  const { text, error, isRestored } = store.state().program;
+  const { output, property_error: ofProperty } = run?.report ?? {};
+  return [
+    error
+      ? refusal(error, editor)
+      : run && output?.error && failure(output.error, run, store, editor),
+    ofProperty &&
+      html`<p class="program-error"
+        data-property-error=${ofProperty.property}>${violationText(ofProperty)}</p>`,
+    (isRestored || error) && text !== program
+      ? html`<p class="small">${t('drafts-restored')} <button class="plain link"
+        data-action="close-draft" @click=${closeProgramDraft}
+        >${t('drafts-restored.original')}</button></p>`
+      : nothing,
+    (store.state().preview?.valid?.uncalled ?? []).map(
+      (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
+    ),
+  ];
+}
+
+/** @type {Mount<ViewServices>} */
+export const mount = defineView(({ store, update, signal }, services) => {
+  const { commands } = services;
+  const container = Object.assign(document.createElement('div'), { className: 'program-editor' });
+  const ask = commands.createQuery(update);
+  const reference = help();
+  let editor = /** @type {Editor | null} */ (null);
+  let call = /** @type {ProgramCall | null} */ (null);
+  let hideCounterexample = /** @type {(() => void) | null} */ (null);
+  /** The text that the editor has. */
+  let shown = '';
+  let marks = '';
+  let isLoading = false;
+
+  async function run() {
+    await commands.runProgram();
+    marks = '';
+    update();
+  }
+
+  /** @param {string} text */
+  function typed(text) {
+    shown = text;
+    commands.typeProgram(text);
+  }
+
+  async function loadEditor() {
+    isLoading = true;
+    const module = await withRetry(() => import('./editor.js'));
+    if (signal.aborted) return;
+    const options = { label: t('editor-editor'), run, typed, lint: commands.lintProgram };
+    editor = module.createEditor(container, options);
+    update();
+  }
+
+  /**
+   * Marks the lines that ran, and the one with an error. While somebody writes, the marks move
+   * with the text.
+   * @param {State} state
+   */
+  function markLines(state) {
+    if (!editor || state.program.text !== programOf(state)) return;
+    const report = store.run()?.report;
+    const error = (report?.output?.error ?? report?.property_error)?.error;
+    // The properties of an assignment are another text.
+    const failed = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
+    const lines = { ran: call?.lines ?? [], failed };
+    if (JSON.stringify(lines) === marks) return;
+    marks = JSON.stringify(lines);
+    editor.mark(lines);
+    const last = lines.ran.at(-1);
+    if (last && hideCounterexample && !state.playing) editor.reveal(last);
+  }
+
+  /**
+   * Beside the editor, a counterexample takes the place of the stage.
+   * @param {boolean} isShown
+   */
+  function showCounterexample(isShown) {
+    const place = /** @type {HTMLElement} */ (document.getElementById('counterexample'));
+    if (isShown === (hideCounterexample !== null)) return;
+    hideCounterexample?.();
+    hideCounterexample = isShown ? spacetime.mount(place, store, services) : null;
+    // On a phone, the stage is above the visible part of the page.
+    if (isShown) place.scrollIntoView({ block: 'nearest' });
+  }
+
+  /**
+   * Asks for the last call of the selected node's program, or of any node's.
+   * @param {State} state
+   */
+  function loadCall({ now, ticks, selection }) {
+    const node = selection?.kind === 'node' ? selection.id : null;
+    // The timeline ends with the last event, and a timer may fail after that.
+    const failed = now < ticks ? 0 : tickOf(store.run()?.report.output?.error ?? { ms: 0 });
+    call = ask({ program_call: { tick: Math.max(now, failed), node } });
+  }
+
+  return {
+    render(state) {
+      if (!programOf(state)) return algorithmPage(state, store, services);
+      const { text } = state.program;
+      const result = store.run();
+      const assignment = assignmentOf(state);
+      loadCall(state);
+      if (editor && text !== shown) {
+        [shown, marks] = [text, ''];
+        editor.replace(text);
+      }
+      return html`<div class="workbench">${tools(store, services, editor, run)}${container}
+        ${problems(store, commands, editor)}</div>
+        <div class="workbench-more">
+          ${assignment && assignmentCases(assignment, store, commands)}
+          ${result && [printed(state, result), call && variables(call, result)]}${reference}
+          <p><button class="plain link" data-action="show-drafts"
+            @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}
+            >${t('drafts-title')}</button></p>
+        </div>`;
+    },
+    updated(state) {
+      showCounterexample(programOf(state) !== '' && showsCounterexample(state));
+      if (!programOf(state)) return;
+      if (!isLoading) loadEditor();
+      markLines(state);
+    },
+    dispose() {
+      showCounterexample(false);
+      editor?.destroy();
+    },
+  };
+});

@@ -1,0 +1,55 @@
+// Algorithms in Python: the library's and the reader's.
+
+import { commandsOf, commandText, isClient } from '../trace/clients.js';
+import { timeText } from '../ui/names.js';
+import { fact, messageRound } from '../views/details/parts.js';
+import { programReason } from '../views/details/reason.js';
+import { dots } from '../views/stage/dots/renderer.js';
+import { describeValues } from '../views/stage/frame.js';
+import { formatOf } from './cards/content.js';
+import { CARDS_MAX } from './cards/layout.js';
+import { isReplicatedLog } from './cards/logs.js';
+import { cards, describeCard } from './cards/renderer.js';
+import { controls } from './controls.js';
+import * as logTable from './log-table.js';
+import { manyRuns } from './many-runs.js';
+import { spacetime } from './spacetime.js';
+import { story } from './story.js';
+import * as toolbar from './toolbar.js';
+import './pen-styles.js';
+
+/** @type {import('../store/algorithm-ui.js').Family} */
+export default {
+  name: 'programs',
+  sources: {
+    program: [
+      'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty ' +
+        'Process. JACM 32(2), 1985.',
+      'Berman, Garay, Perry: Towards Optimal Distributed Consensus. FOCS 1989 (Phase King).',
+    ],
+  },
+  manyRuns,
+  controls,
+  skin: ({ trace }) => (trace.header.n <= CARDS_MAX ? cards : dots),
+  describe: (scene, node) =>
+    isClient(scene.trace.header, node)
+      ? commandsOf(scene.run, node, scene.now).map((command) => commandText(command, scene.now))
+      : [...describeCard(scene, node), ...describeValues(scene, node)],
+  spacetime,
+  toolbar: toolbar.mount,
+  story,
+  details: {
+    node: ({ state: { now }, run }, node) => {
+      const { header } = run.trace;
+      const facts = commandsOf(run, node, now).map((command) =>
+        fact(timeText(command.requested), commandText(command, now)),
+      );
+      // Clients and a replicated log are about commands, not about values and decisions.
+      const hasLog = header.settings.problem === 'log' || isReplicatedLog(run.trace);
+      return header.clients > 0 || hasLog ? { facts } : { reason: programReason(run, now, node) };
+    },
+    message: messageRound,
+  },
+  diagram: ({ trace }) => (formatOf(trace).hasLog ? logTable.mount : null),
+  beside: ({ lesson }) => (lesson?.show.parts.includes('diagram') ? logTable.mount : null),
+};

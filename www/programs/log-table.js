@@ -1,0 +1,67 @@
+// The logs of all nodes as a table: a row for each node, a column for each index. Entries look as
+// on the cards, and a line divides the groups of a partition.
+
+import { html, nothing } from 'lit';
+import { t } from '../i18n/index.js';
+import { withoutClients } from '../trace/clients.js';
+import { hasStates } from '../trace/node-state.js';
+import * as icons from '../ui/icons.js';
+import { fullName } from '../ui/names.js';
+import { defineView } from '../ui/view.js';
+import { cardOf, formatOf, hueOf } from './cards/content.js';
+
+/** @import { State } from '../store/state.js' */
+/** @import { Run } from '../trace/run.js' */
+
+/** The table has the first nodes, and the newest entries. */
+const MOST = { nodes: 25, entries: 100 };
+
+/**
+ * @param {State} state
+ * @param {Run} run
+ */
+export function logTable(state, { trace, index }) {
+  const scene = { trace, index, now: state.now };
+  const cards = Array.from(
+    { length: Math.min(withoutClients(trace.header), MOST.nodes) },
+    (_, id) => cardOf(scene, id),
+  );
+  const length = Math.max(1, ...cards.map(({ log }) => log.length));
+  const indexes = Array.from({ length }, (_, i) => i + 1).slice(-MOST.entries);
+  const { epochName = '' } = formatOf(trace);
+
+  /**
+   * @param {number} node
+   * @param {number} at from 1
+   */
+  function cell(node, at) {
+    const { log, committed } = cards[node];
+    if (at > log.length) return html`<td></td>`;
+    const { epoch, command } = log[at - 1];
+    const status = at <= committed ? 'committed' : 'uncommitted';
+    return html`<td class="${status} value-${hueOf(epoch)}"><div><b>${command || '–'}</b>
+      <span>${epoch === null ? nothing : `${epochName} ${epoch}`}</span>
+      <span class="unseen">${t(`stage-log.${status}`)}</span></div></td>`;
+  }
+  /** @param {number} node */
+  const row = (node) => html`<tr><th scope="row">${fullName(state, node)}
+    ${cards[node].isLeader ? icons.crown : nothing}</th>
+    ${indexes.map((at) => cell(node, at))}</tr>`;
+  const parts = index.faults.groups(state.now);
+  const groups = parts.length > 1 ? parts.toSorted(([a], [b]) => a - b) : [[...cards.keys()]];
+  const note = t(hasStates(trace, state.now) ? 'logs.key' : 'details-state.truncated');
+  return html`<section class="replicated-logs"><h2>${t('logs')}</h2>
+    <div tabindex="0"><table><thead><tr><th scope="col">${t('logs.index')}</th>
+      ${indexes.map((at) => html`<th scope="col">${at}</th>`)}</tr></thead>
+      ${groups.map((ids) => html`<tbody>${ids.filter((id) => id in cards).map(row)}</tbody>`)}
+    </table></div>
+    <p class="small quiet">${note}</p></section>`;
+}
+
+export const mount = defineView(({ store }) => ({
+  reads: ['now', 'phase'],
+  render(state) {
+    const run = store.run();
+    return run ? logTable(state, run) : nothing;
+  },
+}));

@@ -1,0 +1,42 @@
+// What Many runs offers for a program. It begins with: how many nodes tolerate how many faulty
+// ones?
+
+import { t } from '../i18n/index.js';
+import { lossAxis } from '../store/controls.js';
+
+/** @import { Valid } from '../pkg/types.js' */
+/** @import { ManyRuns } from '../store/algorithm-ui.js' */
+
+/**
+ * A crash at a random moment often comes too late to matter, and the same lie to all is harmless.
+ * @type {Record<string, string | undefined>}
+ */
+const HARDER = { crash: 'silent', random: 'equivocate' };
+
+/**
+ * @param {Valid} valid
+ * @returns {ManyRuns}
+ */
+export function manyRuns({ properties, values, given }) {
+  const strategy = (!given.includes('strategy') && HARDER[values.strategy]) || values.strategy;
+  const isJudged = properties.length > 0;
+  return {
+    question: isJudged ? t('runs-question-programs') : '',
+    first: isJudged ? { show: 'all=held', keys: ['n', 't'] } : { show: 'messages', keys: ['n'] },
+    measures: ['rounds', 'messages'],
+    axes: [
+      { key: 'n', label: t('runs-setting-n'), values: [3, 4, 5, 6, 7] },
+      {
+        key: 't',
+        label: t('runs-setting-t'),
+        values: [0, 1, 2],
+        needs: { faulty: 'random', strategy },
+      },
+      lossAxis(),
+      { key: 'delay', label: t('runs-setting-delay'), values: [1, 10, 50, 100, 200], unit: 'ms' },
+    ],
+    // A log without requests stays empty, and without a deadline it is never too late.
+    fixed: values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
+    runs: 20,
+  };
+}

@@ -1,0 +1,168 @@
+// What the space-time diagram shows of a program: the colours of its messages, the roles of its
+// nodes, and what changes on their cards.
+
+import { messageLabel, valueStyle } from '../draw/values.js';
+import { t } from '../i18n/index.js';
+import { clipped, programKindOf } from '../trace/fields.js';
+import { memoizeWeak } from '../trace/memoize.js';
+import { changesOf, fieldHistory } from '../trace/node-state.js';
+import { cardOf, contentOf, formatOf } from './cards/content.js';
+import { countText } from './cards/tallies.js';
+
+/** @import { Trace } from '../trace/decode.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Note, SpacetimeParts } from '../views/spacetime/scene.js' */
+/** @import { Card } from './cards/content.js' */
+
+const CAPTIONS_MAX = 2;
+/** The most characters of a caption. */
+const CAPTION_MAX = 18;
+
+/**
+ * Memoizes `make` under `key`. Each frame asks for the same messages and notes.
+ * @template T
+ * @param {Map<number, T>} known
+ * @param {number} key
+ * @param {() => T} make
+ */
+function kept(known, key, make) {
+  if (!known.has(key)) known.set(key, make());
+  return /** @type {T} */ (known.get(key));
+}
+
+/** @type {(trace: Trace) => Map<number, ReturnType<typeof contentOf>>} */
+const contentsOf = memoizeWeak(() => new Map());
+
+/** For each node, the ticks at which its card changes, and the notes that were asked for. */
+const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
+  Array.from({ length: trace.header.n }, (_, node) => {
+    const changes = changesOf(trace, Infinity, node, 'field').map(({ tick }) => tick);
+    const events = Array.from(
+      index.nodeEvents(node, 0, trace.header.ticks),
+      (event) => trace.events.time[event],
+    );
+    return {
+      ticks: [...new Set([...changes, ...events])].sort((a, b) => a - b),
+      /** @type {Map<number, Note>} */
+      notes: new Map(),
+    };
+  }),
+);
+
+/**
+ * The first tally that has a new answer, and more than the node's own.
+ * @param {Card} card
+ * @param {Card} before
+ * @param {number} node
+ * @returns {Note['tally']}
+ */
+function changedTally(card, before, node) {
+  const tally = card.tallies.find(({ name, answers }) => {
+    const earlier = before.tallies.find((one) => one.name === name)?.answers ?? [];
+    const answered = [...answers.keys()].filter((other) => answers[other] !== undefined);
+    const isNew = answered.some((other) => answers[other] !== earlier[other]);
+    return isNew && answered.some((other) => other !== node);
+  });
+  if (!tally) return null;
+  const { values, count, quorum } = tally;
+  const leading = values.filter(([, times]) => times === count);
+  return {
+    name: tally.name,
+    total: tally.answers.filter((answer) => answer !== undefined).length,
+    text: countText(tally),
+    value: leading.length === 1 ? leading[0][0] : 'u',
+    isReached: quorum !== null && count >= quorum,
+  };
+}
+
+/**
+ * The changed fields that have a value, and a decision. Without these, a changed number, or
+ * with clients any changed field.
+ * @param {Card} card
+ * @param {Card} before
+ * @param {number} tick
+ * @param {boolean} hasClients
+ * @returns {Note['captions']}
+ */
+function changedLines(card, before, tick, hasClients) {
+  const changed = card.lines.filter(({ text }, i) => text !== before.lines[i].text);
+  const captions = changed.flatMap(({ name, value }) =>
+    value ? { text: `${name} ${valueStyle(value).letter}`, value } : [],
+  );
+  if (card.hasDecided && !before.hasDecided) {
+    const value = card.value ?? 'u';
+    captions.push({ text: t('spacetime-decides', { value: valueStyle(value).letter }), value });
+  }
+  // The names of the phases have the epoch.
+  const line = changed.find(({ text, isEpoch }) => (hasClients || /^\d+$/.test(text)) && !isEpoch);
+  if (captions.length > 0 || !line || tick === 0) return captions;
+  return [{ text: `${line.name} ${line.text}`, value: 'u' }];
+}
+
+/**
+ * Of a Byzantine node, only its role is told: its state says nothing about what it does.
+ * @param {Run} run
+ * @param {number} node
+ * @param {number} tick
+ * @returns {Note}
+ */
+function noteAt({ trace, index }, node, tick) {
+  const before = cardOf({ trace, index, now: tick - 1 }, node);
+  const card = cardOf({ trace, index, now: tick }, node);
+  const roles =
+    card.standsOut && card.role !== before.role ? [{ text: card.role, value: 'u' }] : [];
+  const isByzantine = index.faults.byzantine(tick, node);
+  const lines = isByzantine ? [] : changedLines(card, before, tick, trace.header.clients > 0);
+  const captions = [...roles, ...lines];
+  return {
+    tick,
+    tally: isByzantine ? null : changedTally(card, before, node),
+    captions: captions
+      .slice(-CAPTIONS_MAX)
+      .map(({ text, value }) => ({ text: clipped(text, CAPTION_MAX), value })),
+  };
+}
+
+/** @type {typeof contentOf} */
+const messageOf = (trace, id) => kept(contentsOf(trace), id, () => contentOf(trace, id));
+
+/**
+ * A message is too late if its receiver has sent one of a later epoch, and gives it no answer.
+ * @type {SpacetimeParts['keyLabel']}
+ */
+function keyLabel({ trace, index }, id, tick) {
+  const { from, to, departed, arrived } = trace.messages;
+  const { proven, epoch } = messageOf(trace, id);
+  if (proven)
+    return `${programKindOf(trace, id)} ${t('stage-proof', { value: valueStyle(proven).letter })}`;
+  const name = formatOf(trace).epochName;
+  if (epoch === null || !name || arrived[id] > tick) return null;
+  const sent = index.inFlightDuring(0, arrived[id]).filter((other) => from[other] === to[id]);
+  const newest = Math.max(epoch, ...sent.map((other) => messageOf(trace, other).epoch ?? epoch));
+  if (newest === epoch || sent.some((other) => departed[other] === arrived[id])) return null;
+  return t('spacetime-outdated', { message: messageLabel(trace, id), name, epoch, newest });
+}
+
+/** @type {SpacetimeParts} */
+export const spacetime = {
+  messageOf,
+  keyLabel,
+  notesOf(run, node, from, until) {
+    const { ticks, notes } = historiesOf(run)[node];
+    return ticks
+      .filter((tick) => from <= tick && tick <= until)
+      .map((tick) => kept(notes, tick, () => noteAt(run, node, tick)));
+  },
+  isLeader: ({ trace, index }, now, node) =>
+    !index.faults.crashed(now, node) && cardOf({ trace, index, now }, node).isLeader,
+  formatOf({ trace }) {
+    const { epochName, tallies } = formatOf(trace);
+    const quorum = Number(fieldHistory(trace).get('quorum')?.[0].json);
+    return {
+      epochName,
+      quorum: Number.isInteger(quorum) ? quorum : null,
+      hasTallies: tallies.length > 0,
+      holdsValues: fieldHistory(trace).has('value'),
+    };
+  },
+};

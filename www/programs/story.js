@@ -1,0 +1,212 @@
+// The story of a program. What its messages mean, only the program knows. So the story has only its
+// decisions, and the changes of the fields that docs/programs.md lists.
+
+import { t } from '../i18n/index.js';
+import { groupBy } from '../trace/binary-search.js';
+import { historyOf, withoutClients } from '../trace/clients.js';
+import { clipped, shortText } from '../trace/fields.js';
+import { memoizeWeak } from '../trace/memoize.js';
+import { fieldHistory, stateAt } from '../trace/node-state.js';
+import { earlierFirst } from '../trace/time.js';
+import { sentences } from '../ui/events.js';
+import { nodeNamesOf } from '../ui/names.js';
+import { valueText } from '../ui/values.js';
+import {
+  agreementText,
+  decidedText,
+  decisionEntries,
+  decisionsOf,
+  inputsText,
+  lieEntries,
+} from '../views/story/decisions.js';
+import { firstAfterEachFault, participantsText, tell } from '../views/story/entries.js';
+import { cardOf, formatOf, isLeader } from './cards/content.js';
+import { committedBy, isReplicatedLog } from './cards/logs.js';
+
+/** @import { Run } from '../trace/run.js' */
+/** @import { Command } from '../trace/clients.js' */
+/** @import { Data } from '../trace/fields.js' */
+/** @import { Entry } from '../views/story/entries.js' */
+
+/** @typedef {{ tick: number, node: number, value: Data }} Change */
+
+/** How many leaders a sentence names. */
+const LEADERS_MAX = 2;
+/** How many changes of one kind are told, from the start and after each fault. */
+const CHANGES_MAX = 2;
+/** How many commands that a violation names are told. */
+const COMMANDS_MAX = 6;
+/** The most characters of a role, an operation or a result. */
+const TEXT_MAX = 32;
+
+export const story = memoizeWeak((/** @type {Run} */ run) =>
+  tell(run, {
+    start: startText(run),
+    events: [
+      ...lieEntries(run, run.index.lies),
+      ...roleEntries(run),
+      ...commitEntries(run),
+      ...commandEntries(run),
+      ...decisionEntries(run, decisionsOf(run)),
+    ],
+    end: endText(run),
+  }),
+);
+
+/** @param {Run} run */
+function endText(run) {
+  const history = historyOf(run);
+  const count = history.filter(({ answered }) => answered < Infinity).length;
+  if (history.length > 0) return t('story-command.end', { count, all: history.length });
+  if (isReplicatedLog(run.trace)) return logText(run, run.trace.header.ticks);
+  return agreementText(run) || decidedText(run, decisionsOf(run));
+}
+
+/** @param {Run} run */
+function startText(run) {
+  const { settings, inputs, clients } = run.trace.header;
+  if (clients > 0) return sentences(participantsText(run), t('story-clients', { count: clients }));
+  if (settings.problem === 'custom' || isReplicatedLog(run.trace)) return participantsText(run);
+  if (settings.problem !== 'generals') return inputsText(run);
+  return sentences(
+    participantsText(run),
+    t('story-sender', { value: valueText(run.trace.header, inputs[0]) }),
+  );
+}
+
+/**
+ * The changes of a field, without the value with which each node begins.
+ * @param {Run} run
+ * @param {string} name
+ * @returns {Change[]}
+ */
+function changesOf({ trace }, name) {
+  /** @type {string[]} */
+  const last = [];
+  return (fieldHistory(trace).get(name) ?? []).flatMap(({ tick, node, json }) => {
+    const before = last[node] ?? json;
+    last[node] = json;
+    return before === json ? [] : { tick, node, value: JSON.parse(json) };
+  });
+}
+
+/**
+ * The changes that give a field a higher number than it has had in any node.
+ * @param {Run} run
+ * @param {string} name
+ */
+function recordsOf(run, name) {
+  let highest = 0;
+  return changesOf(run, name).filter(({ value }) => {
+    const isHigher = Number(value) > highest;
+    if (isHigher) highest = Number(value);
+    return isHigher;
+  });
+}
+
+/**
+ * A node takes a role that stands out, or is the first to reach a term, view or ballot.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function roleEntries(run) {
+  const { trace, index } = run;
+  const { epochName = '', usualRole } = formatOf(trace);
+  const { name } = nodeNamesOf(trace.header);
+  const roles = changesOf(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
+  const places = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
+  const epochs = recordsOf(run, epochName).filter((one) => !places.has(`${one.tick} ${one.node}`));
+  /**
+   * @param {string} id
+   * @returns {(change: Change) => Entry}
+   */
+  const entryOf =
+    (id) =>
+    ({ tick, node, value }) => {
+      const { epoch } = cardOf({ trace, index, now: tick }, node);
+      const text = t(id, {
+        node: name(node),
+        role: clipped(shortText(value), TEXT_MAX),
+        epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
+      });
+      return { tick, text };
+    };
+  const byRole = groupBy(roles, ({ value }) => shortText(value));
+  return [
+    ...firstAfterEachFault(run, epochs, CHANGES_MAX, entryOf('story-state.epoch')),
+    ...[...byRole.values()].flatMap((changes) =>
+      firstAfterEachFault(run, changes, CHANGES_MAX, entryOf('story-state.role')),
+    ),
+  ];
+}
+
+/**
+ * A node is the first to commit an entry.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function commitEntries(run) {
+  const { name } = nodeNamesOf(run.trace.header);
+  const commits = recordsOf(run, 'committed');
+  return firstAfterEachFault(run, commits, CHANGES_MAX, ({ tick, node, value }) => ({
+    tick,
+    text: t('story-state.commit', { node: name(node), index: Number(value) }),
+  }));
+}
+
+/**
+ * The requests and answers of the commands that a violation names. Without these, the first answers.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function commandEntries(run) {
+  const { name } = nodeNamesOf(run.trace.header);
+  /**
+   * @param {'requested' | 'answered'} moment
+   * @returns {(command: Command) => Entry}
+   */
+  const entryAt = (moment) => (command) => ({
+    tick: command[moment],
+    node: command.client,
+    text: t(`story-command.${moment}`, {
+      client: name(command.client),
+      node: name(command.answeredBy ?? 0),
+      operation: clipped(command.operation, TEXT_MAX),
+      result: clipped(command.result, TEXT_MAX),
+    }),
+  });
+  const answers = (/** @type {Command[]} */ commands) =>
+    commands.filter(({ answered }) => answered < Infinity).map(entryAt('answered'));
+  const history = historyOf(run);
+  const named = history.filter(({ violated }) => violated < Infinity).slice(-COMMANDS_MAX);
+  if (named.length > 0) return [...named.map(entryAt('requested')), ...answers(named)];
+  const all = answers(history).sort(earlierFirst);
+  return firstAfterEachFault(run, all, CHANGES_MAX, (entry) => entry);
+}
+
+/**
+ * Who acts as leader and how many nodes it reaches, and how many entries are committed.
+ * @param {Run} run of a replicated log
+ * @param {number} tick
+ */
+function logText(run, tick) {
+  const { trace, index } = run;
+  const n = withoutClients(trace.header);
+  const { epochName } = formatOf(trace);
+  const up = [...Array(n).keys()].filter((id) => !index.faults.crashed(tick, id));
+  const leaders = up
+    .filter((id) => isLeader(stateAt(trace, tick, id)?.fields.get('role') ?? null))
+    .slice(0, LEADERS_MAX)
+    .map((id) => {
+      const { epoch } = cardOf({ trace, index, now: tick }, id);
+      const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
+      return t('story-leader', {
+        node: nodeNamesOf(trace.header).name(id),
+        epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
+        reach: count === n ? 'all' : 2 * count > n ? 'majority' : 'minority',
+        count,
+        n,
+      });
+    });
+  return sentences(...leaders, t('story-log', { count: committedBy(run, tick) }));
+}
