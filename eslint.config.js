@@ -19,12 +19,16 @@ const FOLDERS = [
   'markdown',
   'ui',
   'views',
+  'algorithms',
+  'programs',
   'lessons',
-  'families',
   'app',
 ];
 
-const FAMILIES = readdirSync(new URL('www/families', import.meta.url));
+/** The folders of www/algorithms that build on another one. All others are independent. */
+const BUILDS_ON = { lottery: ['gossip'], ben_or: ['neighbours'] };
+
+const ALGORITHMS = readdirSync(new URL('www/algorithms', import.meta.url));
 
 const ZONES = [
   ...FOLDERS.map((folder, index) => ({
@@ -33,19 +37,25 @@ const ZONES = [
     except: ['style', ...FOLDERS.slice(0, index + 1)],
     message: `${folder}/ may import only: ${FOLDERS.slice(0, index).join(', ')}.`,
   })),
-  ...FAMILIES.map((family) => ({
-    target: `www/families/${family}`,
-    from: 'www/families',
-    except: [family],
-    message: 'Families do not import each other. What two of them need belongs in views/ or ui/.',
+  ...ALGORITHMS.map((algorithm) => ({
+    target: `www/algorithms/${algorithm}`,
+    from: 'www/algorithms',
+    except: [algorithm, ...(BUILDS_ON[algorithm] ?? [])],
+    message: 'What two independent algorithms need belongs in views/ or ui/.',
   })),
   {
-    target: ['www/main.js', 'www/app/!(families).js', 'www/app/*/**'],
-    from: 'www/families',
-    message: 'Only app/algorithms.js imports a family. Use state.family.',
+    target: [
+      'www/main.js',
+      'www/app/!(algorithms).js',
+      'www/app/*/**',
+      'www/programs',
+      'www/lessons',
+    ],
+    from: 'www/algorithms',
+    message: 'Only app/algorithms.js imports the UI of an algorithm. Use state.ui.',
   },
   {
-    target: ['www/ui', 'www/views', 'www/families'],
+    target: ['www/ui', 'www/views', 'www/algorithms'],
     from: ['www/worker', 'www/pkg'],
     message: 'Views never call the worker. They read the store and dispatch actions.',
   },
@@ -64,6 +74,11 @@ const UNSAFE_SYNTAX = [
     message: 'The content security policy blocks style attributes. Use a class.',
   },
 ];
+
+const EAGER_IMPORT = {
+  selector: 'ImportDeclaration[source.value=/\\.\\.\\W(algorithms|programs|lessons)\\u002F/]',
+  message: 'Load this folder on demand, with import().',
+};
 
 const PARALLEL_DECLARATION = {
   selector: 'VariableDeclarator[id.type="ArrayPattern"][init.type="ArrayExpression"]',
@@ -109,6 +124,12 @@ export default defineConfig(
       'no-restricted-syntax': ['error', ...UNSAFE_SYNTAX, PARALLEL_DECLARATION],
       'no-eval': 'error',
       'no-new-func': 'error',
+    },
+  },
+  {
+    files: ['www/app/**/*.js'],
+    rules: {
+      'no-restricted-syntax': ['error', ...UNSAFE_SYNTAX, PARALLEL_DECLARATION, EAGER_IMPORT],
     },
   },
   {

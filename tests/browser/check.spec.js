@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { openView } from './support/panel.js';
 import { expect, test } from './support/test.js';
-import { programIn } from '../../www/store/library.js';
+import { programIn } from '../../www/programs/library.js';
 import { scenarioWith } from '../../www/trace/scenario.js';
 
 const py = readFileSync(

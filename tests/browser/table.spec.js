@@ -7,7 +7,7 @@ import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { queriesOf } from '../../www/algorithms/gossip/queries.js';
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const GOSSIP =
@@ -63,7 +63,7 @@ const summed = (page) =>
 function counted(text, tick) {
   const trace = decode(run(text).buffer);
   const { events, header } = trace;
-  const { payment } = readersOf({ trace }).payments;
+  const { payment } = queriesOf({ trace }).payments;
   const falses = new Array(header.n - header.clients).fill(0);
   for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
     if (header.kinds[events.kind[event]] !== 'store') continue;
@@ -113,7 +113,7 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   await page.locator('.track[aria-disabled=false]').press('End');
   await page.locator('[data-choice="stores"]').click();
   const trace = decode(run(GOSSIP).buffer);
-  const items = readersOf({ trace }).payments;
+  const items = queriesOf({ trace }).payments;
   const stores = [2, 16].map((node) =>
     Array.from(items.arrivals(trace.header.ticks, node), (row) =>
       String(items.positionAt(row) + 1),

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { builtInName } from '../../www/i18n/core.js';
 import { suffixesOf } from '../../www/i18n/index.js';
 import * as steps from '../../www/views/how-it-works/step.js';
-import { FAMILIES, loadFamily } from '../../www/app/algorithms.js';
+import { loadUi } from '../../www/app/algorithms.js';
 import { describe } from './support/core.js';
 import { REFUSED, goldens } from './support/scenarios.js';
 import { load } from './support/store.js';
@@ -66,7 +66,7 @@ test('each step of each page is lit in some shipped run, and no other', () => {
 });
 
 test('every built-in algorithm names its sources', async () => {
-  const families = await Promise.all(Object.keys(FAMILIES).map(loadFamily));
-  const sources = Object.assign({}, ...families.map((family) => family.sources));
-  for (const name of suffixesOf('core-algorithms.')) assert.ok(sources[name].length > 1, name);
+  const builtIn = suffixesOf('core-algorithms.');
+  for (const { name, family } of describe().algorithms.filter(({ name }) => builtIn.includes(name)))
+    assert.ok((await loadUi({ algorithm: name, family })).sources.length > 1, name);
 });

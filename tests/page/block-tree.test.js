@@ -11,7 +11,7 @@ import { marksOf } from './claims/observe.js';
 import { scenarios } from './support/scenarios.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load } from './support/store.js';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { chainOf } from '../../www/algorithms/lottery/chain.js';
 
 const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
 const SELFISH =
@@ -35,7 +35,7 @@ const SIZES = [
 for (const [name, text] of Object.entries(RUNS)) {
   const run = load(text);
   const { ticks } = run.trace.header;
-  const blocks = readersOf(run).chain?.blocks ?? [];
+  const blocks = chainOf(run).blocks;
 
   test(`${name}: blocks and miners stand apart, inside the picture, and can be clicked`, () => {
     for (let i = 0; i <= 12; i++) {

@@ -243,7 +243,7 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
       const frame = draw(at(tick, run), size);
       assert.equal(frame.text.match(/data-partition="0 1"/g)?.length, 1, `${size.width}`);
       const boxes = [
-        ...(frame.skin.reserved?.(frame, frame.layout) ?? []),
+        ...(frame.renderer.reserved?.(frame, frame.layout) ?? []),
         ...frame.messages.flatMap(({ box }) => box ?? []),
       ];
       // Rounded corners leave some space.

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { tablesOf } from '../../www/algorithms/gossip/tables.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from './support/core.js';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { chainOf } from '../../www/algorithms/lottery/chain.js';
 
 /** @import { Chain } from '../../www/algorithms/lottery/chain.js' */
 
@@ -20,7 +20,7 @@ for (const text of LOTTERIES) {
     const trace = decode(run(text).buffer);
     const { events, header } = trace;
     const { blocks, block_payments: payments } = tablesOf(trace);
-    const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
+    const chain = chainOf({ trace });
     const table = new Map(Array.from({ length: blocks.length }, (_, i) => [blocks.id[i], i]));
     /**
      * The ids from a block down to the first one.

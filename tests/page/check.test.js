@@ -3,16 +3,17 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { exhaustiveTexts, modelText, storyText, violationText } from '../../www/i18n/core.js';
+import { storyText, violationText } from '../../www/i18n/core.js';
 import { setLanguage } from '../../www/i18n/index.js';
-import { LIBRARY, scenarioOf } from '../../www/store/library.js';
-import { checkText, isChecked, showsCounterexample } from '../../www/store/fault-model.js';
+import { LIBRARY, scenarioOf } from '../../www/programs/library.js';
+import { showsCounterexample } from '../../www/store/counterexample.js';
+import { checkText, isChecked } from '../../www/programs/checker/fault-model.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
-import { buttonText, result } from '../../www/views/check.js';
+import { buttonText, result } from '../../www/programs/checker/view.js';
 import { shownEntry, storyOf } from '../../www/views/story/shown.js';
-import { runCheck } from '../../www/worker/checker.js';
-import { pageWith } from './support/commands.js';
+import { runCheck } from '../../www/programs/checker/job.js';
+import { pageWithPrograms } from './support/commands.js';
 import { ask, call, memoryBytes, parse } from './support/core.js';
 import { markupOf } from './support/template.js';
 
@@ -110,7 +111,7 @@ test('each example of a built-in algorithm can be checked', () => {
  * @param {any} [workers]
  */
 async function visit(scenario, workers = pool) {
-  const page = await pageWith(scenario, { pool: workers });
+  const page = await pageWithPrograms(scenario, { pool: workers });
   return { ...page.store, ...page };
 }
 

@@ -172,8 +172,8 @@ for (const first of [
       const page = await pageWith(first);
       /** @type {() => [string, string][]} the label and the shown value of each control */
       const controls = () => {
-        const { family, preview } = page.store.state();
-        const all = (preview?.valid && family?.controls(preview.valid)) || [];
+        const { ui, preview } = page.store.state();
+        const all = (preview?.valid && ui?.controls(preview.valid)) || [];
         return all.map(({ name, label, value, textOf = String }) => [
           name,
           `${label}: ${textOf(value)}`,

@@ -23,7 +23,7 @@ async function pageWith(text) {
   const store = createStore(reduce, INITIAL_STATE, (notify) => notify());
   const { changeControl, undo } = await opened(text, { store });
   const valid = () => /** @type {Valid} */ (store.state().preview?.valid);
-  const controls = (of = valid()) => store.state().family?.controls(of) ?? [];
+  const controls = (of = valid()) => store.state().ui?.controls(of) ?? [];
   /**
    * @param {string} name
    * @param {Valid} [of]

@@ -12,7 +12,7 @@ import { DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/mod
 import { reportTree, run as compute } from './support/core.js';
 import { eventAt } from '../../www/views/story/step.js';
 import { load, storyTexts } from './support/store.js';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { queriesOf } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
@@ -132,7 +132,7 @@ function compareTable(known, tick, core, items) {
 NETWORKS.forEach((text, position) => {
   test(`what the table says of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
-    const items = readersOf(known).payments;
+    const items = queriesOf(known).payments;
     const until = known.trace.header.ticks;
     const roll = dice(position + 11);
     let settled = 0;

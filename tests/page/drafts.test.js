@@ -6,10 +6,10 @@ import { test } from 'node:test';
 import { programOf } from '../../www/store/state.js';
 import { shareText } from '../../www/store/share-link.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { scenarioToShare } from '../../www/programs/editor/commands.js';
-import { createDocuments } from '../../www/platform/documents.js';
+import { scenarioToShare } from '../../www/store/share-link.js';
+import { createPrograms } from '../../www/programs/services.js';
 import { readFile } from '../../www/ui/open-file.js';
-import { pageWith } from './support/commands.js';
+import { draftsIn, pageWithPrograms } from './support/commands.js';
 import { createStorage, tabWith } from './support/storage.js';
 
 const RUN = 'v=2&alg=program&n=5&faulty=0';
@@ -17,8 +17,8 @@ const [ONE, OTHER] = ['a', 'b'].map((value) => `def start(me):\n    me.decide('$
 
 /** @param {ReturnType<typeof tabWith>} tab */
 async function visit(tab, link = RUN) {
-  const { store, ...commands } = await pageWith(link, {
-    programDrafts: createDocuments(tab).programs,
+  const { store, ...commands } = await pageWithPrograms(link, {
+    loadPrograms: async (base) => createPrograms(base, draftsIn(tab)),
   });
   return {
     ...commands,
@@ -30,8 +30,8 @@ async function visit(tab, link = RUN) {
 
 /** @param {Storage} storage */
 const textsIn = (storage) =>
-  createDocuments(tabWith(storage))
-    .drafts()
+  draftsIn(tabWith(storage))
+    .drafts.all()
     .map(({ text }) => text)
     .sort();
 
@@ -82,21 +82,21 @@ test('two tabs that change one draft make two, and each reloads its own', async 
 
 test('a full storage keeps the version before, and takes the new one when there is space', () => {
   const storage = createStorage({ characters: 1500 });
-  const documents = createDocuments(tabWith(storage));
+  const { documents, drafts } = draftsIn(tabWith(storage));
   const [other, program] = ['o'.repeat(1000), 'p'.repeat(1000)];
-  const unsaved = () => documents.unsavedDrafts().map(({ text }) => text);
-  documents.programs.save(other, '');
-  documents.programs.select(null);
-  for (const text of ['short', program.slice(1), program]) documents.programs.save(text, '');
+  const unsaved = () => drafts.unsaved().map(({ text }) => text);
+  drafts.save(other, '');
+  drafts.select(null);
+  for (const text of ['short', program.slice(1), program]) drafts.save(text, '');
   assert.deepEqual([textsIn(storage), unsaved()], [[other, 'short'], [program]]);
-  assert.equal(documents.drafts().length, 2);
-  documents.remove('python', documents.drafts().find(({ text }) => text === other)?.id ?? '');
+  assert.equal(drafts.all().length, 2);
+  documents.remove('python', drafts.all().find(({ text }) => text === other)?.id ?? '');
   assert.deepEqual([textsIn(storage), unsaved()], [[program], []]);
 });
 
 test('a damaged record hides no other draft', () => {
   const storage = createStorage();
-  createDocuments(tabWith(storage)).programs.save(ONE, '');
+  draftsIn(tabWith(storage)).drafts.save(ONE, '');
   for (const json of ['{', '7', '{"text":7}']) storage.setItem(`bivouac/python/${json}`, json);
   assert.deepEqual(textsIn(storage), [ONE]);
 });

@@ -11,9 +11,10 @@ import { withParams } from '../../www/trace/scenario.js';
 import { selectionAfter } from '../../www/views/stage/view.js';
 import { parse, sample } from './support/core.js';
 import { sceneAt } from './support/stage.js';
-import { families, load, sentenceAt } from './support/store.js';
+import votes from '../../www/algorithms/neighbours/index.js';
+import { load, sentenceAt } from './support/store.js';
 
-/** @import { Family } from '../../www/store/algorithm-ui.js' */
+/** @import { AlgorithmUi } from '../../www/store/algorithm-ui.js' */
 
 const GRID = 'v=2&alg=neighbours&n=400&tie=random';
 /** Stages of a desktop, a tablet, and a phone upright and sideways. */
@@ -29,8 +30,6 @@ const SIZES = [
 function controlsOf(text) {
   const { valid } = parse(text);
   assert.ok(valid, text);
-  /** @type {Family} */
-  const votes = families.votes;
   return new Map(votes.controls(valid).map((control) => [control.name, control]));
 }
 

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { FluentResource } from '@fluent/bundle';
 import { parseAst } from 'vite';
-import { FAMILIES } from '../../www/app/algorithms.js';
+import { messagesOf } from '../../www/build/catalogs.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core.js';
 import { has, setLanguage, t } from '../../www/i18n/index.js';
@@ -96,10 +96,11 @@ for (const [tag, catalog] of catalogs) {
   });
 }
 
-/** The syntax trees of all scripts of the page. */
-const code = readdirSync(WWW, { recursive: true, encoding: 'utf8' })
+/** The nodes of the syntax tree of each script of the page. */
+const scripts = readdirSync(WWW, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.js') && !/^(pkg|build)/.test(file))
-  .flatMap((file) => nodesOf(parseAst(read(file))));
+  .map((file) => ({ file, nodes: nodesOf(parseAst(read(file))) }));
+const code = scripts.flatMap(({ nodes }) => nodes);
 const calls = code
   .filter(({ callee }) => ['t', 'tFor'].includes(callee?.name))
   .map(({ callee, arguments: all }) => all.slice(callee.name === 't' ? 0 : 1));
@@ -148,7 +149,16 @@ test('every id that the page uses is defined', () => {
 });
 
 /** The families and algorithms that have sentences of their own. */
-const OWNERS = [...Object.keys(FAMILIES), 'om', 'neighbours', 'lottery'];
+const OWNERS = [
+  'generals',
+  'votes',
+  'payments',
+  'programs',
+  'om',
+  'neighbours',
+  'lottery',
+  'ben-or',
+];
 
 /**
  * Such a sentence is used where the one that it replaces is.
@@ -177,6 +187,21 @@ test('every id is used', () => {
     [],
   );
 });
+
+for (const folder of ['programs', 'lessons']) {
+  test(`no other folder needs the translations of ${folder}/, which are loaded on demand`, () => {
+    const own = new Set(messagesOf('en', folder).map(({ id }) => id));
+    const isOwn = (/** @type {string} */ id) => own.has(id.split('.')[0]);
+    const fromCode = scripts
+      .filter(({ file }) => !file.startsWith(folder))
+      .flatMap(({ nodes }) => nodes.flatMap(patternsOf))
+      .filter((pattern) => idsMatching(pattern).length > 0 && idsMatching(pattern).every(isOwn));
+    const fromTranslations = [...catalogs.values()]
+      .flatMap((catalog) => [...catalog])
+      .flatMap(([id, { references }]) => (isOwn(id) ? [] : references.filter(isOwn)));
+    assert.deepEqual([...fromCode, ...fromTranslations], []);
+  });
+}
 
 test('a call that lists its arguments has those that each language needs', () => {
   const missing = calls.flatMap(([first, { properties } = { properties: [] }]) => {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formatPercent, setLanguage, t } from '../../www/i18n/index.js';
-import { programIn } from '../../www/store/library.js';
+import { programIn } from '../../www/programs/library.js';
 import { eventText } from '../../www/ui/events.js';
 import { load } from './support/store.js';
 

@@ -16,7 +16,7 @@ import { lessonNames, lessonOf, lessonText } from './support/lessons.js';
 import { load } from './support/store.js';
 import { draw, sceneAt } from './support/stage.js';
 import { cardOf } from '../../www/programs/cards/content.js';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { chainOf } from '../../www/algorithms/lottery/chain.js';
 
 /**
  * @param {string} name
@@ -136,7 +136,7 @@ test('every split of the four miners forks the chain, and healing leaves two sta
   }
   const { scenario, goal } = lessonOf('lottery').steps[3];
   const healed = load(withParams(scenario, paramsOf(goal?.solution ?? '')));
-  const moves = readersOf(healed).chain?.reorganisations.map(({ node, depth }) => [node, depth]);
+  const moves = chainOf(healed).reorganisations.map(({ node, depth }) => [node, depth]);
   assert.deepEqual(moves?.map(String).sort(), ['0,2', '1,2']);
 });
 

@@ -20,6 +20,7 @@ import { readSource } from '../../www/markdown/source.js';
 import { LessonError, parseLesson } from '../../www/lessons/parse.js';
 import { answerTo, isAnswer } from '../../www/lessons/tasks.js';
 import { createProgress } from '../../www/lessons/progress.js';
+import { currentLesson } from '../../www/app/lessons.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { ask as askCore, parse } from './support/core.js';
@@ -388,13 +389,14 @@ test('progress is kept for the next visit if the browser can store it', () => {
   const tab = tabWith(createStorage());
   const last = lessonAt('oral-messages', 2);
   for (const scope of [tab, null]) {
-    const progress = createProgress(createDocuments(scope));
-    assert.equal(progress.current(), 'three-generals');
+    const documents = createDocuments(scope);
+    const progress = createProgress(documents);
+    assert.equal(currentLesson(documents), 'three-generals');
     progress.save(last, 3);
     assert.deepEqual(progress.of('oral-messages'), { step: 2, finished: true, lines: {} });
-    assert.equal(progress.current(), 'oral-messages');
+    assert.equal(currentLesson(documents), 'oral-messages');
     progress.leave();
-    assert.equal(progress.current(), null);
+    assert.equal(currentLesson(documents), null);
   }
   assert.deepEqual(createProgress(createDocuments(tab)).of('oral-messages'), {
     step: 2,

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { helpOf } from '../../www/i18n/core.js';
 import { t } from '../../www/i18n/index.js';
 import { withSettings } from '../../www/lessons/tasks.js';
-import { LIBRARY, scenarioOf } from '../../www/store/library.js';
+import { LIBRARY, scenarioOf } from '../../www/programs/library.js';
 import { algorithmPage } from '../../www/views/how-it-works/view.js';
 import { describe, run, sample } from './support/core.js';
 import { storeAt } from './support/store.js';

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { programIn } from '../../www/store/library.js';
+import { programIn } from '../../www/programs/library.js';
 import { deflateRawSync } from 'node:zlib';
 import { LINK_MAX } from '../../www/store/link.js';
 import { withParams } from '../../www/trace/scenario.js';

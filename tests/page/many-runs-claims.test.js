@@ -13,7 +13,7 @@ import { runSweep } from '../../www/worker/sweep.js';
 import { call, parse, run } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser } from './support/random.js';
-import { families, load } from './support/store.js';
+import { load, uiOf } from './support/store.js';
 
 /** @import { RunSet } from '../../www/pkg/types.js' */
 /** @import { Changes } from '../../www/trace/scenario.js' */
@@ -157,7 +157,7 @@ for (const [alg, generate] of Object.entries(GENERATORS)) {
       const text = withParams('v=2', { alg, ...generate(pick), ...faultsOf(pick) });
       const { valid: page, errors } = parse(text);
       if (errors.length > 0) continue;
-      const offer = families[page.family].manyRuns(page);
+      const offer = uiOf(page).manyRuns(page);
       const keys = pick(offer.first.keys, [pick(...offer.axes).key]);
       const plan = planOf(page.scenario, page, offer, { ...offer.first, keys });
       const cells = await runSweep(pool, { ...plan.sweep, runs: RUNS });
@@ -206,7 +206,7 @@ test('the confirmations double until the risk is below 1 %, and the chart says w
   for (let percent = 1; percent <= 70; percent++) {
     const q = percent / 100;
     const { valid } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);
-    const offer = families.payments.manyRuns(valid);
+    const offer = uiOf(valid).manyRuns(valid);
     const { note, axes } = planOf(valid.scenario, valid, offer, {
       ...offer.first,
       keys: ['confirmations'],
@@ -223,7 +223,7 @@ test('the confirmations double until the risk is below 1 %, and the chart says w
 test('along the share of A, the nodes start with A as often as the axis says', async () => {
   for (const values of [2, 3, 8]) {
     const { valid } = parse(`v=2&alg=neighbours&n=2500&values=${values}&rounds=1`);
-    const offer = families.votes.manyRuns(valid);
+    const offer = uiOf(valid).manyRuns(valid);
     const plan = planOf(valid.scenario, valid, offer, { ...offer.first, keys: ['shares'] });
     const text = withParams(plan.sweep.text, { rounds: 1 });
     const cells = await runSweep(pool, { ...plan.sweep, text, runs: 1 });

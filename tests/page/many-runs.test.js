@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FAMILIES } from '../../www/app/algorithms.js';
+import { loadUi } from '../../www/app/algorithms.js';
 import { has } from '../../www/i18n/index.js';
 import { paramsOf } from '../../www/trace/scenario.js';
 import { figureScale, signOf } from '../../www/views/many-runs/chart.js';
@@ -23,7 +23,7 @@ const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) 
  */
 async function planFor(text, chosen = null) {
   const { valid } = parse(text);
-  const offer = (await FAMILIES[valid.family]()).default.manyRuns(valid);
+  const offer = (await loadUi(valid)).manyRuns(valid);
   return { ...planOf(valid.scenario, valid, offer, choiceOf(offer, valid, chosen)), offer, valid };
 }
 
@@ -218,7 +218,7 @@ test('a share of runs is told in a sentence, with the words of the controls', as
   const [runs] = Object.values(await cellsFor(text, chosen, 4));
   assert.match(cellText('A', runs), /^A\. \d of 4 runs: the property “convergence” holds\.$/);
   const { valid, axes } = await planFor(text, chosen);
-  const control = (await FAMILIES.votes()).default.controls(valid).find(({ name }) => name === 't');
+  const control = (await loadUi(valid)).controls(valid).find(({ name }) => name === 't');
   for (const label of [control?.label, axes[0].label]) assert.match(label ?? '', /^liars/i);
 });
 

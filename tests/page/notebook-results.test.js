@@ -10,7 +10,7 @@ import { run } from './support/core.js';
 import { scenarios } from './support/scenarios.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { queriesOf } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { OmReport, Report } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
@@ -96,7 +96,7 @@ test('with 3m generals, traitors who say retreat break validity and never agreem
 test('p2psimpy’s network: 25 nodes, a client with five or six ties, 21 items in 5.2 s', () => {
   const trace = traceOf(scenarios().get('crash-gossip') ?? '');
   assert.deepEqual([trace.header.n, trace.header.clients], [26, 1]);
-  const { list } = readersOf({ trace }).payments;
+  const { list } = queriesOf({ trace }).payments;
   assert.deepEqual(
     list.map(({ tick }) => tick),
     Array.from({ length: 21 }, (_, i) => 1_000_000 + 200_000 * i),

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { loadFamily } from '../../www/app/algorithms.js';
-import { scenarioToShare } from '../../www/programs/editor/commands.js';
+import { loadUi } from '../../www/app/algorithms.js';
+import { scenarioToShare } from '../../www/store/share-link.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
 import { shareText } from '../../www/store/share-link.js';
@@ -24,11 +24,13 @@ const engine = /** @type {any} */ ({
   run: async (/** @type {string} */ text) => run(text),
 });
 
+const LOADERS = { loadUi, programs: async () => {} };
+
 function page() {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   return {
     store,
-    ...createOpenRun(store, engine, loadFamily),
+    ...createOpenRun(store, engine, LOADERS),
   };
 }
 
@@ -169,7 +171,7 @@ test('a link that a chat changed opens with a notice, and is the shared run', as
 test('the old run goes while a slow one is computed, also if that reports no progress', async () => {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   const client = { ...engine };
-  const { openRun } = createOpenRun(store, client, loadFamily, { wait: async () => {} });
+  const { openRun } = createOpenRun(store, client, LOADERS, { wait: async () => {} });
   await openRun(TEXT);
   client.run = () => new Promise(() => {});
   openRun('v=2&alg=om&n=5', { from: 'controls' });

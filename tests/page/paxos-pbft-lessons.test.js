@@ -32,7 +32,7 @@ const scenarioOf = (name, step) => withoutMoment(lessonOf(name).steps[step - 1].
  * @param {number} ms
  */
 function noteOf(run, node, ms) {
-  const [note] = run.family.spacetime?.notesOf(run, node, ms * MS, ms * MS) ?? [];
+  const [note] = run.ui.spacetime?.notesOf(run, node, ms * MS, ms * MS) ?? [];
   const tally = note?.tally && note.tally.text + (note.tally.isReached ? '*' : '');
   return [tally, ...(note?.captions.map(({ text }) => text) ?? [])].filter(Boolean).join(', ');
 }

@@ -10,7 +10,7 @@ import { run } from './support/core.js';
 import { encode, kind, messageType } from './support/trace-buffer.js';
 import { balanceAt, DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/model.js';
 import { runOf } from './support/store.js';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { queriesOf } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
 
@@ -140,7 +140,7 @@ const SMALL = {
 function small(one = SMALL) {
   const trace = decode(encode(one));
   const index = indexTrace(trace);
-  return { items: readersOf({ trace }).payments, index };
+  return { items: queriesOf({ trace }).payments, index };
 }
 
 test('an item has its versions, its hashes, and the one that the client recorded', () => {
@@ -180,7 +180,7 @@ test('a balance follows from what a node holds', () => {
 });
 
 test('a run without items gives no items', () => {
-  const plain = readersOf({ trace: decode(encode({ events: [], messages: [], hops: [] })) });
+  const plain = queriesOf({ trace: decode(encode({ events: [], messages: [], hops: [] })) });
   assert.deepEqual([plain.payments.list, plain.chain, plain.ledger], [[], null, null]);
 });
 
@@ -193,7 +193,7 @@ for (const text of [
     const { buffer, report } = run(text);
     const trace = decode(buffer);
     const { header, events } = trace;
-    const items = readersOf({ trace }).payments;
+    const items = queriesOf({ trace }).payments;
     const stored = header.kinds.indexOf('store');
     for (const share of [0.3, 0.5, 1]) {
       const tick = Math.floor(header.ticks * share);

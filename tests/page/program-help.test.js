@@ -8,7 +8,7 @@ import { CompletionContext } from '@codemirror/autocomplete';
 import { python } from '@codemirror/lang-python';
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
-import { PROGRAM } from '../../www/store/library.js';
+import { PROGRAM } from '../../www/programs/library.js';
 import { API, membersOf } from '../../www/programs/editor/api.js';
 import { complete } from '../../www/programs/editor/completion.js';
 import { parse, run } from './support/core.js';

@@ -11,7 +11,7 @@ import { marksOf } from './claims/observe.js';
 import { parse } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser, coverage } from './support/random.js';
-import { families } from './support/store.js';
+import generals from '../../www/algorithms/generals/index.js';
 import { markupOf } from './support/template.js';
 
 /** @type {Record<string, (value: string) => string>} what a traitor says in place of a value */
@@ -52,7 +52,7 @@ test('the sentence, the flags, the table and the badges have the result of OM(m)
     const faulty = Array.from({ length: t }, (_, i) => first + i);
     const text = `v=2&alg=om&n=${n}&m=${m}&faulty=${faulty}&strategy=${strategy}&order=${order}`;
     const preview = parse(text);
-    const shown = families.generals.resultWithoutRun(preview.valid);
+    const shown = generals.resultWithoutRun?.(preview.valid);
     if (!shown) continue;
 
     const lie = STRATEGIES[strategy];
@@ -79,7 +79,7 @@ test('the sentence, the flags, the table and the badges have the result of OM(m)
       ...INITIAL_STATE,
       phase: /** @type {const} */ ('refused'),
       preview,
-      family: families.generals,
+      ui: generals,
     };
     const validity = first === 0 ? 'vacuous' : decision === order[0] ? 'held' : 'violated';
     const badges = markupOf(verdicts(state, null)).match(/(?<=verdict-item verdict-)\w+/g);

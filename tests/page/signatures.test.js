@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { programIn } from '../../www/store/library.js';
+import { programIn } from '../../www/programs/library.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { eventText } from '../../www/ui/events.js';

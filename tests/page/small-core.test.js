@@ -38,9 +38,9 @@ test('a text with another algorithm or key, or a damaged one, needs the whole co
 
 test('no sentence that is loaded first refers to one that is loaded later', async () => {
   for (const language of Object.keys(LANGUAGES)) {
-    const first = JSON.stringify(await messagesOf(language, 'first'));
+    const first = JSON.stringify(messagesOf(language, 'first'));
     const used = Array.from(first.matchAll(/"name":"([\w-]+)","attr":"/g), ([, id]) => id);
     assert.ok(used.includes('core-algorithms'));
-    for (const { id } of await messagesOf(language, 'later')) assert.ok(!used.includes(id), id);
+    for (const { id } of messagesOf(language, 'later')) assert.ok(!used.includes(id), id);
   }
 });

@@ -121,7 +121,7 @@ function scenarioOf(kinds, seed) {
  */
 function compareWithReport(run, text) {
   const { header } = run.trace;
-  const story = run.family.story(run);
+  const story = run.ui.story(run);
   const ticks = story.map(({ tick }) => tick);
   assert.deepEqual(
     ticks,

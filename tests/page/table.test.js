@@ -13,7 +13,7 @@ import {
 } from '../../www/algorithms/gossip/table/model.js';
 import { parse, run as compute } from './support/core.js';
 import { runOf } from './support/store.js';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { queriesOf } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { TableSettings } from '../../www/algorithms/gossip/table/model.js' */
 /** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
@@ -27,7 +27,7 @@ function open(text) {
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
   const run = runOf(trace, report);
-  return { ...run, run, items: readersOf(run).payments };
+  return { ...run, run, items: queriesOf(run).payments };
 }
 
 /**

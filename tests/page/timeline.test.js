@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readersOf } from '../../www/algorithms/gossip/queries.js';
+import { chainOf } from '../../www/algorithms/lottery/chain.js';
 import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/playback-speed.js';
 import { spreadOut } from '../../www/trace/time-scale.js';
 import { windowOf } from '../../www/views/events.js';
@@ -39,7 +39,7 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
     }
   }
   const mining = load('v=2&alg=lottery&n=4&blocks=1');
-  const [mined] = readersOf(mining).chain?.blocks ?? [];
+  const [mined] = chainOf(mining).blocks;
   assert.equal(playedFor(mining, 1, 1000), mined.tick, 'the wait for a block is short');
   const spread = goldens().find(({ name }) => name === 'crash-gossip')?.scenario ?? '';
   const [prelude, gossip] = playbackSections(load(spread).trace);

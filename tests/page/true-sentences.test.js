@@ -5,7 +5,8 @@ import { test } from 'node:test';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { parse } from './support/core.js';
 import { draw, sceneAt } from './support/stage.js';
-import { families, load, storyTexts } from './support/store.js';
+import neighbours from '../../www/algorithms/neighbours/index.js';
+import { load, storyTexts } from './support/store.js';
 
 /**
  * The texts of the stage.
@@ -26,7 +27,7 @@ test('a draw that ignores the power shows equal shares, and says so', () => {
 });
 
 test('the control for liars places them at random', () => {
-  const controls = families.votes.controls(parse('v=2&alg=neighbours&n=25').valid);
+  const controls = neighbours.controls(parse('v=2&alg=neighbours&n=25').valid);
   const liars = controls.find((/** @type {any} */ { name }) => name === 't');
   assert.equal(liars.change('3').faulty, 'random');
 });

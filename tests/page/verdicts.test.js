@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { suffixesOf } from '../../www/i18n/index.js';
-import { programIn } from '../../www/store/library.js';
+import { programIn } from '../../www/programs/library.js';
 import { badges, verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
 import { endingOf, sentenceAt, storeAt } from './support/store.js';

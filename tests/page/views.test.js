@@ -1,4 +1,4 @@
-// The list of views, and the families that fill them. Panels, links and frames all read it.
+// The list of views, and the algorithms' UIs that fill them. Panels, links and frames all read it.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +6,7 @@ import { readViewOptions, viewOptionsOf } from '../../www/store/link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../../www/views/index.js';
 import { describe } from './support/core.js';
-import { families, storeAt } from './support/store.js';
+import { storeAt, uiOf } from './support/store.js';
 
 /** @param {string} query */
 const stateOf = (query) => ({
@@ -20,11 +20,12 @@ test('there are five tabs, and Story and Diagram have two views', () => {
   for (const name of Object.keys(VIEWS)) assert.ok(viewTitle(INITIAL_STATE, name));
 });
 
-test('every family that the core names is there, and names itself so', () => {
-  for (const { family } of describe().algorithms) assert.equal(families[family].name, family);
+test('every algorithm of the core has a UI', () => {
+  for (const { name, family } of describe().algorithms)
+    assert.ok(uiOf({ algorithm: name, family }), name);
 });
 
-test('Diagram has the family’s picture where there is something to show', () => {
+test('Diagram has the algorithm’s picture where there is something to show', () => {
   const titles = ['om', 'majority', 'gossip', 'lottery', 'floodset'].map((name) => {
     const store = storeAt(`v=2&alg=${name}&n=5`);
     return ownDiagram(store) && viewTitle(store.state(), 'diagram');

@@ -1,29 +1,36 @@
-// The list of families. Each is loaded when a scenario needs it. No other file imports a family.
+// The list of the algorithms' UIs. Each is loaded when a scenario needs it, and no other file of the
+// shell imports one.
 
+import { loadTranslations } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
 
-/** @import { Family } from '../store/algorithm-ui.js' */
+/** @import { AlgorithmUi } from '../store/algorithm-ui.js' */
+
+const neighbours = () => import('../algorithms/neighbours/index.js');
 
 /**
- * By the name that the core gives them.
- * @type {Record<string, () => Promise<{ default: Family }>>}
+ * By the name of an algorithm in links. An algorithm that is not listed has the UI of its family:
+ * OM(m) and the two generals have that of `generals`, and Python programs that of `programs`.
+ * @type {Record<string, () => Promise<{ default: AlgorithmUi }>>}
  */
-export const FAMILIES = {
+export const UIS = {
   generals: () => import('../algorithms/generals/index.js'),
-  votes: () => import('../algorithms/neighbours/index.js'),
-  payments: () => import('../algorithms/gossip/index.js'),
-  programs: () => import('../programs/index.js'),
+  neighbours,
+  majority: neighbours,
+  lottery: () => import('../algorithms/lottery/index.js'),
+  gossip: () => import('../algorithms/gossip/index.js'),
+  'ben-or': () => import('../algorithms/ben_or/index.js'),
+  programs: async () =>
+    (await Promise.all([import('../programs/index.js'), loadTranslations('programs')]))[0],
 };
 
-/**
- * @param {string} name
- * @returns {Promise<Family>}
- */
-export const loadFamily = async (name) => (await withRetry(FAMILIES[name])).default;
+/** @type {import('../store/commands/open-run.js').LoadUi} */
+export const loadUi = async ({ algorithm, family }) =>
+  (await withRetry(UIS[algorithm] ?? UIS[family])).default;
 
 /**
  * In a world of a lesson, a program for the problem of the generals is drawn as generals.
  * @param {import('../pkg/types.js').Header} header
  */
-export const familyOfWorld = ({ family, settings, n }) =>
-  loadFamily(settings.problem === 'generals' && n === 3 ? 'generals' : family);
+export const uiOfWorld = ({ algorithm, family, settings, n }) =>
+  loadUi({ algorithm, family: settings.problem === 'generals' && n === 3 ? 'generals' : family });

@@ -14,7 +14,6 @@ import { menu } from '../ui/menu.js';
 import { titleOf } from '../ui/names.js';
 import { fileInput } from '../ui/open-file.js';
 import { defineView, inputValue } from '../ui/view.js';
-import { FAMILIES } from './algorithms.js';
 import { scrollToPanel } from './panel.js';
 import { THEMES } from './theme.js';
 
@@ -49,11 +48,10 @@ const LISTED = [...MAIN, ...Object.values(GROUPS).flat()];
 /** "Write your own" leads to these. */
 const OWN = ['program', 'missing-line'];
 
-/** The first example of each algorithm whose family the page has, in the order of the header. */
+/** The first example of each algorithm, in the order of the header. */
 const OPENINGS = [...new Set([...LISTED, ...EXAMPLES.map(({ algorithm }) => algorithm)])]
   .filter((name) => !OWN.includes(name))
-  .flatMap((name) => EXAMPLES.find(({ algorithm }) => algorithm === name) ?? [])
-  .filter(({ family }) => family in FAMILIES);
+  .flatMap((name) => EXAMPLES.find(({ algorithm }) => algorithm === name) ?? []);
 
 /** The scenario that the page shows if nobody asks for another one. */
 export const FIRST_RUN = OPENINGS[0].text;
@@ -146,7 +144,11 @@ function tools(state, store, { commands, languageMenu, href }) {
     ${opener('drafts')}${fileInput(store, commands)}${preferences(store, languageMenu)}`;
   return html`<div class="header-tools">${opener('lessons', 'ghost', state.lesson !== null)}
     <button class="ghost" data-action="own-program"
-      @click=${() => commands.openProgram().then(scrollToPanel)}
+      @click=${() =>
+        commands
+          .programs()
+          .then(({ openProgram }) => openProgram())
+          .then(scrollToPanel)}
       >${t('header-open.ownProgram')}</button>
     ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, rest)}
     ${opener('share', 'primary')}</div>`;

@@ -8,24 +8,22 @@ import * as keys from './keyboard.js';
 import * as panel from './panel.js';
 import * as dialogs from './dialogs/index.js';
 import { createLessons } from './lessons.js';
-import { familyOfWorld, loadFamily } from './algorithms.js';
+import { uiOfWorld, loadUi } from './algorithms.js';
 import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/names.js';
-import { mountWarning } from '../programs/drafts/view.js';
 import { isFramed, reducesMotion, setTimer, sleep } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
-import { convertOldDrafts } from '../programs/drafts/migration.js';
 import { reduce } from '../store/reducer.js';
 import { INITIAL_STATE } from '../store/state.js';
 import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
-import { formatNumber, loadLaterSentences, t } from '../i18n/index.js';
-import * as check from '../views/check.js';
+import { formatNumber, loadTranslations, t } from '../i18n/index.js';
+import * as findFailure from '../views/find-failure.js';
 import * as controls from '../views/controls.js';
 import * as notices from '../views/notices.js';
 import * as undo from '../views/undo.js';
@@ -74,11 +72,10 @@ function syncWindowTitle(store) {
 
 /**
  * @param {Store} store
- * @param {PageOptions & { commands: Commands, lessons: Lessons, documents: Documents }} services
+ * @param {PageOptions & { commands: Commands, lessons: Lessons }} services
  */
-function mountParts(store, { commands, lessons, documents, href, languageMenu }) {
+function mountParts(store, { commands, lessons, href, languageMenu }) {
   const announce = createAnnouncer(byId('live-region'), setTimer);
-  mountWarning(byId('unsaved'), documents);
   keys.listen(store, commands, lessons);
   header.mount(byId('header'), store, { commands, languageMenu, href });
   controls.mount(byId('controls'), store, { commands });
@@ -89,7 +86,7 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
   narration.mount(byId('narration'), store, { announce });
   drop.mount(byId('file-drop'), store, { commands, announce });
   verdicts.mount(byId('verdicts'), store);
-  check.mount(byId('find-failure'), store, commands);
+  findFailure.mount(byId('find-failure'), store, commands);
   timeline.mount(byId('timeline'), store, commands);
   timeline.speed(byId('speed'), store, commands);
   header.frameLink(byId('frame-link'), store, href);
@@ -102,9 +99,22 @@ function mountParts(store, { commands, lessons, documents, href, languageMenu })
     commands,
     href,
     lessonList: lessons.list,
-    documents,
-    openDraft: (draft) => commands.openProgramDraft(draft).then(panel.scrollToPanel),
   });
+}
+
+/**
+ * @param {import('../store/commands/index.js').ProgramParts} parts
+ * @param {Documents} documents
+ */
+async function loadPrograms(parts, documents) {
+  const [{ startPrograms }] = await withRetry(() =>
+    Promise.all([
+      import('../programs/services.js'),
+      import('../programs/style.css'),
+      loadTranslations('programs'),
+    ]),
+  );
+  return startPrograms(parts, documents, byId('unsaved'));
 }
 
 /**
@@ -128,18 +138,17 @@ export function createPage(options) {
   store.subscribe(({ lesson, phase }, before) => {
     if (lesson && phase === 'ready' && before.phase !== 'ready') whole.prefetch();
   });
-  // The results of checks have sentences that are loaded later.
-  const loadCore = () => withRetry(loadLaterSentences).then(whole.loadCore);
+  // The results of checks have translations that are loaded later.
+  const loadCore = () => withRetry(() => loadTranslations('later')).then(whole.loadCore);
   const documents = createDocuments(window);
-  convertOldDrafts(documents, client);
   const commands = createCommands({
     store,
     client,
     otherClient: new Client(whole, small),
     pool: new Pool({ ...whole, loadCore }, workerCountFor(navigator)),
-    programDrafts: documents.programs,
-    loadFamily,
-    familyOfWorld,
+    loadPrograms: (parts) => loadPrograms(parts, documents),
+    loadUi,
+    uiOfWorld,
     reducesMotion,
     openLesson: (text) => lessons.openFile(text),
   });
@@ -159,7 +168,7 @@ export function createPage(options) {
     // The timer lets the page send the compiled core to the worker first.
     setTimer(() => formatNumber(0), 0);
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
-    mountParts(store, { commands, lessons, documents, ...options });
+    mountParts(store, { commands, lessons, ...options });
     await firstRun;
     // An iframe that is out of sight gets no animation frames, but it may be printed.
     if (isFramed()) scheduler.flush();

@@ -7,7 +7,7 @@ import { defineView, switchView } from '../ui/view.js';
 import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
-/** @import { FamilyView } from '../store/algorithm-ui.js' */
+/** @import { View } from '../store/algorithm-ui.js' */
 
 /** On a narrow screen the panel is below the visible part of the page. */
 export function scrollToPanel() {
@@ -68,10 +68,10 @@ function toggleEnlarged({ currentTarget }) {
   button.scrollIntoView({ block: 'nearest' });
 }
 
-/** @type {FamilyView} */
+/** @type {View} */
 const content = switchView((state) => VIEWS[activeView(state)].mount);
 
-/** @type {FamilyView} */
+/** @type {View} */
 export const mount = defineView(({ store }, services) => {
   const body = Object.assign(document.createElement('div'), {
     id: 'panel-body',

@@ -26,7 +26,7 @@ import { t } from '../i18n/index.js';
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Lessons } from './lessons.js' */
 
-import.meta.glob('../families/*/style.css', { eager: true });
+import.meta.glob('../algorithms/*/style.css', { eager: true });
 
 /**
  * @param {string} text
@@ -50,15 +50,15 @@ const showTask = () => void setTimer(scrollToPanel, 0);
  * @param {Commands} commands
  * @param {Lessons} lessons
  */
-async function openAddress({ openRun, openAssignment }, lessons) {
+async function openAddress({ openRun, programs }, lessons) {
   const { text, tooLong } = readLink(href());
   const named = typeof history.state === 'string' ? history.state : isElementId(text) ? '' : text;
   const lesson = lessonIn(named);
   if (lesson) return lessons.openAddress(lesson);
   const assignment = assignmentIn(named);
-  if (assignment) return openAssignment(assignment, 'link').then(showTask);
+  if (assignment) return (await programs()).openAssignment(assignment, 'link').then(showTask);
   const name = named || tooLong ? null : lessons.current();
-  if (name) return lessons.open(name);
+  if (name) return lessons.openAddress({ name });
   const notice = tooLong
     ? { code: 'E_LONG', key: null, message: t('notice-link-too-long', { max: LINK_MAX }) }
     : null;

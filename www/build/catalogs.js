@@ -1,38 +1,44 @@
-// The Vite plugin that gives browsers the sentences. It replaces www/i18n/catalogs.js, which reads
-// the disk. Each language becomes two modules: what the first picture may need, and the rest.
+// The Vite plugin that gives browsers the translations. It replaces www/i18n/catalogs.js, which reads
+// the disk. Each language becomes one module for each `Part`.
 
-import { catalogFiles, LANGUAGES, loadCatalog } from '../i18n/catalogs.js';
+import { basename, dirname } from 'node:path';
+import { catalogFiles, LANGUAGES, readCatalog } from '../i18n/catalogs.js';
 
 const PREFIX = 'virtual:catalog/';
+/** The folders of www/ whose translations are downloaded with their code. */
+const ON_DEMAND = ['programs', 'lessons'];
 
 /**
- * The messages of the second module: those of All settings, the tab Code and checks. The first
- * module has only their values, which are titles and labels, and not their attributes.
+ * The messages of the part `later`: those of All settings, How it works and checks. The part
+ * `first` has only their values, which are titles and labels, and not their attributes.
  */
 const LATER =
-  /^(about-|question-|editor-|core-(help|units|measures|sweep|check|exhaustive|unfinished|grade|story)$)/;
+  /^(about-|question-|(core|om|neighbours|lottery|gossip|ben-or)-help$|core-(units|measures|sweep|check|exhaustive|unfinished|grade|story)$)/;
 
-/** @param {string} part */
-const loaders = (part) =>
-  Object.keys(LANGUAGES)
-    .filter((tag) => tag !== 'en' || part === 'later')
-    .map((tag) => `'${tag}': () => import('${PREFIX}${tag}_${part}')`);
+/** The English part `first` is not among them, because the page always has it. */
+const loaders = Object.keys(LANGUAGES)
+  .flatMap((tag) => ['first', 'later', ...ON_DEMAND].map((part) => `${tag}_${part}`))
+  .filter((name) => name !== 'en_first')
+  .map((name) => `'${name}': () => import('${PREFIX}${name}')`);
 
 const FOR_BROWSERS = `
   export { default as ENGLISH } from '${PREFIX}en_first';
   export const LANGUAGES = ${JSON.stringify(LANGUAGES)};
-  const FIRST = { ${loaders('first')} };
-  const LATER = { ${loaders('later')} };
-  export const loadCatalog = async (language) => (await FIRST[language]()).default;
-  export const loadLaterCatalog = async (language) => (await LATER[language]()).default;
+  const LOADERS = { ${loaders} };
+  export const loadCatalog = async (language, part = 'first') =>
+    (await LOADERS[language + '_' + part]()).default;
   export const reportBug = (message) => console.error(message);`;
 
 /**
  * @param {string} language
- * @param {string} part `first` or `later`
+ * @param {string} part a `Part`
  */
-export async function messagesOf(language, part) {
-  const { body } = await loadCatalog(language);
+export function messagesOf(language, part) {
+  const folderOf = (/** @type {string} */ path) => basename(dirname(path));
+  const files = catalogFiles(language);
+  if (ON_DEMAND.includes(part))
+    return readCatalog(files.filter((path) => folderOf(path) === part)).body;
+  const { body } = readCatalog(files.filter((path) => !ON_DEMAND.includes(folderOf(path))));
   if (part === 'later') return body.filter(({ id }) => LATER.test(id));
   return body.map((message) => (LATER.test(message.id) ? { ...message, attributes: {} } : message));
 }
@@ -41,13 +47,13 @@ export async function messagesOf(language, part) {
 export const catalogs = {
   name: 'bivouac-catalogs',
   resolveId: (id) => (id.startsWith(PREFIX) ? `\0${id}` : null),
-  async load(id) {
+  load(id) {
     if (id.endsWith('/www/i18n/catalogs.js')) return FOR_BROWSERS;
     if (!id.startsWith(`\0${PREFIX}`)) return null;
     const [language, part] = id.slice(1 + PREFIX.length).split('_');
     for (const path of catalogFiles(language)) this.addWatchFile(path);
     // A browser reads JSON much faster than Fluent's syntax, or than the same value as code.
-    const json = JSON.stringify({ body: await messagesOf(language, part) });
+    const json = JSON.stringify({ body: messagesOf(language, part) });
     return `export default JSON.parse(${JSON.stringify(json)});`;
   },
 };

@@ -1,16 +1,19 @@
-// Finds the languages and their Fluent files on disk. A catalog is all files of one language,
-// parsed. This module runs in Node. For browsers, www/build/catalogs.js replaces it by
-// one with the same exports, which contains what was found here.
+// Finds the languages and their Fluent files on disk. A catalog is the parsed files of one language.
+// This module runs in Node. For browsers, www/build/catalogs.js replaces it by one with the same
+// exports, which splits each catalog into the parts that are downloaded separately.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { FluentResource } from '@fluent/bundle';
 
+/**
+ * `first` comes with the page. `later` has the texts of All settings, How it works and checks.
+ * `programs` and `lessons` have the files of those folders.
+ * @typedef {'first' | 'later' | 'programs' | 'lessons'} Part
+ */
+
 const I18N = fileURLToPath(new URL('.', import.meta.url));
-/** The directories whose subfolders each have their own Fluent files. */
-const PARTS = ['../families', '../../crate/programs/library'].map((folder) => join(I18N, folder));
-const OF_CLI = ['examples', 'translations'].map((folder) => join(I18N, '../../crate/cli', folder));
 
 /**
  * @param {string} folder
@@ -21,24 +24,29 @@ const pathsIn = (folder) =>
     .sort()
     .map((name) => join(folder, name));
 
+/** The folders that have a Fluent file for each language, such as `en.ftl`. */
+const FEATURES = [
+  ...['../algorithms', '../../crate/algorithms/src', '../../crate/programs/library'].flatMap(
+    (folder) => pathsIn(join(I18N, folder)),
+  ),
+  ...['../programs', '../lessons', '../../crate/cli/examples', '../../crate/cli/translations'].map(
+    (folder) => join(I18N, folder),
+  ),
+];
+
 /**
- * Lists the Fluent files of a language. It reads the disk, so it runs only in Node.
  * @param {string} language
  * @returns {string[]} the paths of its Fluent files
  */
 export const catalogFiles = (language) => [
   ...pathsIn(join(I18N, language)).filter((path) => path.endsWith('.ftl')),
-  ...[...OF_CLI, ...PARTS.flatMap(pathsIn)]
-    .map((folder) => join(folder, `${language}.ftl`))
-    .filter(existsSync),
+  ...FEATURES.map((folder) => join(folder, `${language}.ftl`)).filter(existsSync),
 ];
 
-/** @param {string} language */
-const readCatalog = (language) =>
+/** @param {string[]} paths of Fluent files */
+export const readCatalog = (paths) =>
   new FluentResource(
-    catalogFiles(language)
-      .map((path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n'))
-      .join('\n'),
+    paths.map((path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n')).join('\n'),
   );
 
 /** @param {string} tag the name of a folder */
@@ -58,16 +66,13 @@ export const LANGUAGES = Object.fromEntries(
 );
 
 /** The English catalog is always there, because it fills the gaps of the others. */
-export const ENGLISH = readCatalog('en');
+export const ENGLISH = readCatalog(catalogFiles('en'));
 
 /**
- * @param {string} language
- * @returns {Promise<FluentResource>}
+ * In Node, every part is the whole catalog. In a browser, the part is `first` by default.
+ * @type {(language: string, part?: Part) => Promise<FluentResource>}
  */
-export const loadCatalog = async (language) => readCatalog(language);
-
-/** In a browser, the sentences that `loadCatalog` has left out. Here it leaves out none. */
-export const loadLaterCatalog = loadCatalog;
+export const loadCatalog = async (language) => readCatalog(catalogFiles(language));
 
 /**
  * Stops a test or a build. A browser only logs the mistake.

@@ -4,7 +4,7 @@
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
 /** @import { Allowed, InputError, FaultReport, Limit, Notice } from '../pkg/types.js' */
-/** @import { ExhaustiveReport, ModelReport, StoryStep, Violation } from '../pkg/types.js' */
+/** @import { StoryStep, Violation } from '../pkg/types.js' */
 
 /**
  * Numbers stay as a scenario writes them, because the reader may have to type them.
@@ -60,44 +60,6 @@ export const titleOfProperty = (name) =>
   has(`core-property.${name}`)
     ? t(`core-property.${name}`)
     : name.replace(/^(invariant|eventually)_(?=.)/, '').replaceAll('_', ' ');
-
-/**
- * @param {ModelReport} model
- * @returns {string} the fault model of a check
- */
-export function modelText(model) {
-  const fields = {
-    ...fieldsOf(model),
-    problem: model.problem && t(`check-model-problem.${model.problem}`),
-    signatures: model.signatures && t(`check-model-signatures.${model.signatures}`),
-    properties: model.properties.map(titleOfProperty).join(', '),
-    deadline: model.deadline_ms,
-    grace: model.grace_ms,
-  };
-  const codes = [
-    'model',
-    model.trusted.length > 0 && 'trusted',
-    model.inputs && 'inputs',
-    model.problem ? 'problem' : 'properties',
-    model.deadline_ms && 'deadline',
-    model.rounds && 'rounds',
-    model.uses_chance && 'chance',
-  ];
-  return codes.flatMap((code) => (code ? t(`core-check.${code}`, fields) : [])).join(' ');
-}
-
-/**
- * @param {ExhaustiveReport} report
- * @returns {string[]} what an exhaustive search has covered, or why it has not tried every run
- */
-export function exhaustiveTexts(report) {
-  const { reason, sentences, states, node_states } = report;
-  const properties = report.properties.map(titleOfProperty);
-  const fields = { ...fieldsOf({ ...report, properties }), states, node_states };
-  const texts = [...sentences, 'states'].map((code) => t(`core-exhaustive.${code}`, fields));
-  if (reason) texts.unshift(t(`core-unfinished.${reason.code}`, fieldsOf(reason)));
-  return texts;
-}
 
 /** @param {StoryStep} step of a counterexample */
 export const storyText = (step) =>

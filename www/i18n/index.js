@@ -1,15 +1,16 @@
-// Sentences, numbers and lists in the reader's language. The sentences are Fluent files
-// (https://projectfluent.org) in the folders beside this file. main.js sets the language before it
-// loads the rest of the page, and it never changes afterwards: another language reloads the page.
+// Translations, numbers and lists in the user's language. The translations are Fluent files
+// (https://projectfluent.org), which catalogs.js finds. main.js sets the language before it loads the
+// rest of the page, and it never changes afterwards: choosing another language reloads the page.
 //
-// Three things are added to Fluent. A line break in a sentence is a space, so that files can be
+// Three things are added to Fluent. A line break in a translation is a space, so that files can be
 // wrapped. CAPITALIZE($name) begins an argument with a capital letter. INFLECT($node, "form") puts
 // the name of a node into a grammatical case, as names.ftl defines it.
 
 import { FluentBundle } from '@fluent/bundle';
-import { ENGLISH, loadCatalog, loadLaterCatalog, reportBug } from './catalogs.js';
+import { ENGLISH, loadCatalog, reportBug } from './catalogs.js';
 
 /** @import { FluentResource } from '@fluent/bundle' */
+/** @import { Part } from './catalogs.js' */
 
 /**
  * Numbers are formatted by the locale. A boolean selects [true] or [false]. Null and undefined
@@ -53,11 +54,11 @@ const idsOf = ({ body }) =>
 let englishIds = idsOf(ENGLISH);
 
 /**
- * The sentences of the reader's language, unless that is English.
+ * The translations of the user's language, unless that is English.
  * @type {FluentBundle[]}
  */
 let own = [];
-/** Where a sentence is looked for, in this order. */
+/** Where a translation is looked for, in this order. */
 const bundles = () => [...own, english];
 /** The tag of the reader's language, such as `de`. */
 export let language = 'en';
@@ -71,18 +72,22 @@ export async function setLanguage(tag, load = loadCatalog) {
   language = tag;
 }
 
-let hasLaterSentences = false;
+/** @type {Set<Part>} */
+const loadedParts = new Set();
 
-/** Adds the sentences that no first picture needs. www/build/catalogs.js lists them. */
-export async function loadLaterSentences() {
-  if (hasLaterSentences) return;
+/**
+ * Adds a part of the translations that the first picture does not need.
+ * @param {Part} part
+ */
+export async function loadTranslations(part) {
+  if (loadedParts.has(part)) return;
   const loading = bundles().map(async (bundle) => {
-    const resource = await loadLaterCatalog(bundle.locales[0]);
+    const resource = await loadCatalog(bundle.locales[0], part);
     bundle.addResource(resource, { allowOverrides: true });
     if (bundle === english) englishIds = [...new Set([...englishIds, ...idsOf(resource)])];
   });
   await Promise.all(loading);
-  hasLaterSentences = true;
+  loadedParts.add(part);
 }
 
 /**
@@ -108,12 +113,12 @@ function toVariables(args) {
 
 /**
  * @param {string} id
- * @returns {boolean} whether there is such a sentence
+ * @returns {boolean} whether there is such a translation
  */
 export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== null);
 
 /**
- * A sentence in the reader's language, or else in English. An unknown id and a missing argument
+ * A translation in the user's language, or else in English. An unknown id and a missing argument
  * throw in Node. A browser logs them and shows the id or the argument's name.
  * @param {string} id `message` or `message.attribute`
  * @param {Arguments} [args]
@@ -122,7 +127,8 @@ export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== 
 export const t = (id, args) => format(bundles(), id, args);
 
 /**
- * An algorithm or a family replaces a sentence by one whose id has its name in front.
+ * An algorithm overrides a translation by defining its key with the algorithm's name in front. A
+ * family of algorithms, such as `votes`, can do the same for all of its members.
  * @param {{ family: string, algorithm?: string }} subject a scenario, or the header of a run
  * @param {string} id
  */
@@ -130,7 +136,7 @@ export const idFor = ({ algorithm, family }, id) =>
   [`${algorithm}-${id}`, `${family}-${id}`].find(has) ?? id;
 
 /**
- * A sentence in the words of a family.
+ * A translation in the words of the subject's algorithm or family; see `idFor`.
  * @param {{ family: string }} subject
  * @param {string} id
  * @param {Arguments} [args]
@@ -166,10 +172,10 @@ function format(candidates, id, args) {
     /** @type {Error[]} */
     const errors = [];
     const text = bundle.formatPattern(pattern, args && toVariables(args), errors);
-    if (errors.length > 0) reportBug(`Sentence ${id}: ${errors[0].message}`);
+    if (errors.length > 0) reportBug(`Translation ${id}: ${errors[0].message}`);
     return text;
   }
-  reportBug(`Sentence ${id}: no Fluent file defines it`);
+  reportBug(`Translation ${id}: no Fluent file defines it`);
   return id;
 }
 

@@ -6,7 +6,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import { until } from 'lit/directives/until.js';
 import { formatNumber, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
-import { programIn } from '../store/library.js';
+import { programIn } from '../programs/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
 import { invitesActions, nextActionTick, stepShows } from '../store/lesson-state.js';

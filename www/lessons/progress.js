@@ -9,8 +9,6 @@
  */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
 
-const FIRST = 'three-generals';
-
 /** @param {Documents} documents */
 export function createProgress(documents) {
   /**
@@ -50,10 +48,5 @@ export function createProgress(documents) {
       setOpen(name);
     },
     leave: () => setOpen(null),
-    /**
-     * The lesson to begin a visit with: the first one, or the one that was left open.
-     * @returns {string | null}
-     */
-    current: () => (documents.read('visit', 'last') ?? { open: FIRST }).open,
   };
 }

@@ -9,7 +9,7 @@ import { VIEWS, viewTitle } from '../views/index.js';
 import { violationIn } from '../views/worlds.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { FamilyView } from '../store/algorithm-ui.js' */
+/** @import { View } from '../store/algorithm-ui.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
@@ -21,18 +21,18 @@ const ON_STAGE = ['stage', 'spacetime'];
  * @param {State} state
  */
 function chosenView(state) {
-  const { lesson, family } = state;
+  const { lesson, ui } = state;
   if (!lesson) return '';
   const { view, worlds: all } = lesson.show;
   if (all.length > 0) return '';
   if (!ON_STAGE.includes(view) && lesson.phase !== 'asking') return view;
-  return family?.beside?.(state) ? 'beside' : '';
+  return ui?.beside?.(state) ? 'beside' : '';
 }
 
-/** @type {FamilyView} */
+/** @type {View} */
 const content = switchView((state) => {
   const name = chosenView(state);
-  if (name === 'beside') return state.family?.beside?.(state);
+  if (name === 'beside') return state.ui?.beside?.(state);
   return VIEWS[name]?.mount;
 });
 
@@ -41,9 +41,9 @@ const content = switchView((state) => {
  * @returns {string[]} the names of a step's pictures, if it has several
  */
 function pictureNames(state) {
-  const { lesson, family } = state;
+  const { lesson, ui } = state;
   if (chosenView(state) === 'beside')
-    return [t('lesson-picture.stage'), t(`lesson-picture-${family?.name}`)];
+    return [t('lesson-picture.stage'), t(`lesson-picture-${ui?.name}`)];
   // Two worlds are stacked, so they need no choice.
   const worlds = lesson?.show.worlds ?? [];
   return worlds.length > 2 ? worlds.map((_, i) => t('worlds-number', { world: i + 1 })) : [];

@@ -1,7 +1,7 @@
 // The tasks of a lesson: the settings of a goal, and whether an answer is right.
 
 import { amountOf, listOf, withParams, paramsOf } from '../trace/scenario.js';
-import { programIn } from '../store/library.js';
+import { programIn } from '../programs/library.js';
 import { parseTime, writeTime } from '../trace/time.js';
 
 /** @import { QuestionAnswer } from '../pkg/types.js' */

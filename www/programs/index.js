@@ -1,4 +1,5 @@
-// Algorithms in Python: the library's and the reader's.
+// The UI of runs of Python programs, both the library's and the user's. The editor, the checker,
+// assignments and drafts are reached through services.js.
 
 import { commandsOf, commandText, isClient } from '../trace/clients.js';
 import { timeText } from '../ui/names.js';
@@ -18,19 +19,17 @@ import { story } from './story.js';
 import * as toolbar from './toolbar.js';
 import './pen-styles.js';
 
-/** @type {import('../store/algorithm-ui.js').Family} */
+/** @type {import('../store/algorithm-ui.js').AlgorithmUi} */
 export default {
   name: 'programs',
-  sources: {
-    program: [
-      'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty ' +
-        'Process. JACM 32(2), 1985.',
-      'Berman, Garay, Perry: Towards Optimal Distributed Consensus. FOCS 1989 (Phase King).',
-    ],
-  },
+  sources: [
+    'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty ' +
+      'Process. JACM 32(2), 1985.',
+    'Berman, Garay, Perry: Towards Optimal Distributed Consensus. FOCS 1989 (Phase King).',
+  ],
   manyRuns,
   controls,
-  skin: ({ trace }) => (trace.header.n <= CARDS_MAX ? cards : dots),
+  renderer: ({ trace }) => (trace.header.n <= CARDS_MAX ? cards : dots),
   describe: (scene, node) =>
     isClient(scene.trace.header, node)
       ? commandsOf(scene.run, node, scene.now).map((command) => commandText(command, scene.now))

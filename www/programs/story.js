@@ -19,7 +19,7 @@ import {
   inputsText,
   lieEntries,
 } from '../views/story/decisions.js';
-import { firstAfterEachFault, participantsText, tell } from '../views/story/entries.js';
+import { firstAfterEachFault, participantsText, narrate } from '../views/story/entries.js';
 import { cardOf, formatOf, isLeader } from './cards/content.js';
 import { committedBy, isReplicatedLog } from './cards/logs.js';
 
@@ -40,7 +40,7 @@ const COMMANDS_MAX = 6;
 const TEXT_MAX = 32;
 
 export const story = memoizeWeak((/** @type {Run} */ run) =>
-  tell(run, {
+  narrate(run, {
     start: startText(run),
     events: [
       ...lieEntries(run, run.index.lies),

@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { defineView } from '../ui/view.js';
 
-/** @type {import('../store/algorithm-ui.js').FamilyView} */
+/** @type {import('../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }) => ({
   reads: ['stage', store.run],
   render({ stage }) {

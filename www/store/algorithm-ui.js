@@ -1,5 +1,5 @@
-// What a family of algorithms gives to the page. The core names the family of a scenario, and
-// app/algorithms.js loads it. Nothing else knows which one it is.
+// The interface between the shell and the UI of an algorithm. Each folder of algorithms/ exports one
+// `AlgorithmUi`, and so does programs/. app/algorithms.js loads the one that a scenario needs.
 
 /** @import { Size } from '../draw/pen.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -8,29 +8,29 @@
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Details } from '../views/details/parts.js' */
 /** @import { Entry } from '../views/story/entries.js' */
-/** @import { Scene, Skin } from '../views/stage/scene.js' */
+/** @import { Scene, Renderer } from '../views/stage/scene.js' */
 /** @import { WorldParts } from '../views/worlds.js' */
 /** @import { Commands } from './commands/index.js' */
 /** @import { State } from './state.js' */
 
 /**
- * @typedef {{ id: string, on: string[], file: string, change?: Record<string, string> }} Question
- *   stands `on` the pages of some algorithms, and opens the example in `file`
+ * @typedef {{ id: string, file: string, change?: Record<string, string> }} Question
+ *   has the translation `question-<id>`, and its button opens the example in `file`
  */
 /** @typedef {{ text: string, picture: (size: Size) => Picture }} ShownResult */
-/** @typedef {Mount<{ commands: Commands }>} FamilyView */
+/** @typedef {Mount<{ commands: Commands }>} View */
 
 /**
- * @typedef {object} Family
- * @property {import('../pkg/types.js').Family} name
+ * @typedef {object} AlgorithmUi
+ * @property {string} name a prefix or suffix of the translation keys for lessons
  * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]}
  *   controls above the stage: seven at most beside the seed
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
  * @property {(valid: import('../pkg/types.js').Valid) => string | false} [firstStrategy] that of the
  *   first node that the user makes faulty on the stage, if it is not the default
- * @property {(valid: import('../pkg/types.js').Valid) => boolean} [guaranteesNothing] the algorithm
+ * @property {boolean} [guaranteesNothing] the algorithm
  *   fails even without faults, so the page offers no search for a run that fails
- * @property {(scene: Scene) => Skin<any>} skin how the stage draws a run
+ * @property {(scene: Scene) => Renderer<any>} renderer draws the stage of a run
  * @property {(scene: Scene, node: number) => (string | false)[]} describe a node on the stage, for
  *   screen readers
  * @property {(run: Run) => Entry[]} story the main events, by time; the same list for the same run
@@ -41,14 +41,14 @@
  * @property {(property: string, run: Run) => boolean} [hasBadge] false hides the badge of a
  *   property that says nothing about a run
  * @property {Details} details of a node and of a message
- * @property {(run: Run) => FamilyView | null} diagram null: the run has only space-time
+ * @property {(run: Run) => View | null} diagram null: the run has only space-time
  * @property {(run: Run) => Record<string, import('../views/figures.js').Figure>} [figures] its own
  *   pictures for paper, by name
  * @property {boolean} [showsOnlyResults] after the start, its stage has nothing but results of votes
  * @property {(run: Run, event: number) => string} [blockName] of the block that an event mines
- * @property {Record<string, string[]>} sources the papers about each built-in algorithm
+ * @property {string[]} sources the papers about the algorithm
  * @property {Question[]} [questions] that “How it works” answers
- * @property {FamilyView} [toolbar] beside the legend
+ * @property {View} [toolbar] beside the legend
  * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
  *   [actions] its own buttons for a selected node. In a lesson they replace the usual ones
  * @property {import('../views/spacetime/scene.js').SpacetimeParts} [spacetime] what that diagram
@@ -56,7 +56,7 @@
  * @property {(run: Run, event: RunEvent) => EventWords} [event] what the sentence about an event
  *   needs beside the usual
  * @property {(run: Run, state: State, commands: Commands) => unknown} [next] buttons after the Story
- * @property {(state: State) => FamilyView | null} [beside] what a lesson shows beside the stage
+ * @property {(state: State) => View | null} [beside] what a lesson shows beside the stage
  * @property {(valid: import('../pkg/types.js').Valid) => ShownResult | null} [resultWithoutRun] of
  *   a scenario with too many messages, if the core knows it
  * @property {WorldParts} [world] how a lesson shows runs side by side

@@ -209,7 +209,7 @@ export function toggleFaulty({ run, scenario, valid }, node) {
   const changesSide = new RegExp(`^(corrupt|restore)-${node}-`);
   const schedule = listOf(paramsOf(scenario).schedule).filter((entry) => !changesSide.test(entry));
   const { m, f, power } = valid.values;
-  const first = others.length === 0 && run.family.firstStrategy?.(valid);
+  const first = others.length === 0 && run.ui.firstStrategy?.(valid);
   const strategy = first && { strategy: wasFaulty ? null : first };
   const text = withParams(scenario, { m, f, faulty, t: null, schedule, ...strategy });
   // A single number is the power of the faulty nodes together.

@@ -68,9 +68,9 @@ const CHANGES = {
     const step = { text, edit: opened.edit, madeHere: SOURCES[opened.from].isMadeHere };
     return { history: withPlayhead(withStep(history, step), at) };
   },
-  parsed: (state, { preview, family = null, comparison = null, scenario, notices }) => ({
+  parsed: (state, { preview, ui = null, comparison = null, scenario, notices }) => ({
     ...NO_RUN,
-    family,
+    ui,
     comparison,
     preview,
     scenario,
@@ -149,6 +149,7 @@ const CHANGES = {
   dialog: (_, { dialog }) => ({ dialog, playing: false }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
   lesson: (state, { change }) => ({ lesson: change && changedLesson(state.lesson, change) }),
+  programsLoaded: (_, { programs }) => ({ programs }),
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
   notice: (state, { notice }) => ({
     notices: [...state.notices.filter((one) => one.message !== notice.message), notice],

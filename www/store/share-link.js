@@ -2,7 +2,14 @@
 // it is compressed if that makes it much shorter.
 
 import { pack } from '../platform/packed-text.js';
-import { atTick, decodeValue, keysOf, scenarioWith, withoutParams } from '../trace/scenario.js';
+import {
+  atTick,
+  decodeValue,
+  keysOf,
+  scenarioWith,
+  withoutParams,
+  withParams,
+} from '../trace/scenario.js';
 
 /** @import { State } from './state.js' */
 
@@ -39,3 +46,23 @@ export function shareText({ scenario, now }) {
   const packed = scenarioWith({ z: pack(rest), c: checksum(rest) });
   return packed.length <= PACKED_SHARE * plain.length ? packed : plain;
 }
+
+/** How many characters of the digest a link has. */
+const DIGEST_SHARED = 8;
+
+/**
+ * @param {string} scenario
+ * @param {string} [digest] of its run
+ */
+export const withDigest = (scenario, digest) =>
+  digest ? withParams(scenario, { d: digest.slice(0, DIGEST_SHARED) }) : scenario;
+
+/**
+ * A link has the digest of its run, so that it notices if a later version changes the run. If the
+ * user has edited the program since, the link has the edited text instead.
+ * @param {State} state
+ * @param {string} [digest] of the run on the page
+ */
+export const scenarioToShare = (state, digest) =>
+  state.programs?.editedScenario(state) ??
+  (state.phase === 'ready' ? withDigest(state.scenario, digest) : state.scenario);

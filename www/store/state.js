@@ -25,7 +25,7 @@ import { clamp } from '../trace/clamp.js';
  *   null} DialogName a term is the glossary, opened at this entry
  */
 /**
- * What the reader has chosen in the toolbar of the stage. The family says what it means.
+ * What the reader has chosen in the toolbar of the stage. The algorithm's UI says what it means.
  * @typedef {object} StageOptions
  * @property {string} [layout] a link holds it
  * @property {string} [follow] a link holds it
@@ -94,7 +94,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {string} scenario canonical text of what is shown, without the playhead
  * @property {FaultEdit | null} edit of the faults that made that scenario
  * @property {Preview | null} preview the result of parsing it
- * @property {import('./algorithm-ui.js').Family | null} family of its algorithm
+ * @property {import('./algorithm-ui.js').AlgorithmUi | null} ui the UI of its algorithm
  * @property {number} now the playhead, a tick
  * @property {number} ticks the last tick
  * @property {number | null} entry of the story, if one was chosen among those at the playhead
@@ -112,6 +112,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {DialogName} dialog
  * @property {Description | null} description the parameter table
  * @property {Progress | null} progress of the run that is computed
+ * @property {import('./commands/index.js').Programs | null} programs the services for Python
+ *   programs, once they are loaded
  * @property {EditedProgram} program what the editor for programs holds
  * @property {Notice[]} notices
  * @property {Check} check
@@ -124,7 +126,7 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {({ type: 'open', text: string, from: Opened['from'] } & OpenRequest)
  *   | { type: 'record', scenario: string, at: number }
  *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
- *       family?: State['family'], comparison?: State['comparison'] }
+ *       ui?: State['ui'], comparison?: State['comparison'] }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
  *   | { type: 'starting' } | { type: 'invalid' }
  *   | { type: 'progress', progress: Progress }
@@ -132,6 +134,7 @@ import { clamp } from '../trace/clamp.js';
  *       comparison?: State['comparison'] }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
+ *   | { type: 'programsLoaded', programs: State['programs'] }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
  *   | { type: 'tick', now: number, entry?: number }
  *   | { type: 'seek', now: number, entry?: number, isStep?: boolean }
@@ -184,7 +187,7 @@ export const INITIAL_STATE = Object.freeze({
   scenario: '',
   edit: null,
   preview: null,
-  family: null,
+  ui: null,
   speed: 1,
   stage: {},
   view: 'story',
@@ -193,6 +196,7 @@ export const INITIAL_STATE = Object.freeze({
   description: null,
   notices: [],
   history: NO_HISTORY,
+  programs: null,
   program: { text: '', isRestored: false, error: null, assignment: null },
   check: NO_CHECK,
   lesson: null,

@@ -1,12 +1,12 @@
 // A finished run, as all views read it: its trace, the index that answers questions about a moment,
-// the core's report, and the family that shows it.
+// the core's report, and the UI of its algorithm.
 
 /** @import { Report } from '../pkg/types.js' */
-/** @import { Family } from '../store/algorithm-ui.js' */
+/** @import { AlgorithmUi } from '../store/algorithm-ui.js' */
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
 
-/** @typedef {{ trace: Trace, index: Index, report: Report, family: Family }} Run */
+/** @typedef {{ trace: Trace, index: Index, report: Report, ui: AlgorithmUi }} Run */
 
 /**
  * @param {Trace['header']} header

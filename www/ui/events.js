@@ -22,7 +22,7 @@ import { tickOf } from '../trace/time.js';
 /**
  * What a family adds to the sentence about an event.
  * @typedef {object} EventWords
- * @property {(string | false)[]} variants of the sentence that fit, the most specific first
+ * @property {(string | false)[]} [variants] of the sentence that fit, the most specific first
  * @property {Arguments} [args]
  * @property {boolean} [hasFields] the sentence already says what is in the message's fields
  */
@@ -140,7 +140,7 @@ function argumentsOf(run, event) {
  */
 export function eventText(run, at) {
   const event = eventOf(run, at);
-  const own = run.family.event?.(run, event);
+  const own = run.ui.event?.(run, event);
   const variants = variantsOf(run, event, own);
   /** @type {Arguments} */
   const args = { ...argumentsOf(run, event), ...own?.args };

@@ -73,7 +73,7 @@ function settingText(key, own, other) {
     const more = Math.max(0, only.length - ITEMS_MAX);
     return items && t('comparison-only', { key, items, more });
   }
-  const controls = run.family.controls(valid);
+  const controls = run.ui.controls(valid);
   if (key === 'faulty') {
     const fact = controls.find(({ name }) => name === 't')?.label ?? t('control-faulty');
     const value =
@@ -138,7 +138,7 @@ export function sideOf(state, side) {
   const name = t(side === 0 ? 'comparison-side.before' : 'comparison-side.after');
   const { verdict, label } = summaryOf(badges(run, now));
   const hasEnded = now >= ticks;
-  const ending = run.family.story(run).findLast(({ text, tick }) => text && tick >= ticks);
+  const ending = run.ui.story(run).findLast(({ text, tick }) => text && tick >= ticks);
   return {
     name: hasEnded ? t('comparison-ended', { name, time: timeText(ticks) }) : name,
     title: titlesOf(runs, ...settings)[side],
@@ -146,6 +146,6 @@ export function sideOf(state, side) {
     label,
     text:
       (hasEnded && ending?.text.split(SENTENCE_END, SENTENCES_MAX).join('')) ||
-      run.family.status?.(run, now),
+      run.ui.status?.(run, now),
   };
 }

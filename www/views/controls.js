@@ -145,10 +145,10 @@ export const mount = defineView(({ store, update }, { commands }) => {
    * @param {string} [notice] shown with the new run
    */
   async function move(shown, choice, notice) {
-    const { family, preview } = store.state();
+    const { ui, preview } = store.state();
     chosen.set(shown.name, choice(shown) ?? shown.value);
     await change((valid) => {
-      const controls = valid.algorithm === preview?.valid?.algorithm ? family?.controls(valid) : [];
+      const controls = valid.algorithm === preview?.valid?.algorithm ? ui?.controls(valid) : [];
       const control = controls?.find(({ name }) => name === shown.name);
       if (!control) store.dispatch(outdatedEdit());
       const position = control && choice(control);
@@ -174,10 +174,10 @@ export const mount = defineView(({ store, update }, { commands }) => {
       >${icons.dice}${t('control-another-run')}</button></div>`;
 
   return {
-    reads: [usableSettings, 'family', 'scenario'],
+    reads: [usableSettings, 'ui', 'scenario'],
     render(state) {
       const valid = usableSettings(state);
-      const controls = (valid && state.family?.controls(valid)) || [];
+      const controls = (valid && state.ui?.controls(valid)) || [];
       return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}
           >${t('control-more')}${icons.chevron}</button>
         <div class="control-row" aria-busy=${pending > 0}>

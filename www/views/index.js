@@ -1,12 +1,13 @@
 // The list of views, and the five tabs that hold them. The panel, the parameters of a frame,
 // lessons and the keyboard read it.
 
-import { loadLaterSentences, tFor } from '../i18n/index.js';
+import { loadTranslations, tFor } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
+import { programOf } from '../store/state.js';
 import { switchView } from '../ui/view.js';
 import * as story from './story/list.js';
 
-/** @import { FamilyView } from '../store/algorithm-ui.js' */
+/** @import { View } from '../store/algorithm-ui.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
@@ -17,8 +18,8 @@ export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /**
  * A view whose code is loaded when it is first opened.
- * @param {() => Promise<{ mount: FamilyView }>} load
- * @returns {FamilyView}
+ * @param {() => Promise<{ mount: View }>} load
+ * @returns {View}
  */
 const lazy = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
@@ -31,6 +32,17 @@ const lazy = (load) => (el, store, services) => {
 };
 
 const spacetime = lazy(() => import('./spacetime/view.js'));
+const howItWorks = lazy(() =>
+  loadTranslations('later').then(() => import('./how-it-works/view.js')),
+);
+/** @type {View} */
+const editor = (el, store, services) => {
+  const load = async () => {
+    await loadTranslations('later');
+    return (await services.commands.programs()).loadEditor();
+  };
+  return lazy(load)(el, store, services);
+};
 const lazyWorlds = lazy(() => import('./worlds.js'));
 
 /** Runs side by side, which take the place of the stage. */
@@ -40,16 +52,16 @@ export const worlds = switchView(({ lesson, comparison }) =>
 
 /**
  * @param {Pick<Store, 'run'>} store
- * @returns {FamilyView | null} the family's, if the run has one
+ * @returns {View | null} the algorithm's own, if the run has one
  */
 export function ownDiagram(store) {
   const run = store.run();
-  return run && run.family.diagram(run);
+  return run && run.ui.diagram(run);
 }
 
 /**
  * The views, by their name in links (`?view=name`) and in the id of their title (`view-name`).
- * @type {Record<string, { tab: string, mount: FamilyView }>}
+ * @type {Record<string, { tab: string, mount: View }>}
  */
 export const VIEWS = {
   story: { tab: 'story', mount: story.mount },
@@ -58,10 +70,7 @@ export const VIEWS = {
   spacetime: { tab: 'diagram', mount: spacetime },
   events: { tab: 'story', mount: lazy(() => import('./events.js')) },
   'many-runs': { tab: 'many-runs', mount: lazy(() => import('./many-runs/view.js')) },
-  code: {
-    tab: 'code',
-    mount: lazy(() => loadLaterSentences().then(() => import('../programs/editor/view.js'))),
-  },
+  code: { tab: 'code', mount: switchView((state) => (programOf(state) ? editor : howItWorks)) },
 };
 
 /** What a link can name. */

@@ -27,10 +27,10 @@ function progressBar({ progress }, commands) {
  * The result of a scenario whose only error is its number of messages, if the core knows it.
  * @param {State} state
  */
-export function knownResult({ phase, preview, family }) {
+export function knownResult({ phase, preview, ui }) {
   if (phase !== 'refused' || !preview?.valid) return null;
   if (preview.errors.some(({ code }) => code !== 'E_COST')) return null;
-  return family?.resultWithoutRun?.(preview.valid) ?? null;
+  return ui?.resultWithoutRun?.(preview.valid) ?? null;
 }
 
 /** @type {Mount<{ commands: Commands }>} */

@@ -111,7 +111,7 @@ export function summaryOf(all) {
 export function badges(run, tick) {
   const { header } = run.trace;
   const { output, property_error: error } = run.report;
-  const shown = header.properties.filter(({ name }) => run.family.hasBadge?.(name, run) ?? true);
+  const shown = header.properties.filter(({ name }) => run.ui.hasBadge?.(name, run) ?? true);
   const all = shown.map((property) => {
     const { verdict, violation } = run.index.verdict(tick, property.name);
     const soFar = verdict === 'held' && tick < header.ticks ? t('verdict-here.so-far') : '';

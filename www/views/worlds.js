@@ -79,11 +79,11 @@ function lessonCaption(show, world, i) {
   const { header } = run.trace;
   const heading = { name: t('worlds-number', { world: i + 1 }), title: show.worlds[i]?.label };
   const name =
-    violationIn(run, tick) ?? run.family.world?.property?.(world) ?? header.properties[0]?.name;
+    violationIn(run, tick) ?? run.ui.world?.property?.(world) ?? header.properties[0]?.name;
   const property = header.properties.find((one) => one.name === name);
   const { verdict, violation } = run.index.verdict(tick, name);
   if (!property || (verdict !== 'held' && !violation)) return heading;
-  const own = `${run.family.name}-world.${name}`;
+  const own = `${run.ui.name}-world.${name}`;
   const why = violation ? reasonText(header, violation) : definitionText(property);
   const label = t('worlds-verdict', { name, property: titleOfProperty(name), verdict });
   return { ...heading, verdict, label, text: has(own) ? t(own, { verdict }) : why };
@@ -114,10 +114,10 @@ function card(state, world, i) {
     <p class="world-title"><span class="kicker">${name}</span> <b title=${title}>${title}</b></p>
     <div class="world-verdict">${words}</div>
     <canvas role="img" aria-label=${nodes.join('; ')} data-world=${i}></canvas>
-    ${lesson && run.family.world?.below?.(world)}</li>`;
+    ${lesson && run.ui.world?.below?.(world)}</li>`;
 }
 
-/** @type {import('../store/algorithm-ui.js').FamilyView} */
+/** @type {import('../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store, update, signal }) => {
   // On a narrow stage, the reader chooses which world is shown.
   el.closest('.stage')?.addEventListener('change', update, { signal });
@@ -137,7 +137,7 @@ export const mount = defineView(({ el, store, update, signal }) => {
     const fits =
       known?.layout.size.width === size.width &&
       known.layout.size.height === size.height &&
-      (known.skin === spacetime) === scene.isSpacetime;
+      (known.renderer === spacetime) === scene.isSpacetime;
     const arrangement = fits ? known : layOut(scene, size);
     arrangements.set(run, arrangement);
     return frameOf(scene, arrangement);
@@ -161,14 +161,14 @@ export const mount = defineView(({ el, store, update, signal }) => {
       return html`<div class="worlds" data-count=${worlds.length} ?data-comparison=${!show}
           @click=${choose}>
         <ol>${worlds.map((world, i) => card(state, world, i))}</ol>
-        ${show && worlds[0]?.run.family.world?.footer?.(worlds, show)}</div>`;
+        ${show && worlds[0]?.run.ui.world?.footer?.(worlds, show)}</div>`;
     },
     updated(state) {
       const worlds = worldsOf(state);
       el.querySelectorAll('canvas').forEach((canvas, i) => {
         if (canvas.clientWidth === 0 || canvas.clientHeight === 0) return;
         const size = roomOf(canvas);
-        const own = state.lesson && worlds[i].run.family.world?.draw?.(worlds[i], size);
+        const own = state.lesson && worlds[i].run.ui.world?.draw?.(worlds[i], size);
         paintCanvas(canvas, {
           size,
           draw: own ?? ((pen) => drawFrame(pen, stageOf(worlds[i], size))),

@@ -9,8 +9,8 @@ import { badges } from '../../../www/views/verdicts.js';
 for (const file of process.argv.slice(2)) {
   const trace = decode(new Uint8Array(readFileSync(file)).buffer);
   const report = JSON.parse(readFileSync(`${file}.json`, 'utf8'));
-  // Without a family, every property has its badge.
-  const shown = badges({ trace, index: indexTrace(trace), report, family: {} }, trace.header.ticks);
+  // Without a UI, every property has its badge.
+  const shown = badges({ trace, index: indexTrace(trace), report, ui: {} }, trace.header.ticks);
   const verdicts = Object.fromEntries(shown.map(({ name, verdict }) => [name, verdict]));
   process.stdout.write(`${JSON.stringify(verdicts)}\n`);
 }

@@ -226,10 +226,16 @@ function diagramsIn(store, run) {
  * @param {Run} run
  */
 function paymentTablesIn(store, run) {
-  if (run.trace.header.family !== 'payments' || !run.family.diagram(run)) return [];
+  if (run.trace.header.family !== 'payments' || !run.ui.diagram(run)) return [];
   const stages = /** @type {const} */ ({ received: 'before', confirmed: 'after' });
   return Object.entries(stages).map(([form, stage]) => {
-    const state = { ...store.state(), table: { ...DEFAULT_TABLE, stage }, names: [], change() {} };
+    const state = {
+      ...store.state(),
+      table: { ...DEFAULT_TABLE, stage },
+      names: [],
+      change() {},
+      confirms: true,
+    };
     const markup = markupOf(paymentTable(state, run));
     const [table] = markup.match(/<table class="cells">.*?<\/table>/s) ?? [''];
     const rows = table.match(/<tr\b.*?<\/tr>/gs) ?? [];

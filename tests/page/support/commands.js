@@ -1,14 +1,16 @@
 // The page's store and commands with the real core, without a document.
 
-import { familyOfWorld, loadFamily } from '../../../www/app/algorithms.js';
+import { uiOfWorld, loadUi } from '../../../www/app/algorithms.js';
 import { createDocuments } from '../../../www/platform/documents.js';
+import { createDrafts } from '../../../www/programs/drafts/storage.js';
+import { createPrograms } from '../../../www/programs/services.js';
 import { createCommands } from '../../../www/store/commands/index.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
 import { call, describe, run } from './core.js';
 
-/** @import { Commands } from '../../../www/store/commands/index.js' */
+/** @import { Commands, Programs } from '../../../www/store/commands/index.js' */
 /** @import { Store } from '../../../www/store/store.js' */
 
 /** @typedef {Commands & { store: Store }} Page */
@@ -24,6 +26,12 @@ export const quickClient = /** @type {any} */ ({
 /** With this in place of a timer, no run counts as slow, however busy the machine is. */
 export const never = () => new Promise(() => {});
 
+/** @param {ReturnType<typeof import('./storage.js').tabWith> | null} tab null: drafts stay in memory */
+export function draftsIn(tab) {
+  const documents = createDocuments(tab);
+  return { documents, drafts: createDrafts(tab, documents) };
+}
+
 /**
  * @param {Partial<Parameters<typeof createCommands>[0]>} [parts] replace the test's defaults
  * @returns {Page}
@@ -36,9 +44,9 @@ export function emptyPage(parts = {}) {
     otherClient: quickClient,
     pool: /** @type {any} */ (null),
     openLesson() {},
-    programDrafts: createDocuments(null).programs,
-    loadFamily,
-    familyOfWorld,
+    loadPrograms: async (base) => createPrograms(base, draftsIn(null)),
+    loadUi,
+    uiOfWorld,
     wait: never,
     ...parts,
   });
@@ -57,6 +65,16 @@ export async function pageWith(text, parts) {
 }
 
 /**
+ * A page that has opened a link, with the commands of the editor, the checker and assignments.
+ * @param {Parameters<typeof pageWith>} args
+ * @returns {Promise<Page & Programs>}
+ */
+export async function pageWithPrograms(...args) {
+  const page = await pageWith(...args);
+  return { ...page, ...(await page.programs()) };
+}
+
+/**
  * Presses + or − of a stepper, or takes the next position of another control.
  * @param {Page} page
  * @param {string} name
@@ -64,7 +82,7 @@ export async function pageWith(text, parts) {
  */
 export const stepControl = ({ store, changeControl }, name, by) =>
   changeControl((valid) => {
-    const controls = store.state().family?.controls(valid);
+    const controls = store.state().ui?.controls(valid);
     const control = controls?.find((one) => one.name === name);
     const position = control?.positions[control.positions.indexOf(control.value) + by];
     return control && position ? control.change(position) : null;

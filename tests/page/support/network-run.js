@@ -3,7 +3,7 @@
  * item twice; A goes to peer 0, B to peer 1; peer 2 has B from 1, and peer 3 is offline meanwhile.
  */
 import { decode } from '../../../www/trace/decode.js';
-import { readersOf } from '../../../www/algorithms/gossip/queries.js';
+import { queriesOf } from '../../../www/algorithms/gossip/queries.js';
 import { load, runOf } from './store.js';
 import { encode, kind, outcome, messageType } from './trace-buffer.js';
 
@@ -146,7 +146,7 @@ export function smallNetwork() {
 
 /** @param {Run} run */
 function withNetwork(run) {
-  const { network, payments } = readersOf(run);
+  const { network, payments } = queriesOf(run);
   return { ...run, net: { ...payments, ...network } };
 }
 

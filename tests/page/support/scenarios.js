@@ -3,7 +3,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { EXAMPLES } from '../../../www/store/examples.js';
-import { LIBRARY } from '../../../www/store/library.js';
+import { LIBRARY } from '../../../www/programs/library.js';
 
 const further = new URL('../../data/scenarios/', import.meta.url);
 const golden = new URL('../../data/golden/', import.meta.url);

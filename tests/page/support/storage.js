@@ -22,7 +22,7 @@ export function createStorage(quota = { characters: Infinity }) {
 /**
  * A tab that is not told what other tabs store.
  * @param {Storage} localStorage
- * @returns {Scope}
+ * @returns {Scope & Pick<Window, 'sessionStorage'>}
  */
 export const tabWith = (localStorage) => ({
   localStorage,

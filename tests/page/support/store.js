@@ -1,6 +1,6 @@
 // A store that stays at one moment of a run, for tests of views.
 
-import { FAMILIES, loadFamily } from '../../../www/app/algorithms.js';
+import { UIS } from '../../../www/app/algorithms.js';
 import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { reduce } from '../../../www/store/reducer.js';
@@ -18,10 +18,15 @@ import { sentences } from '../../../www/ui/events.js';
 /** @import { Store } from '../../../www/store/store.js' */
 /** @import { State } from '../../../www/store/state.js' */
 
-/** All families, by name. */
-export const families = Object.fromEntries(
-  await Promise.all(Object.keys(FAMILIES).map(async (name) => [name, await loadFamily(name)])),
+/** @type {Record<string, Run['ui']>} */
+const LOADED = Object.fromEntries(
+  await Promise.all(
+    Object.entries(UIS).map(async ([name, load]) => [name, (await load()).default]),
+  ),
 );
+
+/** @param {{ algorithm: string, family: string }} subject a scenario, or the header of a run */
+export const uiOf = ({ algorithm, family }) => LOADED[algorithm] ?? LOADED[family];
 
 /**
  * @param {Run['trace']} trace
@@ -32,7 +37,7 @@ export const runOf = (trace, report = {}) => ({
   trace,
   index: indexTrace(trace),
   report: /** @type {Run['report']} */ (report),
-  family: families[trace.header.family],
+  ui: uiOf(trace.header),
 });
 
 /**
@@ -57,7 +62,7 @@ export function storeAt(text, share = 0.5, change = {}) {
   let state = reduce(INITIAL_STATE, {
     type: 'parsed',
     preview: parse(text),
-    family: known.family,
+    ui: known.ui,
     scenario: text,
     notices: [],
   });
@@ -91,7 +96,7 @@ export const textOf = ({ text, wrongBefore, wrong }) =>
  * The entries of a run's story, as texts.
  * @param {Run} known
  */
-export const storyTexts = (known) => known.family.story(known).map(textOf);
+export const storyTexts = (known) => known.ui.story(known).map(textOf);
 
 /**
  * The last entry of a run's story.
@@ -124,7 +129,7 @@ export const sentenceIn = (store) => textOf(sentenceOf(store.state(), store.run(
  * @param {string} name
  */
 export const momentOf = (known, name) =>
-  known.family.story(known).find(({ names }) => names?.includes(name))?.tick ?? NaN;
+  known.ui.story(known).find(({ names }) => names?.includes(name))?.tick ?? NaN;
 
 /**
  * The reason with which Details begins.
@@ -134,7 +139,7 @@ export const momentOf = (known, name) =>
  */
 export function reasonAt(run, now, node) {
   const context = /** @type {any} */ ({ state: { ...INITIAL_STATE, now }, run });
-  return plainText(run.family.details.node(context, node).reason ?? '');
+  return plainText(run.ui.details.node(context, node).reason ?? '');
 }
 
 /**

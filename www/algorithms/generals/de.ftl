@@ -336,3 +336,55 @@ story-vote =
            *[other] { $count } fehlende Berichte zählen
         } als Rückzug.
     .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $r }.
+
+## The names of settings and of their values
+
+param-m = Tiefe m
+param-order = Befehl
+
+## How it works. A word in brackets links to the glossary.
+
+about-om = { core-algorithms.om }
+    .summary = Der [commander:Befehlshaber] gibt einen Befehl. Die anderen Generäle sagen einander,
+        was sie gehört haben. So kann kein Verräter allein bestimmen, was die anderen glauben.
+    .guarantee-1 = [agreement:Übereinstimmung]: Alle loyalen Generäle entscheiden gleich.
+    .guarantee-2 = [validity:Gültigkeit]: Die loyalen Generäle gehorchen einem loyalen Befehlshaber.
+    .guarantee-3 = [termination:Terminierung]: Jeder loyale General entscheidet sich. Das dauert m +
+        1 [round:Runden].
+    .assumption-1 = Es gibt höchstens m [traitor:Verräter] und mindestens 3m + 1 [general:Generäle].
+    .assumption-2 = Jede Nachricht kommt an. Der Empfänger weiß, wer sie gesendet hat. Der Empfänger
+        bemerkt eine [silence:fehlende Nachricht].
+    .step-order = Schritt 1. Der Befehlshaber sendet seinen Befehl an jeden anderen General.
+    .step-relay = Schritt 2. Jeder General gibt weiter, was er gehört hat, und zwar an alle, bei
+        denen diese Nachricht noch nicht war. Wer nichts gehört hat, gibt „Rückzug“ weiter.
+    .step-fold = Schritt 3. Jeder General nimmt auf jeder Stufe die [majority:Mehrheit], von den
+        längsten [path:Pfaden] zurück bis zum Befehl. Die letzte Mehrheit ist seine Entscheidung.
+        Ein [tie:Gleichstand] bedeutet Rückzug. OM gibt jedem General eine Stimme, egal wie oft eine
+        Nachricht weitergegeben wird.
+    .step-count = Die andere Regel ist, [flat:jede Nachricht als Stimme zu zählen]. Sie braucht viel
+        mehr Generäle, um mit gleich vielen Verrätern fertigzuwerden.
+
+question-three-m = 3m Generäle sind zu wenige. Warum sind sie sich manchmal trotzdem einig?
+    .answer = Wenn die Verräter immer „Rückzug“ sagen, allen dasselbe, sind sich die
+        loyalen Generäle trotzdem einig. Wenn der Befehl aber „Angriff“ ist, gehorchen sie nicht.
+        Verräter, die Beliebiges sagen, können Übereinstimmung und Gültigkeit verletzen.
+    .see = 3m Generäle scheitern sehen
+
+question-counting = Warum reicht es nicht, jede Nachricht als Stimme zu zählen?
+    .answer = Eine Lüge wird immer wieder weitergegeben, und jede Kopie zählt als neue Stimme. OM
+        gibt jedem General eine Stimme, egal wie oft eine Nachricht weitergegeben wird.
+    .see = Diese Zählung scheitern sehen
+
+question-finished = Woher wissen die Generäle, wann sie fertig sind?
+    .answer = Sie zählen Runden. Nach m + 1 Runden ist jede Nachricht angekommen, oder sie kommt
+        nie. Ein echtes System braucht dafür ein Zeitlimit. Auf dieser Seite endet ein Lauf, wenn
+        keine Nachricht mehr unterwegs ist.
+    .see = Die letzte Nachricht ankommen sehen
+
+## Details
+
+details-all-messages =
+    { $all ->
+        [one] 1 Nachricht
+       *[other] { $all } Nachrichten
+    }

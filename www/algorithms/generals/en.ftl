@@ -345,3 +345,54 @@ story-vote =
            *[other] { $count } missing reports count
         } as retreat.
     .no-order = No order arrived, so { $node } counts it as { $r }.
+
+## The names of settings and of their values
+
+param-m = Depth m
+param-order = Order
+
+## How it works. A word in brackets links to the glossary.
+
+about-om = { core-algorithms.om }
+    .summary = The [commander] gives an order. The other generals tell each other what they heard.
+        So no traitor alone can decide what the others believe.
+    .guarantee-1 = [agreement:Agreement]: All loyal generals decide the same.
+    .guarantee-2 = [validity:Validity]: The loyal generals obey a loyal commander.
+    .guarantee-3 = [termination:Termination]: Every loyal general decides. This takes m +
+        1 [round:rounds].
+    .assumption-1 = There are at most m [traitor:traitors] and at least 3m + 1 [general:generals].
+    .assumption-2 = Every message arrives. The receiver knows who sent it. The receiver notices
+        a [silence:missing message].
+    .step-order = Step 1. The commander sends its order to every other general.
+    .step-relay = Step 2. Each general passes on what it heard to everyone who has not handled that
+        message yet. A general that heard nothing passes on “retreat”.
+    .step-fold = Step 3. Each general takes the [majority] at each level, from the
+        longest [path:paths] back to the order. The last majority is its decision. A [tie] means
+        retreat. OM gives each general one vote, however often a message is passed on.
+    .step-count = The other rule is [flat:counting every message] as a vote. It needs far more
+        generals to tolerate the same number of traitors.
+
+question-three-m = 3m generals are too few. Why do they sometimes agree all the same?
+    .answer = If the traitors always say “retreat”, the same to everyone, the loyal generals
+        still agree. But if the order is “attack”, they do not obey it. Traitors that say
+        anything can break both agreement and validity.
+    .see = See 3m generals fail
+
+question-counting = Why is it not enough to count every message as a vote?
+    .answer = A lie is passed on again and again, and every copy counts as a new vote. OM gives each
+        general one vote, however often a message is passed on.
+    .see = See this count fail
+
+question-finished = How do the generals know when they are finished?
+    .answer = They count rounds. After m + 1 rounds every message has arrived or will never come.
+        A real system needs a time-out for this. On this page a run ends when no message is on its
+        way.
+    .see = See the last message arrive
+
+## Details
+
+details-all-messages =
+    { $all ->
+        [one] 1 message
+       *[other] { $all } messages
+    }

@@ -1,4 +1,5 @@
-// The generals: oral messages, OM(m), and the two generals.
+// The UI of the generals: oral messages, OM(m), and the program of the two generals. The stage with
+// the camps is in stage/, the execution graph in graph/, and a general's tree of reports in tree.js.
 
 import { describeValues } from '../../views/stage/frame.js';
 import { resultWithoutRun } from './stage/result.js';
@@ -13,25 +14,23 @@ import { event, roundOf, status, story } from './story.js';
 import { world } from './worlds/parts.js';
 import './pen-styles.js';
 
-/** @type {import('../../store/algorithm-ui.js').Family} */
+/** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
   name: 'generals',
   questions: [
-    { id: 'three-m', on: ['om'], file: 'three-m' },
-    { id: 'counting', on: ['om'], file: 'seven-generals', change: { rule: 'flat' } },
-    { id: 'finished', on: ['om'], file: 'notebook-4-2' },
+    { id: 'three-m', file: 'three-m' },
+    { id: 'counting', file: 'seven-generals', change: { rule: 'flat' } },
+    { id: 'finished', file: 'notebook-4-2' },
   ],
-  sources: {
-    om: [
-      'Lamport, Shostak, Pease: The Byzantine Generals Problem. ACM TOPLAS 4(3), 1982, ' +
-        'algorithm OM(m), Lemma 1, Theorem 1.',
-      'Pease, Shostak, Lamport: Reaching Agreement in the Presence of Faults. JACM 27(2), 1980.',
-      'Bar-Noy, Dolev, Dwork, Strong: Shifting Gears. Information and Computation 97, 1992 (EIG).',
-    ],
-  },
+  sources: [
+    'Lamport, Shostak, Pease: The Byzantine Generals Problem. ACM TOPLAS 4(3), 1982, ' +
+      'algorithm OM(m), Lemma 1, Theorem 1.',
+    'Pease, Shostak, Lamport: Reaching Agreement in the Presence of Faults. JACM 27(2), 1980.',
+    'Bar-Noy, Dolev, Dwork, Strong: Shifting Gears. Information and Computation 97, 1992 (EIG).',
+  ],
   manyRuns,
   controls,
-  skin: () => camps,
+  renderer: () => camps,
   describe: (scene, node) => describeValues(scene, node, orderHeld(scene.run, scene.now, node)),
   story,
   status,

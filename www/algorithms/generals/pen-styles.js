@@ -1,4 +1,4 @@
-// The styles that only the pictures of this family have.
+// The drawing styles that only the generals use.
 
 import { addStyles } from '../../draw/styles.js';
 

@@ -103,7 +103,7 @@ export async function figure(scene, commands) {
   );
 }
 
-/** @type {import('../../store/algorithm-ui.js').FamilyView} */
+/** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView((host, { commands }) => {
   const { el, store, query, update } = host;
   const ask = commands.createQuery(update);

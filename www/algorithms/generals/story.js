@@ -16,16 +16,16 @@ import {
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { eventEntry, participantsText, tell } from '../../views/story/entries.js';
+import { eventEntry, participantsText, narrate } from '../../views/story/entries.js';
 import { COMMANDER, isFlat, isOral, reportOf, silencesOf } from './orders.js';
 import { votesOf } from './votes.js';
 
-/** @import { Family } from '../../store/algorithm-ui.js' */
+/** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
 export const story = memoizeWeak((/** @type {Run} */ run) =>
-  tell(run, {
+  narrate(run, {
     start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
     events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
     end: endText(run),
@@ -34,7 +34,7 @@ export const story = memoizeWeak((/** @type {Run} */ run) =>
 
 /**
  * How many of the lieutenants that are loyal and running at a tick have decided.
- * @type {NonNullable<Family['status']>}
+ * @type {NonNullable<AlgorithmUi['status']>}
  */
 export function status(run, tick) {
   const loyal = runningHonest(run, tick).filter((node) => node !== COMMANDER);
@@ -45,7 +45,7 @@ export function status(run, tick) {
 /**
  * In OM(m), an event about a message has the round of that message, and a decision belongs to the
  * last round.
- * @type {NonNullable<Family['roundOf']>}
+ * @type {NonNullable<AlgorithmUi['roundOf']>}
  */
 export function roundOf(run, event) {
   const { header, events } = run.trace;
@@ -170,7 +170,7 @@ function commanderOf(run, decision) {
 
 /**
  * A report is quoted with all who have passed it on.
- * @type {NonNullable<Family['event']>}
+ * @type {NonNullable<AlgorithmUi['event']>}
  */
 export function event({ trace: { header }, index }, { node, message, letter }) {
   const sources = message === null ? [] : index.path(message).slice(0, -1);

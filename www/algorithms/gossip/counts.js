@@ -1,7 +1,7 @@
 // Counts at a tick: how far the payments have spread, and how many of them have a certain verdict
 // of the core.
 
-import { readersOf } from './queries.js';
+import { queriesOf } from './queries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
@@ -11,7 +11,7 @@ import { readersOf } from './queries.js';
  * @param {number} tick
  */
 export function shareHeld(run, tick) {
-  const { payments, network } = readersOf(run);
+  const { payments, network } = queriesOf(run);
   const held = network.correct.reduce((sum, node) => sum + payments.holds(tick, node).count, 0);
   return held / Math.max(1, payments.madeBy(tick) * network.correct.length);
 }
@@ -23,6 +23,6 @@ export function shareHeld(run, tick) {
  * @param {string} property
  */
 export const countPayments = (run, tick, property) =>
-  readersOf(run).payments.list.filter(
+  queriesOf(run).payments.list.filter(
     ({ id }) => run.index.verdict(tick, property, id).verdict === 'held',
   ).length;

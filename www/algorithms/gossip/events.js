@@ -1,4 +1,4 @@
-// The words for the sentences about events of gossip and of a lottery.
+// The words for the sentences about events of gossip.
 
 import { t } from '../../i18n/index.js';
 import { kindOf } from '../../trace/fields.js';
@@ -6,26 +6,23 @@ import { neighboursOf } from '../../trace/run.js';
 import { timeText } from '../../ui/names.js';
 import { markedValue } from '../../ui/values.js';
 import { paymentsIn } from './messages.js';
-import { blockText, paymentName } from './names.js';
-import { readersOf } from './queries.js';
+import { paymentName } from './names.js';
+import { queriesOf } from './queries.js';
 
-/** @import { Family } from '../../store/algorithm-ui.js' */
+/** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 
 /** A sentence does not mention a shorter wait in an inbox. */
 const WAIT_TICKS_MIN = 100;
-/** The kinds of events and the types of messages that are about a block. */
-const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
 
 /**
  * Here a value is a version of a payment.
- * @type {NonNullable<Family['event']>}
+ * @type {NonNullable<AlgorithmUi['event']>}
  */
 export function event(run, { kind, tick, node, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;
   const type = message === null ? '' : kindOf(trace, message);
-  const isBlock = ABOUT_BLOCK.includes(kind) || ABOUT_BLOCK.includes(type);
-  const payment = isBlock ? null : readersOf(run).payments.payment(about ?? -1);
+  const payment = queriesOf(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
   // A client with one link can send only one version.
@@ -40,7 +37,6 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
         payment: name,
         value: markedValue(header, version),
       }),
-      block: isBlock ? blockText(run, about) : null,
       count: message === null ? 0 : paymentsIn(trace, message).length,
       waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(waited),
       a: markedValue(header, 'a'),

@@ -1,61 +1,49 @@
-// The payments: gossip and the lottery.
+// The UI of gossip: nodes pass payments on to each other. The stage is in stage/, and the diagram in
+// table/. The lottery builds on this folder.
 
 import { t } from '../../i18n/index.js';
-import { describeMiner } from '../lottery/stage/miners.js';
-import { lottery } from '../lottery/stage/renderer.js';
-import { controls } from '../lottery/controls.js';
-import { details } from './details.js';
+import { controls } from './controls.js';
+import { messageDetails, nodeDetails } from './details.js';
 import { event } from './events.js';
-import { manyRuns } from '../lottery/many-runs.js';
+import { manyRuns } from './many-runs.js';
+import { queriesOf } from './queries.js';
+import { reasonOf } from './reason.js';
 import { contentOf } from './stage/nodes.js';
 import { network } from './stage/renderer.js';
-import { readersOf } from './queries.js';
 import { decideButtons, status, story } from './story.js';
-import * as table from './table/view.js';
+import { paymentTable } from './table/view.js';
 import * as toolbar from './toolbar.js';
 import './pen-styles.js';
 
-/** @type {import('../../store/algorithm-ui.js').Family} */
+const table = paymentTable(false);
+
+/** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
-  name: 'payments',
+  name: 'gossip',
   questions: [
-    { id: 'versions', on: ['gossip'], file: 'crash-gossip' },
-    { id: 'order', on: ['gossip', 'lottery'], file: 'blockchain' },
-    { id: 'confirmations', on: ['lottery'], file: 'double-spend' },
+    { id: 'versions', file: 'crash-gossip' },
+    { id: 'order', file: 'blockchain' },
   ],
-  sources: {
-    gossip: [
-      'Demers et al.: Epidemic Algorithms for Replicated Database Maintenance. PODC 1987.',
-      'Karp, Schindelhauer, Shenker, Vöcking: Randomized Rumor Spreading. FOCS 2000.',
-    ],
-    lottery: [
-      'Nakamoto: Bitcoin: A Peer-to-Peer Electronic Cash System. 2008, sections 4, 5, 11.',
-      'Rosenfeld: Analysis of Hashrate-Based Double Spending. 2012.',
-      'Garay, Kiayias, Leonardos: The Bitcoin Backbone Protocol. EUROCRYPT 2015.',
-    ],
-  },
+  sources: [
+    'Demers et al.: Epidemic Algorithms for Replicated Database Maintenance. PODC 1987.',
+    'Karp, Schindelhauer, Shenker, Vöcking: Randomized Rumor Spreading. FOCS 2000.',
+  ],
   manyRuns,
   controls,
-  skin: (scene) => (readersOf(scene).chain ? lottery : network),
+  renderer: () => network,
   describe(scene, node) {
-    const { payments, chain, ledger } = readersOf(scene);
-    if (chain) return [ledger?.shop === node && t('stage-merchant'), describeMiner(scene, node)];
     const { value } = contentOf(scene, node);
-    const { count } = payments.holds(scene.now, node);
+    const { count } = queriesOf(scene).payments.holds(scene.now, node);
     return [value ? t('stage-node.holds', { value }) : t('event-payments', { count })];
   },
   story,
   status,
-  hasBadge: (property, run) =>
-    property !== 'no_double_spend' || readersOf(run).payments.list.length > 0,
   next: decideButtons,
   event,
-  details,
-  diagram: (run) => (readersOf(run).payments.list.length > 0 ? table.mount : null),
-  blockName(run, event) {
-    const { chain } = readersOf(run);
-    const position = chain?.positionOf(run.trace.events.about[event]) ?? null;
-    return chain && position !== null ? chain.nameOf(position) : '';
+  details: {
+    node: (context, node) => nodeDetails(context, node, reasonOf),
+    message: messageDetails,
   },
+  diagram: (run) => (queriesOf(run).payments.list.length > 0 ? table : null),
   toolbar: toolbar.mount,
 };

@@ -1,11 +1,9 @@
-// The names of payments, of their versions and of blocks, and their amounts.
+// The names of payments and of their versions, and their amounts.
 
 import { formatNumber, t } from '../../i18n/index.js';
 import { letterLabel } from '../../ui/values.js';
 import { VERSION } from './payments.js';
-import { readersOf } from './queries.js';
 
-/** @import { Run } from '../../trace/run.js' */
 /** @import { Payment } from './payments.js' */
 
 /**
@@ -30,18 +28,6 @@ export function versionLetter(value) {
  */
 export const versionLabel = (value) => letterLabel(versionLetter(value));
 
-/**
- * @param {Run} run
- * @param {number | null} id
- */
-export function blockText(run, id) {
-  const { chain } = readersOf(run);
-  const position = chain?.positionOf(id ?? -1) ?? null;
-  return position === null
-    ? t('event-block.unknown')
-    : t('event-block', { name: chain?.nameOf(position) });
-}
-
 /** @param {number} amount */
 export const formatAmount = (amount) => formatNumber(amount).replace('-', '−');
 
@@ -51,3 +37,14 @@ export const formatAmount = (amount) => formatNumber(amount).replace('-', '−')
  */
 export const versionMarkup = (letter) =>
   letter === null ? t('table-no-version') : `{${letter}:${letter.toUpperCase()}}`;
+
+/**
+ * Such as "version A of payment 1".
+ * @param {Payment} payment
+ * @param {number} value
+ */
+export const versionText = (payment, value) =>
+  t(value === VERSION.tampered ? 'reason-version.forged' : 'reason-version', {
+    payment: paymentName(payment),
+    version: versionMarkup(versionLetter(value)),
+  });

@@ -1,4 +1,4 @@
-// The story of gossip or of a lottery, and what the reader can do after it.
+// The Story of gossip, and the buttons after it that let another algorithm decide a payment.
 
 import { html } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
@@ -8,14 +8,12 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
-import { firstEvent, participantsText, tell } from '../../views/story/entries.js';
-import { chainEntries, chainsText, minersText } from '../lottery/story.js';
+import { firstEvent, participantsText, narrate } from '../../views/story/entries.js';
 import { countPayments, shareHeld } from './counts.js';
-import { minersOf } from '../lottery/miners.js';
 import { paymentName } from './names.js';
-import { readersOf } from './queries.js';
+import { queriesOf } from './queries.js';
 
-/** @import { Family } from '../../store/algorithm-ui.js' */
+/** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
@@ -26,29 +24,31 @@ export const forgeriesIn = memoizeWeak((/** @type {Run['trace']} */ trace) =>
     .filter((event) => trace.events.value[event] === TAMPERED),
 );
 
-export const story = memoizeWeak((/** @type {Run} */ run) => {
-  const { header } = run.trace;
-  const { events: ofKind } = byKind(run.trace);
-  const { chain } = readersOf(run);
-  const isLottery = header.algorithm === 'lottery';
-  return tell(run, {
-    start: isLottery ? minersText(run) : sentences(participantsText(run), t('story-gossip')),
-    events: [
-      ...firstEvent(run, ofKind('produce'), ['first-payment']),
-      ...firstEvent(run, forgeriesIn(run.trace), ['first-tampered']),
-      ...firstEvent(run, ofKind('reject')),
-      ...(chain ? chainEntries(run, chain) : spreadEntries(run)),
-    ],
-    end: isLottery ? chainsText(run) : gossipEndText(run),
-  });
-});
+/**
+ * The first payment, the first forgery that a node keeps, and the first one that a node rejects.
+ * @param {Run} run
+ */
+export function paymentEntries(run) {
+  const { events } = byKind(run.trace);
+  return [
+    ...firstEvent(run, events('produce'), ['first-payment']),
+    ...firstEvent(run, forgeriesIn(run.trace), ['first-tampered']),
+    ...firstEvent(run, events('reject')),
+  ];
+}
 
-/** @type {NonNullable<Family['status']>} */
+export const story = memoizeWeak((/** @type {Run} */ run) =>
+  narrate(run, {
+    start: sentences(participantsText(run), t('story-gossip')),
+    events: [...paymentEntries(run), ...spreadEntries(run)],
+    end: gossipEndText(run),
+  }),
+);
+
+/** @type {NonNullable<AlgorithmUi['status']>} */
 export function status(run, tick) {
-  const { chain } = readersOf(run);
-  if (chain) return t('story-status', { height: chain.heightOf(minersOf(run).publicTip(tick)) });
   const { hasCrash } = run.index.faults;
-  return t('story-status.gossip', { hasCrash, share: formatPercent(shareHeld(run, tick)) });
+  return t('story-gossip.status', { hasCrash, share: formatPercent(shareHeld(run, tick)) });
 }
 
 /**
@@ -57,7 +57,7 @@ export function status(run, tick) {
  * @returns {Entry[]}
  */
 function spreadEntries(run) {
-  const { payments } = readersOf(run);
+  const { payments } = queriesOf(run);
   const wave = payments.wave(payments.list[0]?.id);
   if (!wave || wave.order.length === 0) return [];
   const { order } = wave;
@@ -79,7 +79,7 @@ function gossipEndText(run) {
   const { ticks } = run.trace.header;
   return t('story-gossip.end', {
     hasCrash: run.index.faults.hasCrash,
-    count: readersOf(run).payments.list.length,
+    count: queriesOf(run).payments.list.length,
     share: formatPercent(shareHeld(run, ticks)),
     agreed: countPayments(run, ticks, 'convergence'),
   });
@@ -87,7 +87,7 @@ function gossipEndText(run) {
 
 /**
  * Other algorithms can decide a contested payment of gossip: the followed one, or else the first.
- * @type {NonNullable<Family['next']>}
+ * @type {NonNullable<AlgorithmUi['next']>}
  */
 export function decideButtons({ report: { payments = [] } }, { stage }, commands) {
   const contested = payments.filter(({ decide }) => Object.keys(decide).length > 0);
@@ -97,7 +97,7 @@ export function decideButtons({ report: { payments = [] } }, { stage }, commands
     const text = payment.decide[name];
     const open = () =>
       name === 'program'
-        ? commands.openWithDraft(text, 'payment')
+        ? commands.programs().then(({ openWithDraft }) => openWithDraft(text, 'payment'))
         : commands.openRun(text, { from: 'payment' });
     return (
       text &&

@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { paymentName } from './names.js';
-import { readersOf } from './queries.js';
+import { queriesOf } from './queries.js';
 
 /** @import { StageOptions } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -17,7 +17,7 @@ import { readersOf } from './queries.js';
  * @param {Choose} choose
  */
 function paymentMenu(run, { follow }, choose) {
-  const { payments } = readersOf(run);
+  const { payments } = queriesOf(run);
   if (payments.list.length <= 1) return nothing;
   const options = payments.list.map(
     (payment) => html`<option value=${payment.id} .selected=${String(payment.id) === follow}
@@ -31,7 +31,7 @@ function paymentMenu(run, { follow }, choose) {
     </select></label>`;
 }
 
-/** @type {import('../../store/algorithm-ui.js').FamilyView} */
+/** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }) => ({
   reads: ['stage', store.run],
   render({ stage: options }) {

@@ -3,7 +3,7 @@
 // The genesis block is in no table and has the position -1.
 
 import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
-import { memoizeLast } from '../../trace/memoize.js';
+import { memoizeLast, memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
 import { tablesOf } from '../gossip/tables.js';
 
@@ -55,13 +55,15 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  */
 
 /**
- * @param {Trace} trace
- * @returns {Chain | null}  null for gossip
+ * @param {{ trace: Trace }} run or a scene
+ * @returns {Chain}
  */
-export function chainOf(trace) {
+export const chainOf = ({ trace }) => buildChain(trace);
+
+/** @type {(trace: Trace) => Chain} */
+const buildChain = memoizeWeak((trace) => {
   const { header } = trace;
   const { tips } = tablesOf(trace);
-  if (header.algorithm !== 'lottery') return null;
   const miners = [...Array(header.n - header.clients).keys()];
   const correct = miners.filter((node) => !header.faulty.includes(node));
   const { blocks, roots, positions } = growTree(trace);
@@ -108,7 +110,7 @@ export function chainOf(trace) {
       }),
     ).sort(earlierFirst),
   };
-}
+});
 
 /**
  * @param {Trace} trace

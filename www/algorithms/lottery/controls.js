@@ -1,24 +1,21 @@
-// The controls above the lottery, with its miners and its attacker, and those above gossip.
+// The controls above the stage of a lottery: its miners, its attacker and its timing.
 
 import { t } from '../../i18n/index.js';
 import {
   delayControl,
   durationText,
-  lossControl,
   setting,
   percentText,
   sizeControls,
   wholeNumbers,
 } from '../../store/controls.js';
 import { listOf } from '../../trace/scenario.js';
-import { choiceControl } from '../../ui/fields.js';
 import { sum } from '../../views/stage/scene.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
 
 const MINERS = [...wholeNumbers(2, 16), '20', '25', '30', '40', '50', '75', '100'];
-const NODES_MAX = 40;
 const CONFIRMATIONS_MAX = 24;
 const POWERS = [5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 51, 55, 60].map((percent) =>
   String(percent / 100),
@@ -90,8 +87,8 @@ const attackerControl = ({ faulty, values }) => ({
  * @param {Valid} valid
  * @returns {Control[]}
  */
-function lotteryControls(valid) {
-  const [miners] = sizeControls(valid, { most: NODES_MAX });
+export function controls(valid) {
+  const [miners] = sizeControls(valid, { most: Number(MINERS.at(-1)) });
   const hasAttacker = valid.faulty.length > 0;
   const power = setting(valid, 'power', {
     form: 'slider',
@@ -126,21 +123,3 @@ function lotteryControls(valid) {
     hasAttacker && valid.values.strategy === 'private' ? confirmations : delayControl(valid),
   ];
 }
-
-/**
- * @param {Valid} valid
- * @returns {Control[]}
- */
-const gossipControls = (valid) => [
-  ...sizeControls(valid, { most: NODES_MAX }),
-  choiceControl(valid, 'gossip', ['push', 'pull', 'push_pull', 'flood']),
-  choiceControl(valid, 'client', ['honest', 'conflicting']),
-  lossControl(valid),
-];
-
-/**
- * @param {Valid} valid
- * @returns {Control[]}
- */
-export const controls = (valid) =>
-  valid.algorithm === 'lottery' ? lotteryControls(valid) : gossipControls(valid);

@@ -2,11 +2,13 @@
 // is, and whether goods were shipped and are still paid for. The core states the sales.
 
 import { groupBy } from '../../trace/binary-search.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { queriesOf } from '../gossip/queries.js';
+import { chainOf } from './chain.js';
 import { tablesOf } from '../gossip/tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { Chain } from './chain.js' */
-/** @import { Payment, Payments } from '../gossip/payments.js' */
+/** @import { Payment } from '../gossip/payments.js' */
 
 /** @typedef {{tick: number, value: number}} Moment  a tick and a version */
 /**
@@ -33,14 +35,17 @@ import { tablesOf } from '../gossip/tables.js';
  */
 
 /**
- * @param {Trace} trace
- * @param {Payments} payments
- * @param {Chain | null} chain
- * @returns {Ledger | null}  null if there is no merchant, or nobody who could pay
+ * @param {{ trace: Trace }} run or a scene
+ * @returns {Ledger | null} null if there is no merchant, or nobody who could pay
  */
-export function ledgerOf(trace, payments, chain) {
+export const ledgerOf = ({ trace }) => buildLedger(trace);
+
+/** @type {(trace: Trace) => Ledger | null} */
+const buildLedger = memoizeWeak((trace) => {
+  const { payments } = queriesOf({ trace });
+  const chain = chainOf({ trace });
   const { header } = trace;
-  if (header.payments?.merchant == null || !chain || !payments.list.length) return null;
+  if (header.payments?.merchant == null || !payments.list.length) return null;
   const { merchant: shop, confirmations } = header.payments;
   const table = tablesOf(trace).sales;
   const sales = Array.from(table.tick, (tick, row) => ({
@@ -69,10 +74,5 @@ export function ledgerOf(trace, payments, chain) {
   };
   const entries = (/** @type {number} */ tick) =>
     payments.list.slice(0, payments.madeBy(tick)).map((payment) => entry(tick, payment));
-  return {
-    shop,
-    confirmations,
-    sales,
-    entries,
-  };
-}
+  return { shop, confirmations, sales, entries };
+});

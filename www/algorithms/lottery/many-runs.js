@@ -1,8 +1,7 @@
-// What Many runs offers for gossip and the lottery. With an attacker it begins with: what does its
+// What Many runs offers for the lottery. With an attacker it begins with: what does its
 // computing power get it?
 
 import { formatPercent, t } from '../../i18n/index.js';
-import { lossAxis } from '../../store/controls.js';
 import { attackerPower } from './controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
@@ -43,24 +42,11 @@ function confirmationsAxis(power, safe, blocksFor) {
   };
 }
 
-/** @returns {ManyRuns} */
-const gossip = () => ({
-  question: t('runs-question-gossip'),
-  first: { show: 'last_heard_ms', keys: ['n'] },
-  measures: ['last_heard_ms', 'messages', 'coverage_pm', 'tampered_pm'],
-  axes: [
-    { key: 'n', label: t('runs-setting-n'), values: [8, 16, 32, 64, 128] },
-    { key: 't', label: t('runs-setting-t'), values: [0, 1, 2, 3, 4, 5] },
-    lossAxis(),
-  ],
-  runs: 20,
-});
-
 /**
  * @param {Valid} valid
  * @returns {ManyRuns}
  */
-function lottery(valid) {
+export function manyRuns(valid) {
   const { n, faulty, values, given } = valid;
   /** @type {Axis} */
   const delay = {
@@ -125,9 +111,3 @@ function lottery(valid) {
     ...shared,
   };
 }
-
-/**
- * @param {Valid} valid
- * @returns {ManyRuns}
- */
-export const manyRuns = (valid) => (valid.algorithm === 'gossip' ? gossip : lottery)(valid);

@@ -3,11 +3,10 @@
 
 import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { GENESIS } from './chain.js';
-import { readersOf } from '../gossip/queries.js';
+import { chainOf, GENESIS } from './chain.js';
 import { tablesOf } from '../gossip/tables.js';
 
-/** @import { Block, Chain } from './chain.js' */
+/** @import { Block } from './chain.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /**
@@ -36,7 +35,7 @@ const MILLION = 1e6;
 export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const { n, clients, settings } = trace.header;
   const { powers, tips, secrets: table } = tablesOf(trace);
-  const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
+  const chain = chainOf({ trace });
   const { positionOf, tipRow } = chain;
   const powerRows = rowsByNode(powers, n);
   /** @type {Miners['secrets']} */

@@ -1,52 +1,18 @@
-// Why a node has its version of a payment, or its chain, and what has become of the merchant's
-// payment.
+// Explains why a miner has its chain, and what has become of the merchant's payment.
 
 import { t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, timeText } from '../../ui/names.js';
 import { switchArguments } from './story.js';
-import { paymentName, versionLetter, versionMarkup } from '../gossip/names.js';
-import { VERSION } from '../gossip/payments.js';
+import { paymentName, versionText } from '../gossip/names.js';
 import { minersOf } from './miners.js';
-import { readersOf } from '../gossip/queries.js';
+import { chosenIn } from '../gossip/queries.js';
+import { chainOf } from './chain.js';
+import { ledgerOf } from './ledger.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Chain } from './chain.js' */
-/** @import { Payment, Wave } from '../gossip/payments.js' */
-
-/**
- * Such as "version A of payment 1".
- * @param {Payment} payment
- * @param {number} value
- */
-const versionText = (payment, value) =>
-  t(value === VERSION.tampered ? 'reason-version.forged' : 'reason-version', {
-    payment: paymentName(payment),
-    version: versionMarkup(versionLetter(value)),
-  });
-
-/**
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- * @param {Wave | null} followed without one, the reason is about the payment that the node has got
- *   last
- */
-function gossipReason(run, tick, node, followed) {
-  const { header, events } = run.trace;
-  const { payments } = readersOf(run);
-  const latest = payments.arrivals(tick, node).at(-1);
-  const wave = followed ?? (latest === undefined ? null : payments.wave(events.about[latest]));
-  if (!wave) return t('reason-gossip.none');
-  const stored = wave.by[node];
-  if (!stored || stored.from === null || stored.tick > tick)
-    return t('reason-gossip.missing', { payment: paymentName(wave) });
-  return t('reason-gossip', {
-    version: versionText(wave, stored.value),
-    node: nodeNamesOf(header).name(stored.from),
-    time: timeText(stored.tick),
-  });
-}
+/** @import { Wave } from '../gossip/payments.js' */
 
 /**
  * A miner's chain, and the last time that it changed to another branch.
@@ -77,7 +43,7 @@ function chainReason(run, chain, tick, node) {
  * @param {Wave | null} followed
  */
 function paymentText(run, chain, tick, node, followed) {
-  const { ledger } = readersOf(run);
+  const ledger = ledgerOf(run);
   const entries = ledger?.entries(tick) ?? [];
   const chosen = entries.find(({ payment, unpaid }) =>
     followed ? payment.id === followed.id : unpaid,
@@ -106,15 +72,11 @@ function paymentText(run, chain, tick, node, followed) {
 }
 
 /**
- * @param {Run} run
- * @param {number} tick
+ * @param {import('../../views/details/parts.js').Context} context
  * @param {number} node
- * @param {Wave | null} followed
  */
-export function reasonOf(run, tick, node, followed) {
-  const { chain, network } = readersOf(run);
-  if (node >= network.nodeCount) return '';
-  if (!chain) return gossipReason(run, tick, node, followed);
+export function reasonOf({ run, state: { now: tick, stage } }, node) {
+  const chain = chainOf(run);
   // A miner that crashes while it sends may have changed its chain without any event.
   if (run.index.faults.crashed(tick, node)) return '';
   const { tip, isSecret, isMining, isRelay } = minersOf(run);
@@ -128,6 +90,6 @@ export function reasonOf(run, tick, node, followed) {
     isRelay(tick, node) && t('reason-chain.relay'),
     chainReason(run, chain, tick, node),
     isElsewhere && t(id, { name: chain.nameOf(own) }),
-    paymentText(run, chain, tick, node, followed),
+    paymentText(run, chain, tick, node, chosenIn({ ...run, options: stage })),
   );
 }

@@ -1,28 +1,44 @@
-// The entries of a lottery's story: blocks, forks, secret chains, and what happens to the merchant.
+// The Story of a lottery: blocks, forks, secret chains, and what happens to the merchant.
 
 import { formatPercent, t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../ui/names.js';
-import { firstAfterEachFault } from '../../views/story/entries.js';
+import { firstAfterEachFault, narrate } from '../../views/story/entries.js';
 import { sum } from '../../views/stage/scene.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { paymentEntries } from '../gossip/story.js';
+import { chainOf } from './chain.js';
+import { ledgerOf } from './ledger.js';
 import { minersOf } from './miners.js';
 import { paymentName, versionMarkup } from '../gossip/names.js';
-import { readersOf } from '../gossip/queries.js';
+import { queriesOf } from '../gossip/queries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 /** @import { Block, Chain, Reorganisation } from './chain.js' */
 
-/** So many forks, publications and changes of chain are told, from the start and after a fault. */
-const TOLD_MAX = 2;
+/** So many forks, publications and changes of chain are reported, from the start and after a fault. */
+const REPORTED_MAX = 2;
+
+export const story = memoizeWeak((/** @type {Run} */ run) =>
+  narrate(run, {
+    start: minersText(run),
+    events: [...paymentEntries(run), ...chainEntries(run, chainOf(run))],
+    end: chainsText(run),
+  }),
+);
+
+/** @type {(run: Run, tick: number) => string} */
+export const status = (run, tick) =>
+  t('story-status', { height: chainOf(run).heightOf(minersOf(run).publicTip(tick)) });
 
 /**
  * The miners at the start. Several attackers are one pool or rivals, depending on their strategy.
  * @param {Run} run
  */
-export function minersText(run) {
+function minersText(run) {
   const { header } = run.trace;
   const { ids, share, isRelay } = minersOf(run);
   const count = tFor(header, 'story-participants', { n: ids.length });
@@ -46,7 +62,7 @@ export function minersText(run) {
  * @param {Chain} chain
  * @returns {Entry[]}
  */
-export function chainEntries(run, chain) {
+function chainEntries(run, chain) {
   const { secrets, isSecret, isHeadStart } = minersOf(run);
   const secret = chain.blocks.filter(({ position }) => secrets.has(position));
   const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
@@ -88,7 +104,7 @@ function forkEntries(run, chain, open) {
   const forks = siblings
     .flatMap(([first, second]) => (second ? { ...second, first } : []))
     .sort(earlierFirst);
-  return firstAfterEachFault(run, forks, TOLD_MAX, ({ tick, miner, position, first }) => ({
+  return firstAfterEachFault(run, forks, REPORTED_MAX, ({ tick, miner, position, first }) => ({
     tick,
     text: t('story-fork', {
       node: name(miner),
@@ -112,7 +128,7 @@ function publicationEntries(run, chain, secret) {
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick }) => tick < Infinity)
     .sort(earlierFirst);
-  return firstAfterEachFault(run, publications, TOLD_MAX, ({ tick, blocks }) => {
+  return firstAfterEachFault(run, publications, REPORTED_MAX, ({ tick, blocks }) => {
     const { miner, position } = blocks[blocks.length - 1];
     const text = t('story-publication', {
       node: nodeNamesOf(run.trace.header).name(miner),
@@ -166,7 +182,7 @@ function switchEntries(run, chain) {
   });
   const harmless = switches.filter(({ tick }) => !violated.has(tick));
   const harmful = switches.filter(({ tick }) => violated.has(tick));
-  return [...firstAfterEachFault(run, harmless, TOLD_MAX, entryOf), ...harmful.map(entryOf)];
+  return [...firstAfterEachFault(run, harmless, REPORTED_MAX, entryOf), ...harmful.map(entryOf)];
 }
 
 /**
@@ -176,7 +192,8 @@ function switchEntries(run, chain) {
  * @returns {Entry[]}
  */
 function merchantEntries(run, chain) {
-  const { ledger, payments } = readersOf(run);
+  const { payments } = queriesOf(run);
+  const ledger = ledgerOf(run);
   if (!ledger?.sales.length) return [];
   const subject = (ledger.sales.find(({ isPaid }) => !isPaid) ?? ledger.sales[0]).payment;
   const [shipment, ...changes] = ledger.sales.filter(({ payment }) => payment === subject);
@@ -219,7 +236,7 @@ function settlementEntries(run) {
   const slowest = payments.find(({ settled }) => settled?.blocks === measures.settled_blocks);
   if (!slowest?.settled || run.trace.header.settings.client !== 'conflicting') return [];
   const text = t('story-payment.settled', {
-    payment: nameInStory(readersOf(run).payments, slowest.subject),
+    payment: nameInStory(queriesOf(run).payments, slowest.subject),
     version: versionMarkup(slowest.settled.version),
     count: slowest.settled.blocks,
     hasCrash: run.index.faults.hasCrash,
@@ -246,12 +263,14 @@ export function attackersShareText(run, chain, tick) {
  * same is the verdict of the core.
  * @param {Run} run
  */
-export function chainsText(run) {
+function chainsText(run) {
   const { ticks, byzantine } = run.trace.header;
   const { hasCrash } = run.index.faults;
-  const { chain, ledger, network } = readersOf(run);
+  const { network } = queriesOf(run);
+  const chain = chainOf(run);
+  const ledger = ledgerOf(run);
   if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
-  if (!chain?.blocks.length) return t('story-chains.no-blocks');
+  if (chain.blocks.length === 0) return t('story-chains.no-blocks');
   const best = chain.best(ticks);
   const nodeCount = network.correct.length;
   const same = network.correct.filter((node) => chain.head(ticks, node) === best).length;

@@ -55,7 +55,7 @@ export function valueChoice({ trace }, label, chosen, choose) {
   return html`<span>${label}</span><div class="layouts" role="group" aria-label=${label}>${buttons}</div>`;
 }
 
-/** @type {import('../../store/algorithm-ui.js').Family['actions']} */
+/** @type {import('../../store/algorithm-ui.js').AlgorithmUi['actions']} */
 export const actions = ({ run, editRun, pickButton }, node) => {
   const { algorithm, inputs, values } = run.trace.header;
   if (algorithm !== 'neighbours') return null;

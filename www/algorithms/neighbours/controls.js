@@ -8,14 +8,13 @@ import { choiceControl, labelOf } from '../../ui/fields.js';
 /** @import { Control } from '../../store/controls.js' */
 
 const NODES_MAX = 36;
-const BEN_OR_NODES_MAX = 25;
 /** Beyond `NODES_MAX`, the control of a grid or a ring steps through the squares of these sides. */
 const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
 const FIELD_GRAPHS = ['grid', 'ring'];
 /** The controls limit a vote among all to this many rounds. A thousand would be slow to compute. */
 const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
-const STRATEGIES = ['same', 'random', 'equivocate', 'split', 'crash', 'silent'];
+const STRATEGIES = ['stubborn', 'same', 'random', 'equivocate', 'split', 'crash', 'silent'];
 
 /**
  * The control for the number of values. A change clears `inputs`, or no node would start with an
@@ -66,35 +65,11 @@ const graphControl = ({ n, values, faulty }) => ({
  * @param {Valid} valid
  * @returns {Control}
  */
-const strategyControl = (valid) => ({
-  ...choiceControl(valid, 'strategy', [
-    ...(valid.algorithm === 'ben-or' ? [] : ['stubborn']),
-    ...STRATEGIES,
-  ]),
+export const strategyControl = (valid, strategies = STRATEGIES) => ({
+  ...choiceControl(valid, 'strategy', strategies),
   label: t('control-strategy'),
   change: (strategy) => ({ strategy, ...(valid.faulty.length === 0 && { t: 1, faulty: null }) }),
 });
-
-/**
- * @param {Valid} valid
- * @returns {Control[]}
- */
-function controlsAmongAll(valid) {
-  if (valid.algorithm === 'ben-or') {
-    return [
-      ...sizeControls(valid, { most: BEN_OR_NODES_MAX }),
-      strategyControl(valid),
-      choiceControl(valid, 'variant', ['byzantine', 'crash']),
-      choiceControl(valid, 'coin', ['local', 'common']),
-    ];
-  }
-  return [
-    ...sizeControls(valid, { most: NODES_MAX }),
-    strategyControl(valid),
-    valuesControl(valid),
-    choiceControl(valid, 'rule', ['plurality', 'strict', 'two_thirds']),
-  ];
-}
 
 /**
  * @param {Valid} valid
@@ -132,14 +107,26 @@ function controlsAmongNeighbours(valid) {
 }
 
 /**
+ * Makes each of the controls also limit the rounds to `ROUNDS_MAX`.
  * @param {Valid} valid
+ * @param {Control[]} controls
  * @returns {Control[]}
  */
-export function controls(valid) {
-  if (valid.algorithm === 'neighbours') return controlsAmongNeighbours(valid);
+export function withFewRounds(valid, controls) {
   const rounds = Math.min(Number(valid.values.rounds), ROUNDS_MAX);
-  return controlsAmongAll(valid).map((control) => ({
+  return controls.map((control) => ({
     ...control,
     change: (position) => ({ ...control.change(position), rounds }),
   }));
 }
+
+/** @param {Valid} valid */
+export const controls = (valid) =>
+  valid.algorithm === 'neighbours'
+    ? controlsAmongNeighbours(valid)
+    : withFewRounds(valid, [
+        ...sizeControls(valid, { most: NODES_MAX }),
+        strategyControl(valid),
+        valuesControl(valid),
+        choiceControl(valid, 'rule', ['plurality', 'strict', 'two_thirds']),
+      ]);

@@ -10,13 +10,8 @@ runs-fact-winner = der häufigste Wert am Ende
     .is = { $value } ist am Ende der häufigste Wert
     .is-vacuous = mehrere Werte sind am Ende gleich häufig
 runs-fact-winner_pm = Knoten mit dem häufigsten Wert, in Promille
-runs-fact-tosses = geworfene Münzen
-runs-bound-n-5f-1 = mehr als fünf Knoten je byzantinischem Knoten
-runs-bound-n-2f-1 = mehr als zwei Knoten je Absturz
-
 ## The table of nodes by rounds.
 
-votes-key = Kreis: von einer Münze · Rahmen: entschieden · ohne Farbe: fehlerhaft
 votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .note =
         Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte
@@ -45,9 +40,6 @@ control-graph = Graph
 
 ## The messages of phase 2.
 
-votes-event-send = { event-send }
-    .proposal = { CAPITALIZE($node) } schlug { $peer } { $value } vor.
-    .no-proposal = { CAPITALIZE($node) } schlug { $peer } nichts vor ({ $value }).
 votes-view-diagram = Stimmen
 details-no-messages =
     Ein so großer Lauf zeichnet nur die Werte der Knoten auf. Wähle höchstens 256 Knoten, um
@@ -215,13 +207,60 @@ reason-rule =
         [two_thirds] mindestens zwei Drittel der Stimmen
        *[plurality] die meisten Stimmen
     }: { $count } von { $all }.
-reason-proposals = In Runde { $round } zählt er die Vorschläge: { $proposals }.
-    .value = { $count } für { $value }
-    .empty = { $count } für keinen Wert
-    .decides = Das reicht für eine Entscheidung. Also entscheidet er sich für { $value }.
-    .adopts =
-        Das reicht, um einen Wert zu übernehmen, aber nicht für eine Entscheidung. Also übernimmt er
-        { $value }.
-    .tosses =
-        Das reicht nicht, um einen Wert zu übernehmen. Also wirft er eine Münze. Sie zeigt
-        { $value }.
+
+## The names of settings and of their values
+
+param-positions = Positionen der Knoten
+param-update = Knoten stimmen ab
+    .in_place = nacheinander
+    .sync = gleichzeitig
+param-stable = Runden ohne Änderung
+
+## How it works. A word in brackets links to the glossary.
+
+about-majority = { core-algorithms.majority }
+    .summary = Jeder Knoten sagt allen anderen, welchen Wert er hält. Dann nimmt er den Wert, den die
+        meisten Knoten halten.
+    .guarantee-1 = Wenn jeder Knoten allen anderen dasselbe sagt, halten nach einer [round:Runde] alle
+        denselben Wert. Nur ein [tie:Gleichstand] kann das verhindern.
+    .guarantee-2 = Wenn ein fehlerhafter Knoten jedem etwas anderes sagt, ist nichts garantiert.
+    .assumption-1 = Jeder Knoten kann an jeden anderen senden. Eine Runde dauert länger als jede
+        Nachricht.
+    .assumption-2 = Die fehlerhaften Knoten sind zu wenige für eine [majority:Mehrheit].
+    .step-tell = Jeder Knoten sendet den Wert, den er hält, an alle anderen.
+    .step-choose = Jeder Knoten zählt die Werte, die er bekommen hat. Er nimmt den Wert mit genug
+        Stimmen: mehr als die Hälfte, mehr als jeder andere oder zwei Drittel. Bei [tie:Gleichstand]
+        entscheidet eine Regel.
+    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Knoten
+        denselben Wert halten. Oder jeder Knoten hört auf, wenn sich sein Wert einige Runden lang
+        nicht geändert hat. Das kann zu früh sein.
+
+about-neighbours = { core-algorithms.neighbours }
+    .summary = Jeder Knoten hört nur seine Nachbarn. Trotzdem einigen sich oft alle Knoten auf einen
+        Wert.
+    .guarantee-1 = Es gibt keinen Satz darüber. Das Ergebnis hängt von den Verbindungen ab und von
+        der Reihenfolge der Stimmen.
+    .guarantee-2 = Wenn alle gleichzeitig abstimmen, mit zwei Werten und ohne fehlerhafte Knoten,
+        dann ändert sich irgendwann nichts mehr, oder die Abstimmung wechselt zwischen zwei
+        Zuständen.
+    .assumption-1 = Eine [round:Runde] dauert länger als jede Nachricht.
+    .step-tell = Jeder Knoten sagt seinen Nachbarn, welchen Wert er hält. Wenn die Knoten nacheinander
+        abstimmen, hören spätere Knoten die neuen Werte der früheren. Wenn alle gleichzeitig
+        abstimmen, hören sie die Werte der letzten Runde.
+    .step-choose = Jeder Knoten nimmt den Wert, den genug seiner Nachbarn halten.
+        Bei [tie:Gleichstand] entscheidet eine Regel.
+    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Knoten
+        denselben Wert halten. Kein Knoten kann das sehen. Ein Knoten kann aufhören, wenn sich eine Zeit
+        lang nichts geändert hat, aber das ist manchmal zu früh.
+
+question-rounds = Wie viele Runden dauert es?
+    .answer = Die Mehrheit aller Knoten braucht eine Runde, wenn die fehlerhaften Knoten allen
+        dasselbe sagen. Die Mehrheit der Nachbarn braucht meist zwei oder drei, manchmal viele. Beim
+        Ben-Or-Algorithmus entscheidet der Zufall: Es kann eine Runde dauern oder sehr viele.
+    .see = Zwei Runden sehen
+
+question-stopping = Woher weiß ein Knoten, wann er aufhören kann?
+    .answer = Er kann es nicht wissen. Ein Beobachter sieht alle Knoten zugleich, ein Knoten aber nicht.
+        Ein Knoten kann aufhören, wenn sich einige Runden lang nichts geändert hat. Das kann falsch
+        sein, und die Seite zählt, wie oft.
+    .see = Jeden Knoten selbst aufhören lassen

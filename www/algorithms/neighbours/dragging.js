@@ -110,7 +110,7 @@ function toolOf(state, run) {
   return isNetwork && !state.lesson ? 'edges' : null;
 }
 
-/** @type {import('../../store/algorithm-ui.js').FamilyView} */
+/** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store, update, signal }, { commands }) => {
   /** The number of the value that is painted. */
   let chosen = 0;

@@ -10,13 +10,8 @@ runs-fact-winner = the most common value at the end
     .is = { $value } is the most common value at the end
     .is-vacuous = several values are equally common at the end
 runs-fact-winner_pm = nodes with the most common value, per mille
-runs-fact-tosses = coins tossed
-runs-bound-n-5f-1 = more than five nodes for each Byzantine one
-runs-bound-n-2f-1 = more than two nodes for each crash
-
 ## The table of nodes by rounds.
 
-votes-key = circle: from a coin · frame: decided · no colour: faulty
 votes-diagram = The value of each node after each round
     .note =
         The value of each node after each round, and how many honest nodes hold the most common
@@ -45,9 +40,6 @@ control-graph = Graph
 
 ## The messages of phase 2.
 
-votes-event-send = { event-send }
-    .proposal = { CAPITALIZE($node) } proposed { $value } to { $peer }.
-    .no-proposal = { CAPITALIZE($node) } proposed nothing ({ $value }) to { $peer }.
 votes-view-diagram = Votes
 details-no-messages =
     So large a run records only the values of the nodes. To see messages and lies, or to add
@@ -218,9 +210,56 @@ reason-vote =
     .last-change = It last changed its value in round { $round }.
     .decided = It has decided on this value.
 reason-rule = { $value } has { story-enough }: { $count } of { $all }.
-reason-proposals = In round { $round } it counts the proposals: { $proposals }.
-    .value = { $count } for { $value }
-    .empty = { $count } for no value
-    .decides = That is enough to decide. So it decides { $value }.
-    .adopts = That is enough to adopt a value, but not to decide. So it takes { $value }.
-    .tosses = That is not enough to adopt a value. So it tosses a coin, which shows { $value }.
+
+## The names of settings and of their values
+
+param-positions = Positions of the nodes
+param-update = Nodes vote
+    .in_place = one by one
+    .sync = at the same time
+param-stable = Rounds without a change
+
+## How it works. A word in brackets links to the glossary.
+
+about-majority = { core-algorithms.majority }
+    .summary = Every node tells all others which value it holds. Then it takes the value that most
+        nodes hold.
+    .guarantee-1 = If every node tells all others the same, all hold one value after one [round].
+        Only a [tie] can prevent this.
+    .guarantee-2 = If a faulty node tells every node something else, nothing is guaranteed.
+    .assumption-1 = Every node can send to every other node. A round takes longer than any message.
+    .assumption-2 = The faulty nodes are too few to be a [majority].
+    .step-tell = Every node sends the value that it holds to all others.
+    .step-choose = Each node counts the values that it received. It takes the value with enough
+        votes: more than half, more than any other, or two thirds. A rule decides a [tie].
+    .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
+        value. Or each node stops when its value has not changed for some rounds. That can be too
+        early.
+
+about-neighbours = { core-algorithms.neighbours }
+    .summary = Every node hears only its neighbours. All nodes still often agree on one value.
+    .guarantee-1 = There is no theorem. The result depends on the connections and on the order of
+        the votes.
+    .guarantee-2 = If all vote at the same time, with two values and no faulty node, the vote stops
+        changing or alternates between two states.
+    .assumption-1 = A [round] takes longer than any message.
+    .step-tell = Each node tells its neighbours which value it holds. If the nodes vote one by one,
+        later nodes hear the new values of earlier ones. If all vote at the same time, they hear the
+        values of the last round.
+    .step-choose = Each node takes the value that enough of its neighbours hold. A rule decides
+        a [tie].
+    .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
+        value. No node can see this. A node can stop when nothing has changed for some time, but
+        that is sometimes too early.
+
+question-rounds = How many rounds does it take?
+    .answer = A majority of all nodes takes one round, if the faulty nodes say the same to all. A
+        majority of neighbours usually takes two or three, sometimes many. With Ben-Or’s algorithm
+        chance decides: it may take one round or very many.
+    .see = See two rounds
+
+question-stopping = How does a node know when to stop?
+    .answer = It cannot know. An observer sees all nodes at once, but a node does not. A node can
+        stop when nothing has changed for some rounds. This can be wrong, and the page counts how
+        often.
+    .see = Let every node stop on its own

@@ -1,11 +1,13 @@
-// The votes: majority among all, majority among neighbours, and Ben-Or.
+// The UI of the majority among neighbours. The majority among all nodes is the case in which
+// everybody is a neighbour. Ben-Or builds on this folder.
 
+import { t } from '../../i18n/index.js';
 import { plainText } from '../../ui/values.js';
+import { note } from '../../views/details/parts.js';
 import { dots } from '../../views/stage/dots/renderer.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { actions } from './actions.js';
 import { controls } from './controls.js';
-import { details } from './details.js';
 import * as diagram from './diagram.js';
 import * as dragging from './dragging.js';
 import { hearingText } from './field/hearing.js';
@@ -17,55 +19,52 @@ import { reasonOf } from './reason.js';
 import { event, status, story } from './story.js';
 import './pen-styles.js';
 
-/** @type {import('../../store/algorithm-ui.js').Family} */
+/**
+ * Describes a node for screen readers: its value, and the reason for it.
+ * @param {import('../../views/stage/scene.js').Scene} scene
+ * @param {number} node
+ * @param {typeof reasonOf} explain
+ */
+export const describeVoter = (scene, node, explain) => [
+  describeValues(scene, node)[0],
+  // The description is a list, in which other items may follow.
+  plainText(explain(scene.run, scene.now, node)).replace(/\.$/, ''),
+];
+
+/** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
-  name: 'votes',
+  name: 'neighbours',
   questions: [
-    { id: 'rounds', on: ['majority', 'neighbours', 'ben-or'], file: 'neighbours-cell' },
-    {
-      id: 'stopping',
-      on: ['majority', 'neighbours'],
-      file: 'neighbours-cell',
-      change: { stop: 'decided' },
-    },
-    { id: 'coins', on: ['ben-or'], file: 'benor-cell' },
+    { id: 'rounds', file: 'neighbours-cell' },
+    { id: 'stopping', file: 'neighbours-cell', change: { stop: 'decided' } },
   ],
-  sources: {
-    majority: [
-      'Goles, Olivos: Comportement périodique des fonctions à seuil binaires et ' +
-        'applications. Discrete Applied Mathematics 3, 1981.',
-      'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
-        'JACM 32(2), 1985.',
-    ],
-    neighbours: [
-      'Goles, Olivos: Comportement périodique des fonctions à seuil binaires et ' +
-        'applications. Discrete Applied Mathematics 3, 1981.',
-      'Peleg: Local majorities, coalitions and monopolies in graphs: a review. Theoretical ' +
-        'Computer Science 282(2), 2002.',
-      'Barros, Krapivsky, Redner: Freezing into stripe states in two-dimensional ferromagnets ' +
-        'and crossing probabilities in critical percolation. Physical Review E 80, 2009.',
-    ],
-    'ben-or': [
-      'Ben-Or: Another Advantage of Free Choice. PODC 1983, protocols A and B.',
-      'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
-        'JACM 32(2), 1985.',
-      'Rabin: Randomized Byzantine Generals. FOCS 1983 (a common coin).',
-    ],
-  },
+  sources: [
+    'Goles, Olivos: Comportement périodique des fonctions à seuil binaires et ' +
+      'applications. Discrete Applied Mathematics 3, 1981.',
+    'Peleg: Local majorities, coalitions and monopolies in graphs: a review. Theoretical ' +
+      'Computer Science 282(2), 2002.',
+    'Barros, Krapivsky, Redner: Freezing into stripe states in two-dimensional ferromagnets ' +
+      'and crossing probabilities in critical percolation. Physical Review E 80, 2009.',
+    'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
+      'JACM 32(2), 1985.',
+  ],
   manyRuns,
   controls,
-  guaranteesNothing: ({ algorithm }) => algorithm !== 'ben-or',
+  guaranteesNothing: true,
   firstStrategy: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
-  skin: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dots),
-  describe(scene, node) {
-    const text = (isField(scene) ? hearingText : reasonOf)(scene.run, scene.now, node);
-    // The description is a list, in which other items may follow.
-    return [describeValues(scene, node)[0], plainText(text).replace(/\.$/, '')];
-  },
+  renderer: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dots),
+  describe: (scene, node) => describeVoter(scene, node, isField(scene) ? hearingText : reasonOf),
   story,
   status,
   event,
-  details,
+  details: {
+    node: ({ state, run }, node) => ({
+      reason: reasonOf(run, state.now, node),
+      sections: note(!run.trace.header.has_messages && t('details-no-messages')),
+    }),
+    // A majority vote has only the observer's rounds, which a message does not carry.
+    message: () => ({}),
+  },
   diagram: () => diagram.mount,
   figures: () => ({ diagram: diagram.figure }),
   showsOnlyResults: true,

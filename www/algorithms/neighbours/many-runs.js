@@ -16,9 +16,16 @@ const FAULTY_ROUNDS = { usual: 100, large: 1000 };
 const LARGE_FROM = 256;
 /** Liars cause lucky rounds in which all agree, so a run must go on for so many rounds after one. */
 const LASTING_ROUNDS = 10;
-const SIZES = [4, 6, 8, 11, 16, 21];
+export const SIZES = [4, 6, 8, 11, 16, 21];
 /** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
+
+/**
+ * Up to six numbers of faulty nodes, from none to at most half of the nodes.
+ * @param {number} n
+ */
+export const faultyCounts = (n) =>
+  [0, 1, 2, 3, 4, 5].map((i) => i * Math.ceil(n / 15)).filter((count) => 2 * count <= n);
 
 /**
  * The chance that a node starts with A. The other values share the rest equally.
@@ -45,27 +52,23 @@ function shareAxis({ values, shares }) {
  * @returns {ManyRuns}
  */
 export function manyRuns({ algorithm, n, given, values, faulty }) {
-  const tosses = algorithm === 'ben-or';
   const isObserved = values.stop === 'agreed';
   const stable = Math.max(Number(values.stable), LASTING_ROUNDS);
   const ownRounds = given.includes('rounds') ? Number(values.rounds) : 0;
   const rounds = n > LARGE_FROM ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
   const withFaults = { rounds: Math.max(ownRounds, rounds), ...(isObserved && { stable }) };
-  const limits =
-    faulty.length > 0 || tosses ? withFaults : { rounds: Math.max(ownRounds, 10 * rounds) };
+  const limits = faulty.length > 0 ? withFaults : { rounds: Math.max(ownRounds, 10 * rounds) };
   const winners = [
     ...[...LETTERS.slice(0, +values.values)].map((it) => `winner=${it}`),
     'winner_pm',
   ];
-  const step = Math.ceil(n / 15);
-  const counts = [0, 1, 2, 3, 4, 5].map((i) => i * step).filter((count) => 2 * count <= n);
   const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
   /** @type {(Axis | false)[]} */
   const axes = [
     {
       key: 't',
       label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
-      values: counts,
+      values: faultyCounts(n),
       // The first liars are placed as their control places them.
       needs: {
         ...withFaults,
@@ -73,7 +76,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
       },
     },
     { key: 'n', label: t('runs-setting-n'), values: isField ? FIELD_SIZES : SIZES },
-    !tosses && {
+    {
       key: 'values',
       label: t('runs-setting-values'),
       values: [2, 3, 4, 6, 8],
@@ -91,9 +94,9 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
   return {
     question: t(`runs-question-votes${isObserved ? '.lasting' : ''}`, { rounds: stable }),
     first: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
-    measures: ['rounds', 'messages', ...(tosses ? ['tosses'] : winners)],
+    measures: ['rounds', 'messages', ...winners],
     axes: axes.filter((axis) => axis !== false),
     fixed: { ...limits, until: null },
-    runs: n > (tosses ? 16 : 100) ? 20 : 100,
+    runs: n > 100 ? 20 : 100,
   };
 }

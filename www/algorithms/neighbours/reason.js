@@ -3,12 +3,10 @@
 
 import { t } from '../../i18n/index.js';
 import { neighboursOf } from '../../trace/run.js';
-import { UNSURE } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodesText } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
-import { byValue, lastEvent, liesText, votesText } from '../../views/details/reason.js';
-import { isBenOr } from './stage-choice.js';
+import { votesText } from '../../views/details/reason.js';
 import { lastTurn, notesOn } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -20,7 +18,7 @@ import { lastTurn, notesOn } from './turns.js';
  * @param {number} id a message
  * @returns {Vote}
  */
-const voteIn = ({ trace: { messages } }, id) => ({
+export const voteIn = ({ trace: { messages } }, id) => ({
   from: messages.from[id],
   value: messages.value[id],
 });
@@ -50,7 +48,7 @@ function countedText(run, node, turn) {
  * @param {number} tick
  * @param {number} node
  */
-function majorityReason(run, tick, node) {
+export function reasonOf(run, tick, node) {
   const { header } = run.trace;
   const turn = lastTurn(run, tick, node);
   const decided = run.index.decision(tick, node) !== null && t('reason-vote.decided');
@@ -66,59 +64,3 @@ function majorityReason(run, tick, node) {
     decided,
   );
 }
-
-/**
- * The proposals that a node of Ben-Or has counted before an event: the first of each sender.
- * @param {Run} run
- * @param {number} event
- */
-function proposalsBefore(run, event) {
-  const { header, events, messages } = run.trace;
-  const node = events.node[event];
-  const round = events.round[event];
-  const before = run.index.arrivals(events.time[event], node).filter((one) => one < event);
-  const all = Array.from(before, (one) => events.message[one]).filter(
-    (id) => messages.round[id] === round && messages.phase[id] === 2,
-  );
-  const ids = [...new Map(all.toReversed().map((id) => [messages.from[id], id])).values()];
-  const votes = ids.map((id) => voteIn(run, id));
-  // The trace has no message from a node to itself. It was counted if the others were too few.
-  const { variant, miss, f } = header.settings;
-  const awaited = header.n - Number(variant === 'course' ? miss : f);
-  const own = { from: node, value: run.index.votes.proposal(round, node) ?? events.value[event] };
-  return { ids, votes: votes.length < awaited ? [...votes, own] : votes };
-}
-
-/**
- * The round of Ben-Or in which a node decided, or else last took a value or tossed a coin.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- */
-function benOrReason(run, tick, node) {
-  const { header, events } = run.trace;
-  const decision = lastEvent(run, tick, node, ['decide']);
-  const last = decision ?? lastEvent(run, tick, node, ['hold', 'toss']);
-  const open = decision === undefined && t('reason-undecided');
-  if (last === undefined || events.round[last] === 0)
-    return sentences(t('reason-input', { value: valueText(header, header.inputs[node]) }), open);
-  const round = events.round[last];
-  const { ids, votes } = proposalsBefore(run, last);
-  const parts = byValue(votes).map(([value, { length: count }]) =>
-    value === UNSURE
-      ? t('reason-proposals.empty', { count })
-      : t('reason-proposals.value', { count, value: valueText(header, value) }),
-  );
-  const hasTossed = run.index.votes.toss(round, node) !== null;
-  const result = decision !== undefined ? 'decides' : hasTossed ? 'tosses' : 'adopts';
-  return sentences(
-    t('reason-proposals', { round, proposals: parts.join('; ') }),
-    t(`reason-proposals.${result}`, { value: valueText(header, events.value[last]) }),
-    liesText(run, ids),
-    open,
-  );
-}
-
-/** @type {(run: Run, tick: number, node: number) => string} */
-export const reasonOf = (run, tick, node) =>
-  (isBenOr(run) ? benOrReason : majorityReason)(run, tick, node);

@@ -1,4 +1,5 @@
-// Which pictures a vote has. That follows from its algorithm and its size.
+// Chooses the pictures of a vote by its size: discs with a table of rounds (stage/), plain dots, or a
+// field of squares (field/).
 
 /** @import { Run } from '../../trace/run.js' */
 
@@ -8,10 +9,10 @@ const COLUMNS_MAX = 60;
 const DISCS_MAX = 256;
 
 /**
- * Whether the run is Ben-Or, and not a majority vote.
+ * Whether each node counts its own rounds, as in Ben-Or. A majority vote has those of its observer.
  * @param {Pick<Run, 'trace'>} run
  */
-export const isBenOr = ({ trace }) => trace.header.algorithm === 'ben-or';
+export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or';
 
 /**
  * Whether the stage has the table of nodes by rounds.

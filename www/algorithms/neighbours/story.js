@@ -14,9 +14,8 @@ import {
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { firstEvent, tell } from '../../views/story/entries.js';
+import { firstEvent, narrate } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
-import { isBenOr } from './stage-choice.js';
 import { roundsOver } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -25,21 +24,25 @@ import { roundsOver } from './turns.js';
 /** Of the rounds in which values change, the story reports these, and the last one. */
 const REPORTED = [1, 2, 3, 10, 100, 1000];
 
-export const story = memoizeWeak((/** @type {Run} */ run) => {
+/**
+ * The Story of a majority vote or of Ben-Or.
+ * @type {(run: Run) => Entry[]}
+ */
+export const story = memoizeWeak((run) => {
   const { header, events } = run.trace;
   const { algorithm, settings } = header;
   const kinds = byKind(run.trace);
   // Whether nodes decide by themselves. If not, an observer ends the vote.
-  const decides = isBenOr(run) || settings.stop === 'decided';
+  const decides = settings.stop !== 'agreed';
   const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
-  return tell(run, {
+  return narrate(run, {
     start: inputsText(run),
     events: [
       { tick: 0, text: t(`story-rule.${algorithm}`, { rule: settings.rule }) },
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
-      ...(isBenOr(run) ? firstEvent(run, kinds.events('toss')) : []),
+      ...firstEvent(run, kinds.events('toss')),
       ...roundEntries(run),
       // The observer looks one tick after the round that the entry is about.
       ...firstEvent(run, unanimous, names).map((entry) => ({
@@ -67,7 +70,7 @@ function censusOf({ trace, index: { votes, faults } }, tick, nodes) {
   return { round: votes.roundOf(tick), counts, hasCrash: faults.hasCrash };
 }
 
-/** @type {NonNullable<import('../../store/algorithm-ui.js').Family['status']>} */
+/** @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['status']>} */
 export function status(run, tick) {
   const nodes = runningHonest(run, tick);
   const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
@@ -103,16 +106,12 @@ function roundEntries(run) {
 }
 
 /**
- * In Ben-Or, the messages of phase 2 are proposals, and each node counts its own rounds. A majority
- * vote has the rounds of its observer, even for a node that has missed some.
- * @type {NonNullable<import('../../store/algorithm-ui.js').Family['event']>}
+ * A majority vote has the rounds of its observer, even for a node that has missed some.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['event']>}
  */
-export const event = (run, { kind, tick, message, letter }) => ({
-  variants: [
-    run.trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),
-  ],
+export const event = (run, { kind, tick }) => ({
   args: {
     strategy: run.trace.header.settings.strategy,
-    ...(!isBenOr(run) && kind !== 'unanimous' && { round: run.index.votes.roundOf(tick) || 1 }),
+    ...(kind !== 'unanimous' && { round: run.index.votes.roundOf(tick) || 1 }),
   },
 });

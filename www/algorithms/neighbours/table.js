@@ -12,7 +12,7 @@ import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
 import { highlightOf } from '../../views/stage/scene.js';
-import { isBenOr } from './stage-choice.js';
+import { hasLocalRounds } from './stage-choice.js';
 import { lastSaid, lastTurn, roundsOver } from './turns.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
@@ -69,8 +69,8 @@ export function layOutTable(scene, { width, height }) {
   const isBeside =
     height < TABLE_BELOW_FROM && width >= TABLE_BESIDE_FROM && margins + 12 * n <= 0.56 * width;
   const whole = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
-  const wanted = isBenOr(scene) ? 'counts' : 'note';
-  const aside = isBenOr(scene) ? COUNTS : NOTE.width;
+  const wanted = hasLocalRounds(scene) ? 'counts' : 'note';
+  const aside = hasLocalRounds(scene) ? COUNTS : NOTE.width;
   const beside = whole - labelWidth(0) - aside >= COLUMN_MIN * n ? wanted : null;
   const free = Math.max(2 * n, whole - label - (beside ? aside : 14));
   const cell = { width: free / n, height: height >= HIGH_ROWS_FROM ? 22 : 18 };
@@ -93,7 +93,7 @@ export function layOutTable(scene, { width, height }) {
  * @returns {number} the rounds that it has finished
  */
 function roundOf({ run, index, now }, node) {
-  const hasDecided = isBenOr(run) && index.decision(now, node) !== null;
+  const hasDecided = hasLocalRounds(run) && index.decision(now, node) !== null;
   const own = hasDecided ? index.votes.decidedIn(node) : lastTurn(run, now, node)?.round;
   return Math.max(own ?? 0, roundsOver(run, now));
 }
@@ -178,7 +178,7 @@ export function drawTable(pen, scene, table, marked) {
       drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
   });
   drawColumns(pen, scene, table, rounds.length, marked);
-  (isBenOr(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
+  (hasLocalRounds(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
 }
 
 /**
@@ -190,13 +190,13 @@ export function drawTable(pen, scene, table, marked) {
  * @param {number} tick at which the round ends, or the playhead if that is earlier
  */
 function stateAfter({ run, index: { votes, faults, decision } }, node, round, tick) {
-  const decided = isBenOr(run)
+  const decided = hasLocalRounds(run)
     ? decision((votes.decidedIn(node) ?? Infinity) <= round ? Infinity : -1, node)
     : decision(tick, node);
   const isCrashed = faults.crashed(tick, node);
   const isLiar = faults.byzantine(tick, node);
   return {
-    value: decided ?? (isBenOr(run) ? votes.heldAfter(round, node) : votes.held(tick, node)),
+    value: decided ?? (hasLocalRounds(run) ? votes.heldAfter(round, node) : votes.held(tick, node)),
     said: isLiar ? lastSaid(run, tick, node) : null,
     hasDecided: decided !== null,
     isTossed: votes.toss(round, node) !== null,

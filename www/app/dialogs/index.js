@@ -4,39 +4,21 @@
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
-import { draftsDialog } from '../../programs/drafts/view.js';
 import * as icons from '../../ui/icons.js';
 import { help } from '../keyboard.js';
 import { glossary } from '../../ui/glossary.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { settingsDialog } from './settings.js';
 import { shareDialog } from './share.js';
-import { translated } from '../../programs/assignments/address.js';
 import { scrollToPanel } from '../panel.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { DraftServices } from '../../programs/drafts/view.js' */
 
 /** @typedef {{ title: string, body: () => unknown, open?: () => unknown }} Dialog */
 
 /** Parts of the state that dialogs show. If one changes, the dialog is drawn again. */
 const READS = /** @type {const} */ (['phase', 'scenario', 'description']);
-
-/**
- * The assignments that come with Bivouac.
- * @param {Commands} commands
- */
-async function assignmentList({ shippedAssignments, openAssignment }) {
-  // If the worker is broken, the lessons are listed all the same.
-  const all = await shippedAssignments().catch(() => []);
-  return html`<h3>${t('assignment-list')}</h3>
-    <p class="dialog-intro">${t('assignment-list.intro')}</p>
-    <p class="buttons">${all.map(
-      ([name, { title }]) => html`<button data-assignment=${name}
-        @click=${() => openAssignment(name).then(scrollToPanel)}>${translated(title)}</button>`,
-    )}</p>`;
-}
 
 /**
  * Calls `close` when the reader leaves the dialog: by Escape, the back gesture, or a click beside
@@ -60,7 +42,7 @@ function onLeaving(el, isShown, close) {
 /**
  * @param {HTMLDialogElement} el
  * @param {Store} store
- * @param {DraftServices & { commands: Commands, href: () => string,
+ * @param {{ commands: Commands, href: () => string,
  *   lessonList: () => Promise<unknown> }} services
  */
 export function mount(el, store, services) {
@@ -70,17 +52,28 @@ export function mount(el, store, services) {
     settings: { title: t('settings-title'), ...settingsDialog(store, services, draw) },
     help: { title: t('header-open.help'), body: help },
     share: { title: t('share-title'), ...shareDialog(store, services, draw) },
-    drafts: { title: t('drafts-title'), body: draftsDialog(store, services, draw) },
+    drafts: { title: t('drafts-title'), open: loadDrafts, body: () => draftList?.() },
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
     lessons: {
       title: t('lesson-title'),
       body: () => html`<div class="dialog-parts" @click=${closeAfterChoice}>
         <p>${guideLink('tutorial', t('lesson-tutorial'))}</p>
         ${until(services.lessonList(), nothing)}
-        ${until(assignmentList(commands), nothing)}</div>`,
+        ${until(
+          commands.programs().then(({ assignmentList }) => assignmentList(scrollToPanel)),
+          nothing,
+        )}</div>`,
     },
   };
   let shown = false;
+  /** @type {(() => unknown) | undefined} */
+  let draftList;
+
+  async function loadDrafts() {
+    const programs = await commands.programs();
+    draftList ??= programs.draftList(scrollToPanel, draw);
+    draw();
+  }
 
   function close() {
     shown = false;

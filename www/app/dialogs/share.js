@@ -12,8 +12,7 @@ import {
   viewOptionsOf,
   withComparison,
 } from '../../store/link.js';
-import { shareText } from '../../store/share-link.js';
-import { scenarioToShare, withDigest } from '../../programs/editor/commands.js';
+import { scenarioToShare, shareText, withDigest } from '../../store/share-link.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
 import { embedPart } from './embed.js';
 import { exportPart } from './export.js';

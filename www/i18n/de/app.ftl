@@ -110,23 +110,11 @@ file-unreadable =
 file-open = Datei öffnen
 
 drafts-title = Deine Entwürfe
-drafts-restored = Das ist dein Entwurf. Er wurde noch nicht ausgeführt. Der Lauf und seine
-    Ergebnisse gehören zum Programm vor deinen Änderungen.
-    .original = Das Programm dieses Laufs zeigen
-drafts-save-file = Als Datei speichern
-drafts-remove = Löschen
-drafts-intro =
-    Dieser Browser speichert deine Programme, während du tippst. Er kann sie löschen,
-    etwa wenn du ein privates Fenster schließt. Speichere Wichtiges auch als Datei.
-drafts-untitled = Programm
-drafts-from-link = (begann als Programm eines Links)
-drafts-none = Du hast keine Entwürfe.
-drafts-removed = „{ $title }“ ist gelöscht.
-drafts-undo = Rückgängig
-drafts-unsaved =
-    Deine Arbeit ist nicht gespeichert, weil der Speicher dieses Browsers gesperrt oder voll ist.
-    Speichere sie als Datei:
-
 ## Dialogs.
 
 dialog-close = Schließen
+
+## The way to the lessons
+
+lesson-title = Lektionen
+lesson-tutorial = Tutorial: Schreibe und prüfe dein erstes Programm (auf Englisch)

@@ -1,9 +1,3 @@
-details-all-messages =
-    { $all ->
-        [one] 1 Nachricht
-       *[other] { $all } Nachrichten
-    }
-
 details-choice = Wessen Details gezeigt werden
     .number = Knoten
 details-role =

@@ -42,3 +42,8 @@ spacetime-round = Runde { $round }
 spacetime-no-messages =
     Ein so großer Lauf zeichnet nur die Werte der Knoten auf, keine Nachrichten.
 spacetime-decided = hat { $value } entschieden
+
+spacetime-client = Client
+spacetime-command = ein Befehl, von der Anfrage bis zur Antwort
+    .short = Befehl
+spacetime-violating = Teil der Verletzung

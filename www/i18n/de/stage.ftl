@@ -19,7 +19,6 @@ stage-node =
 
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
-stage-layout = Bild
 stage-lost = verloren
 stage-byzantine = byzantinisch
 stage-crashed = ausgefallen
@@ -35,7 +34,6 @@ stage-missing = eine fehlende Nachricht
 stage-cut = Verbindung getrennt
 stage-group = Partition: Eine Gruppe hört nur sich
     .short = Partition
-stage-signatures = Signaturen
 stage-forged = gefälscht
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.

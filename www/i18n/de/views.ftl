@@ -60,3 +60,18 @@ comparison-only =
 comparison-refused = Diese Läufe lassen sich nicht vergleichen. { $reason }
     .algorithm = Nur Läufe desselben Algorithmus lassen sich vergleichen.
 comparison-not-shared = Der erste der beiden Läufe ist nicht der, der geteilt wurde.
+
+## Runs side by side
+
+worlds-number = Welt { $world }
+worlds-moment = Du siehst alle Welten im selben Moment.
+worlds-end = Die Läufe sind zu Ende.
+worlds-violated = Welt { $world }: { $label }.
+worlds-verdict =
+    { $name ->
+        [agreement] Überein{ "\u00AD" }stimmung
+       *[other] { CAPITALIZE($property) }
+    } { $verdict ->
+        [held] gilt.
+       *[other] verletzt.
+    }

@@ -116,23 +116,11 @@ file-open = Open a file
 ## What the browser stores for the reader.
 
 drafts-title = Your drafts
-drafts-restored = This is your draft. It has not run yet. The run and its results belong to the
-    program before your changes.
-    .original = Show the program of this run
-drafts-save-file = Save as a file
-drafts-remove = Delete
-drafts-intro =
-    This browser saves your programs while you type. It can delete them, for example
-    when you close a private window. Save important work as a file, too.
-drafts-untitled = Program
-drafts-from-link = (began as the program of a link)
-drafts-none = You have no drafts.
-drafts-removed = “{ $title }” is deleted.
-drafts-undo = Undo
-drafts-unsaved =
-    Your work is not saved, because the storage of this browser is blocked or full. Save it as a
-    file:
-
 ## Dialogs.
 
 dialog-close = Close
+
+## The way to the lessons
+
+lesson-title = Lessons
+lesson-tutorial = Tutorial: write and check your first program

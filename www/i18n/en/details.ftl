@@ -1,11 +1,3 @@
-## The run.
-
-details-all-messages =
-    { $all ->
-        [one] 1 message
-       *[other] { $all } messages
-    }
-
 ## A node.
 
 details-choice = Whose details to show

@@ -41,3 +41,8 @@ spacetime-quorum = enough
 spacetime-round = round { $round }
 spacetime-no-messages = So large a run records only the values of the nodes, and no messages.
 spacetime-decided = has decided { $value }
+
+spacetime-client = client
+spacetime-command = a command, from its request to its answer
+    .short = command
+spacetime-violating = part of the violation

@@ -15,7 +15,6 @@ stage-node =
 
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
-stage-layout = Picture
 stage-lost = lost
 stage-byzantine = Byzantine
 stage-crashed = crashed
@@ -31,7 +30,6 @@ stage-missing = a missing message
 stage-cut = connection cut
 stage-group = partition: a group hears only itself
     .short = partition
-stage-signatures = signatures
 stage-forged = forged
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.

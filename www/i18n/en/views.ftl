@@ -60,3 +60,15 @@ comparison-only =
 comparison-refused = These runs cannot be compared. { $reason }
     .algorithm = Only runs of the same algorithm can be compared.
 comparison-not-shared = The first of the two runs is not the one that was shared.
+
+## Runs side by side
+
+worlds-number = World { $world }
+worlds-moment = All worlds are shown at the same moment.
+worlds-end = The runs have ended.
+worlds-violated = World { $world }: { $label }.
+worlds-verdict =
+    { CAPITALIZE($property) } { $verdict ->
+        [held] holds.
+       *[other] is violated.
+    }

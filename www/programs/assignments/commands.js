@@ -7,20 +7,19 @@ import { addressInRun, addressOfSource, sourceAt, within } from './address.js';
 import { INITIAL_STATE, NO_CHECK, showNotice } from '../../store/state.js';
 import { EXERCISE } from '../editor/commands.js';
 
-/** @import { DraftEditor } from '../../platform/documents.js' */
+/** @import { Drafts } from '../drafts/storage.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { OpenAssignment, Opened } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { createEditProgram } from '../editor/commands.js' */
-/** @import { OpenedFile } from '../../store/commands/index.js' */
 /** @import { OpenRun } from '../../store/commands/open-run.js' */
 
 /**
  * @param {Store} store
- * @param {{ client: Client, openRun: OpenRun, programDrafts: DraftEditor,
+ * @param {{ client: Client, openRun: OpenRun, drafts: Drafts,
  *   program: ReturnType<typeof createEditProgram> }} parts
  */
-export function createAssignments(store, { client, openRun, programDrafts, program }) {
+export function createAssignments(store, { client, openRun, drafts, program }) {
   const shippedAssignments = () => client.request({ assignments: {} });
 
   /**
@@ -80,7 +79,7 @@ export function createAssignments(store, { client, openRun, programDrafts, progr
     });
     if (!assignment) return;
     select({ ...assignment, isFromFile });
-    const draft = programDrafts.findOwn(({ base }) => paramsOf(base).assignment === address);
+    const draft = drafts.findOwn(({ base }) => paramsOf(base).assignment === address);
     await (draft ? program.openProgramDraft(draft, from) : restartAssignment(assignment, from));
     program.showEditor();
   }
@@ -89,7 +88,7 @@ export function createAssignments(store, { client, openRun, programDrafts, progr
     shippedAssignments,
     openAssignment,
     restartAssignment,
-    /** @param {OpenedFile} file */
-    openAssignmentFile: ({ text }) => openAssignment(addressOfSource(text), 'example', true),
+    /** @param {string} text */
+    openAssignmentFile: (text) => openAssignment(addressOfSource(text), 'example', true),
   };
 }

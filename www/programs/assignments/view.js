@@ -10,13 +10,13 @@ import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
 import { readSource } from '../../markdown/source.js';
 import { copyText } from '../../platform/browser.js';
 import { translated } from './address.js';
-import { isChecked } from '../../store/fault-model.js';
+import { isChecked } from '../checker/fault-model.js';
 import { showNotice } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
-import { resultLine } from '../../views/check.js';
+import { resultLine } from '../checker/view.js';
 
 /** @import { AssignmentCase, Grade } from '../../pkg/types.js' */
-/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Programs } from '../../store/commands/index.js' */
 /** @import { Problem } from '../../store/lesson-state.js' */
 /** @import { Check, OpenAssignment } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -55,7 +55,7 @@ async function copyLink(address, { dispatch }) {
 /**
  * @param {OpenAssignment} assignment
  * @param {Store} store
- * @param {Commands} commands
+ * @param {Programs} programs
  */
 export function assignmentTask(assignment, store, { restartAssignment }) {
   const { address, content, isFromFile } = assignment;
@@ -98,7 +98,7 @@ export function points({ content }, { grades, message }) {
  * A click on the result of a failed case opens its counterexample.
  * @param {OpenAssignment} assignment
  * @param {Store} store
- * @param {Commands} commands
+ * @param {Programs} programs
  */
 export function assignmentCases({ content }, { state, dispatch }, { showCounterexample }) {
   const grades = isChecked(state()) ? state().check.grades : [];

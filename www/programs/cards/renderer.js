@@ -1,4 +1,4 @@
-// The skin of programs with few nodes: each node is a card with its state, and each message is a
+// The renderer of programs with few nodes: each node is a card with its state, and each message is a
 // label with its kind.
 
 import { along } from '../../draw/arrow.js';
@@ -29,13 +29,13 @@ import { tallyText } from './tallies.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { Scene, Skin } from '../../views/stage/scene.js' */
+/** @import { Scene, Renderer } from '../../views/stage/scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
 /** How many entries of a log a screen reader gets, from its end. */
 const SPOKEN_MAX = 6;
 
-/** @type {Skin<CardLayout>} */
+/** @type {Renderer<CardLayout>} */
 export const cards = {
   detailed: false,
   showsCrashes: true,

@@ -1,11 +1,12 @@
 // Lets the core convert the drafts that version 1 has stored: their scenario, and the settings in
 // the first line of their program.
 
-import { FIRST_LINE } from '../../store/fault-model.js';
-import { DEFAULT_SCENARIO } from '../../store/library.js';
+import { FIRST_LINE } from '../checker/fault-model.js';
+import { DEFAULT_SCENARIO } from '../library.js';
 import { decodeValue, encodeValue, isEditable } from '../../trace/scenario.js';
 
-/** @import { Documents, Draft } from '../../platform/documents.js' */
+/** @import { Documents } from '../../platform/documents.js' */
+/** @import { Draft } from './storage.js' */
 /** @import { Client } from '../../worker/client.js' */
 
 /**
@@ -28,13 +29,13 @@ async function converted(draft, client) {
 }
 
 /**
- * The worker answers in order, so this is done before a run that is opened afterwards looks for
- * its draft. If the worker is broken, the drafts wait for the next visit.
+ * If the worker is broken, the drafts wait for the next visit.
+ * @param {Draft[]} drafts
  * @param {Documents} documents
  * @param {Pick<Client, 'parse'>} client
  */
-export function convertOldDrafts(documents, client) {
-  const old = documents.drafts().filter(({ base }) => !isEditable(base));
+export function convertOldDrafts(drafts, documents, client) {
+  const old = drafts.filter(({ base }) => !isEditable(base));
   return Promise.allSettled(
     old.map(async (draft) => documents.write('python', draft.id, await converted(draft, client))),
   );

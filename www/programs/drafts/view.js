@@ -5,14 +5,15 @@ import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { fileName, download, isFramed } from '../../platform/browser.js';
 import { language, t } from '../../i18n/index.js';
-import { FIRST_LINE } from '../../store/fault-model.js';
+import { FIRST_LINE } from '../checker/fault-model.js';
 import { paramsOf } from '../../trace/scenario.js';
 
 /** @import { Store } from '../../store/store.js' */
-/** @import { Documents, Draft } from '../../platform/documents.js' */
+/** @import { Documents } from '../../platform/documents.js' */
+/** @import { Draft, Drafts } from './storage.js' */
 
 /**
- * @typedef {{ documents: Documents, openDraft: (draft: Draft) => void }} DraftServices
+ * @typedef {{ documents: Documents, drafts: Drafts }} DraftServices
  */
 
 const TITLE_MAX = 80;
@@ -41,10 +42,11 @@ const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
 /**
  * @param {Store} store
  * @param {DraftServices} services
+ * @param {(draft: Draft) => void} openDraft
  * @param {() => void} redraw
  * @returns {() => unknown} the body of the dialog
  */
-export function draftsDialog(store, { documents, openDraft }, redraw) {
+export function draftList(store, { documents, drafts }, openDraft, redraw) {
   /**
    * The deleted drafts, the last one first.
    * @type {Draft[]}
@@ -81,11 +83,11 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
     if (store.state().dialog === 'drafts') redraw();
   });
   return () => {
-    const drafts = documents.drafts();
+    const all = drafts.all();
     // The rows have keys. Without them, a focused button could act on the wrong draft.
-    const rows = repeat(drafts, ({ id }) => id, row);
+    const rows = repeat(all, ({ id }) => id, row);
     return html`<p class="dialog-intro">${t('drafts-intro')}</p>
-      ${drafts.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
+      ${all.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
       <p role="status">${
         removed.length === 0
           ? nothing
@@ -99,9 +101,9 @@ export function draftsDialog(store, { documents, openDraft }, redraw) {
  * Offers what is not stored as files. Until the reader has them, the browser asks before it leaves
  * the page.
  * @param {HTMLElement} el
- * @param {Documents} documents
+ * @param {DraftServices} services
  */
-export function mountWarning(el, documents) {
+export function mountWarning(el, { documents, drafts }) {
   /** @type {Draft[]} */
   let unsaved = [];
   const textsInFiles = new Set();
@@ -113,7 +115,7 @@ export function mountWarning(el, documents) {
     }}>${nameOf(draft)}</button>`;
 
   documents.subscribe(() => {
-    unsaved = documents.unsavedDrafts();
+    unsaved = drafts.unsaved();
     render(
       unsaved.length === 0
         ? nothing

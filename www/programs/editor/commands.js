@@ -2,20 +2,21 @@
 // reader types is saved as a draft, which comes back whenever that program is on the page.
 
 import { unpack } from '../../platform/packed-text.js';
-import { baseScenario, firstLineOf } from '../../store/fault-model.js';
+import { baseScenario } from '../../store/counterexample.js';
+import { firstLineOf } from '../checker/fault-model.js';
 import { newestScenario } from '../../store/history.js';
 import { stepShows } from '../../store/lesson-state.js';
 import { LINK_MAX } from '../../store/link.js';
 import { programOf } from '../../store/state.js';
 import { paramsOf, withoutSize, withParams } from '../../trace/scenario.js';
 import { EXAMPLES } from '../../store/examples.js';
-import { DEFAULT_SCENARIO, programIn } from '../../store/library.js';
+import { DEFAULT_SCENARIO, programIn } from '../library.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { EditedProgram, Opened, State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Client } from '../../worker/client.js' */
-/** @import { Draft, DraftEditor } from '../../platform/documents.js' */
+/** @import { Draft, Drafts } from '../drafts/storage.js' */
 /** @import { EditQueue } from '../../store/commands/edit-queue.js' */
 
 /** What a reader without a draft begins with. */
@@ -45,29 +46,16 @@ function withProgramText(scenario, py) {
   });
 }
 
-/** How many characters of the digest a link has. */
-const DIGEST_SHARED = 8;
-
 /**
- * A link has the digest of its run, so that it notices if a later version changes the run. It has
- * the text of the editor, also if that cannot run.
  * @param {State} state
- * @param {string} [digest] of the run on the page
+ * @returns {string | null} the scenario with the text of the editor, even if that text cannot run;
+ *   null if the editor holds the program of the run
  */
-export function scenarioToShare(state, digest) {
-  const { scenario, phase, program } = state;
-  const isEdited =
-    ![programOf(state), program.text].includes('') && programOf(state) !== program.text;
-  if (isEdited) return withParams(withProgramText(scenario, program.text), { d: null });
-  return phase === 'ready' ? withDigest(scenario, digest) : scenario;
+export function editedScenario(state) {
+  const { text } = state.program;
+  if (!text || !programOf(state) || text === programOf(state)) return null;
+  return withParams(withProgramText(state.scenario, text), { d: null });
 }
-
-/**
- * @param {string} scenario
- * @param {string} [digest] of its run
- */
-export const withDigest = (scenario, digest) =>
-  digest ? withParams(scenario, { d: digest.slice(0, DIGEST_SHARED) }) : scenario;
 
 /**
  * A new size in the first line replaces that of the scenario.
@@ -85,7 +73,7 @@ function withSizeOf(scenario, text) {
 
 /**
  * @param {Store} store
- * @param {DraftEditor} drafts
+ * @param {Drafts} drafts
  */
 function followRuns(store, drafts) {
   /** The last run with a program. */
@@ -156,7 +144,7 @@ function followRuns(store, drafts) {
  * @param {Store} store
  * @param {Client} client
  * @param {EditQueue} queue
- * @param {DraftEditor} drafts
+ * @param {Drafts} drafts
  */
 export function createEditProgram(store, client, { openRun, afterEdits }, drafts) {
   const runs = followRuns(store, drafts);

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { suffixesOf, t } from '../../i18n/index.js';
-import { modelOf } from '../../store/fault-model.js';
+import { modelOf } from '../checker/fault-model.js';
 import { paramsOf } from '../../trace/scenario.js';
 import { inputValue } from '../../ui/view.js';
 

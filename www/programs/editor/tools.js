@@ -7,15 +7,16 @@ import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { assignmentOf, translated } from '../assignments/address.js';
 import { EXERCISE, isExercise } from './commands.js';
-import { firstLineEdit, isChecked } from '../../store/fault-model.js';
-import { programIn } from '../../store/library.js';
+import { firstLineEdit, isChecked } from '../checker/fault-model.js';
+import { libraryAlgorithm, programIn } from '../library.js';
 import { programOf } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { algorithmPage } from '../../views/how-it-works/view.js';
-import { buttonText, progress, result } from '../../views/check.js';
+import { buttonText, progress, result } from '../checker/view.js';
 import { assignmentTask, points } from '../assignments/view.js';
 import { modelRow } from './model.js';
 
+/** @import { Programs } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { ViewServices } from '../../views/index.js' */
@@ -25,17 +26,19 @@ import { modelRow } from './model.js';
  * A program without a task has “How it works” in its place.
  * @param {Store} store
  * @param {ViewServices} services
+ * @param {Programs} programs
  */
-function task(store, services) {
+function task(store, services, programs) {
   const state = store.state();
   const assignment = assignmentOf(state);
-  if (assignment) return assignmentTask(assignment, store, services.commands);
+  if (assignment) return assignmentTask(assignment, store, programs);
   if (isExercise(programOf(state))) {
     return html`<details class="task" open><summary>${algorithmTitle('missing-line')}</summary>
       <p>${t('editor-exercise')}</p></details>`;
   }
+  const sources = libraryAlgorithm(state.preview?.valid?.algorithm)?.sources;
   return html`<details class="task"><summary>${t('algorithm-page')}</summary>
-    ${algorithmPage(state, store, services)}</details>`;
+    ${algorithmPage(state, store, services, sources)}</details>`;
 }
 
 /**
@@ -55,7 +58,7 @@ function isSolved(state) {
 /**
  * The exercise leads to the first of the page's assignments, and each of these to the next.
  * @param {string | undefined} address of the solved assignment
- * @param {ViewServices['commands']} commands
+ * @param {Programs} programs
  */
 async function nextButton(address, { shippedAssignments, openAssignment }) {
   const all = await shippedAssignments();
@@ -69,13 +72,13 @@ async function nextButton(address, { shippedAssignments, openAssignment }) {
 
 /**
  * @param {State} state
- * @param {ViewServices['commands']} commands
+ * @param {Programs} programs
  */
-function solved(state, commands) {
+function solved(state, programs) {
   if (!isSolved(state)) return nothing;
   const address = assignmentOf(state)?.address;
   return html`<p class="workbench-row"><b>${t('editor-solved')}</b>
-    ${guard([address], () => until(nextButton(address, commands)))}</p>`;
+    ${guard([address], () => until(nextButton(address, programs)))}</p>`;
 }
 
 /** @param {State} state */
@@ -90,17 +93,17 @@ function status(state) {
 /**
  * @param {Store} store
  * @param {ViewServices} services
+ * @param {Programs} programs
  * @param {Editor | null} editor
  * @param {() => void} run
  */
-export function tools(store, services, editor, run) {
+export function tools(store, services, programs, editor, run) {
   const state = store.state();
-  const { commands } = services;
   const { isBusy } = state.check;
   /** @param {Record<string, string>} changes */
   function changeModel(changes) {
     editor?.change(firstLineEdit(store.state(), changes));
-    commands.runProgram();
+    programs.runProgram();
   }
   /**
    * One button starts and stops, so that it keeps the focus.
@@ -109,10 +112,10 @@ export function tools(store, services, editor, run) {
   function check(event) {
     event.preventDefault();
     const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);
-    if (isBusy) commands.stopCheck();
-    else if (form?.reportValidity()) commands.check();
+    if (isBusy) programs.stopCheck();
+    else if (form?.reportValidity()) programs.check();
   }
-  return html`${task(store, services)}<form>
+  return html`${task(store, services, programs)}<form>
     ${assignmentOf(state) ? nothing : modelRow(state, changeModel)}
     <div class="workbench-row">
       <button type="button" data-action="run-program"
@@ -121,5 +124,5 @@ export function tools(store, services, editor, run) {
         @click=${check}>${buttonText(state, 'check-start')}</button>
       <div class="workbench-status">${progress(state.check)}
         <div class="check-result" role="status">${status(state)}</div></div></div></form>
-    ${solved(state, commands)}`;
+    ${solved(state, programs)}`;
 }

@@ -1,16 +1,15 @@
-// The tab Code. For a program it is the workbench: the editor, the lines that ran last, and the
-// variables of the node that ran them. For a built-in algorithm it is “How it works”.
+// The tab Code of a program: the editor, the lines that ran last, and the variables of the node that
+// ran them.
 
 import { html, nothing } from 'lit';
 import { violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 import { assignmentOf } from '../assignments/address.js';
-import { showsCounterexample } from '../../store/fault-model.js';
+import { showsCounterexample } from '../../store/counterexample.js';
 import { programOf } from '../../store/state.js';
 import { tickOf } from '../../trace/time.js';
 import { defineView } from '../../ui/view.js';
-import { algorithmPage } from '../../views/how-it-works/view.js';
 import * as spacetime from '../../views/spacetime/view.js';
 import { assignmentCases } from '../assignments/view.js';
 import { help } from './help.js';
@@ -18,7 +17,7 @@ import { failure, locationOf, printed, refusal, variables } from './output.js';
 import { tools } from './tools.js';
 
 /** @import { ProgramCall } from '../../pkg/types.js' */
-/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Programs } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Mount } from '../../ui/view.js' */
@@ -29,7 +28,7 @@ import { tools } from './tools.js';
  * What is wrong with the text, or went wrong in its run. It stands below the editor, because
  * nothing may move the text while the reader types.
  * @param {Store} store
- * @param {Commands} commands
+ * @param {Programs} programs
  * @param {Editor | null} editor
  */
 function problems(store, { closeProgramDraft }, editor) {
@@ -57,9 +56,9 @@ function problems(store, { closeProgramDraft }, editor) {
 
 /** @type {Mount<ViewServices>} */
 export const mount = defineView(({ store, update, signal }, services) => {
-  const { commands } = services;
+  const programs = /** @type {Programs} */ (store.state().programs);
   const container = Object.assign(document.createElement('div'), { className: 'program-editor' });
-  const ask = commands.createQuery(update);
+  const ask = services.commands.createQuery(update);
   const reference = help();
   let editor = /** @type {Editor | null} */ (null);
   let call = /** @type {ProgramCall | null} */ (null);
@@ -67,10 +66,9 @@ export const mount = defineView(({ store, update, signal }, services) => {
   /** The text that the editor has. */
   let shown = '';
   let marks = '';
-  let isLoading = false;
 
   async function run() {
-    await commands.runProgram();
+    await programs.runProgram();
     marks = '';
     update();
   }
@@ -78,14 +76,13 @@ export const mount = defineView(({ store, update, signal }, services) => {
   /** @param {string} text */
   function typed(text) {
     shown = text;
-    commands.typeProgram(text);
+    programs.typeProgram(text);
   }
 
   async function loadEditor() {
-    isLoading = true;
     const module = await withRetry(() => import('./editor.js'));
     if (signal.aborted) return;
-    const options = { label: t('editor-editor'), run, typed, lint: commands.lintProgram };
+    const options = { label: t('editor-editor'), run, typed, lint: programs.lintProgram };
     editor = module.createEditor(container, options);
     update();
   }
@@ -133,9 +130,9 @@ export const mount = defineView(({ store, update, signal }, services) => {
     call = ask({ program_call: { tick: Math.max(now, failed), node } });
   }
 
+  loadEditor();
   return {
     render(state) {
-      if (!programOf(state)) return algorithmPage(state, store, services);
       const { text } = state.program;
       const result = store.run();
       const assignment = assignmentOf(state);
@@ -144,10 +141,10 @@ export const mount = defineView(({ store, update, signal }, services) => {
         [shown, marks] = [text, ''];
         editor.replace(text);
       }
-      return html`<div class="workbench">${tools(store, services, editor, run)}${container}
-        ${problems(store, commands, editor)}</div>
+      return html`<div class="workbench">${tools(store, services, programs, editor, run)}${container}
+        ${problems(store, programs, editor)}</div>
         <div class="workbench-more">
-          ${assignment && assignmentCases(assignment, store, commands)}
+          ${assignment && assignmentCases(assignment, store, programs)}
           ${result && [printed(state, result), call && variables(call, result)]}${reference}
           <p><button class="plain link" data-action="show-drafts"
             @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}
@@ -155,9 +152,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
         </div>`;
     },
     updated(state) {
-      showCounterexample(programOf(state) !== '' && showsCounterexample(state));
-      if (!programOf(state)) return;
-      if (!isLoading) loadEditor();
+      showCounterexample(showsCounterexample(state));
       markLines(state);
     },
     dispose() {

@@ -5,7 +5,7 @@
 import { t } from '../../i18n/index.js';
 import { listOf, paramsOf, withoutLies, withParams } from '../../trace/scenario.js';
 import { nextSeed, wholeNumbers } from '../controls.js';
-import { baseScenario } from '../fault-model.js';
+import { baseScenario } from '../counterexample.js';
 import { newestScenario, withoutStaleLabels } from '../history.js';
 
 /** @import { Preview, Valid } from '../../pkg/types.js' */

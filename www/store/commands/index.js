@@ -1,10 +1,7 @@
 // The commands of the page: asynchronous work, mostly of the worker. A command dispatches its
 // results to the store.
 
-import { createAssignments } from '../../programs/assignments/commands.js';
-import { createCheck } from './check.js';
 import { createChangeControl } from './controls.js';
-import { createEditProgram } from '../../programs/editor/commands.js';
 import { createEditQueue } from './edit-queue.js';
 import { createEdits } from './edits.js';
 import { createOpenRun } from './open-run.js';
@@ -16,12 +13,16 @@ import { runSweep } from '../../worker/sweep.js';
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Pool } from '../../worker/pool.js' */
 /** @import { Store } from '../store.js' */
-/** @import { DraftEditor } from '../../platform/documents.js' */
 
 /**
  * @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'assignment', text: string }} OpenedFile
  */
 /** @typedef {ReturnType<typeof createCommands>} Commands */
+/** @typedef {ReturnType<typeof import('../../programs/services.js').createPrograms>} Programs */
+/**
+ * What the services for programs are built on.
+ * @typedef {{ store: Store, client: Client, pool: Pool, queue: import('./edit-queue.js').EditQueue }} ProgramParts
+ */
 
 /**
  * @param {object} parts
@@ -30,38 +31,40 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {Client} parts.otherClient runs the worlds of lessons
  * @param {Pool} parts.pool runs many scenarios
  * @param {(text: string) => unknown} parts.openLesson
- * @param {DraftEditor} parts.programDrafts
- * @param {import('./open-run.js').LoadFamily} parts.loadFamily
- * @param {import('./worlds.js').FamilyOfWorld} parts.familyOfWorld
+ * @param {(parts: ProgramParts) => Promise<Programs>} parts.loadPrograms
+ * @param {import('./open-run.js').LoadUi} parts.loadUi
+ * @param {import('./worlds.js').UiOfWorld} parts.uiOfWorld
  * @param {(ms: number) => Promise<unknown>} [parts.wait] decides which runs are slow
  * @param {() => boolean} [parts.reducesMotion]
  */
 export function createCommands(parts) {
-  const { store, client, otherClient, pool, openLesson, programDrafts, loadFamily } = parts;
-  const runs = createOpenRun(store, client, loadFamily, parts);
+  const { store, client, otherClient, pool, openLesson, loadUi, loadPrograms } = parts;
+  /** @type {Promise<Programs> | undefined} */
+  let loading;
+  /** @type {() => Promise<Programs>} loads the services for programs, once */
+  const programs = () =>
+    (loading ??= loadPrograms({ store, client, pool, queue }).then((programs) => {
+      store.dispatch({ type: 'programsLoaded', programs });
+      return programs;
+    }));
+  const runs = createOpenRun(store, client, { loadUi, programs }, parts);
   const queue = createEditQueue(runs);
-  const { openRun } = queue;
-  const program = createEditProgram(store, client, queue, programDrafts);
-  const assignments = createAssignments(store, { client, openRun, programDrafts, program });
   return {
     ...queue,
+    programs,
     /** @param {OpenedFile} file */
-    openFile: (file) =>
-      ({
-        scenario: () => openRun(file.text, { from: 'file' }),
-        python: () => program.openProgramText(file.text).then(program.showEditor),
-        lesson: () => openLesson(file.text),
-        assignment: () => assignments.openAssignmentFile(file),
-      })[file.kind](),
+    async openFile({ kind, text }) {
+      if (kind === 'scenario') return queue.openRun(text, { from: 'file' });
+      if (kind === 'lesson') return openLesson(text);
+      const { openAssignmentFile, openProgramText, showEditor } = await programs();
+      return kind === 'python' ? openProgramText(text).then(showEditor) : openAssignmentFile(text);
+    },
     stopRun: runs.stopRun,
     describe: runs.describe,
     changeControl: createChangeControl(store, client, queue),
     ...createEdits(store, client, queue),
     ...createQueries(store, client, sleep),
-    ...program,
-    ...assignments,
-    computeRuns: createComputeRuns(otherClient, parts.familyOfWorld),
-    ...createCheck(store, pool, queue, program.runProgram),
+    computeRuns: createComputeRuns(otherClient, parts.uiOfWorld),
     sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
     /**

@@ -13,7 +13,7 @@ import { splitComparison } from '../link.js';
 import { SOURCES } from '../sources.js';
 import { showNotice } from '../state.js';
 import { unlessAborted } from './task.js';
-import { has, loadLaterSentences, t } from '../../i18n/index.js';
+import { has, loadTranslations, t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 import { sleep } from '../../platform/browser.js';
 
@@ -31,7 +31,10 @@ import { sleep } from '../../platform/browser.js';
  * @property {string | null} [moment] the name of the moment to show
  */
 /** @typedef {Opened & Options} Request */
-/** @typedef {(name: string) => Promise<import('../algorithm-ui.js').Family>} LoadFamily */
+/**
+ * @typedef {(subject: { algorithm: string, family: string }) =>
+ *   Promise<import('../algorithm-ui.js').AlgorithmUi>} LoadUi
+ */
 /** @typedef {ReturnType<typeof createOpenRun>['openRun']} OpenRun */
 
 /** If a seamless change takes longer than this, the old run is removed and the progress is shown. */
@@ -179,7 +182,7 @@ function noticesAfterRun(request, { valid }, report) {
 function firstTick(store, preview, { at, moment }) {
   const run = store.run();
   if (!run || !moment) return at ?? preview.valid?.at ?? 0;
-  const story = run.family.story(run);
+  const story = run.ui.story(run);
   const found = story.find(({ names }) => names?.includes(moment));
   if (found) return found.tick;
   const allowed = [...new Set(story.flatMap(({ names = [] }) => names))].join(', ');
@@ -193,7 +196,7 @@ function firstTick(store, preview, { at, moment }) {
  * @param {Client} client
  * @param {string} scenario
  * @param {WorkOptions<Progress> & { signal: AbortSignal }} options
- * @returns {Promise<Omit<Run, 'family'>>}
+ * @returns {Promise<Omit<Run, 'ui'>>}
  */
 export async function computeRun(client, scenario, options) {
   const { buffer, report } = await client.run(scenario, options);
@@ -207,17 +210,18 @@ export async function computeRun(client, scenario, options) {
 /**
  * @param {Store} store
  * @param {Client} client
- * @param {LoadFamily} loadFamily
+ * @param {{ loadUi: LoadUi, programs: () => Promise<unknown> }} loaders
  * @param {{ wait?: (ms: number) => Promise<unknown>, reducesMotion?: () => boolean }} [browser]
  */
-export function createOpenRun(store, client, loadFamily, browser = {}) {
+export function createOpenRun(store, client, { loadUi, programs }, browser = {}) {
   const { wait = sleep, reducesMotion = () => false } = browser;
   const { dispatch } = store;
 
-  /** The settings need the table of parameters, and its sentences. If the worker is broken, the run
+  /** The settings need the table of parameters, and its translations. If the worker is broken, the run
    * says so. */
   async function describe({ isAwaited = true } = {}) {
-    await (isAwaited ? withRetry(loadLaterSentences) : loadLaterSentences());
+    const load = () => loadTranslations('later');
+    await (isAwaited ? withRetry(load) : load());
     const description = await client.describe().catch(() => null);
     if (description) dispatch({ type: 'descriptionLoaded', description });
   }
@@ -225,29 +229,32 @@ export function createOpenRun(store, client, loadFamily, browser = {}) {
   const prefetchDescription = () => void describe({ isAwaited: false }).catch(() => {});
 
   /**
-   * The core names the family of a text, but it may still be on its way. So the likely family
-   * loads meanwhile. If that fails, the run says so.
+   * Loads the UI that the text probably needs while the core, which has the last word, is still
+   * being downloaded. If that fails, the run says so.
    * @param {string} text
    */
-  function preloadFamily(text) {
+  function preloadUi(text) {
     const { alg } = paramsOf(text);
     const example = EXAMPLES.find(({ algorithm }) => algorithm === alg);
-    if (example) loadFamily(example.family).catch(() => {});
+    if (example) loadUi(example).catch(() => {});
   }
 
   /**
-   * Parses a text, loads its family, and adds the scenario to the history.
+   * Parses a text, loads its UI, and adds the scenario to the history.
    * @param {Request} request
    * @param {string} text without a named moment
    * @param {AbortSignal} signal
    */
   async function record(request, text, signal) {
     const preview = await unlessAborted(client.parse(text, request.from !== 'link'), signal);
-    const family = preview.valid && (await unlessAborted(loadFamily(preview.valid.family), signal));
+    const { valid, errors } = preview;
+    const needsEditor = valid?.has_program || errors.some(({ key }) => key === 'py');
+    const loading = Promise.all([valid && loadUi(valid), needsEditor && programs()]);
+    const [ui] = await unlessAborted(loading, signal);
     const reading = readComparison(client, store.state().comparison, preview);
     const { comparison, notices } = await unlessAborted(reading, signal);
     signal.throwIfAborted();
-    const parsed = { ...parsedAction(request, preview), family, comparison };
+    const parsed = { ...parsedAction(request, preview), ui, comparison };
     parsed.notices.push(...notices);
     const at = request.at ?? preview.valid?.at ?? 0;
     dispatch({ type: 'record', scenario: parsed.scenario, at });
@@ -260,7 +267,7 @@ export function createOpenRun(store, client, loadFamily, browser = {}) {
    * @param {AbortSignal} signal
    */
   async function run(request, parsed, signal) {
-    const { preview, family } = parsed;
+    const { preview, ui } = parsed;
     const phase = phaseOf(request, parsed);
     const waits = phase !== 'running';
     let replaces = true;
@@ -277,7 +284,7 @@ export function createOpenRun(store, client, loadFamily, browser = {}) {
       const onProgress = (/** @type {Progress} */ progress) =>
         dispatch({ type: 'progress', progress });
       const result = await computeRun(client, scenario, { signal, onProgress });
-      return /** @type {Run} */ ({ ...result, family });
+      return /** @type {Run} */ ({ ...result, ui });
     }
     // The worker answers questions about its last run, so that must be the one on the page.
     const computing = withFirstRun(parsed.comparison, compute).then(async (first) => ({
@@ -297,7 +304,7 @@ export function createOpenRun(store, client, loadFamily, browser = {}) {
     const { n } = trace.header;
     const runs = [...(comparison?.runs ?? []), result];
     const ticks = Math.max(...runs.map((one) => one.trace.header.ticks));
-    const epilogue = store.state().lesson?.show.worlds.length === 0 ? (family?.epilogue ?? 0) : 0;
+    const epilogue = store.state().lesson?.show.worlds.length === 0 ? (ui?.epilogue ?? 0) : 0;
     const end = Math.round(ticks * (1 + epilogue));
     const isAtEnd = epilogue > 0 && request.moment === 'last-decision';
     const at = isAtEnd ? end : firstTick(store, preview, request);
@@ -335,7 +342,7 @@ export function createOpenRun(store, client, loadFamily, browser = {}) {
   async function openRun(whole, { confirmed, notice, ...options } = {}) {
     newest.controller.abort();
     const { text, compare } = splitComparison(whole);
-    preloadFamily(text);
+    preloadUi(text);
     dispatch({
       type: 'open',
       from: 'example',

@@ -6,14 +6,14 @@ import { computeRun } from './open-run.js';
 
 /**
  * @typedef {(header: import('../../pkg/types.js').Header) =>
- *   Promise<import('../algorithm-ui.js').Family>} FamilyOfWorld
+ *   Promise<import('../algorithm-ui.js').AlgorithmUi>} UiOfWorld
  */
 
 /**
  * @param {Client} client not the one that answers for the run on the page
- * @param {FamilyOfWorld} familyOfWorld
+ * @param {UiOfWorld} uiOfWorld
  */
-export function createComputeRuns(client, familyOfWorld) {
+export function createComputeRuns(client, uiOfWorld) {
   /**
    * The worker has one run at a time.
    * @type {Promise<unknown>}
@@ -25,7 +25,7 @@ export function createComputeRuns(client, familyOfWorld) {
     const runs = scenarios.map((scenario) => {
       const run = queue.then(() => computeRun(client, scenario, { signal }));
       queue = run.catch(() => {});
-      return run.then(async (one) => ({ ...one, family: await familyOfWorld(one.trace.header) }));
+      return run.then(async (one) => ({ ...one, ui: await uiOfWorld(one.trace.header) }));
     });
     return Promise.all(runs);
   };

@@ -23,7 +23,7 @@ import { listenerOf } from '../../trace/run.js';
  * @typedef {object} Details
  * @property {(context: Context, node: number) => Additions} node
  * @property {(context: Context, id: number) => Additions} message
- * @property {import('../../store/algorithm-ui.js').FamilyView} [view] it stands above the facts, also
+ * @property {import('../../store/algorithm-ui.js').View} [view] it stands above the facts, also
  *   while a scenario has no run
  */
 

@@ -30,7 +30,7 @@ import { fact, facts, link, note, section, shownNode } from './parts.js';
 import { NAME_MAX } from './reason.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { FamilyView } from '../../store/algorithm-ui.js' */
+/** @import { View } from '../../store/algorithm-ui.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Field, Tagged } from '../../trace/fields.js' */
@@ -105,17 +105,17 @@ function reason({ state: { now }, run: { trace, index } }, node, text) {
 /**
  * @param {Context} context
  * @param {number} node
- * @param {unknown} familyView
+ * @param {unknown} algorithmView
  * @param {PickedLies} picked
  */
-function nodeCard(context, node, familyView, picked) {
+function nodeCard(context, node, algorithmView, picked) {
   const { store, run, commands } = context;
   const menu = !context.state.lesson && menuOf(store, commands);
-  const own = run.family.details.node(context, node);
+  const own = run.ui.details.node(context, node);
   return html`<header data-node=${node}>${nodeChoice(context, node)}
       <p class="role">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
     ${menu ? liesSection(menu, node, picked) : nothing}
-    ${reason(context, node, own.reason)}${familyView}
+    ${reason(context, node, own.reason)}${algorithmView}
     ${facts([...(own.facts ?? []), neighbours(context, node)])}
     ${own.sections} ${nodeFaultMenu(store, run, node, commands)}
     ${nodeState(context, node)}`;
@@ -177,12 +177,12 @@ function nodeState({ state, run: { trace } }, node) {
 /**
  * @param {Context} context
  * @param {number} id
- * @param {unknown} familyView
+ * @param {unknown} algorithmView
  */
-function messageCard(context, id, familyView) {
+function messageCard(context, id, algorithmView) {
   const { store, run, commands } = context;
   const { trace } = run;
-  const own = run.family.details.message(context, id);
+  const own = run.ui.details.message(context, id);
   const kind = kindOf(trace, id);
   const fields = [
     kind && fact(t('details-message.kind'), html`<code>${clipped(kind, VALUE_MAX)}</code>`),
@@ -190,7 +190,7 @@ function messageCard(context, id, familyView) {
   ];
   return html`<header data-message=${id}><h2>${messageName(trace, id)}</h2>
       <p class="role">${own.subtitle}</p></header>
-    ${familyView}
+    ${algorithmView}
     ${messageValue(context, id)} ${facts([...(own.facts ?? []), !own.hidesFields && fields])}
     ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('details-message.truncated'))}
     ${note(signersText(run, id))} ${own.sections}
@@ -254,32 +254,32 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
  * @param {State} state
  * @param {Store} store
  * @param {Commands} commands
- * @param {unknown} [familyView] the element that has it
+ * @param {unknown} [algorithmView] the element that has it
  * @param {PickedLies} [picked]
  */
 export function card(
   state,
   store,
   commands,
-  familyView = nothing,
+  algorithmView = nothing,
   picked = { title: '', pick() {} },
 ) {
   const run = store.run();
   if (state.phase !== 'ready' || !run)
-    return html`<p class="quiet note">${t('panel-no-run')}</p>${familyView}`;
+    return html`<p class="quiet note">${t('panel-no-run')}</p>${algorithmView}`;
   const context = { state, store, run, commands };
   const { kind, id = 0 } = state.selection ?? {};
   return html`${
     kind === 'message'
-      ? messageCard(context, id, familyView)
-      : nodeCard(context, shownNode(state, run), familyView, picked)
+      ? messageCard(context, id, algorithmView)
+      : nodeCard(context, shownNode(state, run), algorithmView, picked)
   }${faultList(store, run, commands)}`;
 }
 
-/** @type {FamilyView} */
-const familyView = switchView(({ family }) => family?.details.view);
+/** @type {View} */
+const algorithmView = switchView(({ ui }) => ui?.details.view);
 
-/** @type {FamilyView} */
+/** @type {View} */
 export const mount = defineView(({ store, update }, { commands }) => {
   const own = document.createElement('div');
   /** @type {PickedLies} */
@@ -294,6 +294,6 @@ export const mount = defineView(({ store, update }, { commands }) => {
     reads: ['now', 'phase', 'selection', 'preview', 'stage'],
     render: (state) =>
       html`<article class="card">${card(state, store, commands, own, picked)}</article>`,
-    dispose: familyView(own, store, { commands }),
+    dispose: algorithmView(own, store, { commands }),
   };
 });

@@ -7,10 +7,10 @@ import { suffixesOf, t } from '../../i18n/index.js';
 import { EXAMPLES } from '../../store/examples.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
+import { defineView } from '../../ui/view.js';
 import { algorithmStepAt } from './step.js';
 import { algorithmTitle, builtInName } from '../../i18n/core.js';
 import { withParams } from '../../trace/scenario.js';
-import { libraryAlgorithm } from '../../store/library.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
@@ -50,35 +50,32 @@ function steps(algorithm, current, store) {
 
 /**
  * @param {State} state
- * @param {string} algorithm
  * @param {ViewServices} services
  */
-const questions = ({ family }, algorithm, { commands }) =>
-  (family?.questions ?? [])
-    .filter(({ on }) => on.includes(algorithm))
-    .map(({ id, file, change }) => {
-      const text = EXAMPLES.find(({ name }) => name === file)?.text ?? '';
-      const scenario = change ? withParams(text, { ...change, title: null }) : text;
-      return html`<details class="question"><summary>${t(`question-${id}`)}</summary>
+const questions = ({ ui }, { commands }) =>
+  (ui?.questions ?? []).map(({ id, file, change }) => {
+    const text = EXAMPLES.find(({ name }) => name === file)?.text ?? '';
+    const scenario = change ? withParams(text, { ...change, title: null }) : text;
+    return html`<details class="question"><summary>${t(`question-${id}`)}</summary>
       <p>${t(`question-${id}.answer`)}</p>
       <button data-see=${file} @click=${() =>
         commands.openRun(scenario, { play: true })}>${t(`question-${id}.see`)}</button></details>`;
-    });
+  });
 
 /**
  * @param {State} state
  * @param {Store} store
  * @param {ViewServices} services
+ * @param {string[]} [sources] the papers about the algorithm
  */
-export function algorithmPage(state, store, services) {
+export function algorithmPage(state, store, services, sources = state.ui?.sources ?? []) {
   const valid = state.preview?.valid;
   const run = state.phase === 'ready' && store.run();
   if (!valid) return nothing;
   const { algorithm } = valid;
   const step = run ? algorithmStepAt(run, state.now, state.description?.algorithms ?? []) : null;
-  const sources = libraryAlgorithm(algorithm)?.sources ?? state.family?.sources[algorithm] ?? [];
   const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}`;
-  const answers = questions(state, algorithm, services);
+  const answers = valid.has_program ? [] : questions(state, services);
   return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
     <p class="algorithm-lead">${withGlossaryLinks(t(`about-${algorithm}.summary`), store)}</p>
     ${steps(algorithm, step, store)}
@@ -99,3 +96,8 @@ export function algorithmPage(state, store, services) {
       store.dispatch({ type: 'dialog', dialog: 'glossary' })}>
       ${t('algorithm-page.glossary')}</button></article>`;
 }
+
+/** @type {import('../../store/algorithm-ui.js').View} */
+export const mount = defineView(({ store }, services) => ({
+  render: (state) => algorithmPage(state, store, services),
+}));

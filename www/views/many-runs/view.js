@@ -162,10 +162,10 @@ export const mount = defineView(({ update }, { commands }) => {
   }
 
   return {
-    reads: ['scenario', usableSettings, 'family'],
+    reads: ['scenario', usableSettings, 'ui'],
     render(state) {
       const valid = usableSettings(state);
-      const offer = valid && state.family?.manyRuns(valid);
+      const offer = valid && state.ui?.manyRuns(valid);
       if (!valid || !offer) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
       if (kept.algorithm !== valid.algorithm)
         Object.assign(kept, { algorithm: valid.algorithm, choice: null });

@@ -171,7 +171,7 @@ function opacityOf(scene, id) {
  */
 function contentOf({ run, trace }, id) {
   const value = valueName(trace.header, trace.messages.value[id]);
-  return run.family.spacetime?.messageOf(trace, id) ?? { value, hue: value ?? 'u' };
+  return run.ui.spacetime?.messageOf(trace, id) ?? { value, hue: value ?? 'u' };
 }
 
 /**
@@ -333,7 +333,7 @@ export function drawKeyLabels(pen, scene, layout, taken) {
   const sent = (excerpt?.phases ?? [])
     .flatMap(({ ids = [] }) => ids)
     .filter((id) => departed[id] < now && !failureOf(trace, id));
-  const keyLabelOf = (/** @type {number} */ id) => run.family.spacetime?.keyLabel(run, id, now);
+  const keyLabelOf = (/** @type {number} */ id) => run.ui.spacetime?.keyLabel(run, id, now);
   const received = sent.filter((id) => to[id] === excerpt?.node && keyLabelOf(id));
   const own = sent.filter(
     (id) => from[id] === excerpt?.node && contentOf(scene, id).value && !keyLabelOf(id),

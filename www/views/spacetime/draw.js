@@ -271,7 +271,7 @@ function drawNode(pen, scene, layout, node) {
   }
   pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   pen.text(String(node), 0, size * 0.36, 'node-text', { size });
-  if (run.family.spacetime?.isLeader(run, now, node))
+  if (run.ui.spacetime?.isLeader(run, now, node))
     pen.group({ y: -r - 1, scale: r / 20 }, () => crown(pen));
   if (isByzantine) pen.group({ x: 0.8 * r, y: 0.8 * r, scale: r / 20 }, () => mask(pen));
 }

@@ -69,7 +69,7 @@ const arrowSymbol = (value) => (/** @type {Pen} */ pen) => {
 export function spacetimeFigure(scene) {
   const { header } = scene.trace;
   const layout = layOutWhole(scene, FIGURE_SIZE.width - AXIS.width);
-  const frame = frameOf(scene, { skin: spacetime, layout });
+  const frame = frameOf(scene, { renderer: spacetime, layout });
   const hasBlocks = scene.trace.events.kind.includes(header.kinds.indexOf('mine'));
   const values = hasBlocks || header.program ? [] : valueNames(header);
   /** @param {Pen} pen */

@@ -49,7 +49,7 @@ export function drawMarks(pen, scene, layout) {
       const value = valueName(header, events.value[event]);
       const opacity = tick > scene.now ? FUTURE_OPACITY : 1;
       if (kind === 'mine') {
-        const name = scene.run.family.blockName?.(scene.run, event) ?? '';
+        const name = scene.run.ui.blockName?.(scene.run, event) ?? '';
         const at = pointAt(layout, layout.along(tick), layout.across(node));
         pen.group({ ...at, opacity }, () => drawBlockName(pen, name));
       }
@@ -115,7 +115,7 @@ export function drawSteps(pen, layout) {
  * @param {SpacetimeLayout} layout
  */
 export function placeNotes({ run, now, excerpt }, layout) {
-  const { spacetime } = run.family;
+  const { spacetime } = run.ui;
   /** @type {PlacedTally[]} */
   const tallies = [];
   /** @type {PlacedCaptions[]} */

@@ -57,8 +57,8 @@ function phaseOf({ header, messages }, name, ids) {
 
 /** The kind and the epoch of the messages with a kind, without requests and replies. Of those that a
  * node sends to another at one tick, only the first counts: their arrows start as one. */
-const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, family }) => {
-  const { spacetime } = family;
+const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
+  const { spacetime } = ui;
   if (!spacetime) return [];
   const { from, to, departed } = trace.messages;
   const ids = index

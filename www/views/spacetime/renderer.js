@@ -1,4 +1,4 @@
-// The space-time diagram as a skin of the stage. It shows only the past. If the run is too long for
+// The space-time diagram as a renderer of the stage. It shows only the past. If the run is too long for
 // the stage, the window follows the playhead.
 
 import { cross } from '../../draw/figures.js';
@@ -21,7 +21,7 @@ import { formatOf } from './scene.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Frame, Scene, Skin } from '../stage/scene.js' */
+/** @import { Frame, Scene, Renderer } from '../stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} SpacetimeFrame */
 
@@ -34,7 +34,7 @@ const SAMPLE = 200;
 /** The share of the window that lies before the playhead while the window moves. */
 const PLAYHEAD_AT = 0.85;
 
-/** @type {Skin<ReturnType<typeof layOut>>} */
+/** @type {Renderer<ReturnType<typeof layOut>>} */
 export const spacetime = {
   detailed: false,
   showsCrashes: true,

@@ -51,7 +51,7 @@
  * @returns {SpacetimeFormat}
  */
 export const formatOf = (run) =>
-  run.family.spacetime?.formatOf(run) ?? {
+  run.ui.spacetime?.formatOf(run) ?? {
     hasTallies: false,
     holdsValues: true,
     quorum: null,

@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit';
 import { storyText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { showsCounterexample } from '../../store/fault-model.js';
+import { showsCounterexample } from '../../store/counterexample.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
 import { entryText, storyList } from '../story/list.js';
 import { currentEntry, storyOf } from '../story/shown.js';

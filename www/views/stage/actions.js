@@ -82,7 +82,7 @@ function roleButton(menu, node) {
 function nodeButtons(menu, node, isInLesson) {
   const { run, now } = menu;
   const { header } = run.trace;
-  const own = run.family.actions?.(menu, node);
+  const own = run.ui.actions?.(menu, node);
   // The clients of a program never fail.
   const canFail = header.has_messages && !(header.program && isClient(header, node));
   if (!canFail || (own && isInLesson)) return [own];
@@ -154,7 +154,7 @@ function pickingRow(store, menu, { name, edit }, picked) {
       @click=${finish}>${t(`pick-${name}.done`)}</button>`;
 }
 
-/** @type {import('../../store/algorithm-ui.js').FamilyView} */
+/** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store }, { commands }) => {
   /** The action for which the reader picks nodes. */
   let pending = SPLIT;

@@ -1,4 +1,4 @@
-// One picture of the stage, in any skin: computes it, draws it, finds what is at a point of it, and
+// One picture of the stage, in any renderer: computes it, draws it, finds what is at a point of it, and
 // describes its nodes in words.
 
 import { cross } from '../../draw/figures.js';
@@ -14,12 +14,12 @@ import { faultOf, isCrashed } from './scene.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Frame, Layout, Scene, Skin } from './scene.js' */
+/** @import { Frame, Layout, Scene, Renderer } from './scene.js' */
 
 /** How far beside a small message or node the pointer may be, in px. */
 const REACH = { message: 9, node: 20 };
 
-/** @typedef {{ skin: Skin<any>, layout: Layout }} Arrangement it is the same at every moment */
+/** @typedef {{ renderer: Renderer<any>, layout: Layout }} Arrangement it is the same at every moment */
 
 /**
  * @param {Scene} scene
@@ -27,8 +27,8 @@ const REACH = { message: 9, node: 20 };
  * @returns {Arrangement}
  */
 export function layOut(scene, size) {
-  const skin = scene.isSpacetime ? spacetime : scene.run.family.skin(scene);
-  return { skin, layout: skin.layOut(scene, size) };
+  const renderer = scene.isSpacetime ? spacetime : scene.run.ui.renderer(scene);
+  return { renderer, layout: renderer.layOut(scene, size) };
 }
 
 /**
@@ -36,11 +36,11 @@ export function layOut(scene, size) {
  * @param {Arrangement} arrangement
  * @returns {Frame}
  */
-export const frameOf = (scene, { skin, layout }) => ({
+export const frameOf = (scene, { renderer, layout }) => ({
   ...scene,
   layout,
-  skin,
-  ...locateMessages(scene, layout, skin),
+  renderer,
+  ...locateMessages(scene, layout, renderer),
 });
 
 /**
@@ -48,27 +48,27 @@ export const frameOf = (scene, { skin, layout }) => ({
  * @param {Frame} frame
  */
 export function drawFrame(pen, frame) {
-  const { skin, layout } = frame;
-  skin.drawBackground(pen, frame);
+  const { renderer, layout } = frame;
+  renderer.drawBackground(pen, frame);
   drawGroupTints(pen, frame);
   if (!layout.nodesOnly) {
     drawCuts(pen, frame);
     drawRelayPath(pen, frame);
-    (skin.drawLinks ?? drawLinks)(pen, frame);
+    (renderer.drawLinks ?? drawLinks)(pen, frame);
   }
   drawFollowed(pen, frame);
   // Dots would hide small nodes, and large nodes would hide dots.
-  if (!skin.detailed) (skin.drawDots ?? drawDots)(pen, frame);
-  skin.drawNodes(pen, frame);
-  if (!skin.showsCrashes) drawCrashes(pen, frame);
+  if (!renderer.detailed) (renderer.drawDots ?? drawDots)(pen, frame);
+  renderer.drawNodes(pen, frame);
+  if (!renderer.showsCrashes) drawCrashes(pen, frame);
   drawGroupMarks(pen, frame);
-  if (skin.detailed) drawDots(pen, frame);
+  if (renderer.detailed) drawDots(pen, frame);
   for (const message of frame.messages) {
     const { id, box } = message;
     if (!box) continue;
-    pen.group({ data: { message: id } }, () => skin.drawMessage(pen, frame, message, box));
+    pen.group({ data: { message: id } }, () => renderer.drawMessage(pen, frame, message, box));
   }
-  skin.drawForeground(pen, frame);
+  renderer.drawForeground(pen, frame);
   drawLabels(pen, frame);
 }
 
@@ -105,7 +105,7 @@ function drawCrashes(pen, frame) {
  * @returns {State['selection']}
  */
 export function hitTest(frame, x, y) {
-  const own = frame.skin.targetAt?.(frame, x, y);
+  const own = frame.renderer.targetAt?.(frame, x, y);
   if (own) return own;
   const { messages } = frame;
   const { nodes, outline } = frame.layout;
@@ -160,7 +160,7 @@ export function describeNode(scene, id) {
     capitalize(nodeNamesOf(header).name(id)),
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
-    ...scene.run.family.describe(scene, id),
+    ...scene.run.ui.describe(scene, id),
     count > 0 && t('stage-node.queued', { count }),
     group && t('stage-node.group', { count: group.length, nodes: nodesText(header, group) }),
   ]

@@ -20,10 +20,10 @@ const GAPS = [2, 9];
  * @param {Frame} frame
  */
 export function drawLabels(pen, frame) {
-  const { layout, skin, messages } = frame;
+  const { layout, renderer, messages } = frame;
   const labels = labelsOf(frame);
   if (labels.length === 0) return;
-  const taken = [...skin.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
+  const taken = [...renderer.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
   for (const { texts, style, anchor, required } of labels) {
     const candidates = (required ? texts.slice(0, 1) : texts).flatMap((text) => {
       const size = { width: textWidth(text, TEXT_MIN, 700), height: HEIGHT };
@@ -41,8 +41,8 @@ export function drawLabels(pen, frame) {
  * @param {Frame} frame
  */
 function labelsOf(frame) {
-  const { messages, paused, skin, layout } = frame;
-  const detailed = skin.detailed && frame.form === 'figures';
+  const { messages, paused, renderer, layout } = frame;
+  const detailed = renderer.detailed && frame.form === 'figures';
   const others = (paused ? messages : []).filter(
     (one) => !one.isHighlighted && (one.box || (one.isRelated && one.isFalse)),
   );
@@ -61,7 +61,7 @@ function labelsOf(frame) {
     if (labels.length === LABELS_MAX) break;
   }
   for (const message of paused && detailed ? frame.withheld : []) {
-    const anchor = skin.messageBox(frame, layout, message);
+    const anchor = renderer.messageBox(frame, layout, message);
     labels.push({ texts: [t('stage-missing.short')], style: 'label-lie', anchor, required: false });
   }
   return labels.slice(0, LABELS_MAX);

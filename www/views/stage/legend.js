@@ -80,7 +80,7 @@ const widthOf = (entries) =>
  * @returns {Entry[]}
  */
 export function legendOf(frame) {
-  const own = frame.skin.legend(frame);
+  const own = frame.renderer.legend(frame);
   const captions = [...own.captions, ...(own.isWhole ? [] : captionsOf(frame))];
   const partition =
     groupsOf(frame).length > 0 &&
@@ -212,7 +212,7 @@ const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) =
  * @param {Frame} frame
  * @returns {(Entry | false)[]}
  */
-function faultEntries({ run, index, trace, skin, layout, now }) {
+function faultEntries({ run, index, trace, renderer, layout, now }) {
   const { crashes, withheld } = faultsIn(run);
   /**
    * @param {string} id
@@ -227,7 +227,7 @@ function faultEntries({ run, index, trace, skin, layout, now }) {
   const hasLines = !layout.nodesOnly;
   return [
     crashes &&
-      !skin.showsCrashes &&
+      !renderer.showsCrashes &&
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
     hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
     hasLines && index.falseMessages.length > 0 && fault(falseKeyOf(index), lineSymbol('lie')),

@@ -93,8 +93,8 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
  * @param {Frame} frame
  */
 function drawRoutes(pen, frame) {
-  const { messages, skin, form, paused } = frame;
-  const all = skin.detailed && form === 'figures';
+  const { messages, renderer, form, paused } = frame;
+  const all = renderer.detailed && form === 'figures';
   const shown = messages.filter(
     (one) =>
       (all || one.isFalse || one.isRelated || one.content === 'other') &&

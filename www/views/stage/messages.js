@@ -1,5 +1,5 @@
 // The messages in flight: where they are, and in which form they are drawn. A few are figures of
-// the skin, thousands are dots, and still more are only counted.
+// the renderer, thousands are dots, and still more are only counted.
 
 import { glyph } from '../../draw/figures.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
@@ -59,25 +59,25 @@ export function formFor(count, { nodesOnly, figuresMax }) {
 /**
  * @param {Scene} scene
  * @param {Layout} layout
- * @param {Frame['skin']} skin
+ * @param {Frame['renderer']} renderer
  * @returns {Messages}
  */
-export function locateMessages(scene, layout, skin) {
-  const isShown = (/** @type {number} */ id) => (skin.isShown ?? isMessageShown)(scene, id);
+export function locateMessages(scene, layout, renderer) {
+  const isShown = (/** @type {number} */ id) => (renderer.isShown ?? isMessageShown)(scene, id);
   const all = scene.index.inFlight(scene.now);
   const inFlight = isFiltered(scene) ? all.filter(isShown) : all;
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
   }
   const shareOf = (/** @type {number} */ id) =>
-    skin.shareOf?.(scene, layout, id) ?? Math.min(progress(scene, id), reachOf(scene, id));
-  const messages = inFlight.map((id) => locate(scene, layout, skin, id, shareOf(id)));
+    renderer.shareOf?.(scene, layout, id) ?? Math.min(progress(scene, id), reachOf(scene, id));
+  const messages = inFlight.map((id) => locate(scene, layout, renderer, id, shareOf(id)));
   const prominent = messages.filter(({ content }) => content !== 'other');
   const form = formFor(prominent.length, layout);
-  if (form === 'figures') assignBoxes(scene, layout, skin, prominent);
+  if (form === 'figures') assignBoxes(scene, layout, renderer, prominent);
   const withheld = [...justWithheld(scene)]
     .filter(isShown)
-    .map((id) => locate(scene, layout, skin, id, 0.35));
+    .map((id) => locate(scene, layout, renderer, id, 0.35));
   return { inFlight, form, messages, withheld };
 }
 
@@ -111,12 +111,12 @@ function justWithheld({ trace, index, now }) {
 /**
  * @param {Scene} scene
  * @param {Layout} layout
- * @param {Frame['skin']} skin
+ * @param {Frame['renderer']} renderer
  * @param {number} id
  * @param {number} share of its route
  * @returns {Message}
  */
-function locate(scene, layout, skin, id, share) {
+function locate(scene, layout, renderer, id, share) {
   const { from, to } = scene.trace.messages;
   const route = layout.route(from[id], to[id]);
   const { x, y, angle } = route.at(share);
@@ -128,7 +128,7 @@ function locate(scene, layout, skin, id, share) {
     x,
     y,
     angle,
-    ...(skin.contentOf ?? contentOf)(scene, id),
+    ...(renderer.contentOf ?? contentOf)(scene, id),
     isFalse: scene.index.isFalse(id),
     isHighlighted,
     isRelated: isHighlighted || end !== null,
@@ -149,19 +149,19 @@ const contentOf = ({ trace: { header, messages } }, id) => ({
  * Gives a box to each message that has space for its figure.
  * @param {Scene} scene
  * @param {Layout} layout
- * @param {Frame['skin']} skin
+ * @param {Frame['renderer']} renderer
  * @param {Message[]} messages
  */
-function assignBoxes(scene, layout, skin, messages) {
+function assignBoxes(scene, layout, renderer, messages) {
   const { rx, ry, isBox } = layout.outline;
   const share = isBox ? 1 : 0.8;
   const taken = layout.nodes.map((node) => boxAround(node, share * rx, share * ry));
-  taken.push(...(skin.reserved?.(scene, layout) ?? []));
+  taken.push(...(renderer.reserved?.(scene, layout) ?? []));
   const order = messages.toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted));
   for (const message of order) {
     moveToLane(scene, message, isBox);
-    const box = skin.messageBox(scene, layout, message);
-    const mayCover = skin.detailed || message.isHighlighted;
+    const box = renderer.messageBox(scene, layout, message);
+    const mayCover = renderer.detailed || message.isHighlighted;
     if (mayCover) taken.push(box);
     if (mayCover || placeLabel([box], taken)) message.box = box;
   }
@@ -220,7 +220,7 @@ export function drawDots(pen, { messages, form }) {
 }
 
 /**
- * From the bottom to the top. A skin's own styles are in the middle.
+ * From the bottom to the top. A renderer's own styles are in the middle.
  * @type {Record<string, number>}
  */
 const DOT_RANKS = { speck: -3, 'dot-faint': -2, 'dot-related': -1, dot: 1, 'dot-lie': 2 };

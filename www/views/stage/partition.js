@@ -1,4 +1,4 @@
-// A partition, in every skin: the nodes of a group have the same tint and the same Roman numeral.
+// A partition, in every renderer: the nodes of a group have the same tint and the same Roman numeral.
 
 import { roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';

@@ -1,5 +1,5 @@
 // What the stage draws: nodes, links and messages of a run at one moment. The scene decides what is
-// shown. A skin, which the run's family chooses, decides where the nodes are, and what a node and a
+// shown. A renderer, which the run's family chooses, decides where the nodes are, and what a node and a
 // message look like.
 
 import { followedNode, isFiltered, stepShows, subjectNode } from '../../store/lesson-state.js';
@@ -15,7 +15,7 @@ import { shownEntry } from '../story/shown.js';
 
 /** @typedef {ReturnType<typeof sceneOf>} Scene */
 /**
- * Where things are. It never depends on the moment. A skin may add properties of its own.
+ * Where things are. It never depends on the moment. A renderer may add properties of its own.
  * @typedef {object} Layout
  * @property {Size} size
  * @property {Point[]} nodes by id
@@ -28,11 +28,11 @@ import { shownEntry } from '../story/shown.js';
 /**
  * All that one picture is drawn from.
  * @template {Layout} [L=Layout]
- * @typedef {Scene & Messages & {layout: L, skin: Skin<any>}} Frame
+ * @typedef {Scene & Messages & {layout: L, renderer: Renderer<any>}} Frame
  */
 /**
  * @template {Layout} [L=Layout]
- * @typedef {object} Skin
+ * @typedef {object} Renderer
  * @property {boolean} detailed Every figure is drawn, with its route, and every lie has a label.
  *   Otherwise a figure that would cover something becomes a dot, and only selected routes are
  *   drawn.
@@ -52,10 +52,10 @@ import { shownEntry } from '../story/shown.js';
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
- *   false)[], isWhole?: boolean}} legend explains what only this skin draws. With `isWhole`, its
+ *   false)[], isWhole?: boolean}} legend explains what only this renderer draws. With `isWhole`, its
  *   captions replace the usual ones.
  * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] finds what
- *   only this skin draws
+ *   only this renderer draws
  * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
  *   message carries, if that is not simply its value
  */
@@ -66,10 +66,10 @@ import { shownEntry } from '../story/shown.js';
  * @param {Run} run
  * @param {State} state
  */
-function showsSpacetime({ trace, family }, { lesson, stage }) {
+function showsSpacetime({ trace, ui }, { lesson, stage }) {
   const isWanted =
     trace.header.clients > 0 ? stage.layout !== 'nodes' : stage.layout === 'spacetime';
-  const isChosen = isWanted && Boolean(family.spacetime);
+  const isChosen = isWanted && Boolean(ui.spacetime);
   return trace.header.has_messages && (isChosen || lesson?.show.view === 'spacetime');
 }
 

@@ -181,10 +181,8 @@ export function stageFigure(scene, size) {
 
 /**
  * The toolbar beside the legend is the family's.
- * @type {import('../../store/algorithm-ui.js').FamilyView}
+ * @type {import('../../store/algorithm-ui.js').View}
  */
 export const toolbar = switchView((state) =>
-  stepShows(state, 'tools') && state.lesson?.show.view !== 'spacetime'
-    ? state.family?.toolbar
-    : null,
+  stepShows(state, 'tools') && state.lesson?.show.view !== 'spacetime' ? state.ui?.toolbar : null,
 );

@@ -45,7 +45,7 @@ const JOINED_MAX = 150;
  * @param {string} told.end without the violations and the limit
  * @returns {Entry[]} by time
  */
-export function tell(run, { start, events, end }) {
+export function narrate(run, { start, events, end }) {
   const { ticks, settings } = run.trace.header;
   const faults = faultsOf(run);
   // Within a tick, a message is sent before a fault hits it, and a crash ends what its node does.
@@ -224,7 +224,7 @@ function firstOfMany(run, kind, names) {
  */
 export const eventEntry = (run, event, text = eventText(run, event)) => ({
   tick: run.trace.events.time[event],
-  round: run.family.roundOf?.(run, event),
+  round: run.ui.roundOf?.(run, event),
   text,
 });
 

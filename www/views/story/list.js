@@ -78,7 +78,7 @@ export const entryIndex = (store) =>
 export const messagesText = ({ trace, report }) =>
   trace.header.has_messages ? t('story-messages', { count: report.messages.sent }) : '';
 
-/** @type {import('../../store/algorithm-ui.js').FamilyView} */
+/** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store }, { commands }) => {
   const soFar = entriesSoFar();
   return {
@@ -87,7 +87,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
       const run = store.run();
       if (!run) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
       return html`${storyList(store, soFar(store))}
-        ${state.now >= state.ticks ? run.family.next?.(run, state, commands) : nothing}
+        ${state.now >= state.ticks ? run.ui.next?.(run, state, commands) : nothing}
         <button class="plain link story-events" id="view-events"
           @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>
         <span class="small quiet">${state.comparison ? nothing : messagesText(run)}</span>`;

@@ -67,9 +67,7 @@ function stepText({ isStep, now }, run) {
 
 /** One for the entry and one for the playhead. Counting 10,000 nodes takes a part of a frame. */
 const STATUS_CACHES = [0, 1].map(() =>
-  memoizeLast((/** @type {Run} */ run, /** @type {number} */ tick) =>
-    run.family.status?.(run, tick),
-  ),
+  memoizeLast((/** @type {Run} */ run, /** @type {number} */ tick) => run.ui.status?.(run, tick)),
 );
 
 /**

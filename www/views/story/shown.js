@@ -4,7 +4,7 @@
 import { storyText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { exampleOf } from '../../store/examples.js';
-import { showsCounterexample } from '../../store/fault-model.js';
+import { showsCounterexample } from '../../store/counterexample.js';
 import { followedNode, isFiltered } from '../../store/lesson-state.js';
 import { worldRuns } from '../../store/state.js';
 import { memoizeLast } from '../../trace/memoize.js';
@@ -62,7 +62,7 @@ const compose = memoizeLast(
     // The checker tells handlers and variables. A built-in algorithm has its own words for a run.
     if (report && run.trace.header.program) return ofCounterexample(run, report);
     if (worlds?.length) return withRemarks(ofWorlds(worlds), remarks || [], worlds, lastTick);
-    const [start, ...rest] = run.family.story(run);
+    const [start, ...rest] = run.ui.story(run);
     const text = followedText(run, followed) ?? exampleOf(scenario)?.sentence ?? start.text;
     return withRemarks([{ ...start, text }, ...rest], remarks || [], [run], lastTick);
   },

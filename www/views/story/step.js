@@ -45,7 +45,7 @@ export function nextStop(store, by) {
   if (!run) return undefined;
   const story = storyOf(state, run);
   const { rounds, endOf } = run.index.votes;
-  const hasRoundStops = rounds <= ROUND_STOPS_MAX && !run.family.roundOf;
+  const hasRoundStops = rounds <= ROUND_STOPS_MAX && !run.ui.roundOf;
   const roundEnds = Array.from({ length: hasRoundStops ? rounds : 0 }, (_, i) => endOf(i + 1));
   const ahead = [...roundEnds, state.ticks].filter((tick) => by * tick > by * state.now);
   const tick = ahead.at(by === 1 ? 0 : -1);

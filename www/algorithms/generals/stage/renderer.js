@@ -1,4 +1,4 @@
-// The skin of the generals: nodes are camps around a city, and messages are riders with flags.
+// The renderer of the generals: nodes are camps around a city, and messages are riders with flags.
 
 import { crown, flag, FLAG_SCALE_MIN, glyph, mask } from '../../../draw/figures.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -29,7 +29,7 @@ import { drawQueue, drawScrolls, drawTally, nameWidth, votesPerBrick } from './t
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Message } from '../../../views/stage/messages.js' */
-/** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
+/** @import { Frame, Scene, Renderer } from '../../../views/stage/scene.js' */
 /** @import { Camp, Ring } from './layout.js' */
 
 /** @typedef {ReturnType<typeof layOut>} CampLayout */
@@ -44,7 +44,7 @@ const RIDER_AREA = 16_000;
 /** The name would be wider than a city of a smaller scale. */
 const CITY_NAME_FROM = 0.6;
 
-/** @type {Skin<CampLayout>} */
+/** @type {Renderer<CampLayout>} */
 export const camps = {
   detailed: true,
   layOut,

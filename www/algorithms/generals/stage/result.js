@@ -7,7 +7,7 @@ import { COMMANDER } from '../orders.js';
 import { arrangeCamps } from './layout.js';
 import { drawBackground, drawCampFigure } from './renderer.js';
 
-/** @type {NonNullable<import('../../../store/algorithm-ui.js').Family['resultWithoutRun']>} */
+/** @type {NonNullable<import('../../../store/algorithm-ui.js').AlgorithmUi['resultWithoutRun']>} */
 export function resultWithoutRun(valid) {
   const { n, faulty, order = null, result } = valid;
   if (!result) return null;

@@ -30,7 +30,7 @@ function paymentsOf(frame) {
   const real = valueName(trace.header, got.value) ?? 'u';
   const { letter } = valueStyle(real);
   const signature = t('stage-payment.signature', { letter });
-  const taken = frame.skin.obstacles(frame);
+  const taken = frame.renderer.obstacles(frame);
   return [
     { route: layout.route(got.from, from[id]), name: real, text: t('stage-payment', { letter }) },
     { route: layout.route(from[id], to[id]), name: 't', text: t('stage-payment.forged') },

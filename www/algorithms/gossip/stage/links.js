@@ -9,7 +9,7 @@ import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
 import { crossbar } from '../../../views/stage/route.js';
 import { reachOf } from '../../../views/stage/messages.js';
 import { faultOf } from '../../../views/stage/scene.js';
-import { followedIn, readersOf } from '../queries.js';
+import { followedIn, queriesOf } from '../queries.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
@@ -20,7 +20,7 @@ const UNDELIVERED_MS = 700;
 
 /** @type {typeof linkStyle} */
 export function connectionStyle(scene, ends) {
-  const { links } = readersOf(scene).network;
+  const { links } = queriesOf(scene).network;
   const ways = links.recorded ? links.ways(scene.now, ...ends) : 2;
   const usual = linkStyle(scene, ends);
   if (ways === 0 || usual === 'link-closed') return 'link-closed';
@@ -62,7 +62,7 @@ export function rejectedCopies(scene) {
   const { header, events, messages } = scene.trace;
   const followed = followedIn(scene);
   if (!followed || followed.order.length > ARROWS_MAX) return [];
-  return Array.from(readersOf(scene).network.undelivered(scene.now, Infinity))
+  return Array.from(queriesOf(scene).network.undelivered(scene.now, Infinity))
     .filter((event) => header.kinds[events.kind[event]] === 'reject')
     .map((event) => events.message[event])
     .filter((id) => messages.about[id] === followed.id);
@@ -77,7 +77,7 @@ export function drawUndelivered(pen, frame) {
   const { trace, layout, now } = frame;
   const { header, events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));
-  for (const event of readersOf({ trace }).network.undelivered(now, span)) {
+  for (const event of queriesOf({ trace }).network.undelivered(now, span)) {
     const id = events.message[event];
     const kind = header.kinds[events.kind[event]];
     if (id >= messages.length) continue;

@@ -11,7 +11,7 @@ import { highlightOf, sum } from '../../../views/stage/scene.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { paymentName, versionLetter } from '../names.js';
 import { VERSIONS } from '../payments.js';
-import { followedIn, readersOf } from '../queries.js';
+import { followedIn, queriesOf } from '../queries.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
@@ -43,7 +43,7 @@ function versionAt(scene, wave, id) {
  * @returns {[string, number][]}
  */
 function countVersions(scene, ids) {
-  const held = ids.map((id) => readersOf(scene).payments.holds(scene.now, id).values);
+  const held = ids.map((id) => queriesOf(scene).payments.holds(scene.now, id).values);
   return VERSIONS.flatMap((version) => {
     const count = sum(held.map((counts) => counts.get(version) ?? 0));
     return count > 0 ? [[versionLetter(version) ?? 'u', count]] : [];
@@ -57,7 +57,7 @@ function countVersions(scene, ids) {
  * @returns {{value?: string | null, parts?: [string, number][]}}
  */
 export function contentOf(scene, id) {
-  const { payments } = readersOf(scene);
+  const { payments } = queriesOf(scene);
   const followed = followedIn(scene);
   // A client that made two versions has neither.
   if (id >= payments.nodeCount && followed?.versions.length !== 1) return {};
@@ -66,14 +66,14 @@ export function contentOf(scene, id) {
 }
 
 const inboxesOf = memoizeWeak((/** @type {Scene} */ scene) =>
-  readersOf(scene).network.inboxes(scene.now),
+  queriesOf(scene).network.inboxes(scene.now),
 );
 
 /** @type {NodeLook} */
 export const look = {
   disc(pen, frame, id) {
     const { r } = frame.layout;
-    const { payments } = readersOf(frame);
+    const { payments } = queriesOf(frame);
     const { value = null, parts } = contentOf(frame, id);
     if (parts) drawPie(pen, r, parts, payments.madeBy(frame.now));
     else drawDisc(pen, r, value, id >= payments.nodeCount);
@@ -93,7 +93,7 @@ export const look = {
     if (value) return `cell.${value}`;
     if (parts.length === 0) return 'mark';
     const hasAll =
-      sum(parts.map(([, count]) => count)) === readersOf(scene).payments.madeBy(scene.now);
+      sum(parts.map(([, count]) => count)) === queriesOf(scene).payments.madeBy(scene.now);
     return hasAll ? 'square-all' : 'square-some';
   },
 };
@@ -159,7 +159,7 @@ function drawInbox(pen, r, count) {
  * @returns {{title: string, segments: Segment[]}}
  */
 export function tallyOf(scene) {
-  const { payments } = readersOf(scene);
+  const { payments } = queriesOf(scene);
   const followed = followedIn(scene);
   const nodes = countedNodes(scene);
   const count = nodes.length;

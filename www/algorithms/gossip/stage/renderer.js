@@ -22,12 +22,12 @@ import { drawPie, look, tallyOf } from './nodes.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { DotFrame, DotLayout } from '../../../views/stage/dots/layout.js' */
-/** @import { Scene, Skin } from '../../../views/stage/scene.js' */
+/** @import { Scene, Renderer } from '../../../views/stage/scene.js' */
 
 /** How many payments a message shows; a number stands for the rest. */
 const PAYMENTS_MAX = 4;
 
-/** @type {Skin<DotLayout>} */
+/** @type {Renderer<DotLayout>} */
 export const network = {
   ...dots,
   layOut(scene, size) {

@@ -3,7 +3,7 @@
 
 import { VERSION } from '../payments.js';
 import { versionLetter } from '../names.js';
-import { readersOf } from '../queries.js';
+import { queriesOf } from '../queries.js';
 import { sum } from '../../../views/stage/scene.js';
 
 /** @import { Payment, Payments } from '../payments.js' */
@@ -78,7 +78,7 @@ function windowOf(from, all, most) {
  * @returns {TableModel}
  */
 export function tableModel(run, tick, settings) {
-  const { payments } = readersOf(run);
+  const { payments } = queriesOf(run);
   const made = payments.madeBy(tick);
   const columns = windowOf(settings.column, payments.list.length, COLUMNS_MAX);
   const nodes = windowOf(settings.row, payments.nodeCount, ROWS_MAX);

@@ -1,5 +1,6 @@
-// The table view: which node holds which version of each payment at the moment shown. For a lottery
-// it can also show the confirmed versions, and for gossip balances, or two stores side by side.
+// The table of nodes by payments: which node holds which version of each payment at the playhead.
+// If the algorithm confirms payments, the table can show the confirmed versions. Otherwise it can
+// show balances, or the stores of two nodes side by side.
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -7,7 +8,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
 import { upperBound } from '../../../trace/binary-search.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
-import { readersOf } from '../queries.js';
+import { queriesOf } from '../queries.js';
 import { namesIn, nodeName, nodeNamesOf, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
 import * as icons from '../../../ui/icons.js';
@@ -30,6 +31,7 @@ import {
 
 /**
  * @typedef {import('../../../store/state.js').State & { table: TableSettings, names: string[],
+ *   confirms: boolean,
  *   change: (settings: Partial<TableSettings>) => void }} State with that of the table
  */
 
@@ -51,12 +53,9 @@ function choice(setting, choices, chosen, choose) {
   )}</div>`;
 }
 
-/**
- * @param {State} state
- * @param {Run} run
- */
-function controls({ table, change }, run) {
-  if (readersOf(run).chain)
+/** @param {State} state */
+function controls({ table, change, confirms }) {
+  if (confirms)
     return choice('stage', ['before', 'after'], table.stage, (stage) => change({ stage }));
   return choice('show', SHOWS, table.show, (show) => change({ show }));
 }
@@ -135,7 +134,7 @@ const isFollowed = ({ stage }, payment) => stage.follow === String(payment.id);
  * @param {Payment} payment
  */
 function cellSentence({ table, now }, run, payment) {
-  const { payments } = readersOf(run);
+  const { payments } = queriesOf(run);
   if (!table.cell || table.cell.payment !== payment.id) return null;
   const { node } = table.cell;
   const who = capitalize(nodeNamesOf(run.trace.header).name(node));
@@ -178,7 +177,7 @@ function versionLine(payment, { value, amount, balance, hash }) {
  * @param {Run} run
  */
 function details(state, run) {
-  const { payments } = readersOf(run);
+  const { payments } = queriesOf(run);
   const payment = payments.payment(Number(state.stage.follow));
   if (!payment || payment.position >= payments.madeBy(state.now)) return null;
   return html`<section class="part" data-detail aria-live="polite">
@@ -199,13 +198,13 @@ export function view(state, run) {
   const pair = state.table.show === 'stores' ? twoStores(state, run) : null;
   return html`<div class="table-section">
     <h2>${title}</h2>
-    ${controls(state, run)}
+    ${controls(state)}
     ${pair ? html`${pair.controls}${pair.notes}` : legend(run, model, state)}
     <div class="grid-scroll" tabindex="0" role="region" aria-label=${title}>${
       pair ? pair.body : grid(state, run, model)
     }</div>
     ${pair ? null : pages(state, model)}
-    ${readersOf(run).chain ? null : details(state, run)}
+    ${state.confirms ? null : details(state, run)}
     </div>`;
 }
 
@@ -214,12 +213,13 @@ export function view(state, run) {
  * was made or stored, or if a node has changed sides.
  * @param {{ now: number }} state
  * @param {Store} store
+ * @param {boolean} confirms
  */
-function contentKey({ now }, store) {
+function contentKey({ now }, store, confirms) {
   const run = store.run();
   if (!run) return '';
-  const { payments, chain } = readersOf(run);
-  if (chain) return upperBound(run.trace.events.time, now);
+  const { payments } = queriesOf(run);
+  if (confirms) return upperBound(run.trace.events.time, now);
   const faults = run.index.faults.all.filter(({ tick }) => tick <= now);
   return [payments.stored(now), payments.madeBy(now), faults.length].join();
 }
@@ -233,47 +233,56 @@ function nodeAt({ target }) {
   return id ? Number(id) : null;
 }
 
-/** @type {import('../../../store/algorithm-ui.js').FamilyView} */
-export const mount = defineView((host) => {
-  const { store, update } = host;
-  let table = DEFAULT_TABLE;
-  /** @type {Run | null} */
-  let shown = null;
-  /** @type {State['change']} */
-  function change(settings) {
-    table = { ...table, ...settings };
-    update();
-  }
-  trackHover(host, (event) => {
-    const id = nodeAt(event);
-    return id === null ? null : { kind: 'node', id };
+/**
+ * @param {boolean} confirms whether the algorithm confirms payments, as a chain of blocks does
+ * @returns {import('../../../store/algorithm-ui.js').View}
+ */
+export const paymentTable = (confirms) =>
+  defineView((host) => {
+    const { store, update } = host;
+    let table = DEFAULT_TABLE;
+    /** @type {Run | null} */
+    let shown = null;
+    /** @type {State['change']} */
+    function change(settings) {
+      table = { ...table, ...settings };
+      update();
+    }
+    trackHover(host, (event) => {
+      const id = nodeAt(event);
+      return id === null ? null : { kind: 'node', id };
+    });
+    /**
+     * A click on a payment lets the stage follow it.
+     * @param {Event} event
+     */
+    function onClick(event) {
+      const clicked = /** @type {Element} */ (event.target).closest('[data-payment]');
+      if (!clicked) return selectClicked(store, event);
+      const { stage } = store.state();
+      const node = nodeAt(event);
+      const id = clicked.getAttribute('data-payment') ?? '';
+      const follow = node === null && stage.follow === id ? undefined : id;
+      store.dispatch({ type: 'stage', options: { ...stage, follow } });
+      change({ cell: node === null ? null : { node, payment: Number(id) } });
+    }
+    return {
+      reads: [
+        'stage',
+        'selection',
+        'hover',
+        store.run,
+        (state) => contentKey(state, store, confirms),
+      ],
+      render(state) {
+        const run = store.run();
+        if (!run) return null;
+        if (run !== shown) [table, shown] = [{ ...DEFAULT_TABLE, show: table.show }, run];
+        const own = { ...state, table, change, confirms, names: namesIn(run.trace.header) };
+        return html`<div @click=${onClick}>${view(own, run)}</div>`;
+      },
+    };
   });
-  /**
-   * A click on a payment lets the stage follow it.
-   * @param {Event} event
-   */
-  function onClick(event) {
-    const clicked = /** @type {Element} */ (event.target).closest('[data-payment]');
-    if (!clicked) return selectClicked(store, event);
-    const { stage } = store.state();
-    const node = nodeAt(event);
-    const id = clicked.getAttribute('data-payment') ?? '';
-    const follow = node === null && stage.follow === id ? undefined : id;
-    store.dispatch({ type: 'stage', options: { ...stage, follow } });
-    change({ cell: node === null ? null : { node, payment: Number(id) } });
-  }
-  return {
-    reads: ['stage', 'selection', 'hover', store.run, (state) => contentKey(state, store)],
-    render(state) {
-      const run = store.run();
-      if (!run) return null;
-      const show = readersOf(run).chain ? 'versions' : table.show;
-      if (run !== shown) [table, shown] = [{ ...DEFAULT_TABLE, show }, run];
-      const own = { ...state, table, change, names: namesIn(run.trace.header) };
-      return html`<div @click=${onClick}>${view(own, run)}</div>`;
-    },
-  };
-});
 
 /** @type {Record<Cell['truth'], string>} */
 const TRUTH = {
@@ -456,7 +465,7 @@ function chooser({ names, change }, payments, side, pair) {
  * @param {Run} run
  */
 function twoStores(state, run) {
-  const { payments } = readersOf(run);
+  const { payments } = queriesOf(run);
   const { events, header } = run.trace;
   const { now, names } = state;
   const pair = storesShown(state, payments.nodeCount);

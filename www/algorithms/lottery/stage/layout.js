@@ -7,7 +7,7 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { asSquares } from '../../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
-import { readersOf } from '../../gossip/queries.js';
+import { ledgerOf } from '../ledger.js';
 import { fold, lanesOf, steadyTick, treeOf } from './tree.js';
 
 /** @import { Point, Size } from '../../../draw/pen.js' */
@@ -162,7 +162,7 @@ export function layOut(scene, size) {
  */
 function gridOf(scene, { width, height }, start) {
   const { publicLanes, secret, byHeight } = lanesOf(scene.run);
-  const hasShop = readersOf(scene).ledger !== null;
+  const hasShop = ledgerOf(scene) !== null;
   const margin = width >= RING_FROM ? 20 : 10;
   const length = width - 2 * margin - (width >= RING_FROM ? NOTE.long : NOTE.short);
   // A short chain has larger blocks.

@@ -11,10 +11,10 @@ import { nodeNamesOf } from '../../../ui/names.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { highlightOf } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
-import { readersOf } from '../../gossip/queries.js';
+import { ledgerOf } from '../ledger.js';
 import { chipBox, drawChip, drawPayee, minerHue, stylesOf } from './blocks.js';
 import { die, DIE_SIDE, pickaxe } from './figures.js';
-import { chainIn } from './tree.js';
+import { chainOf } from '../chain.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
@@ -73,7 +73,7 @@ function drawDisc(pen, tree, node) {
     const size = Math.max(TEXT_MIN, 0.85 * r);
     pen.text(String(node), 0, 0.36 * size, ink, { size });
   }
-  const isMerchant = readersOf(scene).ledger?.shop === node;
+  const isMerchant = ledgerOf(scene)?.shop === node;
   if (isMerchant || (isAttacker && form === 'row'))
     pen.group({ x: 0.8 * r, y: 0.7 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));
 }
@@ -181,7 +181,7 @@ export function describeMiner(scene, id) {
   const block = tip(scene.now, id);
   return t('blocks-miner', {
     share: formatPercent(share(scene.now, id)),
-    name: chainIn(scene).nameOf(block),
+    name: chainOf(scene).nameOf(block),
     secret: isSecret(scene.now, block),
     isMining: isMining(scene.now, id),
   });

@@ -5,7 +5,8 @@ import { textWidth } from '../../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { formatPercent, t } from '../../../i18n/index.js';
 import { paymentName } from '../../gossip/names.js';
-import { readersOf } from '../../gossip/queries.js';
+import { ledgerOf } from '../ledger.js';
+import { queriesOf } from '../../gossip/queries.js';
 import { shop } from './figures.js';
 import { NOTE } from './layout.js';
 import { attackersShareText } from '../story.js';
@@ -108,7 +109,7 @@ function attackerTexts({ scene, teams, chain, best, purchase, isSecret }) {
  * @returns {Box[]} of the numbers
  */
 function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) {
-  const needed = readersOf(scene).ledger?.confirmations ?? 0;
+  const needed = ledgerOf(scene)?.confirmations ?? 0;
   return [...blocks].flatMap(([position, { x, y }]) => {
     if (
       block === null ||
@@ -141,7 +142,8 @@ export function drawConfirmation(pen, count) {
  */
 function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
   const { payment, shipped, unpaid, depth } = entry;
-  const { ledger, payments } = readersOf(scene);
+  const { payments } = queriesOf(scene);
+  const ledger = ledgerOf(scene);
   const isDown = scene.index.faults.offline(scene.now, Number(ledger?.shop));
   const state = unpaid ? 'lost' : shipped ? 'shipped' : isDown ? 'down' : 'waits';
   const name =

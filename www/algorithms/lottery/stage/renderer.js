@@ -1,41 +1,31 @@
 // The stage of a lottery: the miners with the blocks that travel between them, and below them the
 // tree of all blocks.
 
-import { along, drawArrow } from '../../../draw/arrow.js';
+import { along } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { kindOf } from '../../../trace/fields.js';
-import { memoizeWeak } from '../../../trace/memoize.js';
-import { valueName } from '../../../trace/votes.js';
 import { entry } from '../../../views/stage/legend.js';
-import { drawDots } from '../../../views/stage/messages.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { drawUndelivered } from '../../gossip/stage/links.js';
-import { readersOf } from '../../gossip/queries.js';
-import { chipBox, drawChip, drawPayee, drawTree, isDoubleSpend, stylesOf } from './blocks.js';
+import { ledgerOf } from '../ledger.js';
+import { drawPayee, drawTree, isDoubleSpend } from './blocks.js';
+import { blocksInTransit } from './blocks-in-transit.js';
 import { die } from './figures.js';
 import { layOut, placeTree } from './layout.js';
 import { drawMiners, panelBox } from './miners.js';
 import { drawConfirmation, drawNotes } from './notes.js';
-import { chainIn } from './tree.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
-/** @import { Trace } from '../../../trace/decode.js' */
-/** @import { Scene, Skin } from '../../../views/stage/scene.js' */
+/** @import { Renderer } from '../../../views/stage/scene.js' */
 /** @import { LotteryFrame } from './layout.js' */
 
-/** The height of a block on its way, and how far its arrow reaches to either side, in px. */
-const CHIP = 22;
-const ARROW = 23;
-/** Half the side of a block on its way that has no room for its name. */
-const SPECK = 4.5;
 /** More links would hide the blocks on them. */
 const LINKS_MAX = 70;
 
-/** @type {Skin<ReturnType<typeof layOut>>} */
+/** @type {Renderer<ReturnType<typeof layOut>>} */
 export const lottery = {
   detailed: false,
   layOut,
@@ -44,12 +34,7 @@ export const lottery = {
       boxAround(layout.nodes[id], layout.r),
       panelBox(layout, id),
     ]),
-  contentOf: ({ trace }, id) => ({
-    content: newsOf(trace).has(id) ? 'block' : 'other',
-    value: valueName(trace.header, trace.messages.value[id]) ?? 'u',
-  }),
-  messageBox: (scene, _, message) =>
-    chipBox(message, chainIn(scene).nameOf(blockIn(scene, message.id)), CHIP),
+  ...blocksInTransit,
   drawBackground(pen, frame) {
     const { grid, size, height } = frame.layout;
     pen
@@ -60,24 +45,7 @@ export const lottery = {
     if (frame.hasAnswers) drawNotes(pen, placeTree(frame), links);
   },
   drawLinks,
-  drawDots(pen, frame) {
-    drawDots(pen, {
-      ...frame,
-      messages: frame.messages.filter(({ content }) => content === 'other'),
-    });
-    for (const { id, x, y, box, content } of frame.messages) {
-      if (box || content === 'other') continue;
-      const { plate } = stylesOf(placeTree(frame), blockIn(frame, id));
-      pen.rect(x - SPECK, y - SPECK, 2 * SPECK, 2 * SPECK).paint(plate);
-    }
-  },
   drawNodes: (pen, frame) => drawMiners(pen, placeTree(frame)),
-  drawMessage(pen, frame, { id, x, y, angle, isHighlighted }, box) {
-    const to = { x: x + ARROW * Math.cos(angle), y: y + ARROW * Math.sin(angle) };
-    if (isHighlighted) pen.ellipse(x, y, ARROW).paint('halo');
-    drawArrow(pen, { from: { x, y }, to }, 'route-strong');
-    drawChip(pen, placeTree(frame), blockIn(frame, id), box);
-  },
   drawForeground: (pen, frame) => frame.layout.nodesOnly || drawUndelivered(pen, frame),
   targetAt,
   legend,
@@ -100,27 +68,6 @@ function targetAt(frame, x, y) {
 }
 
 /**
- * @param {Scene} scene
- * @param {number} id a message with a block
- */
-const blockIn = (scene, id) => chainIn(scene).positionOf(scene.trace.messages.about[id]) ?? GENESIS;
-
-/** The messages that bring a block to a miner first, or would have if they were not lost. */
-const newsOf = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { from, to, about, arrived, outcome } = trace.messages;
-  const { n, outcomes } = trace.header;
-  const ids = [...from.keys()].filter((id) => kindOf(trace, id) === 'block');
-  const known = new Set();
-  const news = new Set();
-  for (const id of ids.sort((a, b) => arrived[a] - arrived[b])) {
-    known.add(about[id] * n + from[id]);
-    if (!known.has(about[id] * n + to[id])) news.add(id);
-    if (['delivered', 'cut'].includes(outcomes[outcome[id]])) known.add(about[id] * n + to[id]);
-  }
-  return news;
-});
-
-/**
  * @param {Pen} pen
  * @param {LotteryFrame} frame
  */
@@ -138,7 +85,7 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
 /** @param {LotteryFrame} frame */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
-  const hasShop = frame.hasAnswers && readersOf(frame).ledger !== null;
+  const hasShop = frame.hasAnswers && ledgerOf(frame) !== null;
   const hasForks = frame.hasAnswers && frame.run.report.measures.forks > 0;
   const hasSecrets = minersOf(frame.run).secrets.size > 0;
   /**

@@ -2,11 +2,12 @@
 // the block that they extend, the payment that the merchant waits for, and the blocks that fit.
 
 import { groupBy, upperBound } from '../../../trace/binary-search.js';
-import { GENESIS } from '../chain.js';
+import { chainOf, GENESIS } from '../chain.js';
+import { ledgerOf } from '../ledger.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
-import { followedIn, readersOf } from '../../gossip/queries.js';
+import { chosenIn } from '../../gossip/queries.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { faultOf, sum } from '../../../views/stage/scene.js';
 
@@ -27,15 +28,12 @@ const FLICKER_MS = 50;
 /** A reorganisation of so many blocks stays in the picture. */
 const DEEP = 4;
 
-/** @param {Scene} scene */
-export const chainIn = (scene) => /** @type {Chain} */ (readersOf(scene).chain);
-
 /**
  * Public lanes count from 0 upwards, those of secret blocks from -1 downwards. A block continues
  * the lane of its parent if it can. Its lane does not depend on later blocks.
  */
 export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
-  const { blocks } = /** @type {Chain} */ (readersOf(run).chain);
+  const { blocks } = chainOf(run);
   const { secrets } = minersOf(run);
   /** @type {number[]} */
   const lanes = [];
@@ -89,7 +87,7 @@ export function steadyTick({ run, now, paused, remarkedAt }) {
 
 /** @param {Scene} scene */
 export function treeOf(scene) {
-  const chain = chainIn(scene);
+  const chain = chainOf(scene);
   const lanes = lanesOf(scene.run);
   const mined = chain.blocks.slice(0, chain.countMinedUntil(scene.now));
   const teams = teamsOf(scene);
@@ -125,7 +123,7 @@ export function treeOf(scene) {
  */
 function teamsOf(scene) {
   const { now } = scene;
-  const chain = chainIn(scene);
+  const chain = chainOf(scene);
   const miners = minersOf(scene.run);
   const active = miners.ids.filter((node) => miners.isMining(now, node));
   const powerOf = (/** @type {number[]} */ nodes) =>
@@ -144,9 +142,9 @@ function teamsOf(scene) {
  */
 function purchaseOf(scene) {
   const { now } = scene;
-  const { ledger } = readersOf(scene);
-  const followed = followedIn(scene);
-  const chain = chainIn(scene);
+  const ledger = ledgerOf(scene);
+  const followed = chosenIn(scene);
+  const chain = chainOf(scene);
   const entries = ledger?.entries(now) ?? [];
   const entry =
     entries.find(({ payment }) => payment.id === followed?.id) ??
@@ -167,7 +165,7 @@ function purchaseOf(scene) {
  * @param {Purchase | null} purchase
  */
 function pinnedBlocks(scene, purchase) {
-  const { reorganisations, placements } = chainIn(scene);
+  const { reorganisations, placements } = chainOf(scene);
   const deep = reorganisations.findLast(({ tick, depth }) => tick <= scene.now && depth >= DEEP);
   const rival =
     purchase && placements(purchase.entry.payment.id).find(({ value }) => value !== purchase.value);

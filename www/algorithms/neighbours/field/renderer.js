@@ -11,7 +11,7 @@ import { drawHearing, stateOf } from './hearing.js';
 import { drawShares } from './shares.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
-/** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
+/** @import { Frame, Scene, Renderer } from '../../../views/stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} FieldFrame */
 
@@ -25,7 +25,7 @@ const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
 /** @param {FieldFrame} frame */
 const hasLetters = ({ layout }) => 2 * layout.r >= LETTER_SIDE_MIN;
 
-/** @type {Skin<ReturnType<typeof layOut>>} */
+/** @type {Renderer<ReturnType<typeof layOut>>} */
 export const field = {
   ...dots,
   layOut,

@@ -30,7 +30,7 @@ import { drawVote } from './figures.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
-/** @import { Frame, Scene, Skin } from '../../../views/stage/scene.js' */
+/** @import { Frame, Scene, Renderer } from '../../../views/stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
 /** @typedef {{node: number, turn: Turn}} Focus */
@@ -54,7 +54,7 @@ const FLAGS_MAX = 16;
 /** How far the bubble may be from its node, in px. */
 const GAPS = [4, 16, 32, 64, 100, 150, 220];
 
-/** @type {Skin<ReturnType<typeof layOut>>} */
+/** @type {Renderer<ReturnType<typeof layOut>>} */
 export const neighbours = {
   ...dots,
   layOut,

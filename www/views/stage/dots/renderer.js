@@ -1,4 +1,4 @@
-// The skin of networks: nodes are discs. A message is a flag with its value, or a tag with its kind
+// The renderer of networks: nodes are discs. A message is a flag with its value, or a tag with its kind
 // or literal.
 
 import { flag, FLAG_SCALE_MIN, mask, rect } from '../../../draw/figures.js';
@@ -17,10 +17,10 @@ import { countValues, drawTally, segmentsOf } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
-/** @import { Scene, Skin } from '../scene.js' */
+/** @import { Scene, Renderer } from '../scene.js' */
 /** @import { DotFrame, DotLayout } from './layout.js' */
 
-/** @type {Skin<DotLayout>} */
+/** @type {Renderer<DotLayout>} */
 export const dots = {
   detailed: false,
   layOut,

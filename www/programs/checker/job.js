@@ -1,8 +1,8 @@
 // Advances the core's job of a check in a pool of workers. The result does not depend on their
 // number, and is the same as that of `bivouac check`.
 
-/** @import { CheckProgress, CheckReport, Series } from '../pkg/types.js' */
-/** @import { Pool } from './pool.js' */
+/** @import { CheckProgress, CheckReport, Series } from '../../pkg/types.js' */
+/** @import { Pool } from '../../worker/pool.js' */
 
 /** How often progress is reported. Drawing it takes as long as many runs. */
 const PROGRESS_MS = 500;

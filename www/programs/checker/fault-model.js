@@ -2,7 +2,7 @@
 // `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`. Other settings, such as the
 // graph, come from the run on the page. A built-in algorithm has its model among those settings.
 
-import { libraryAlgorithm } from './library.js';
+import { libraryAlgorithm } from '../library.js';
 import {
   keysOf,
   paramsOf,
@@ -10,22 +10,15 @@ import {
   scenarioWith,
   withoutParams,
   withParams,
-} from '../trace/scenario.js';
-import { addressInRun } from '../programs/assignments/address.js';
-import { programOf } from './state.js';
+} from '../../trace/scenario.js';
+import { addressInRun } from '../assignments/address.js';
+import { baseScenario } from '../../store/counterexample.js';
+import { programOf } from '../../store/state.js';
 
-/** @import { State } from './state.js' */
+/** @import { State } from '../../store/state.js' */
 
 /** The menus follow the editor without waiting for the core, so the page must find this line, too. */
 export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
-
-/**
- * A counterexample has settings that the checker chose. They must not narrow what comes next.
- * @param {State} state
- * @returns {string} the scenario that the reader set up
- */
-export const baseScenario = ({ scenario, check: { opened } }) =>
-  opened && sameRun(opened.scenario, scenario) ? opened.base : scenario;
 
 /**
  * @param {string} program
@@ -121,13 +114,6 @@ export function checkText(state) {
   ]);
   return withParams(settings, { t_max: t, ...model });
 }
-
-/**
- * @param {State} state
- * @returns {boolean} whether the run that was found is on the page, and not one of a comparison
- */
-export const showsCounterexample = ({ scenario, comparison, check: { report } }) =>
-  !comparison && !!report?.scenario && sameRun(report.scenario, scenario);
 
 /**
  * @param {State} state

@@ -4,23 +4,18 @@
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
-import { runCheck } from '../../worker/checker.js';
-import { assignmentOf, within } from '../../programs/assignments/address.js';
-import {
-  baseScenario,
-  checkText,
-  isChecked,
-  nextRun,
-  showsCounterexample,
-} from '../fault-model.js';
-import { NO_CHECK, programOf } from '../state.js';
-import { latest } from './task.js';
+import { runCheck } from './job.js';
+import { assignmentOf, within } from '../assignments/address.js';
+import { baseScenario, showsCounterexample } from '../../store/counterexample.js';
+import { checkText, isChecked, nextRun } from './fault-model.js';
+import { NO_CHECK, programOf } from '../../store/state.js';
+import { latest } from '../../store/commands/task.js';
 
 /** @import { CheckProgress, Grade, InputError, Series } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
-/** @import { Check, OpenAssignment } from '../state.js' */
-/** @import { Store } from '../store.js' */
-/** @import { EditQueue } from './edit-queue.js' */
+/** @import { Check, OpenAssignment } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { EditQueue } from '../../store/commands/edit-queue.js' */
 
 /**
  * @typedef {object} Work

@@ -1,18 +1,14 @@
-// The result of a check in one line, and “Find a run that fails”, which stands below the stage.
+// Shows the progress of a check, and its result in one line.
 
 import { html, nothing } from 'lit';
-import { exhaustiveTexts, fieldsOf, modelText, titleOfProperty } from '../i18n/core.js';
-import { t } from '../i18n/index.js';
-import { isChecked, nextRun } from '../store/fault-model.js';
-import { usableSettings } from '../store/state.js';
-import { sentences } from '../ui/events.js';
-import * as icons from '../ui/icons.js';
-import { defineView } from '../ui/view.js';
+import { fieldsOf, titleOfProperty } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { isChecked, nextRun } from './fault-model.js';
+import { sentences } from '../../ui/events.js';
+import * as icons from '../../ui/icons.js';
 
-/** @import { CheckReport } from '../pkg/types.js' */
-/** @import { Commands } from '../store/commands/index.js' */
-/** @import { Check, State } from '../store/state.js' */
-/** @import { Mount } from '../ui/view.js' */
+/** @import { CheckReport, ExhaustiveReport, ModelReport } from '../../pkg/types.js' */
+/** @import { Check, State } from '../../store/state.js' */
 
 /**
  * The progress bar of a check. Screen readers do not announce it: it changes all the time.
@@ -33,6 +29,44 @@ export const resultLine = (isGood, text) =>
   html`<b class=${isGood ? 'check-held' : 'check-violated'}>${
     icons.verdict[isGood ? 'held' : 'violated']
   } ${text}</b>`;
+
+/**
+ * @param {ModelReport} model
+ * @returns {string} the fault model of a check
+ */
+export function modelText(model) {
+  const fields = {
+    ...fieldsOf(model),
+    problem: model.problem && t(`check-model-problem.${model.problem}`),
+    signatures: model.signatures && t(`check-model-signatures.${model.signatures}`),
+    properties: model.properties.map(titleOfProperty).join(', '),
+    deadline: model.deadline_ms,
+    grace: model.grace_ms,
+  };
+  const codes = [
+    'model',
+    model.trusted.length > 0 && 'trusted',
+    model.inputs && 'inputs',
+    model.problem ? 'problem' : 'properties',
+    model.deadline_ms && 'deadline',
+    model.rounds && 'rounds',
+    model.uses_chance && 'chance',
+  ];
+  return codes.flatMap((code) => (code ? t(`core-check.${code}`, fields) : [])).join(' ');
+}
+
+/**
+ * @param {ExhaustiveReport} report
+ * @returns {string[]} what an exhaustive search has covered, or why it has not tried every run
+ */
+export function exhaustiveTexts(report) {
+  const { reason, sentences, states, node_states } = report;
+  const properties = report.properties.map(titleOfProperty);
+  const fields = { ...fieldsOf({ ...report, properties }), states, node_states };
+  const texts = [...sentences, 'states'].map((code) => t(`core-exhaustive.${code}`, fields));
+  if (reason) texts.unshift(t(`core-unfinished.${reason.code}`, fieldsOf(reason)));
+  return texts;
+}
 
 /** @param {CheckReport} report */
 function headline({ result, heading, runs, unjudged, model, exhaustive }) {
@@ -72,22 +106,8 @@ export const buttonText = (state, start) =>
   t(state.check.isBusy ? 'check-stop' : nextRun(state) ? 'check-go-on' : start);
 
 /**
- * One button starts and stops, so that it keeps the focus.
- * @type {Mount<Commands>}
+ * What “Find a run that fails” shows beside its button.
+ * @param {State} state
  */
-export const mount = defineView(({ store }, { check, stopCheck }) => ({
-  reads: ['check', 'preview', 'lesson', 'phase'],
-  render(state) {
-    const { isBusy } = state.check;
-    // A search adds faults, and a run without messages can have none.
-    const isTooLarge = store.run()?.trace.header.has_messages === false;
-    const valid = usableSettings(state);
-    if (state.lesson || !valid || isTooLarge || state.family?.guaranteesNothing?.(valid))
-      return nothing;
-    return html`<div class="check-result" role="status">${
-      !isBusy && isChecked(state) ? result(state.check) : nothing
-    }</div>${progress(state.check)}
-      <button class="plain link" data-action="find-failure"
-        @click=${() => (isBusy ? stopCheck() : check())}>${buttonText(state, 'check-find')}</button>`;
-  },
-}));
+export const searchStatus = (state) =>
+  !state.check.isBusy && isChecked(state) ? result(state.check) : nothing;

@@ -20,7 +20,7 @@ export const DEFAULT_SCENARIO = `${PROGRAM}&n=4`;
 
 export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */ (folders));
 
-/** @param {string | null} name */
+/** @param {string} [name] */
 export const libraryAlgorithm = (name) => LIBRARY.find((algorithm) => algorithm.name === name);
 
 /**

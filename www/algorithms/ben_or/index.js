@@ -1,0 +1,67 @@
+// The UI of Ben-Or's randomised agreement. It is a vote in rounds, so it has the stage, the diagram
+// and the Story of neighbours/.
+
+import { t } from '../../i18n/index.js';
+import { lossAxis, sizeControls } from '../../store/controls.js';
+import { choiceControl } from '../../ui/fields.js';
+import { messageRound } from '../../views/details/parts.js';
+import { strategyControl, withFewRounds } from '../neighbours/controls.js';
+import neighbours, { describeVoter } from '../neighbours/index.js';
+import { faultyCounts, SIZES } from '../neighbours/many-runs.js';
+import { reasonOf } from './reason.js';
+
+const NODES_MAX = 25;
+const STRATEGIES = ['same', 'random', 'equivocate', 'split', 'crash', 'silent'];
+/** Many runs allows each run at least this many rounds. */
+const ROUNDS_MIN = 100;
+
+/** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
+export default {
+  ...neighbours,
+  name: 'ben-or',
+  questions: [
+    { id: 'rounds', file: 'neighbours-cell' },
+    { id: 'coins', file: 'benor-cell' },
+  ],
+  sources: [
+    'Ben-Or: Another Advantage of Free Choice. PODC 1983, protocols A and B.',
+    'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
+      'JACM 32(2), 1985.',
+    'Rabin: Randomized Byzantine Generals. FOCS 1983 (a common coin).',
+  ],
+  guaranteesNothing: false,
+  controls: (valid) =>
+    withFewRounds(valid, [
+      ...sizeControls(valid, { most: NODES_MAX }),
+      strategyControl(valid, STRATEGIES),
+      choiceControl(valid, 'variant', ['byzantine', 'crash']),
+      choiceControl(valid, 'coin', ['local', 'common']),
+    ]),
+  manyRuns: ({ n, given, values }) => ({
+    question: t('runs-question-votes'),
+    first: { show: 'rounds', keys: ['t'] },
+    measures: ['rounds', 'messages', 'tosses'],
+    axes: [
+      { key: 't', label: t('runs-setting-t'), values: faultyCounts(n) },
+      { key: 'n', label: t('runs-setting-n'), values: SIZES },
+      lossAxis(),
+    ],
+    fixed: {
+      rounds: Math.max(given.includes('rounds') ? +values.rounds : 0, ROUNDS_MIN),
+      until: null,
+    },
+    runs: n > 16 ? 20 : 100,
+  }),
+  describe: (scene, node) => describeVoter(scene, node, reasonOf),
+  details: {
+    node: ({ state, run }, node) => ({ reason: reasonOf(run, state.now, node) }),
+    message: messageRound,
+  },
+  // The messages of phase 2 are proposals.
+  event: ({ trace }, { message, letter }) => ({
+    variants: [
+      trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),
+    ],
+    args: { strategy: trace.header.settings.strategy },
+  }),
+};

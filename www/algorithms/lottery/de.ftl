@@ -1,0 +1,335 @@
+## Many runs
+
+runs-question-forks = Wie viele Blöcke verwaisen, wenn das Netz langsam ist?
+runs-question-settled = Wie viele Blöcke dauert es, bis alle eine Version einer Zahlung behalten?
+runs-question-attacker = Wann lohnt sich der Angriff? Wo die Punkte über der gestrichelten Linie liegen.
+runs-question-merchant = Wie oft verliert der Händler sein Geld?
+runs-confirmations =
+    .safe = Gegen { $power } der Rechenleistung fällt das Risiko ab { $count ->
+            [one] 1 Bestätigung
+           *[other] { $count } Bestätigungen
+        } unter 1 %, nach Rosenfelds Formel für ein ideales Netz.
+    .beyond =
+        Gegen { $power } der Rechenleistung bleibt selbst mit { $count } Bestätigungen ein Risiko über 1 %,
+        nach Rosenfelds Formel für ein ideales Netz.
+    .never =
+        Gegen { $power } der Rechenleistung genügt keine Zahl von Bestätigungen: Ab 50 % holt ein
+        Angreifer, der weiterschürft, früher oder später auf.
+runs-honest = wenn er ehrlich wäre
+runs-setting-power = Leistung des Angreifers
+runs-setting-block-time = Zeit für einen Block
+runs-setting-confirmations = Bestätigungen
+runs-fact-faulty_blocks = Blöcke des Angreifers in der Kette
+runs-fact-stale = verwaiste Blöcke
+runs-fact-forks = Forks
+runs-fact-shipped_lost = ohne Zahlung gelieferte Ware
+    .is-0 = der Händler verliert nicht
+    .is-1 = der Händler verliert
+    .is-open = das Rennen wurde abgebrochen
+runs-fact-settled_blocks = Blöcke, bis alle eine Version behalten
+runs-formula-rosenfeld = Formel von Rosenfeld
+    .note =
+        Rosenfeld (2014). Wie in diesen Läufen beginnt der Angreifer mit einem Block Vorsprung und
+        hat Zeit aufzuholen.
+runs-formula-eyal-sirer = Formel von Eyal und Sirer
+    .note =
+        Eyal und Sirer (2014), Gleichung 8, mit der Rechenleistung und den Gleichständen dieser Läufe.
+runs-formula-power = sein Anteil an der Rechenleistung
+    .note = Der Anteil eines ehrlichen Miners an den Blöcken ist sein Anteil an der Rechenleistung.
+
+## The controls above the stage
+
+control-miners = Miner
+control-attacker = Angreifer
+    .none = keiner
+    .selfish = eigennütziger Miner
+    .private = gibt doppelt aus
+    .withhold = behält seine Blöcke
+    .silent = schweigt
+    .honest = schürft ehrlich
+control-power = Seine Leistung
+control-block-time = Zeit für einen Block
+control-confirmations = Bestätigungen
+
+## The tree of blocks. Texts inside a block have room for about ten letters.
+
+blocks-genesis = Genesis
+blocks-by = von { $name }
+blocks-more = +{ $count }
+blocks-version = Version { $letter }
+blocks-pool = Pool
+blocks-builds = baut auf
+    .share = { $percent } bauen darauf
+blocks-payment = Zahlung { $name }:
+blocks-legend = Die längste Kette zählt.
+    .win = hat gerade gewonnen
+    .dice = mehr Leistung, mehr Würfel
+    .dot = ein Miner, in der Farbe seines Zweigs
+    .secret = geheim
+    .merchant = zahlt an Händler
+    .attacker = zahlt an Angreifer
+    .confirmation = Bestätigung
+    .stale = verwaist
+    .hidden = Nachrichten sind nicht gezeichnet.
+blocks-miner =
+    hat { $share } der Rechenleistung{ $isMining ->
+        [true] , schürft auf { $secret ->
+            [true] seinem geheimen Block { $name }
+           *[false] Block { $name }
+        }
+       *[false] { "" }
+    }
+    .relay = gibt seine Rechenleistung dem Pool
+blocks-share =
+    Angreifer schürften { $count } von { $all } { $all ->
+        [one] Block
+       *[other] Blöcken
+    } der öffentlichen Kette
+blocks-race =
+    .equal = Geheime Kette: so lang wie die öffentliche
+    .ahead = Geheime Kette: Vorsprung { $count }
+    .behind = Geheime Kette: Rückstand { $count }
+blocks-twice = dasselbe Geld
+blocks-confirmations =
+    { $confirmations ->
+        [one] 1 Bestätigung
+       *[other] { $confirmations } Bestätigungen
+    }
+blocks-merchant-waits = Der Händler wartet auf { blocks-confirmations }, hat { $depth }
+    .short = Der Händler wartet: { $depth } von { $confirmations }
+blocks-merchant-shipped = Der Händler hat nach { blocks-confirmations } geliefert
+    .short = Der Händler hat geliefert
+blocks-merchant-down = Der Händler ist ausgefallen
+    .short = { blocks-merchant-down }
+blocks-merchant-lost = Die Zahlung ist rückgängig gemacht: Der Händler verliert
+    .short = Der Händler verliert
+
+stage-merchant = Händler
+
+## These override the translations that have the same key without “lottery-”.
+
+lottery-table-title = Welcher Miner hat welche Version?
+lottery-table-versions =
+    Die Version, die jeder Miner { $stage ->
+        [after] bestätigt
+       *[before] zuerst erhalten
+    } hat. Wahr: Der Client hat sich diese Version notiert, gleich welche er gesendet hat.
+lottery-table-node-head = Miner
+lottery-node-name = Miner { $name }
+lottery-node-list = die Miner { $list }
+    .many = { $count } Miner
+lottery-story-participants = Es gibt { $n } Miner.
+lottery-name-run =
+    { $algorithm }: { $n } Miner{ $faulty ->
+        [0] { "" }
+        [one] , mit einem Angreifer
+       *[other] , mit { $faulty } Angreifern
+    }
+lottery-stage-byzantine = Angreifer
+lottery-details-role =
+    .faulty = Angreifer
+lottery-reason-faulty = Ein Angreifer steuert ihn.
+lottery-event-corrupt = { CAPITALIZE($node) } wurde zum Angreifer.
+lottery-fault-edited =
+    .corrupt = { CAPITALIZE($node) } wird zum Angreifer
+lottery-fault-make-now =
+    .faulty = Jetzt zum Angreifer machen
+lottery-fault-make-start =
+    .faulty = Zum Angreifer machen
+lottery-violation =
+    .fork = { CAPITALIZE($first) } und { $last } bestätigten nicht dieselben Blöcke.
+    .reversed = { CAPITALIZE($first) } hatte ihn bestätigt und gab ihn auf.
+    .merchant = Der Händler hatte schon geliefert.
+
+## Events and messages about blocks
+
+payments-event-mine = { CAPITALIZE($node) } schürfte { $block }.
+payments-event-head = Die Kette von { $node } endete dann mit { $block }.
+payments-event-reorganise =
+    { CAPITALIZE($node) } wechselte zu einer anderen Kette. { $round ->
+        [one] 1 Block seiner alten Kette zählt nicht mehr.
+       *[other] { $round } Blöcke seiner alten Kette zählen nicht mehr.
+    }
+payments-event-confirm =
+    { CAPITALIZE($node) } bestätigte { $value }, mit { $round } { $round ->
+        [one] Bestätigung
+       *[other] Bestätigungen
+    }.
+payments-event-reverse =
+    { CAPITALIZE($node) } hatte { $value } bestätigt, aber in seiner neuen Kette fehlt sie.
+payments-event-ship = Der Händler ({ $node }) lieferte die Ware für { $value }.
+details-type-block = Ein Block
+details-type-block_request = Eine Anfrage nach einem Block
+
+event-block = Block { $name }
+    .unknown = einen Block
+
+## Why a miner has its chain
+
+reason-chain =
+    Er folgt der längsten gültigen Kette, die er bekommen hat. Sie endet mit Block { $name } von
+    { $miner }.
+    .empty = Seine Kette ist leer: Er hat keinen Block bekommen, den er anfügen könnte.
+    .secret = Seine Kette ist noch geheim und endet mit Block { $name }.
+    .switch = Bei { $time } gab er { story-switch.change } auf.
+    .relay = Er leitet Blöcke nur weiter. Seine Rechenleistung gehört seinem Pool.
+    .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $name }.
+    .picked = Er schürft noch auf Block { $name }, den er zu Beginn des Wartens wählte.
+reason-payment =
+    Seine Kette enthält { $version }, mit { $depth ->
+        [one] 1 Bestätigung
+       *[other] { $depth } Bestätigungen
+    }.
+    .missing = Zahlung { $payment } ist nicht in seiner Kette.
+reason-merchant =
+    Als Händler lieferte er die Ware bei { $time }, als { $version } genug Bestätigungen hatte.
+    .waits =
+        Als Händler liefert er die Ware, sobald die Zahlung mit { $count ->
+            [one] 1 Bestätigung
+           *[other] { $count } Bestätigungen
+        } in seiner Kette steht.
+    .unpaid = Diese Version ist nicht mehr in seiner Kette. Also ist die Ware nicht bezahlt.
+
+## The Story
+
+story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die längste Kette zählt.
+    .attacker = { CAPITALIZE($nodes) } ist der Angreifer. { story-lottery.power }
+    .rivals =
+        { CAPITALIZE($nodes) } sind Angreifer. Zusammen haben sie { $share } der Rechenleistung, aber
+        jeder schürft für sich.
+    .power =
+        Er hat { $share } der Rechenleistung{ $strategy ->
+            [private] {" "}und versucht, eine Münze zweimal auszugeben.
+            [selfish] {" "}und hält seine Blöcke zurück, damit die der anderen verfallen.
+           *[other] {"."}
+        }
+    .pool =
+        { CAPITALIZE($nodes) } sind ein einziger Angreifer: ein Pool, in dem { $node } für alle
+        schürft. { story-lottery.power }
+story-status =
+    Die längste öffentliche Kette hat { $height ->
+        [one] 1 Block
+       *[other] { $height } Blöcke
+    }.
+story-block = { CAPITALIZE($node) } gewann Block { $name }.
+    .secret = { CAPITALIZE($node) } gewann Block { $name } und hielt ihn geheim.
+    .given = { CAPITALIZE($node) } bekam einen Vorsprung: den geheimen Block { $name }.
+story-fork =
+    { CAPITALIZE($node) } gewann Block { $name }{ $isUnaware ->
+        [true] , bevor er Block { $first } von { $rival } kannte.
+       *[false] {" "}neben Block { $first } von { $rival }.
+    } Die Kette gabelte sich.
+story-publication =
+    { CAPITALIZE($node) } veröffentlichte seine geheime Kette bis Block { $name }. { $isInvalid ->
+        [true] Sie ist ungültig: Sie enthält eine Zahlung zweimal.
+       *[false] Die öffentliche Kette hatte { $height ->
+            [one] 1 Block.
+           *[other] { $height } Blöcke.
+        }
+    }
+story-switch =
+    { CAPITALIZE($nodes) } { $count ->
+        [one] gab
+       *[other] gaben
+    } { story-switch.change } auf.
+    .change =
+        für eine { $isLonger ->
+            [true] längere
+           *[false] gleich lange
+        } Kette { $depth ->
+            [one] Block { $name }
+           *[other] { $depth } Blöcke
+        }
+story-payment =
+    { $payment ->
+        [only] die Zahlung
+       *[other] Zahlung { $payment }
+    }
+    .block = Block { $name } enthält { story-payment } an den Händler, { $merchant }.
+    .shipped =
+        Der Händler hatte in seiner Kette { $confirmations ->
+            [one] 1 Bestätigung
+           *[other] { $confirmations } Bestätigungen
+        } für { story-payment } und lieferte die Ware.
+    .reversed = In der neuen Kette des Händlers ging { story-payment } nicht an ihn.
+    .end =
+        { $unpaid ->
+            [0] { $wasUnpaid ->
+                [true] Dem Händler fehlte zeitweise eine Zahlung, aber am Ende ist er bezahlt.
+               *[false] Der Händler ist bezahlt.
+            }
+           *[other] Der Händler bekommt für { $shipped ->
+                [one] seine Ware
+               *[other] { $unpaid } von { $shipped } Lieferungen
+            } kein Geld.
+        }
+    .back = Der Händler wechselte zu einer Kette, in der er { story-payment } wieder bekam.
+    .settled =
+        Es dauerte { $count ->
+            [one] 1 geschürften Block
+           *[other] { $count } geschürfte Blöcke
+        }, bis alle { story-honest }en Miner { story-payment } in Version { $version } behielten.
+story-chains =
+    .same = Alle { story-honest }en Miner haben dieselbe Kette, bis Block { $name }.
+    .confirmed = Die { story-honest }en Miner sind sich bis auf die neuesten Blöcke einig.
+    .different =
+        { $same ->
+            [one] Jeder { story-honest }e Miner hat eine andere Kette.
+           *[other] Von { $nodeCount } { story-honest }en Minern haben höchstens { $same } dieselbe Kette.
+        }
+    .secret =
+        { $count ->
+            [one] 1 Block blieb
+           *[other] { $count } Blöcke blieben
+        } geheim.
+    .nobody = Es gibt keinen { story-honest }en Miner.
+    .no-blocks = Kein Block wurde geschürft.
+
+## The names of settings and of their values
+
+param-draw = Blöcke werden geschürft
+    .exponential = jederzeit
+    .normal = nach normalverteilter Zeit
+    .slots = in Zeitfenstern
+param-block_time = Zeit zwischen Blöcken
+param-power = Rechenleistung
+param-winners = Blöcke je Zeitfenster
+param-leader = Wer schürfen darf
+    .any = alle Knoten
+    .honest = nur ehrliche Knoten
+param-confirmations = Endgültig nach
+param-gamma = Miner, die dem Angreifer folgen
+param-blocks = Endet bei Kettenlänge
+
+## How it works. A word in brackets links to the glossary.
+
+about-lottery = { core-algorithms.lottery }
+    .summary = Die Knoten stimmen nicht ab. Der Zufall entscheidet, welcher Knoten den
+        nächsten [block:Block] an die Kette hängt, und jeder Knoten folgt der längsten Kette.
+    .guarantee-1 = Mit jedem Block nach einer Zahlung wird es unwahrscheinlicher, dass sie
+        rückgängig wird. Unmöglich ist es nie.
+    .guarantee-2 = Alle Zahlungen haben eine gemeinsame Reihenfolge. Darum gibt es von jeder Zahlung
+        nur eine [version:Version].
+    .assumption-1 = Die ehrlichen Knoten haben mehr als die Hälfte der Rechenleistung.
+    .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block zu allen Knoten
+        braucht. Sonst gibt es viele [fork:Forks].
+    .step-mine = Ein Knoten schürft einen Block: Er hängt die Zahlungen, die er hat, in einem neuen
+        Block an das Ende seiner Kette.
+    .step-spread = Die Knoten geben den Block weiter. Wem die Blöcke davor fehlen, der fragt den
+        Absender danach. So holt ein Knoten nach einer Partition oder einem Absturz auf.
+    .step-choose = Jeder Knoten setzt die längste Kette fort, die er hat. Wenn zwei Knoten gleichzeitig
+        schürfen, gibt es einen [fork:Fork]. Wenn ein Knoten zu einer längeren Kette wechselt, ist das
+        eine Reorganisation.
+    .step-pay = Wenn ein Client zahlt, verbreiten sich seine Zahlungen durch [gossip:Gossip].
+    .step-confirm = Nach einigen [confirmation:Bestätigungen] gilt eine Zahlung als endgültig. Dann
+        liefert der Händler die Ware.
+    .step-link = Nur mit network=p2psimpy: Die Knoten verbinden sich mit Hello-Nachrichten und prüfen
+        ihre Verbindungen mit Pings. Solange keine Antwort kommt, bleibt eine Verbindung beendet.
+
+question-confirmations = Wie viele Bestätigungen reichen?
+    .answer = Das hängt vom Anteil des Angreifers an der Rechenleistung ab. Wenn er ein Zehntel hat,
+        bleibt nach sechs Bestätigungen eine Chance von weniger als eins zu tausend. Wenn er die
+        Hälfte hat, reicht keine Zahl. Die Tabelle in Nakamotos Artikel ist eine Näherung und zu
+        niedrig: Bei 30 % der Leistung und 10 Bestätigungen steht dort 4,2 %. Genau sind es 6,5 %
+        (Rosenfeld).
+    .see = Einen Double Spend sehen

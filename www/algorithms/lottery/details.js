@@ -1,0 +1,58 @@
+// What the lottery adds to the Details and the events of gossip: the merchant, and the names of
+// blocks.
+
+import { t } from '../../i18n/index.js';
+import { present } from '../../trace/decode.js';
+import { kindOf } from '../../trace/fields.js';
+import { fact } from '../../views/details/parts.js';
+import { messageDetails, nodeDetails } from '../gossip/details.js';
+import * as gossip from '../gossip/events.js';
+import { chainOf } from './chain.js';
+import { ledgerOf } from './ledger.js';
+import { reasonOf } from './reason.js';
+
+/** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/** The kinds of events and the types of messages that are about a block. */
+const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
+
+/**
+ * @param {Run} run
+ * @param {number | null} id
+ */
+function blockText(run, id) {
+  const { positionOf, nameOf } = chainOf(run);
+  const position = positionOf(id ?? -1);
+  return position === null
+    ? t('event-block.unknown')
+    : t('event-block', { name: nameOf(position) });
+}
+
+/**
+ * @param {Run} run
+ * @param {number} node
+ */
+export const merchantLabel = (run, node) => ledgerOf(run)?.shop === node && t('stage-merchant');
+
+/** @type {AlgorithmUi['details']} */
+export const details = {
+  node: (context, node) => nodeDetails(context, node, reasonOf, merchantLabel(context.run, node)),
+  message(context, id) {
+    const { run } = context;
+    const type = kindOf(run.trace, id);
+    const block = ABOUT_BLOCK.includes(type)
+      ? fact(t(`details-content.${type}`), blockText(run, present(run.trace.messages.about, id)))
+      : undefined;
+    // The fields call a block 3_1, and the stage calls it 5a.
+    return { ...messageDetails(context, id, block), hidesFields: true };
+  },
+};
+
+/** @type {NonNullable<AlgorithmUi['event']>} */
+export function event(run, event) {
+  const { kind, message, about } = event;
+  const words = gossip.event(run, event);
+  const isBlock = ABOUT_BLOCK.includes(message === null ? kind : kindOf(run.trace, message));
+  return isBlock ? { ...words, args: { ...words.args, block: blockText(run, about) } } : words;
+}

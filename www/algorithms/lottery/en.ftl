@@ -1,0 +1,334 @@
+## Many runs
+
+runs-question-forks = How many blocks go stale if the network is slow?
+runs-question-settled = How many blocks does it take until all keep one version of a payment?
+runs-question-attacker = When does the attack pay? Where the points are above the dashed line.
+runs-question-merchant = How often does the merchant lose its money?
+runs-confirmations =
+    .safe = Against { $power } of the power, the risk falls below 1 % at { $count ->
+            [one] 1 confirmation
+           *[other] { $count } confirmations
+        }, by Rosenfeld’s formula for an ideal network.
+    .beyond =
+        Against { $power } of the power, even { $count } confirmations leave a risk of more than 1 %, by
+        Rosenfeld’s formula for an ideal network.
+    .never =
+        Against { $power } of the power, no number of confirmations is enough: from 50 % on, an attacker
+        who keeps mining catches up sooner or later.
+runs-honest = if it were honest
+runs-setting-power = attacker’s power
+runs-setting-block-time = time for a block
+runs-setting-confirmations = confirmations
+runs-fact-faulty_blocks = attacker’s blocks in the chain
+runs-fact-stale = stale blocks
+runs-fact-forks = forks
+runs-fact-shipped_lost = goods shipped without payment
+    .is-0 = the merchant does not lose
+    .is-1 = the merchant loses
+    .is-open = the race was cut off
+runs-fact-settled_blocks = blocks until all keep one version
+runs-formula-rosenfeld = Rosenfeld’s formula
+    .note =
+        Rosenfeld (2014). As in these runs, the attacker starts one block ahead and has time to
+        catch up.
+runs-formula-eyal-sirer = Eyal and Sirer’s formula
+    .note = Eyal and Sirer (2014), equation 8, with the power and the ties of these runs.
+runs-formula-power = its share of the power
+    .note = An honest miner’s share of the blocks is its share of the computing power.
+
+## The controls above the stage
+
+control-miners = Miners
+control-attacker = Attacker
+    .none = none
+    .selfish = selfish miner
+    .private = spends twice
+    .withhold = keeps its blocks
+    .silent = stays silent
+    .honest = mines honestly
+control-power = Its power
+control-block-time = Time for a block
+control-confirmations = Confirmations
+
+## The tree of blocks. Texts inside a block have room for about ten letters.
+
+blocks-genesis = genesis
+blocks-by = by { $name }
+blocks-more = +{ $count }
+blocks-version = version { $letter }
+blocks-pool = pool
+blocks-builds = builds on
+    .share = { $percent } build on it
+blocks-payment = Payment { $name }:
+blocks-legend = The longest chain counts.
+    .win = has just won
+    .dice = more power, more dice
+    .dot = a miner, in the colour of its branch
+    .secret = secret
+    .merchant = pays the merchant
+    .attacker = pays the attacker
+    .confirmation = confirmation
+    .stale = stale
+    .hidden = Messages are not drawn.
+blocks-miner =
+    has { $share } of the computing power{ $isMining ->
+        [true] , mines on { $secret ->
+            [true] its secret block { $name }
+           *[false] block { $name }
+        }
+       *[false] { "" }
+    }
+    .relay = gives its computing power to the pool
+blocks-share =
+    Attackers mined { $count } of { $all } { $all ->
+        [one] block
+       *[other] blocks
+    } in the public chain
+blocks-race =
+    .equal = Secret chain: as long as the public one
+    .ahead = Secret chain: leads by { $count }
+    .behind = Secret chain: trails by { $count }
+blocks-twice = same coin
+blocks-confirmations =
+    { $confirmations ->
+        [one] 1 confirmation
+       *[other] { $confirmations } confirmations
+    }
+blocks-merchant-waits = The merchant waits for { blocks-confirmations }, has { $depth }
+    .short = The merchant waits: { $depth } of { $confirmations }
+blocks-merchant-shipped = The merchant has shipped after { blocks-confirmations }
+    .short = The merchant has shipped
+blocks-merchant-down = The merchant is down
+    .short = { blocks-merchant-down }
+blocks-merchant-lost = The payment was reversed: the merchant loses
+    .short = The merchant loses
+
+stage-merchant = merchant
+
+## These override the translations that have the same key without “lottery-”.
+
+lottery-table-title = Which miner has which version?
+lottery-table-versions =
+    The version that each miner has { $stage ->
+        [after] confirmed
+       *[before] received first
+    }. True: the client keeps this version in its own record, whichever it has sent.
+lottery-table-node-head = Miner
+lottery-node-name = miner { $name }
+lottery-node-list = miners { $list }
+    .many = { $count } miners
+lottery-story-participants =
+    { $n ->
+        [one] There is 1 miner.
+       *[other] There are { $n } miners.
+    }
+lottery-name-run =
+    { $algorithm }: { $n } { $n ->
+        [one] miner
+       *[other] miners
+    }{ $faulty ->
+        [0] { "" }
+        [one] , with an attacker
+       *[other] , with { $faulty } attackers
+    }
+lottery-stage-byzantine = attacker
+lottery-details-role =
+    .faulty = Attacker
+lottery-reason-faulty = An attacker controls it.
+lottery-event-corrupt = { CAPITALIZE($node) } became an attacker.
+lottery-fault-edited =
+    .corrupt = { CAPITALIZE($node) } becomes an attacker
+lottery-fault-make-now =
+    .faulty = Make it an attacker now
+lottery-fault-make-start =
+    .faulty = Make it an attacker
+lottery-violation =
+    .fork = { CAPITALIZE($first) } and { $last } did not confirm the same blocks.
+    .reversed = { CAPITALIZE($first) } had confirmed it, and gave it up.
+    .merchant = The merchant had already shipped.
+
+## Events and messages about blocks
+
+payments-event-mine = { CAPITALIZE($node) } mined { $block }.
+payments-event-head = The chain of { $node } grew to { $block }.
+payments-event-reorganise =
+    { CAPITALIZE($node) } changed to another chain. { $round ->
+        [one] 1 block of its old chain no longer counts.
+       *[other] { $round } blocks of its old chain no longer count.
+    }
+payments-event-confirm =
+    { CAPITALIZE($node) } confirmed { $value }, with { $round } { $round ->
+        [one] confirmation
+       *[other] confirmations
+    }.
+payments-event-reverse = { CAPITALIZE($node) } had confirmed { $value }, but its new chain lacks it.
+payments-event-ship = The merchant ({ $node }) shipped the goods for { $value }.
+details-type-block = A block
+details-type-block_request = A request for a block
+
+event-block = block { $name }
+    .unknown = a block
+
+## Why a miner has its chain
+
+reason-chain =
+    It follows the longest valid chain that it has got. That ends with block { $name }, which
+    { $miner } mined.
+    .empty = Its chain is empty: it has not got a block that it could add.
+    .secret = Its chain is still secret, and ends with block { $name }.
+    .switch = At { $time } it { story-switch.change }.
+    .relay = It only passes blocks on. Its power belongs to its pool.
+    .own-branch = But it mines a branch of its own, on block { $name }.
+    .picked = It still mines on block { $name }, which it chose when it began to wait.
+reason-payment =
+    Its chain has { $version }, with { $depth ->
+        [one] 1 confirmation
+       *[other] { $depth } confirmations
+    }.
+    .missing = Payment { $payment } is not in its chain.
+reason-merchant =
+    As the merchant, it shipped the goods at { $time }, when { $version } had enough
+    confirmations.
+    .waits =
+        As the merchant, it ships the goods when the payment is in its chain with { $count ->
+            [one] 1 confirmation
+           *[other] { $count } confirmations
+        }.
+    .unpaid = That version has left its chain, so the goods are not paid for.
+
+## The Story
+
+story-lottery = Chance decides who mines the next block. The longest chain counts.
+    .attacker = { CAPITALIZE($nodes) } is the attacker. { story-lottery.power }
+    .rivals =
+        { CAPITALIZE($nodes) } are attackers. Together they have { $share } of the computing power, but
+        each mines for itself.
+    .power =
+        It has { $share } of the computing power{ $strategy ->
+            [private] , and tries to spend a coin twice.
+            [selfish] , and holds its blocks back to make those of others stale.
+           *[other] {"."}
+        }
+    .pool =
+        { CAPITALIZE($nodes) } are one attacker: a pool, in which { $node } mines for all.
+        { story-lottery.power }
+story-status =
+    The longest public chain has { $height ->
+        [one] 1 block
+       *[other] { $height } blocks
+    }.
+story-block = { CAPITALIZE($node) } won block { $name }.
+    .secret = { CAPITALIZE($node) } won block { $name }, and kept it secret.
+    .given = { CAPITALIZE($node) } got a head start: the secret block { $name }.
+story-fork =
+    { CAPITALIZE($node) } won block { $name } { $isUnaware ->
+        [true] before it knew of
+       *[false] beside
+    } block { $first } of { $rival }. The chain forked.
+story-publication =
+    { CAPITALIZE($node) } published its secret chain up to block { $name }. { $isInvalid ->
+        [true] That is not valid: it has a payment twice.
+       *[false] The public chain had { $height ->
+            [one] 1 block.
+           *[other] { $height } blocks.
+        }
+    }
+story-switch = { CAPITALIZE($nodes) } { story-switch.change }.
+    .change =
+        changed to { $isLonger ->
+            [true] a longer
+           *[false] an equally long
+        } chain, and gave up { $depth ->
+            [one] block { $name }
+           *[other] { $depth } blocks
+        }
+story-payment =
+    { $payment ->
+        [only] the payment
+       *[other] payment { $payment }
+    }
+    .block = Block { $name } has { story-payment } to the merchant, { $merchant }.
+    .shipped =
+        The merchant’s chain had { $confirmations ->
+            [one] 1 confirmation
+           *[other] { $confirmations } confirmations
+        } of { story-payment }, so the merchant shipped the goods.
+    .reversed = In the merchant’s new chain, { story-payment } did not go to the merchant.
+    .end =
+        { $unpaid ->
+            [0] { $wasUnpaid ->
+                [true] The merchant lost a payment for a while, but is paid in the end.
+               *[false] The merchant is paid.
+            }
+           *[other] The merchant is not paid for { $shipped ->
+                [one] its goods.
+               *[other] { $unpaid } of { $shipped } shipments.
+            }
+        }
+    .back = The merchant changed to a chain in which it got { story-payment } again.
+    .settled =
+        It took { $count ->
+            [one] 1 mined block
+           *[other] { $count } mined blocks
+        } until all { story-honest } miners kept version { $version } of { story-payment }.
+story-chains =
+    .same = All { story-honest } miners have the same chain, up to block { $name }.
+    .confirmed = The { story-honest } miners agree on all but the newest blocks.
+    .different =
+        { $same ->
+            [one] Each { story-honest } miner has a different chain.
+           *[other] Of { $nodeCount } { story-honest } miners, at most { $same } share a chain.
+        }
+    .secret =
+        { $count ->
+            [one] 1 block
+           *[other] { $count } blocks
+        } stayed secret.
+    .nobody = There is no { story-honest } miner.
+    .no-blocks = No block was mined.
+
+## The names of settings and of their values
+
+param-draw = Blocks are mined
+    .exponential = at any time
+    .normal = after normally distributed times
+    .slots = in time slots
+param-block_time = Time between blocks
+param-power = Computing power
+param-winners = Blocks per time slot
+param-leader = Who may mine
+    .any = all nodes
+    .honest = honest nodes only
+param-confirmations = Final after
+param-gamma = Miners who follow the attacker
+param-blocks = Ends at chain length
+
+## How it works. A word in brackets links to the glossary.
+
+about-lottery = { core-algorithms.lottery }
+    .summary = The nodes do not vote. Chance decides which node adds the next [block] to the chain,
+        and every node follows the longest chain.
+    .guarantee-1 = A payment is less likely to be reversed with every block after it. It is never
+        impossible.
+    .guarantee-2 = All payments are in one order. So each payment has only one [version].
+    .assumption-1 = The honest nodes have more than half of the computing power.
+    .assumption-2 = There is much more time between two blocks than a block needs to reach all
+        nodes. If not, there are many [fork:forks].
+    .step-mine = A node mines a block: it adds the payments that it has in a new block at the end of
+        its chain.
+    .step-spread = The nodes pass the block on. A node that lacks the blocks before it asks the
+        sender for them. So it catches up after a partition or a crash.
+    .step-choose = Every node continues the longest chain that it has. If two nodes mine at the same
+        time, there is a [fork]. If a node changes to a longer chain, this is a reorganisation.
+    .step-pay = If a client pays, its payments spread by [gossip].
+    .step-confirm = A payment counts as final after some [confirmation:confirmations]. Then the
+        merchant ships the goods.
+    .step-link = Only with network=p2psimpy: the nodes connect with hello messages and check their
+        connections with pings. A node ends a connection while no answer comes.
+
+question-confirmations = How many confirmations are enough?
+    .answer = It depends on the attacker’s share of the computing power. With a tenth of it, six
+        confirmations leave a chance of less than one in a thousand. With half of it, no number is
+        enough. The table in Nakamoto’s paper is an approximation and too low: with 30 % of the
+        power and 10 confirmations it says 4.2 %. The exact result is 6.5 % (Rosenfeld).
+    .see = See a double spend

@@ -1,0 +1,49 @@
+// The UI of the lottery (Nakamoto consensus). The stage with the miners and the tree of blocks is in
+// stage/. Miners spread payments by gossip, so the table of payments and the toolbar come from there.
+
+import { queriesOf } from '../gossip/queries.js';
+import { paymentTable } from '../gossip/table/view.js';
+import * as toolbar from '../gossip/toolbar.js';
+import { chainOf } from './chain.js';
+import { controls } from './controls.js';
+import { details, event, merchantLabel } from './details.js';
+import { manyRuns } from './many-runs.js';
+import { describeMiner } from './stage/miners.js';
+import { lottery } from './stage/renderer.js';
+import { status, story } from './story.js';
+import './pen-styles.js';
+
+const table = paymentTable(true);
+
+/** @param {import('../../trace/run.js').Run} run */
+const hasPayments = (run) => queriesOf(run).payments.list.length > 0;
+
+/** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
+export default {
+  name: 'lottery',
+  questions: [
+    { id: 'order', file: 'blockchain' },
+    { id: 'confirmations', file: 'double-spend' },
+  ],
+  sources: [
+    'Nakamoto: Bitcoin: A Peer-to-Peer Electronic Cash System. 2008, sections 4, 5, 11.',
+    'Rosenfeld: Analysis of Hashrate-Based Double Spending. 2012.',
+    'Garay, Kiayias, Leonardos: The Bitcoin Backbone Protocol. EUROCRYPT 2015.',
+  ],
+  manyRuns,
+  controls,
+  renderer: () => lottery,
+  describe: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
+  story,
+  status,
+  hasBadge: (property, run) => property !== 'no_double_spend' || hasPayments(run),
+  event,
+  details,
+  diagram: (run) => (hasPayments(run) ? table : null),
+  blockName(run, event) {
+    const { positionOf, nameOf } = chainOf(run);
+    const position = positionOf(run.trace.events.about[event]);
+    return position === null ? '' : nameOf(position);
+  },
+  toolbar: toolbar.mount,
+};

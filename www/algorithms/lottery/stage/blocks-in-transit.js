@@ -1,0 +1,69 @@
+// How a block looks on its way from one miner to another: a small block with its name and an arrow,
+// or a speck where there is no room for that. Other messages are plain dots.
+
+import { drawArrow } from '../../../draw/arrow.js';
+import { kindOf } from '../../../trace/fields.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { valueName } from '../../../trace/votes.js';
+import { drawDots } from '../../../views/stage/messages.js';
+import { chainOf, GENESIS } from '../chain.js';
+import { chipBox, drawChip, stylesOf } from './blocks.js';
+import { placeTree } from './layout.js';
+
+/** @import { Trace } from '../../../trace/decode.js' */
+/** @import { Renderer, Scene } from '../../../views/stage/scene.js' */
+/** @import { LotteryFrame } from './layout.js' */
+
+/** The height of a block on its way, and how far its arrow reaches to either side, in px. */
+const CHIP = 22;
+const ARROW = 23;
+/** Half the side of a block on its way that has no room for its name. */
+const SPECK = 4.5;
+
+/**
+ * @param {Scene} scene
+ * @param {number} id a message with a block
+ */
+const blockIn = (scene, id) => chainOf(scene).positionOf(scene.trace.messages.about[id]) ?? GENESIS;
+
+/** The messages that bring a block to a miner first, or would have if they were not lost. */
+const newsOf = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { from, to, about, arrived, outcome } = trace.messages;
+  const { n, outcomes } = trace.header;
+  const ids = [...from.keys()].filter((id) => kindOf(trace, id) === 'block');
+  const known = new Set();
+  const news = new Set();
+  for (const id of ids.sort((a, b) => arrived[a] - arrived[b])) {
+    known.add(about[id] * n + from[id]);
+    if (!known.has(about[id] * n + to[id])) news.add(id);
+    if (['delivered', 'cut'].includes(outcomes[outcome[id]])) known.add(about[id] * n + to[id]);
+  }
+  return news;
+});
+
+/** @type {Pick<Renderer<LotteryFrame['layout']>, 'contentOf' | 'messageBox' | 'drawDots' | 'drawMessage'>} */
+export const blocksInTransit = {
+  contentOf: ({ trace }, id) => ({
+    content: newsOf(trace).has(id) ? 'block' : 'other',
+    value: valueName(trace.header, trace.messages.value[id]) ?? 'u',
+  }),
+  messageBox: (scene, _, message) =>
+    chipBox(message, chainOf(scene).nameOf(blockIn(scene, message.id)), CHIP),
+  drawDots(pen, frame) {
+    drawDots(pen, {
+      ...frame,
+      messages: frame.messages.filter(({ content }) => content === 'other'),
+    });
+    for (const { id, x, y, box, content } of frame.messages) {
+      if (box || content === 'other') continue;
+      const { plate } = stylesOf(placeTree(frame), blockIn(frame, id));
+      pen.rect(x - SPECK, y - SPECK, 2 * SPECK, 2 * SPECK).paint(plate);
+    }
+  },
+  drawMessage(pen, frame, { id, x, y, angle, isHighlighted }, box) {
+    const to = { x: x + ARROW * Math.cos(angle), y: y + ARROW * Math.sin(angle) };
+    if (isHighlighted) pen.ellipse(x, y, ARROW).paint('halo');
+    drawArrow(pen, { from: { x, y }, to }, 'route-strong');
+    drawChip(pen, placeTree(frame), blockIn(frame, id), box);
+  },
+};

@@ -1,0 +1,109 @@
+## What the page says around a lesson. The lessons themselves are in content/.
+
+lesson-intro = Jede Lektion hat wenige kurze Schritte. Du siehst zu, rätst und probierst aus.
+lesson-course =
+    .generals = Die byzantinischen Generäle
+    .votes = Mehrheiten
+    .payments = Zahlungen und Blockchains
+    .replication = Raft, Paxos und PBFT
+    .programs = Algorithmen in Python
+lesson-step = Schritt { $step } von { $steps }
+lesson-finished = Abgeschlossen
+lesson-close = Lektion schließen
+lesson-choose = Wähle eine Antwort. Dann läuft die Animation.
+lesson-number = Gib eine Zahl ein. Dann läuft die Animation.
+    .hint = Eine Zahl wie 1200 oder 0,25, ohne Einheit
+    .send = Antworten
+    .right = Die Antwort ist { $number }.
+lesson-your-guess = deine Antwort
+lesson-watch = Sieh zu, was geschieht.
+lesson-to-end = Zum Ende springen
+lesson-right = Richtig
+lesson-wrong = Nicht richtig
+lesson-less = Eins weniger
+lesson-more = Eins mehr
+lesson-reached = Ziel erreicht
+lesson-unreached = Es geht nicht
+lesson-tries =
+    So geht es nicht. Versuche noch { $count ->
+        [one] eine andere Wahl
+       *[other] { $count } andere
+    }.
+lesson-checking = Das Ergebnis wird berechnet …
+lesson-not-yet = Noch nicht. Versuche etwas anderes.
+lesson-waiting = Der Lauf wartet auf dich.
+lesson-program = Das Programm
+lesson-missing-line = Die fehlende Zeile
+lesson-try-line = Diese Zeile versuchen
+lesson-again = Nochmal
+lesson-back = Zurück
+lesson-next = Weiter
+lesson-skip = Überspringen
+lesson-next-lesson = Nächste Lektion
+lesson-own-lesson = Eine eigene Lektion
+lesson-cannot-open = Diese Lektion hat Fehler. Behebe sie und öffne sie noch einmal.
+lesson-answer-is = Die Antwort
+lesson-play = Abspielen
+lesson-pause = Pause
+
+lesson-lies-count = Deine Lügen: { $lies }.
+
+## The views of a step
+
+lesson-beside = Neben der Animation
+lesson-picture = Bild
+    .stage = Lauf
+lesson-right-answer = die richtige Antwort
+lesson-trial = Du hast alle ausprobiert
+    .fails = versagt
+    .works = funktioniert
+
+lesson-problem-value = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: { $allowed }.
+lesson-problem-remark = Diese Anmerkung hat { $got } Zeichen. Erlaubt: 1 bis { $most }.
+lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
+lesson-problem-no-worlds = :::try braucht mindestens ein ::world in seinem Schritt.
+lesson-problem-groups = Gruppen zu { $size } brauchen einen Befehlshaber und insgesamt dreimal so viele
+    Generäle.
+
+## Mistakes in the text of a lesson, for its author
+
+lesson-problem-outside-step = Dieser Teil gehört zu keinem Schritt. Setze ihn unter eine Zeile wie:
+    ## Erster Schritt
+lesson-problem-no-title = Die Lektion hat keinen Titel. Beginne den Text mit einer Zeile wie: #
+    Meine Lektion
+lesson-problem-no-steps = Die Lektion hat keinen Schritt. Ein Schritt beginnt mit einer Zeile wie:
+    ## Erster Schritt
+lesson-problem-many-steps = Eine Lektion darf höchstens { $most } Schritte haben.
+lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
+    ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
+lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Es gibt ::run, ::show, ::world,
+    :::question, :::goal, :::try und :::lies.
+lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen
+    Schritt.
+lesson-problem-attribute = Zu { $part } gehört { $name }="…".
+lesson-problem-answers = Eine Frage braucht eine Liste mit mindestens zwei Antworten.
+lesson-problem-explanation = Die Antwort „{ $value }“ hat keine Erklärung. Schreibe sie darunter, um
+    zwei Leerzeichen eingerückt, oder eine für alle Antworten unter eine Zeile mit ---.
+lesson-problem-settings = Ein Ziel braucht eine Liste von Einstellungen, die man ändern kann.
+lesson-problem-reached = Ein Ziel braucht eine Zeile mit --- und darunter, was gesagt wird, wenn es
+    erreicht ist.
+lesson-problem-backticks = Jeder Punkt dieser Liste beginnt mit einem Wert in Backticks, zum
+    Beispiel `a`.
+lesson-problem-mark = Die Antwort „{ $got }“ ist nicht markiert. Beginne die richtige Antwort mit [x]
+    und die anderen mit [ ], oder lass die Seite sie mit ask="…" berechnen.
+lesson-problem-marks = { $got } Antworten sind mit [x] markiert. Markiere genau eine.
+lesson-problem-number = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: eine Zahl wie 7 oder 0,25.
+lesson-problem-number-explanation = Eine Frage nach einer Zahl braucht eine Zeile mit --- und darunter
+    die Erklärung.
+lesson-problem-answer-missing = Die richtige Antwort ist „{ $answer }“, aber zur Wahl stehen
+    { $choices }.
+lesson-problem-out-of-reach = Mit den Einstellungen der Liste lässt sich die Lösung { $solution }
+    nicht einstellen.
+lesson-problem-reached-before = Das Ziel ist erreicht, bevor etwas geändert wurde.
+lesson-problem-not-reached = Die Lösung { $solution } erreicht das Ziel nicht.
+
+## Links that lead to no lesson
+
+lesson-unknown-lesson = Es gibt keine Lektion namens „{ $name }“.
+lesson-damaged = Dieser Link zu einer Lektion ist unvollständig oder beschädigt. Lass ihn dir noch
+    einmal geben.

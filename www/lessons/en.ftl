@@ -1,0 +1,102 @@
+## What the page says around a lesson. The lessons themselves are in content/.
+
+lesson-intro = Each lesson has a few short steps. You watch, guess and try.
+lesson-course =
+    .generals = The Byzantine generals
+    .votes = Majorities
+    .payments = Payments and blockchains
+    .replication = Raft, Paxos and PBFT
+    .programs = Algorithms in Python
+lesson-step = Step { $step } of { $steps }
+lesson-finished = Finished
+lesson-close = Close the lesson
+lesson-choose = Choose an answer. Then the run plays.
+lesson-number = Enter a number. Then the run plays.
+    .hint = A number such as 1200 or 0.25, without a unit
+    .send = Answer
+    .right = The answer is { $number }.
+lesson-your-guess = your guess
+lesson-watch = Watch what happens.
+lesson-to-end = Go to the end
+lesson-right = Correct
+lesson-wrong = Not correct
+lesson-less = One less
+lesson-more = One more
+lesson-reached = Goal reached
+lesson-unreached = It cannot be done
+lesson-tries =
+    That does not work. Try { $count ->
+        [one] one more choice
+       *[other] { $count } more choices
+    }.
+lesson-checking = Computing the result …
+lesson-not-yet = Not yet. Try something else.
+lesson-waiting = The run waits for you.
+lesson-program = The program
+lesson-missing-line = The missing line
+lesson-try-line = Try this line
+lesson-again = Replay
+lesson-back = Back
+lesson-next = Next
+lesson-skip = Skip
+lesson-next-lesson = Next lesson
+lesson-own-lesson = A lesson of your own
+lesson-cannot-open = This lesson has mistakes. Correct them, and open it again.
+lesson-answer-is = The answer
+lesson-play = Play
+lesson-pause = Pause
+
+lesson-lies-count = Your lies: { $lies }.
+
+## The views of a step
+
+lesson-beside = Beside the animation
+lesson-picture = Picture
+    .stage = Run
+lesson-right-answer = the correct answer
+lesson-trial = You have tried them all
+    .fails = fails
+    .works = works
+
+lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed }.
+lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
+lesson-problem-worlds = A step can have at most { $most } worlds.
+lesson-problem-no-worlds = :::try needs at least one ::world in its step.
+lesson-problem-groups = Groups of { $size } need a commander, and three times as many generals in all.
+
+## Mistakes in the text of a lesson, for its author
+
+lesson-problem-outside-step = This part is in no step. Move it below a line such as: ## First step
+lesson-problem-no-title = The lesson has no title. Begin the text with a line such as: # My lesson
+lesson-problem-no-steps = The lesson has no step. A step begins with a line such as: ## First step
+lesson-problem-many-steps = A lesson may have at most { $most } steps.
+lesson-problem-no-run = This step has no run. Write a line such as:
+    ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
+lesson-problem-unknown = There is no part called "{ $name }". There are ::run, ::show, ::world,
+    :::question, :::goal, :::try and :::lies.
+lesson-problem-both = This step has a task already. Begin a new step for the next one.
+lesson-problem-attribute = The { $part } needs { $name }="…".
+lesson-problem-answers = A question needs a list of at least two answers.
+lesson-problem-explanation = The answer "{ $value }" has no explanation. Write one below it,
+    indented by two spaces, or one for all answers below a line with ---.
+lesson-problem-settings = A goal needs a list of settings that the student can change.
+lesson-problem-reached = A goal needs a line with --- and, below it, what is said once it is
+    reached.
+lesson-problem-backticks = Each item of this list begins with a value in backticks, such as `a`.
+lesson-problem-mark = The answer “{ $got }” has no mark. Begin the right answer with [x] and the others
+    with [ ], or let the page compute it with ask="…".
+lesson-problem-marks = { $got } answers are marked with [x]. Mark exactly one.
+lesson-problem-number = { $name } cannot be “{ $got }”. Allowed: a number such as 7 or 0.25.
+lesson-problem-number-explanation = A question for a number needs a line with --- and, below it, the
+    explanation.
+lesson-problem-answer-missing = The correct answer is "{ $answer }", but the answers to choose from
+    are { $choices }.
+lesson-problem-out-of-reach = The student cannot set the solution { $solution } with the settings in
+    the list.
+lesson-problem-reached-before = The goal is reached before the student has changed anything.
+lesson-problem-not-reached = The solution { $solution } does not reach the goal.
+
+## Links that lead to no lesson
+
+lesson-unknown-lesson = There is no lesson called “{ $name }”.
+lesson-damaged = This link to a lesson is incomplete or damaged. Ask for it again.

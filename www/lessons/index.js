@@ -1,0 +1,70 @@
+// Starts the lesson player: its control, its panel and its views. app/lessons.js loads this module.
+
+import { t } from '../i18n/index.js';
+import { reducesMotion } from '../platform/browser.js';
+import { unpack } from '../platform/packed-text.js';
+import { advance } from './clicker.js';
+import { createControl, createOpener } from './control.js';
+import { lessonList, LESSONS, loadLesson, SUCCESSORS } from './list.js';
+import * as panel from './panel.js';
+import { createProgress } from './progress.js';
+import * as stepView from './step-view.js';
+
+/**
+ * @typedef {object} LessonServices
+ * @property {import('../store/commands/index.js').Commands} commands
+ * @property {import('../platform/documents.js').Documents} documents
+ * @property {string} firstRun the scenario that is shown when there is no lesson
+ */
+
+/** Longer texts are damaged or hostile. The parser has its own, lower limit. */
+const TEXT_BYTES_MAX = 1024 * 1024;
+
+/**
+ * @param {HTMLElement} el where the open lesson is shown
+ * @param {import('../store/store.js').Store} store
+ * @param {LessonServices} services
+ */
+export function startLessons(el, store, { commands, documents, firstRun }) {
+  const byId = (/** @type {string} */ id) =>
+    /** @type {HTMLElement} */ (document.getElementById(id));
+  const progress = createProgress(documents);
+  const opener = createOpener(store, { commands, progress, loadLesson, reducesMotion });
+  const control = createControl(store, { commands, progress, opener, names: LESSONS, firstRun });
+  panel.mount(el, store, control);
+  stepView.mount(byId('step-view'), store, commands);
+  stepView.choice(byId('pictures'), store);
+
+  /**
+   * Shows the first run, and why there is no lesson.
+   * @param {string} message
+   */
+  async function refuse(message) {
+    const notice = { code: 'E_LESSON', key: null, message };
+    await commands.openRun(firstRun, { from: 'link', notice });
+  }
+
+  /**
+   * @param {string} name
+   * @param {number} [step] by default, where the user has left the lesson
+   */
+  function open(name, step = progress.of(name).finished ? 0 : progress.of(name).step) {
+    const successor = SUCCESSORS.get(name);
+    if (successor) return control.open(successor, 0);
+    return LESSONS.includes(name)
+      ? control.open(name, step)
+      : refuse(t('lesson-unknown-lesson', { name }));
+  }
+
+  return {
+    /** @param {Partial<import('../store/link.js').LessonAddress>} address */
+    async openAddress({ name, packed = '', step }) {
+      if (name) return open(name, step);
+      const text = await unpack(packed, TEXT_BYTES_MAX);
+      return text === null ? refuse(t('lesson-damaged')) : control.openText(text, step ?? 0);
+    },
+    openFile: control.openFile,
+    list: () => lessonList(progress, open),
+    advance: (/** @type {1 | -1} */ by) => advance(store, control, by),
+  };
+}
