@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { exhaustiveTexts, modelText } from '../../www/programs/checker/view.js';
 import { storyText, violationText } from '../../www/i18n/core.js';
 import { setLanguage } from '../../www/i18n/index.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/library.js';

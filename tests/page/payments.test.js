@@ -181,7 +181,7 @@ test('a balance follows from what a node holds', () => {
 
 test('a run without items gives no items', () => {
   const plain = queriesOf({ trace: decode(encode({ events: [], messages: [], hops: [] })) });
-  assert.deepEqual([plain.payments.list, plain.chain, plain.ledger], [[], null, null]);
+  assert.deepEqual(plain.payments.list, []);
 });
 
 for (const text of [

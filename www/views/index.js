@@ -18,13 +18,15 @@ export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /**
  * A view whose code is loaded when it is first opened.
- * @param {() => Promise<{ mount: View }>} load
+ * @param {(state: State) => Promise<{ mount: View }>} load
  * @returns {View}
  */
 const lazy = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
   let unmount = () => {};
-  withRetry(load).then(({ mount }) => unmount && (unmount = mount(el, store, services)));
+  withRetry(() => load(store.state())).then(
+    ({ mount }) => unmount && (unmount = mount(el, store, services)),
+  );
   return () => {
     unmount?.();
     unmount = null;
@@ -35,14 +37,10 @@ const spacetime = lazy(() => import('./spacetime/view.js'));
 const howItWorks = lazy(() =>
   loadTranslations('later').then(() => import('./how-it-works/view.js')),
 );
-/** @type {View} */
-const editor = (el, store, services) => {
-  const load = async () => {
-    await loadTranslations('later');
-    return (await services.commands.programs()).loadEditor();
-  };
-  return lazy(load)(el, store, services);
-};
+const editor = lazy(async ({ programs }) => {
+  await loadTranslations('later');
+  return /** @type {NonNullable<State['programs']>} */ (programs).loadEditor();
+});
 const lazyWorlds = lazy(() => import('./worlds.js'));
 
 /** Runs side by side, which take the place of the stage. */
