@@ -3,9 +3,9 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { fullName } from '../ui/names.js';
-import { lieEntry, faultyMessages } from '../store/fault-schedule.js';
+import { lieEntry, lieIn, faultyMessages } from '../store/fault-schedule.js';
 import { lieToggles, roundText, subjectOf } from '../ui/lies.js';
-import { lieIn, listOf } from '../trace/scenario.js';
+import { listOf } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */

@@ -1,6 +1,7 @@
 // The tasks of a lesson: the settings of a goal, and whether an answer is right.
 
 import { amountOf, listOf, withParams, paramsOf } from '../trace/scenario.js';
+import { tickIn } from '../store/fault-schedule.js';
 import { programIn } from '../store/library.js';
 import { parseTime, writeTime } from '../trace/time.js';
 
@@ -40,9 +41,7 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
  * @returns {(number | null)[]} the tick of each entry in the schedule of its solution, if it has one
  */
 export const solutionTicksOf = (goal) =>
-  listOf(paramsOf(goal?.solution ?? '').schedule).map((entry) =>
-    parseTime(/-at-([\w.]+)/.exec(entry)?.[1]),
-  );
+  listOf(paramsOf(goal?.solution ?? '').schedule).map(tickIn);
 
 /** The most steps from one end of a range to the other. */
 const STEPS_MAX = 20;

@@ -2,14 +2,18 @@
 // happened before the playhead, and drops later faults. A fault that is added at the end of a run
 // applies from the start instead, and all other faults are kept. A change to the set-up, such as a
 // role or a lie, always applies from the start.
+//
+// No other module of the page writes or parses an entry of the schedule. The core validates each
+// edited schedule before it runs, and prints the canonical text (crate/scenario/src/schedule.rs).
 
 import { programKindOf } from '../trace/fields.js';
-import { lieIn, listOf, paramsOf, withoutLies, withParams } from '../trace/scenario.js';
-import { tickOf, writeTime } from '../trace/time.js';
+import { listOf, paramsOf, withParams } from '../trace/scenario.js';
+import { parseTime, tickOf, writeTime } from '../trace/time.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
 /** @import { Valid } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
+/** @import { Changes } from '../trace/scenario.js' */
 
 /** @typedef {{ run: Run, scenario: string, valid: Valid, now: number }} RunMoment */
 /**
@@ -71,6 +75,44 @@ function entryOf({ run, now }, fault) {
   const payload = fault.kind === 'request' ? `(${JSON.stringify(fault.value)})` : '';
   return `${fault.kind}-${fault.node}-${at}${payload}`;
 }
+
+/**
+ * A lie is an entry of the schedule that names a message by its round or its path, and changes its
+ * value or drops it.
+ * @param {string} entry
+ * @returns {{ from: number, target: string } | null} `target` names the message
+ */
+export function lieIn(entry) {
+  const found = /^(?:alter|drop)-((\d+)-to-\d+-(?:round|via)-[\w-]+?)(?:-says-\w+)?$/.exec(entry);
+  return found && { from: Number(found[2]), target: found[1] };
+}
+
+/**
+ * Removes the lies from a schedule. Once no lie is left, `strategy=honest` is removed too, so that
+ * the faulty nodes follow their default strategy again.
+ * @param {string} text
+ * @param {number} [node] removes only the lies of this node
+ * @returns {Changes} empty if the schedule has no such lie
+ */
+export function withoutLies(text, node) {
+  const { schedule, strategy } = paramsOf(text);
+  const all = listOf(schedule);
+  const rest = all.filter((entry) => {
+    const lie = lieIn(entry);
+    return !lie || (node !== undefined && lie.from !== node);
+  });
+  if (rest.length === all.length) return {};
+  return {
+    schedule: rest,
+    ...(strategy === 'honest' && !rest.some(lieIn) ? { strategy: null } : {}),
+  };
+}
+
+/**
+ * @param {string} entry
+ * @returns {number | null} the tick at which the entry acts; null if it acts on messages
+ */
+export const tickIn = (entry) => parseTime(/-at-([\w.]+)/.exec(entry)?.[1]);
 
 /**
  * The entries that have already taken effect, and all lies of the nodes that are Byzantine now.

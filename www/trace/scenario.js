@@ -1,5 +1,6 @@
 // The only module that knows the syntax of a scenario's text: `key=value` joined by `&`, with lists
-// joined by commas. It is for texts that the core has not read yet, and for changing them.
+// joined by commas. It is for texts that the core has not read yet, and for changing them. The
+// entries of the list `schedule` have a syntax of their own, which store/fault-schedule.js knows.
 //
 // The core checks a text, fills in the defaults and prints the canonical text. So the settings of a
 // run come from its answers, `preview.valid` and `trace.header`, and never from here.
@@ -188,35 +189,4 @@ export function withoutSize(text) {
     text,
     unfit.map(({ key }) => key),
   );
-}
-
-/**
- * A lie is an entry of the schedule that names a message by its round or its path, and changes its
- * value or drops it.
- * @param {string} entry
- * @returns {{ from: number, target: string } | null} `target` names the message
- */
-export function lieIn(entry) {
-  const found = /^(?:alter|drop)-((\d+)-to-\d+-(?:round|via)-[\w-]+?)(?:-says-\w+)?$/.exec(entry);
-  return found && { from: Number(found[2]), target: found[1] };
-}
-
-/**
- * Without any lies, faulty nodes that told only those follow their usual strategy again.
- * @param {string} text
- * @param {number} [node] only its lies
- * @returns {Changes} they remove lies
- */
-export function withoutLies(text, node) {
-  const { schedule, strategy } = paramsOf(text);
-  const all = listOf(schedule);
-  const rest = all.filter((entry) => {
-    const lie = lieIn(entry);
-    return !lie || (node !== undefined && lie.from !== node);
-  });
-  if (rest.length === all.length) return {};
-  return {
-    schedule: rest,
-    ...(strategy === 'honest' && !rest.some(lieIn) ? { strategy: null } : {}),
-  };
 }

@@ -3,9 +3,10 @@
 // which of their lists are gone.
 
 import { t } from '../../i18n/index.js';
-import { listOf, paramsOf, withoutLies, withParams } from '../../trace/scenario.js';
+import { listOf, paramsOf, withParams } from '../../trace/scenario.js';
 import { nextSeed, wholeNumbers } from '../controls.js';
 import { baseScenario } from '../fault-model.js';
+import { withoutLies } from '../fault-schedule.js';
 import { newestScenario, withoutStaleLabels } from '../history.js';
 
 /** @import { Preview, Valid } from '../../pkg/types.js' */

@@ -1,11 +1,11 @@
 // What Many runs computes for a scenario: the choices that its family offers, and the sweep that
 // belongs to the reader's choice.
 
+import { withoutLies } from '../../store/fault-schedule.js';
 import {
   amountOf,
   keysOf,
   paramsOf,
-  withoutLies,
   withoutParams,
   withoutSize,
   withParams,
