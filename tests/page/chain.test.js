@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { tablesOf } from '../../www/families/payments/tables.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from './support/core.js';
 import { readersOf } from '../../www/families/payments/readers.js';
@@ -19,7 +18,7 @@ for (const text of LOTTERIES) {
   test(`the tree agrees with the blocks: ${text}`, () => {
     const trace = decode(run(text).buffer);
     const { events, header } = trace;
-    const { blocks, block_payments: payments } = tablesOf(trace);
+    const { blocks, block_payments: payments } = trace;
     const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
     const table = new Map(Array.from({ length: blocks.length }, (_, i) => [blocks.id[i], i]));
     /**

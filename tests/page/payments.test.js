@@ -3,11 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { VERSION } from '../../www/families/payments/payments.js';
 import { run } from './support/core.js';
-import { encode, kind, messageType } from './support/trace-buffer.js';
+import { handMadeTrace } from './support/hand-made-trace.js';
 import { balanceAt, DEFAULT_TABLE, tableModel } from '../../www/families/payments/table/model.js';
 import { runOf } from './support/store.js';
 import { readersOf } from '../../www/families/payments/readers.js';
@@ -18,35 +17,21 @@ const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const CRASHES =
   'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2' + `&names=${NAMES}`;
 
-const HEADER = {
-  algorithm: 'gossip',
-  commander: null,
-  order: null,
-  n: 4,
-  clients: 1,
-  ticks: 100,
-  values: ['a', 'b'],
-  regions: [],
-  region_of: [],
-  payments: { balance: 100, merchant: null, confirmations: 0 },
-};
 const store = (
   /** @type {number} */ time,
   /** @type {number} */ node,
   /** @type {number} */ about,
   /** @type {number} */ value,
   /** @type {number} */ peer = 3,
-) => ({ time, kind: kind('store'), node, about, value, peer });
+) => ({ time, kind: 'store', node, about, value, peer });
 
 /** Three peers, the client 3, two items: 70 in two versions and 71 in one. */
 const SMALL = {
-  header: HEADER,
-  hops: [],
   events: [
-    { time: 10, kind: kind('produce'), node: 3, about: 70 },
+    { time: 10, kind: 'produce', node: 3, about: 70 },
     store(12, 0, 70, VERSION.a),
     store(14, 1, 70, VERSION.b),
-    { time: 20, kind: kind('produce'), node: 3, about: 71 },
+    { time: 20, kind: 'produce', node: 3, about: 71 },
     store(22, 2, 71, VERSION.a, 0),
     store(25, 2, 70, VERSION.tampered, 1),
     store(30, 0, 71, VERSION.a),
@@ -61,7 +46,7 @@ const SMALL = {
       arrived: 12,
       path: 0,
       outcome: 0,
-      kind: messageType('item'),
+      kind: 'item',
       about: 70,
       bytes: 250,
       handled: 12,
@@ -77,7 +62,7 @@ const SMALL = {
       arrived: 14,
       path: 0,
       outcome: 0,
-      kind: messageType('item'),
+      kind: 'item',
       about: 70,
       bytes: 260,
       handled: 14,
@@ -93,7 +78,7 @@ const SMALL = {
       arrived: 22,
       path: 0,
       outcome: 0,
-      kind: messageType('ping'),
+      kind: 'ping',
       about: undefined,
       bytes: 20,
       handled: 22,
@@ -101,50 +86,44 @@ const SMALL = {
       count: 0,
     },
   ],
-  carried: {
-    contents: [
-      { payment: 70, value: 0 },
-      { payment: 70, value: 1 },
-    ],
-    payments: [
-      {
-        tick: 10,
-        id: 70,
-        client: 3,
-        counter: 1,
-        versions: 2,
-        amount_a: 4,
-        balance_a: 96,
-        amount_b: 9,
-        balance_b: 91,
-      },
-      {
-        tick: 20,
-        id: 71,
-        client: 3,
-        counter: 2,
-        versions: 1,
-        amount_a: 95,
-        balance_a: -4,
-        amount_b: 0,
-        balance_b: 0,
-      },
-    ],
-    hashes: Array.from({ length: 80 }, (_, i) => ({ letter: i < 40 ? 65 + (i % 20) : 0 })),
-    blocks: [],
-    block_payments: [],
-  },
+  contents: [
+    { payment: 70, value: 0 },
+    { payment: 70, value: 1 },
+  ],
+  payments: [
+    {
+      tick: 10,
+      id: 70,
+      client: 3,
+      counter: 1,
+      versions: 2,
+      amount_a: 4,
+      balance_a: 96,
+      amount_b: 9,
+      balance_b: 91,
+    },
+    {
+      tick: 20,
+      id: 71,
+      client: 3,
+      counter: 2,
+      versions: 1,
+      amount_a: 95,
+      balance_a: -4,
+      amount_b: 0,
+      balance_b: 0,
+    },
+  ],
+  hashes: Array.from({ length: 80 }, (_, i) => ({ letter: i < 40 ? 65 + (i % 20) : 0 })),
 };
 
-/** @param {Parameters<typeof encode>[0]} one */
-function small(one = SMALL) {
-  const trace = decode(encode(one));
-  const index = indexTrace(trace);
-  return { items: readersOf({ trace }).payments, index };
+function small() {
+  const trace = handMadeTrace('v=2&alg=gossip&n=3', { ticks: 100 }, SMALL);
+  return readersOf({ trace }).payments;
 }
 
 test('an item has its versions, its hashes, and the one that the client recorded', () => {
-  const { items } = small();
+  const items = small();
   assert.equal(items.payment(72), null);
   const [two, one] = items.list;
   assert.equal(two.record, VERSION.b);
@@ -163,7 +142,7 @@ test('an item has its versions, its hashes, and the one that the client recorded
 });
 
 test('what a node holds, since when and from whom, follows the moment', () => {
-  const { items } = small();
+  const items = small();
   assert.equal(items.held(11, 0, 0), null);
   assert.equal(items.held(12, 0, 0)?.value, VERSION.a);
   assert.deepEqual([items.held(99, 2, 1)?.since, items.held(99, 2, 1)?.from], [22, 0]);
@@ -173,14 +152,14 @@ test('what a node holds, since when and from whom, follows the moment', () => {
 });
 
 test('a balance follows from what a node holds', () => {
-  const { items } = small();
+  const items = small();
   assert.equal(balanceAt(items, 99, 0, 100), 1);
   assert.equal(balanceAt(items, 20, 0, 100), 96);
   assert.equal(balanceAt(items, 99, 2, 100), 5, 'a version that was tampered with pays nobody');
 });
 
 test('a run without items gives no items', () => {
-  const plain = readersOf({ trace: decode(encode({ events: [], messages: [], hops: [] })) });
+  const plain = readersOf({ trace: decode(run('v=2&alg=om').buffer) });
   assert.deepEqual([plain.payments.list, plain.chain, plain.ledger], [[], null, null]);
 });
 

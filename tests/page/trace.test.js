@@ -3,10 +3,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import EXAMPLES from '../../www/pkg/examples.json' with { type: 'json' };
 import { indexInSlices, indexTrace } from '../../www/trace/trace-index.js';
 import { absent, decode } from '../../www/trace/decode.js';
 import { run } from './support/core.js';
-import { encode, kind, outcome } from './support/trace-buffer.js';
+import { handMadeTrace } from './support/hand-made-trace.js';
 import { runOf } from './support/store.js';
 
 /** @import { Trace } from '../../www/trace/decode.js' */
@@ -14,36 +15,9 @@ import { runOf } from './support/store.js';
 const R = 0;
 const A = 1;
 
-/**
- * General 0 orders attack; 1 passes it on; 2, a traitor, tells 1 to retreat and then is silent.
- * @type {Parameters<typeof encode>[0]}
- */
+/** General 0 orders attack; 1 passes it on; 2, a traitor, tells 1 to retreat and then is silent. */
 const SMALL = {
-  header: {
-    n: 3,
-    faulty: [2],
-    ticks: 60,
-    rounds: 2,
-    verdicts: [
-      {
-        now: 60,
-        property: 'validity',
-        subject: null,
-        verdict: 'violated',
-        violation: {
-          property: 'validity',
-          ms: 0.06,
-          reason: 'not_order',
-          nodes: [1],
-          values: ['r', 'a'],
-          end: null,
-          error: null,
-          states: [],
-        },
-      },
-    ],
-  },
-  hops: [0, 0, 0, 1, 0, 2],
+  hops: [0, 0, 0, 1, 0, 2].map((node) => ({ node })),
   messages: [
     { from: 0, to: 1, value: A, held: A, round: 1, queued: 0, departed: 0, arrived: 10, path: 0 },
     { from: 0, to: 2, value: A, held: A, round: 1, queued: 0, departed: 20, arrived: 30, path: 1 },
@@ -58,9 +32,9 @@ const SMALL = {
       departed: 40,
       arrived: 40,
       path: 4,
-      outcome: outcome('withheld'),
+      outcome: 'withheld',
     },
-  ].map((message) => ({ outcome: outcome('delivered'), ...message })),
+  ].map((message) => ({ outcome: 'delivered', ...message })),
   events: [
     [0, 'send', 0, 1, 0, A],
     [0, 'send', 0, 2, 1, A],
@@ -76,23 +50,10 @@ const SMALL = {
     [40, 'withhold', 2, 1, 4, undefined],
     [50, 'arrive', 1, 2, 3, R],
     [60, 'decide', 1, undefined, undefined, R],
-  ].map(
-    ([time, name, node, peer, message, value]) =>
-      /** @type {Record<string, number>} */ ({
-        time,
-        kind: kind(String(name)),
-        node,
-        peer,
-        message,
-        value,
-      }),
-  ),
+  ].map(([time, kind, node, peer, message, value]) => ({ time, kind, node, peer, message, value })),
 };
 
-const small = () => {
-  const trace = decode(encode(SMALL));
-  return runOf(trace);
-};
+const small = () => runOf(handMadeTrace('v=2&alg=om&n=3&faulty=2', { ticks: 60 }, SMALL));
 
 test('a message is in flight from its departure until just before its arrival', () => {
   const { index } = small();
@@ -160,12 +121,18 @@ test('lies, silence and paths are found', () => {
   assert.deepEqual(index.counts(30), { departed: 4, arrived: 3 });
 });
 
-test('a buffer is refused if it is no trace, has another version or is truncated', () => {
-  const whole = encode(SMALL);
-  assert.throws(() => decode(whole.slice(1)), /not a trace/);
-  for (const end of [0, 10, 40, -8]) assert.throws(() => decode(whole.slice(0, end)), RangeError);
-  const newer = encode({ ...SMALL, header: { ...SMALL.header, version: 3 } });
-  assert.throws(() => decode(newer), /version 3/);
+test('a truncated buffer is refused', () => {
+  const { buffer } = run('v=2&alg=om&n=3');
+  for (const end of [0, 10, 40, -8]) assert.throws(() => decode(buffer.slice(0, end)), RangeError);
+});
+
+test('the page knows every column that the core writes for an example', () => {
+  for (const { text } of [...EXAMPLES, { text: 'v=2&alg=neighbours&n=10000&rounds=2' }]) {
+    const trace = decode(run(text).buffer);
+    for (const [table, { columns, length }] of Object.entries(trace.header.tables))
+      for (const key of Object.keys(columns))
+        assert.equal(Reflect.get(trace, table)?.[key]?.length, length, `${table}.${key}: ${text}`);
+  }
 });
 
 /**

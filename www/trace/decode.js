@@ -1,6 +1,12 @@
-// Reads the trace buffer that the core wrote into named columns. The header of the buffer gives the
-// names, widths and offsets of the columns. This copies and interprets nothing. The buffer always
-// comes from the page's own core, never from a file or a link.
+// Reads the trace buffer that the core wrote (crate/protocol/src/encode.rs) as tables of typed
+// arrays, without copying. The buffer always comes from the page's own core, never from a file or a
+// link, so it is not validated.
+//
+// The build asks the core for the names of all tables and columns, and writes them to
+// pkg/tables.json. The type `Trace` is derived from that file, so a misspelt name is a type error.
+// Each table is documented in the Rust module that writes it.
+
+import TABLES from '../pkg/tables.json' with { type: 'json' };
 
 /** @import { Header } from '../pkg/types.js' */
 
@@ -9,99 +15,27 @@
  *   f64 in very long runs
  */
 /**
- * The events, in the order of the run. `about` is the payment or the block of the event;
- * it is empty except in networks that pass payments on.
- * @typedef {{length: number, time: Column, kind: Column, node: Column, peer: Column,
- *   message: Column, cause: Column, value: Column, round: Column, about: Column}} Events
- */
-/**
- * One entry for each message: `from[id]` is the sender of message `id`. `queued`, `departed` and
- * `arrived` are ticks. An empty cell, such as the departure of a message that never left, holds a
- * number above all ticks (`absent`). A lost or withheld message can have `arrived`, too: only
- * `header.outcomes[outcome[id]]` says whether it was delivered.
+ * A table or a column that the run does not have is empty. For example, `events.about`, the payment
+ * or the block of an event, is filled only in networks that pass payments on.
  *
- * `held` is the value that an honest sender would have sent. `about` and the columns after it are
- * empty if all messages are votes.
- * @typedef {{length: number, from: Column, to: Column, value: Column, held: Column,
- *   round: Column, phase: Column, queued: Column, departed: Column, arrived: Column,
- *   outcome: Column, cause: Column, path: Column, kind: Column, about: Column, bytes: Column,
- *   handled: Column, contents: Column, count: Column}} Messages
- */
-/** @typedef {{length: number, node: Column}} Hops */
-/**
- * The signatures, by message, in the order of signing.
- * @typedef {{length: number, message: Column, node: Column}} Signatures
- */
-/**
- * The changes of the states and timers of nodes, in the order of the run.
- * @typedef {{length: number, time: Column, node: Column, kind: Column}} Changes
- */
-/**
- * From `tick` on, partitions put `node` into `group`. A node without a row is in group 0. One with
- * an empty `group` reaches all groups.
- * @typedef {{length: number, tick: Column, node: Column, group: Column}} PartitionGroups
- */
-/**
- * Where texts start and end in a table of UTF-8 bytes.
- * @typedef {{length: number, start: Column, end: Column}} Texts
- * @typedef {{length: number, byte: Column}} Bytes
- */
-/**
- * The tables that all families share. A family reads its own ones with `readTables`, from `buffer`,
- * whose columns begin at the byte `start`.
- * @typedef {{header: Header, buffer: ArrayBuffer, start: number, events: Events,
- *   messages: Messages, hops: Hops, fields: Texts, fields_utf8: Bytes, changes: Changes,
- *   change_names: Texts, change_names_utf8: Bytes, change_values: Texts,
- *   change_values_utf8: Bytes, signatures: Signatures, groups: PartitionGroups}} Trace
+ * `events` are in the order of the run. `messages.from[id]` is the sender of message `id`, and
+ * `held` is the value that an honest sender would have sent. `queued`, `departed` and `arrived` are
+ * ticks. An empty cell, such as the departure of a message that never left, holds a number above
+ * all ticks (`absent`). A lost or withheld message can have `arrived`, too: only
+ * `header.outcomes[outcome[id]]` says whether it was delivered.
+ * @typedef {{ header: Header } & { [Name in keyof typeof TABLES]:
+ *   { length: number } & Record<keyof typeof TABLES[Name], Column> }} Trace
  */
 
-const MAGIC = 'BIVOUAC1';
-/** The magic word and the length of the header stand before the header. */
+/** The buffer begins with a magic word of eight bytes, and the length of the header as a u32. */
+const LENGTH_START = 8;
 const HEADER_START = 12;
-const VERSION = 2;
 const ARRAYS = {
   u8: Uint8Array,
   u16: Uint16Array,
   u32: Uint32Array,
   i32: Int32Array,
   f64: Float64Array,
-};
-/**
- * The columns of each table. Those that a run does not have are empty.
- * @type {Record<string, string[]>}
- */
-const COLUMNS = {
-  events: ['time', 'kind', 'node', 'peer', 'message', 'cause', 'value', 'round', 'about'],
-  messages: [
-    'from',
-    'to',
-    'value',
-    'held',
-    'round',
-    'phase',
-    'queued',
-    'departed',
-    'arrived',
-    'outcome',
-    'cause',
-    'path',
-    'kind',
-    'about',
-    'bytes',
-    'handled',
-    'contents',
-    'count',
-  ],
-  hops: ['node'],
-  fields: ['start', 'end'],
-  fields_utf8: ['byte'],
-  changes: ['time', 'node', 'kind'],
-  change_names: ['start', 'end'],
-  change_names_utf8: ['byte'],
-  change_values: ['start', 'end'],
-  change_values_utf8: ['byte'],
-  signatures: ['message', 'node'],
-  groups: ['tick', 'node', 'group'],
 };
 
 /**
@@ -126,8 +60,8 @@ export function present(column, index) {
 const UTF8 = new TextDecoder();
 
 /**
- * @param {Texts} texts
- * @param {Bytes} bytes
+ * @param {Trace['fields']} texts where each text starts and ends
+ * @param {Trace['fields_utf8']} bytes of all texts
  * @param {number} at
  * @returns {string} empty if none
  */
@@ -136,49 +70,25 @@ export function textAt({ length, start, end }, { byte }, at) {
 }
 
 /**
- * @param {ArrayBuffer} buffer  begins with the magic word; the columns are views of it
+ * @param {ArrayBuffer} buffer the answer to a request `run`; the columns are views of it
  * @returns {Trace}
- * @throws if it is no trace, has another version, or is cut off
+ * @throws {RangeError} if the buffer is truncated
  */
 export function decode(buffer) {
-  const text = (/** @type {number} */ at, /** @type {number} */ length) =>
-    UTF8.decode(new Uint8Array(buffer, at, length));
-  if (text(0, MAGIC.length) !== MAGIC) throw new Error('this is not a trace');
-  const length = new DataView(buffer).getUint32(MAGIC.length, true);
+  const size = new DataView(buffer).getUint32(LENGTH_START, true);
   /** @type {Header} */
-  const header = JSON.parse(text(HEADER_START, length));
-  if (header.version !== VERSION) throw new Error(`this trace has version ${header.version}`);
-  const start = Math.ceil((HEADER_START + length) / 8) * 8;
-  const source = { header, buffer, start };
-  return { ...source, ...readTables(source, COLUMNS) };
-}
-
-/**
- * @param {Pick<Trace, 'header' | 'buffer' | 'start'>} trace
- * @param {Record<string, string[]>} wanted  the names of the columns of each table
- * @returns {any}  the tables by name; a column that the run does not have is empty
- */
-export function readTables(trace, wanted) {
-  const tables = Object.entries(wanted).map(([name, keys]) => [name, readTable(trace, name, keys)]);
-  return Object.fromEntries(tables);
-}
-
-/**
- * @param {Pick<Trace, 'header' | 'buffer' | 'start'>} trace
- * @param {string} name
- * @param {string[]} keys  the names of its columns
- */
-function readTable({ header, buffer, start }, name, keys) {
-  const { length = 0, columns = {} } = header.tables?.[name] ?? {};
-  /**
-   * @param {string} key
-   * @returns {Column}
-   */
-  function read(key) {
-    const column = columns[key];
-    if (!column) return new Uint32Array();
-    const Type = ARRAYS[/** @type {keyof typeof ARRAYS} */ (column.type)];
-    return new Type(buffer, start + column.offset, length);
-  }
-  return { length, ...Object.fromEntries(keys.map((key) => [key, read(key)])) };
+  const header = JSON.parse(UTF8.decode(new Uint8Array(buffer, HEADER_START, size)));
+  const start = Math.ceil((HEADER_START + size) / 8) * 8;
+  const tables = Object.entries(TABLES).map(([name, known]) => {
+    const { length = 0, columns = {} } = header.tables[name] ?? {};
+    /** @param {string} key */
+    function read(key) {
+      if (!columns[key]) return new Uint32Array();
+      const { type, offset } = columns[key];
+      return new ARRAYS[type](buffer, start + offset, length);
+    }
+    const views = Object.keys(known).map((key) => [key, read(key)]);
+    return [name, { length, ...Object.fromEntries(views) }];
+  });
+  return { header, ...Object.fromEntries(tables) };
 }

@@ -2,20 +2,13 @@
 
 import { memoizeWeak } from './memoize.js';
 
+/** @import { EventName } from '../pkg/types.js' */
 /** @import { Trace } from './decode.js' */
 
 /**
- * @typedef {'send' | 'depart' | 'arrive' | 'lose' | 'withhold' | 'cut' | 'silence' | 'decide' |
- *   'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' | 'offline' | 'online'
- *   | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' | 'reorganise' | 'confirm'
- *   | 'reverse' | 'ship' | 'corrupt' | 'restore' | 'cut_link' | 'crash' | 'drop' | 'delay' |
- *   'alter' | 'restart' | 'partition' | 'heal' | 'duplicate' | 'inject' | 'fire_early' | 'request'}
- *   Kind
- */
-/**
  * @typedef {Object} EventsByKind
- * @property {(...kinds: Kind[]) => Uint32Array} events  of any of these kinds, in order
- * @property {(kind: Kind) => Uint32Array} messages  the messages of those events, in order
+ * @property {(...kinds: EventName[]) => Uint32Array} events  of any of these kinds, in order
+ * @property {(kind: EventName) => Uint32Array} messages  the messages of those events, in order
  */
 
 /** @type {(trace: Trace) => EventsByKind} */

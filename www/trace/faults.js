@@ -5,11 +5,12 @@ import { present } from './decode.js';
 import { memoizeLast } from './memoize.js';
 import { groupBy, lastUpTo, rowsByNode } from './binary-search.js';
 
+/** @import { EventName } from '../pkg/types.js' */
 /** @import { Trace } from './decode.js' */
-/** @import { Kind, EventsByKind } from './events-by-kind.js' */
+/** @import { EventsByKind } from './events-by-kind.js' */
 
 /**
- * @typedef {{event: number, tick: number, kind: Kind, node: number, peer: number | null, message:
+ * @typedef {{event: number, tick: number, kind: EventName, node: number, peer: number | null, message:
  *   number | null}} AppliedFault
  */
 /**
@@ -33,7 +34,7 @@ import { groupBy, lastUpTo, rowsByNode } from './binary-search.js';
  * @property {(message: number) => AppliedFault[]} to  what happened to a message
  */
 
-/** @type {Kind[]} */
+/** @type {EventName[]} */
 const KINDS = [
   'corrupt',
   'restore',
@@ -60,7 +61,7 @@ export function faultsOf(trace, kinds) {
   const { header, events, messages } = trace;
   const all = Array.from(kinds.events(...KINDS), (event) => ({
     event,
-    kind: /** @type {Kind} */ (header.kinds[events.kind[event]]),
+    kind: header.kinds[events.kind[event]],
     tick: events.time[event],
     node: events.node[event],
     peer: present(events.peer, event),

@@ -28,9 +28,9 @@ import { withoutClients } from './clients.js';
  *   else 1
  */
 
-/** The value of an empty proposal. */
+/** @type {import('../pkg/types.js').NoProposal} the value of an empty proposal */
 export const UNSURE = 254;
-/** The value of a message that was forged. */
+/** @type {import('../pkg/types.js').Tampered} the value of a message that was forged */
 export const TAMPERED = 253;
 
 /**

@@ -4,6 +4,8 @@ use bivouac_algorithms::generals::om;
 use bivouac_algorithms::payments;
 use bivouac_programs as programs;
 use bivouac_protocol::{self as protocol, encode, preview};
+use bivouac_sim::trace::{CHANGE_NAMES, NO_VALUE, OUTCOME_NAMES};
+use bivouac_sim::{NO_PROPOSAL, TAMPERED};
 use ts_rs::{Config, TS};
 
 /// Adds the declarations of some types to a text.
@@ -21,7 +23,21 @@ pub fn declarations() -> String {
     checks(&mut text);
     assignments(&mut text);
     parts(&mut text);
+    codes(&mut text);
     text.join("\n\n") + "\n"
+}
+
+/// The names and the special values in a trace, as literal types. So the type check of the page
+/// rejects a misspelt name, or a constant that differs from the core's.
+fn codes(text: &mut Vec<String>) {
+    text.extend([
+        format!("export type EventName = {:?}[number];", crate::REGISTRY.event_names),
+        format!("export type OutcomeName = {OUTCOME_NAMES:?}[number];"),
+        format!("export type ChangeName = {CHANGE_NAMES:?}[number];"),
+        format!("export type NoValue = {NO_VALUE};"),
+        format!("export type NoProposal = {};", NO_PROPOSAL.0),
+        format!("export type Tampered = {};", TAMPERED.0),
+    ]);
 }
 
 /// The parts that protocols add to the shared types, and these types with all parts that the page

@@ -4,6 +4,9 @@
 //! u32, and the header. The columns start at the next multiple of eight. Their offsets count from
 //! there and are multiples of eight, too. A number whose bits are all 1 stands for no value. Ticks
 //! are u32, or f64 (exact up to 2^53) if the run is too long for that.
+//!
+//! The page's build learns the names of all columns from a run of each algorithm's default scenario.
+//! So that run must write every column of the algorithm, even one that is empty.
 
 use crate::assumptions::{Assumption, RunFaults};
 use crate::monitor::{PropertyInfo, VerdictEvent};
@@ -82,14 +85,17 @@ pub struct Header {
     /// How many of them the scenario has. A program computed the others.
     pub scenario_values: u8,
     /// The names of the kinds of event, by number.
+    #[cfg_attr(feature = "types", ts(type = "EventName[]"))]
     pub kinds: &'static [&'static str],
     /// The names of the outcomes of a message, by number.
+    #[cfg_attr(feature = "types", ts(type = "OutcomeName[]"))]
     pub outcomes: &'static [&'static str],
     /// The kinds of message, by number.
     pub message_kinds: Vec<MessageKind>,
     /// The first message whose fields were not recorded, if the run has too many.
     pub fields_truncated: Option<u32>,
     /// The names of the kinds of change, by number.
+    #[cfg_attr(feature = "types", ts(type = "ChangeName[]"))]
     pub change_kinds: &'static [&'static str],
     /// The tick from which states and timers were not recorded, if the run has too many.
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
@@ -122,8 +128,9 @@ pub struct Table {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Column {
-    /// The width of its numbers: `u8`, `u16`, `u32`, `i32` or `f64`.
+    /// The width of its numbers.
     #[serde(rename = "type")]
+    #[cfg_attr(feature = "types", ts(type = "'u8' | 'u16' | 'u32' | 'i32' | 'f64'"))]
     pub width: &'static str,
     /// Where it starts, in bytes from the start of the data.
     pub offset: usize,
@@ -186,10 +193,8 @@ fn shared_columns(trace: &Trace) -> Vec<NamedColumn<'_>> {
         ]);
     }
     let (signed, signers) = trace.signatures();
-    if !signed.is_empty() {
-        columns.push(("signatures", "message", Cells::Numbers(Borrowed(signed))));
-        columns.push(("signatures", "node", Cells::Nodes(Borrowed(signers))));
-    }
+    columns.push(("signatures", "message", Cells::Numbers(Borrowed(signed))));
+    columns.push(("signatures", "node", Cells::Nodes(Borrowed(signers))));
     columns
 }
 

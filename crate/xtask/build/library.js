@@ -1,5 +1,5 @@
 // Joins the folders of the library and the examples into files for the page. The page also needs a
-// part of the table of parameters without a worker.
+// part of the table of parameters, and the names of the trace's tables, without a worker.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
@@ -29,6 +29,29 @@ function params() {
 }
 
 /**
+ * The tables of a trace with their columns, as in `{ events: { time: 0, kind: 0 } }`. The names are
+ * keys, because TypeScript infers the keys of a JSON file but not its strings. Each algorithm
+ * writes all of its columns in its default scenario, so one run of each finds them all.
+ */
+function tables() {
+  /** @type {Record<string, Record<string, 0>>} */
+  const all = {};
+  for (const { name } of call({ describe: {} }).algorithms) {
+    const text = `v=2&alg=${name}`;
+    if (call({ parse: { text, file: false } }).valid?.has_program) continue;
+    const buffer = Buffer.from(call({ run: { text } }).buffer);
+    /** @type {import('../../../www/pkg/types.js').Header} */
+    const header = JSON.parse(buffer.toString('utf8', 12, 12 + buffer.readUInt32LE(8)));
+    for (const [table, { columns }] of Object.entries(header.tables)) {
+      // The export of events as CSV keeps the order in which the core writes the columns.
+      const keys = Object.keys(columns).sort((a, b) => columns[a].offset - columns[b].offset);
+      for (const key of keys) (all[table] ??= {})[key] = 0;
+    }
+  }
+  return all;
+}
+
+/**
  * The scenarios of content/examples and of the library, each with its algorithm and family.
  * @param {ReturnType<typeof algorithm>[]} library
  */
@@ -50,7 +73,7 @@ function examples(library) {
   });
 }
 
-/** Writes library.json, examples.json and params.json into www/pkg. */
+/** Writes library.json, examples.json, params.json and tables.json into www/pkg. */
 export function writeLibrary() {
   initSync({ module: readFileSync(new URL('pkg/bivouac_wasm_bg.wasm', WWW)) });
   const names = readdirSync(new URL('content/programs/', WWW), { withFileTypes: true })
@@ -61,4 +84,5 @@ export function writeLibrary() {
   writeFileSync(new URL('pkg/library.json', WWW), JSON.stringify(library));
   writeFileSync(new URL('pkg/examples.json', WWW), JSON.stringify(examples(library)));
   writeFileSync(new URL('pkg/params.json', WWW), params());
+  writeFileSync(new URL('pkg/tables.json', WWW), JSON.stringify(tables()));
 }

@@ -2,10 +2,9 @@
  * A small network that can be checked by hand: peers 0 to 3 and the client 4. The client makes one
  * item twice; A goes to peer 0, B to peer 1; peer 2 has B from 1, and peer 3 is offline meanwhile.
  */
-import { decode } from '../../../www/trace/decode.js';
 import { readersOf } from '../../../www/families/payments/readers.js';
+import { handMadeTrace } from './hand-made-trace.js';
 import { load, runOf } from './store.js';
-import { encode, kind, outcome, messageType } from './trace-buffer.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 
@@ -17,7 +16,7 @@ export { ITEM };
  * @param {number} time
  * @param {object} rest
  */
-const row = (name, time, rest) => ({ kind: kind(name), time, ...rest });
+const row = (name, time, rest) => ({ kind: name, time, ...rest });
 
 const MESSAGES = [
   { from: 4, to: 0, value: 0, held: 0, queued: 1000, arrived: 2000, handled: 2600, about: ITEM },
@@ -43,12 +42,12 @@ const MESSAGES = [
     handled: 5500,
     about: ITEM,
     round: 3,
-    outcome: outcome('missed'),
+    outcome: 'missed',
   },
   {
     from: 0,
     to: 2,
-    kind: messageType('ping'),
+    kind: 'ping',
     value: 255,
     held: 255,
     queued: 2100,
@@ -58,8 +57,8 @@ const MESSAGES = [
 ].map((message) => ({
   round: 1,
   phase: 1,
-  outcome: outcome('delivered'),
-  kind: messageType('item'),
+  outcome: 'delivered',
+  kind: 'item',
   path: 0,
   bytes: 100,
   contents: 0,
@@ -75,7 +74,7 @@ const ROWS = [
   ...MESSAGES.map(({ from, to, queued, value, about }, message) =>
     row('send', queued, { node: from, peer: to, message, value, about }),
   ),
-  ...MESSAGES.filter((message) => message.outcome === outcome('delivered')).map((message) =>
+  ...MESSAGES.filter((message) => message.outcome === 'delivered').map((message) =>
     row('arrive', message.arrived, {
       node: message.to,
       peer: message.from,
@@ -94,54 +93,24 @@ const ROWS = [
   row('offline', 8000, { node: 3 }),
 ].sort((one, other) => one.time - other.time);
 
-export function smallNetwork() {
-  const trace = decode(
-    encode({
-      header: {
-        n: 5,
-        clients: 1,
-        algorithm: 'gossip',
-        family: 'payments',
-        ticks: 10_000,
-        values: ['a', 'b'],
-        edges: [
-          [0, 4],
-          [1, 4],
-          [1, 2],
-          [2, 3],
-          [0, 2],
-        ],
-        faulty: [],
-        rounds: 1,
-        regions: ['Here', 'There'],
-        region_of: [0, 0, 1, 1, 0],
-        payments: { balance: 100, merchant: null, confirmations: 0 },
-      },
-      events: ROWS,
-      messages: MESSAGES,
-      hops: [],
-      carried: {
-        payments: [
-          {
-            tick: 1000,
-            id: ITEM,
-            client: 4,
-            counter: 1,
-            versions: 2,
-            amount_a: 3,
-            balance_a: 97,
-            amount_b: 5,
-            balance_b: 95,
-          },
-        ],
-        contents: [],
-        blocks: [],
-        block_payments: [],
-        hashes: [],
-      },
-    }),
-  );
-  return runOf(trace);
+function smallNetwork() {
+  const header = {
+    ticks: 10_000,
+    complete: false,
+    edges: [
+      [0, 4],
+      [1, 4],
+      [1, 2],
+      [2, 3],
+      [0, 2],
+    ],
+    regions: ['Here', 'There'],
+    region_of: [0, 0, 1, 1, 0],
+  };
+  const payment = { tick: 1000, id: ITEM, client: 4, counter: 1, versions: 2 };
+  const amounts = { amount_a: 3, balance_a: 97, amount_b: 5, balance_b: 95 };
+  const tables = { events: ROWS, messages: MESSAGES, payments: [{ ...payment, ...amounts }] };
+  return runOf(handMadeTrace('v=2&alg=gossip&n=4&client=conflicting', header, tables));
 }
 
 /** @param {Run} run */

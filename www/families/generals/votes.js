@@ -2,16 +2,13 @@
 // crate/algorithms/src/generals/om/tally.rs.
 
 import { itemsUpTo, rowsByNode, sumsUpTo } from '../../trace/binary-search.js';
-import { readTables } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
-const COLUMNS = { votes: ['tick', 'node', 'from', 'value', 'missing'] };
-
 export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const { n, values, ticks } = trace.header;
-  const { votes } = readTables(trace, COLUMNS);
+  const { votes } = trace;
   const rows = rowsByNode(votes, n);
   const sums = values.map((_, value) =>
     sumsUpTo(rows, votes.tick, (row) => Number(votes.value[row] === value)),

@@ -5,7 +5,6 @@
 import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
-import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
@@ -59,8 +58,7 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  * @returns {Chain | null}  null for gossip
  */
 export function chainOf(trace) {
-  const { header } = trace;
-  const { tips } = tablesOf(trace);
+  const { header, tips } = trace;
   if (header.algorithm !== 'lottery') return null;
   const miners = [...Array(header.n - header.clients).keys()];
   const correct = miners.filter((node) => !header.faulty.includes(node));
@@ -115,7 +113,7 @@ export function chainOf(trace) {
  * @returns {{blocks: Block[], roots: number[], positions: Map<number, number>}}
  */
 function growTree(trace) {
-  const { blocks: table, block_payments: payments } = tablesOf(trace);
+  const { blocks: table, block_payments: payments } = trace;
   const order = Array.from({ length: table.length }, (_, i) => i).sort(
     (a, b) => table.tick[a] - table.tick[b] || table.height[a] - table.height[b] || a - b,
   );

@@ -2,7 +2,6 @@
 // is, and whether goods were shipped and are still paid for. The core states the sales.
 
 import { groupBy } from '../../trace/binary-search.js';
-import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Chain } from './chain.js' */
@@ -42,7 +41,7 @@ export function ledgerOf(trace, payments, chain) {
   const { header } = trace;
   if (header.payments?.merchant == null || !chain || !payments.list.length) return null;
   const { merchant: shop, confirmations } = header.payments;
-  const table = tablesOf(trace).sales;
+  const table = trace.sales;
   const sales = Array.from(table.tick, (tick, row) => ({
     tick,
     payment: table.payment[row],

@@ -4,7 +4,6 @@
 import { present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
@@ -28,8 +27,7 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
  * @returns {Version[]}  the versions of payments in it; a list of ids contains none
  */
 export function carriedBy(trace, id) {
-  const { messages } = trace;
-  const { contents } = tablesOf(trace);
+  const { messages, contents } = trace;
   const type = kindOf(trace, id);
   if (type === 'item') {
     const payment = present(messages.about, id);
@@ -49,8 +47,7 @@ export function carriedBy(trace, id) {
  * @returns {number[]}  the payments that it carries, asks for or announces
  */
 export function paymentsIn(trace, id) {
-  const { messages } = trace;
-  const { contents } = tablesOf(trace);
+  const { messages, contents } = trace;
   const type = kindOf(trace, id);
   if (type === 'block' || type === 'block_request') return [];
   const count = messages.count[id] ?? 0;

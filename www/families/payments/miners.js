@@ -5,7 +5,6 @@ import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { GENESIS } from './chain.js';
 import { readersOf } from './readers.js';
-import { tablesOf } from './tables.js';
 
 /** @import { Block, Chain } from './chain.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -35,7 +34,7 @@ const MILLION = 1e6;
 /** @type {(run: Run) => Miners} of a run with blocks */
 export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const { n, clients, settings } = trace.header;
-  const { powers, tips, secrets: table } = tablesOf(trace);
+  const { powers, tips, secrets: table } = trace;
   const chain = /** @type {Chain} */ (readersOf({ trace }).chain);
   const { positionOf, tipRow } = chain;
   const powerRows = rowsByNode(powers, n);

@@ -12,7 +12,6 @@ import {
 } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
-import { tablesOf } from './tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { EventsByKind } from '../../trace/events-by-kind.js' */
@@ -22,7 +21,12 @@ import { tablesOf } from './tables.js';
  * The versions by number: the first, the second, and one that a relay altered.
  * @type {Readonly<Record<'a' | 'b' | 'tampered' | 'none', number>>}
  */
-export const VERSION = Object.freeze({ a: 0, b: 1, tampered: TAMPERED, none: 255 });
+export const VERSION = Object.freeze({
+  a: 0,
+  b: 1,
+  tampered: TAMPERED,
+  none: /** @satisfies {import('../../pkg/types.js').NoValue} */ (255),
+});
 /** The versions that a node can hold. */
 export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
@@ -81,7 +85,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 export function paymentsOf(trace, kinds) {
   const { header, events } = trace;
   const nodeCount = header.n - header.clients;
-  const list = Array.from({ length: tablesOf(trace).payments.length }, (_, position) =>
+  const list = Array.from({ length: trace.payments.length }, (_, position) =>
     paymentAt(trace, position),
   );
   const positions = new Map(list.map(({ id, position }) => [id, position]));
@@ -127,7 +131,7 @@ export function paymentsOf(trace, kinds) {
  * @returns {Payment}
  */
 function paymentAt(trace, position) {
-  const { payments: table, hashes } = tablesOf(trace);
+  const { payments: table, hashes } = trace;
   const letters = (/** @type {number} */ value) => {
     const start = 40 * position + 20 * value;
     const codes = hashes.letter.subarray(start, start + 20);

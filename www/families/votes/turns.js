@@ -4,7 +4,7 @@
 
 import { t } from '../../i18n/index.js';
 import { groupBy, groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
-import { absent, readTables } from '../../trace/decode.js';
+import { absent } from '../../trace/decode.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
@@ -28,16 +28,11 @@ import { nodesText } from '../../ui/names.js';
 /** Stands for the values of a liar that has told its neighbours different ones. */
 export const MIXED = '≠';
 
-const COLUMNS = {
-  turns: ['tick', 'node', 'before', 'after', 'outcome', 'most', 'total', 'ballots'],
-  ballots: ['message'],
-};
 const OUTCOMES = /** @type {const} */ (['no-votes', 'winner', 'tie', 'too-few']);
 
-const tablesOf = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { turns, ballots } = readTables(trace, COLUMNS);
-  return { turns, ballots, rows: rowsByNode(turns, trace.header.n) };
-});
+const turnsByNode = memoizeWeak((/** @type {Trace} */ { turns, header }) =>
+  rowsByNode(turns, header.n),
+);
 
 /**
  * How many rounds are over at a tick. A limit of time or of messages cuts the last round short.
@@ -57,8 +52,8 @@ export function roundsOver({ index: { votes }, report: { limit } }, tick) {
  * @returns {Turn | null} null before the first
  */
 export function lastTurn({ trace, index }, tick, node) {
-  const { turns, ballots, rows } = tablesOf(trace);
-  const row = lastUpTo(rows, node, turns.tick, tick);
+  const { turns, ballots } = trace;
+  const row = lastUpTo(turnsByNode(trace), node, turns.tick, tick);
   if (row === undefined) return null;
   const own = ballots.message.subarray(turns.ballots[row], turns.ballots[row + 1]);
   return {

@@ -1,5 +1,9 @@
 //! The tables that gossip and lotteries add to an encoded trace: payments, blocks, and the versions
-//! of payments in messages. `www/families/payments/tables.js` describes them.
+//! of payments in messages.
+//!
+//! A message or a block names its first row of `contents` or `block_payments`, and has `count` rows.
+//! A payment has one or two `versions`, of which the client records the last. `hashes` has the
+//! letters of two hashes for each payment.
 
 use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
 use super::lottery::facts;

@@ -1,5 +1,6 @@
 //! What a lottery states about itself in an encoded trace: each miner's power and tip, the secret
-//! blocks, and the merchant's sales. `www/families/payments/tables.js` describes the columns.
+//! blocks, and the merchant's sales. A row holds from its tick on. A secret block has the message
+//! that published it.
 
 use super::ending::Miners;
 use super::miner::Miner;
