@@ -4,7 +4,7 @@
 //! the file again.
 
 use crate::support::scenarios::buffer;
-use bivouac::generals::om::OmReport;
+use bivouac::generals::OmReport;
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeMap;

@@ -4,8 +4,8 @@
 //! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
 //! text of the scenario, which can be pasted into the page.
 
-use bivouac::generals::om::evaluation::{Evaluator, decisions, evaluate};
-use bivouac::generals::om::{self, OmConfig, OmReport};
+use bivouac::generals::fast_evaluation::{Evaluator, decisions, evaluate};
+use bivouac::generals::{self, OmConfig, OmReport};
 use bivouac::sweep::RunResult;
 use bivouac::{REGISTRY, Report, Run, Scenario, Value};
 
@@ -98,7 +98,7 @@ fn of_the_loyal(scenario: &Scenario) -> Vec<Option<Value>> {
 fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
     for m in 1..=5 {
         for n in m + 2..=16 {
-            let messages = om::messages(n.into(), m.into()).expect("a count");
+            let messages = generals::messages(n.into(), m.into()).expect("a count");
             for seed in 0..if messages > 300_000 { 3 } else { 24 } {
                 let mut pick = Pick::new(u64::from(1_000 * m + 50 * n + seed));
                 let faulty = pick.between(0, m + 1);

@@ -1,7 +1,7 @@
 //! The fault schedule. Each kind of entry is applied to each algorithm, and its effect is read from
 //! the trace. Random schedules check what must hold for all of them.
 
-use bivouac::generals::om::{GeneralsPreview, OmReport};
+use bivouac::generals::{GeneralsPreview, OmReport};
 use bivouac::programs::Output;
 use bivouac::scenario::Allowed;
 use bivouac::trace::{EventKind, Events, Missed, OUTCOME_NAMES, Record, Trace};

@@ -1,6 +1,6 @@
 //! The language of scenarios: its units and lists, its defaults, and its errors.
 
-use bivouac::payments::PaymentReport;
+use bivouac::gossip::PaymentReport;
 use bivouac::scenario::params::Role;
 use bivouac::scenario::{Allowed, ParamType, checksum, escape};
 use bivouac::{InputError, Notice, REGISTRY, Report, Run, Scenario, Source, Verdict, preview};

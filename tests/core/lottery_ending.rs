@@ -2,7 +2,7 @@
 //! faults, and no limit changes what happens before it.
 
 use bivouac::Verdict::{Held, Open, Vacuous, Violated};
-use bivouac::payments::ledger::{self, Block, BlockId};
+use bivouac::gossip::ledger::{self, Block, BlockId};
 use bivouac::{Limit, NodeId, REGISTRY, Report, Run, Tick};
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! The notice that something keeps an attack on the lottery from working. Its claims are compared
 //! with what happens in runs.
 
-use bivouac::payments::ledger;
+use bivouac::gossip::ledger;
 use bivouac::trace::EventKind;
 use bivouac::{REGISTRY, Run, Source, preview};
 use serde_json::json;

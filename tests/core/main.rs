@@ -1,6 +1,7 @@
 //! The tests of the core and the command, as one program. `cargo test --test core golden` runs
 //! those of one module. Their inputs and stored results are in `tests/data`.
 
+mod architecture;
 mod careless;
 mod channels;
 mod check;
@@ -13,7 +14,6 @@ mod evaluation;
 mod exhaustive;
 mod failed_runs;
 mod fairness;
-mod families;
 mod faults;
 mod field;
 mod golden;

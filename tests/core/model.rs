@@ -1,9 +1,9 @@
 //! Small models that a model checker tries exhaustively, with the code of the protocols' own nodes:
 //! every order of deliveries, every random bit, every crash, every lie and every missing message.
 
-use bivouac::generals::om::{self, General, OralMessage};
-use bivouac::votes::ben_or::{self, BenOrNode};
-use bivouac::votes::neighbours::Vote;
+use bivouac::ben_or::{self, BenOrNode};
+use bivouac::generals::{self, General, OralMessage};
+use bivouac::neighbours::Vote;
 use bivouac::{ATTACK, NodeId, Path, REGISTRY, Scenario, StepKey, Value};
 use stateright::{Checker, Model};
 
@@ -78,10 +78,10 @@ fn generals_world(n: u32, traitor: NodeId) -> World<General> {
     let text = format!("v=2&alg=om&n={n}&m=1&faulty={traitor}");
     let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
     World {
-        starts: vec![om::generals(&scenario)],
+        starts: vec![generals::generals(&scenario)],
         crashes: 0,
         traitor: Some(traitor),
-        rounds: om::rounds(&scenario),
+        rounds: generals::rounds(&scenario),
         safe: interactively_consistent,
         judged: (1..n).filter(|&id| id != traitor).collect(),
     }

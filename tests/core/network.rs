@@ -4,8 +4,8 @@
 //!
 //! Most tests call `bivouac sweep` with fixed seeds. The message of a failure contains the call.
 
-use bivouac::generals::om::OmReport;
-use bivouac::payments::{PaymentReport, ledger};
+use bivouac::generals::OmReport;
+use bivouac::gossip::{PaymentReport, ledger};
 use bivouac::sweep::RunResult;
 use bivouac::{REGISTRY, Report, Run, Scenario, Verdict};
 use rayon::prelude::*;

@@ -3,7 +3,7 @@
 //! The expected decisions, numbers of messages and times were written by that version:
 //! `VERSION_1=path/to/its/command cargo test --test core old_links` writes them again.
 
-use bivouac::payments::PaymentReport;
+use bivouac::gossip::PaymentReport;
 use bivouac::topology::client_draws;
 use bivouac::trace::Record;
 use bivouac::{Notice, REGISTRY, Run, Scenario, Source};

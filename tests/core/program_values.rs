@@ -1,7 +1,7 @@
 //! The values of programs and of their messages. Expected texts are those of Python.
 
 use bivouac::check::{Checker, complete};
-use bivouac::payments::PaymentReport;
+use bivouac::gossip::PaymentReport;
 use bivouac::programs::Output;
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Report, Run, Scenario, Verdict};

@@ -1,7 +1,7 @@
 //! Programs that readers write, and those of the library. Each program of the library keeps its
 //! guarantees within its bound, and breaks them beyond it.
 
-use bivouac::payments::PaymentReport;
+use bivouac::gossip::PaymentReport;
 use bivouac::programs::{Output, last_call};
 use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, describe, preview};
 use serde_json::Value;

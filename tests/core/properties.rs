@@ -4,7 +4,7 @@
 //! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
 //! text of the scenario, which can be pasted into the page.
 
-use bivouac::generals::om::{Forecast, GeneralsPreview, OmReport, RuleOutcome};
+use bivouac::generals::{Forecast, GeneralsPreview, OmReport, RuleOutcome};
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
 

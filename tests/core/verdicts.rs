@@ -2,8 +2,8 @@
 //! must follow from the decisions in the report, which reads the state of the nodes.
 
 use bivouac::Verdict::{self, Held, Open, Vacuous, Violated};
-use bivouac::generals::om::OmReport;
-use bivouac::payments::ledger;
+use bivouac::generals::OmReport;
+use bivouac::gossip::ledger;
 use bivouac::trace::{EventKind, Record};
 use bivouac::{REGISTRY, Run, RunEnd, Scenario, ViolationReason};
 use serde_json::json;

@@ -1,10 +1,10 @@
 //! The algorithms that are written in Rust, in one folder for each family of the page. The families
-//! do not import each other; `tests/core/families.rs` checks that.
+//! do not import each other; `tests/core/architecture.rs` checks that.
 //!
 //! Three generals are too few for one traitor:
 //!
 //! ```
-//! use bivouac_algorithms::generals::om::{OmReport, OralMessages};
+//! use bivouac_algorithms::generals::{OmReport, OralMessages};
 //! use bivouac_protocol::monitor::Verdict;
 //! use bivouac_protocol::{Registry, run::Run};
 //! use std::sync::LazyLock;
@@ -16,14 +16,16 @@
 //! assert_eq!(OmReport::of(&report).unwrap().plan, Some("r"));
 //! ```
 
+pub mod ben_or;
 pub mod generals;
-pub mod payments;
-pub mod votes;
+pub mod gossip;
+pub mod lottery;
+pub mod neighbours;
 
 /// The registry of the unit tests.
 #[cfg(test)]
 static REGISTRY: std::sync::LazyLock<bivouac_protocol::Registry> = std::sync::LazyLock::new(|| {
     let protocols: [&dyn bivouac_protocol::Protocol; _] =
-        [&generals::om::OralMessages, &votes::neighbours::NEIGHBOURS, &payments::gossip::GOSSIP];
+        [&generals::OralMessages, &neighbours::NEIGHBOURS, &gossip::GOSSIP];
     bivouac_protocol::Registry::new(&protocols, &[])
 });

@@ -4,7 +4,7 @@
 //! The checker finds out how many generals it takes to tolerate one traitor:
 //!
 //! ```
-//! use bivouac_algorithms::generals::om::OralMessages;
+//! use bivouac_algorithms::generals::OralMessages;
 //! use bivouac_analysis::questions::answer;
 //! use bivouac_protocol::Registry;
 //! use std::sync::LazyLock;
@@ -56,18 +56,18 @@ pub fn with_constants(registry: &'static Registry, text: String) -> String {
 
 #[cfg(test)]
 mod tests {
-    use bivouac_algorithms::{generals, payments, votes};
+    use bivouac_algorithms::{ben_or, generals, gossip, lottery, neighbours};
     use bivouac_protocol::{Protocol, Registry};
     use std::sync::LazyLock;
 
     /// The protocols that the unit tests name.
     pub(crate) static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {
         let protocols: [&dyn Protocol; _] = [
-            &generals::om::OralMessages,
-            &votes::neighbours::NEIGHBOURS,
-            &votes::ben_or::BenOr,
-            &payments::gossip::GOSSIP,
-            &payments::lottery::LOTTERY,
+            &generals::OralMessages,
+            &neighbours::NEIGHBOURS,
+            &ben_or::BenOr,
+            &gossip::GOSSIP,
+            &lottery::LOTTERY,
         ];
         Registry::new(&protocols, &[])
     });

@@ -4,8 +4,8 @@ use crate::input::for_shell;
 use crate::sentences::{self, visible};
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
 use bivouac::Family;
-use bivouac::generals::om::{GeneralsPreview, OmReport, RuleOutcome};
-use bivouac::payments::{PaymentReport, ledger};
+use bivouac::generals::{GeneralsPreview, OmReport, RuleOutcome};
+use bivouac::gossip::{PaymentReport, ledger};
 use bivouac::programs::{Command, Output, Printed};
 use bivouac::trace::{CHANGE_NAMES, Changes, EventKind, NO_VALUE, NONE};
 use bivouac::{

@@ -38,7 +38,7 @@ pub use describe::{Description, describe};
 pub use registry::{REGISTRY, REGISTRY_WITHOUT_PROGRAMS};
 pub use request::Request;
 
-pub use bivouac_algorithms::{generals, payments, votes};
+pub use bivouac_algorithms::{ben_or, generals, gossip, lottery, neighbours};
 pub use bivouac_analysis::questions;
 pub use bivouac_programs as programs;
 pub use bivouac_protocol::rounding;

@@ -1,20 +1,16 @@
 //! The one list of protocols. The programs of the library need no entry: the build finds their
 //! folders.
 
-use bivouac_algorithms::{generals, payments, votes};
+use bivouac_algorithms::{ben_or, generals, gossip, lottery, neighbours};
 use bivouac_programs::{LIBRARY, OWN_PROGRAM};
 use bivouac_protocol::{Protocol, Registry};
 use std::sync::LazyLock;
 
 /// The algorithms that agree on one value, in the order in which people choose between them.
-static ONE_VALUE: &[&dyn Protocol] = &[
-    &generals::om::OralMessages,
-    &votes::majority::MAJORITY,
-    &votes::neighbours::NEIGHBOURS,
-    &votes::ben_or::BenOr,
-];
+static ONE_VALUE: &[&dyn Protocol] =
+    &[&generals::OralMessages, &neighbours::MAJORITY, &neighbours::NEIGHBOURS, &ben_or::BenOr];
 
-static PAYMENTS: &[&dyn Protocol] = &[&payments::gossip::GOSSIP, &payments::lottery::LOTTERY];
+static PAYMENTS: &[&dyn Protocol] = &[&gossip::GOSSIP, &lottery::LOTTERY];
 
 /// All protocols of Bivouac. Whatever reads the text of a scenario takes it.
 pub static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {

@@ -1,7 +1,7 @@
 //! TypeScript declarations of the data that the page gets, generated from the types in Rust.
 
-use bivouac_algorithms::generals::om;
-use bivouac_algorithms::payments;
+use bivouac_algorithms::generals;
+use bivouac_algorithms::{gossip, lottery};
 use bivouac_programs as programs;
 use bivouac_protocol::{self as protocol, encode, preview};
 use ts_rs::{Config, TS};
@@ -25,10 +25,10 @@ pub fn declarations() -> String {
 }
 
 /// The parts that protocols add to the shared types, and these types with all parts that the page
-/// may find in them. It asks for [`om::OmReport`] by itself.
+/// may find in them. It asks for [`generals::OmReport`] by itself.
 fn parts(text: &mut Vec<String>) {
-    declare!(text, om::GeneralsPreview, om::ResultWithoutRun);
-    declare!(text, payments::PaymentsPart, payments::PaymentsHeader, payments::PaymentsPreview);
+    declare!(text, generals::GeneralsPreview, generals::ResultWithoutRun);
+    declare!(text, gossip::PaymentsPart, gossip::PaymentsHeader, gossip::PaymentsPreview);
     declare!(text, programs::ProgramPart, programs::ProgramHeader, programs::ProgramPreview);
     text.extend([
         "export type Valid = SharedValid & Partial<GeneralsPreview & PaymentsPreview & ProgramPreview>;".into(),
@@ -62,9 +62,9 @@ fn scenarios(text: &mut Vec<String>) {
         preview::CostPreview,
         preview::Nearest,
         protocol::conditions::Condition,
-        om::Forecast,
-        om::HeardCounts,
-        om::LoyalDecisions,
+        generals::Forecast,
+        generals::HeardCounts,
+        generals::LoyalDecisions,
     );
 }
 
@@ -101,15 +101,15 @@ fn results(text: &mut Vec<String>) {
         protocol::monitor::VerdictEvent,
         protocol::report::MessageCounts,
         protocol::report::NodeReport,
-        om::OmReport,
-        payments::PaymentReport,
-        payments::Settlement,
+        generals::OmReport,
+        gossip::PaymentReport,
+        gossip::Settlement,
         protocol::report::FaultReport,
         bivouac_sim::trace::FaultDetail,
         bivouac_sim::trace::Missed,
         bivouac_sim::trace::RoundSpan,
         protocol::report::Measure,
-        om::RuleOutcome,
+        generals::RuleOutcome,
         programs::Output,
         programs::Command,
         programs::Printed,
@@ -119,16 +119,16 @@ fn results(text: &mut Vec<String>) {
         bivouac_interpreter::TracebackEntry,
         programs::ProgramCall,
         programs::Variable,
-        om::ReportTree,
-        om::Level,
+        generals::ReportTree,
+        generals::Level,
         bivouac_analysis::questions::QuestionAnswer,
         bivouac_analysis::sweep::RunSet,
-        payments::formulas::Formula,
+        lottery::formulas::Formula,
         bivouac_analysis::sweep::Share,
         crate::MessageKind,
         encode::Header,
         encode::Table,
         encode::Column,
-        payments::PaymentTerms,
+        gossip::PaymentTerms,
     );
 }

@@ -4,7 +4,7 @@
 //! messages, lies, crashes and networks work as in the other algorithms. The reader chooses the
 //! problem that the program must solve, such as consensus (Fischer, Lynch, Paterson 1985).
 //!
-//! Each module uses only those above it in this table. `tests/core/families.rs` tests that.
+//! Each module uses only those above it in this table. `tests/core/architecture.rs` tests that.
 //!
 //! | module | what it holds |
 //! |---|---|

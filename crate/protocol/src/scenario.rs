@@ -14,7 +14,7 @@ use bivouac_scenario::{
     ATTACK, Allowed, Alphabet, InputError, Notice, ParamReader, ParamValue, RETREAT, Settings,
     Source, TEXT_MAX, ValueName, ValueTable, choice, escaped_once, random_ids, repaired,
 };
-use bivouac_sim::adversary::{Adversary, Behaviour};
+use bivouac_sim::byzantine_strategies::{Adversary, Behaviour};
 use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::network::topology::{self, Graph};

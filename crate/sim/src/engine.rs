@@ -23,7 +23,7 @@ pub use nodes::{AnyNodes, Input};
 pub use observer::{Look, Observation, Observer};
 use queued::{DeliveryStep, Queued};
 
-use crate::adversary::Adversary;
+use crate::byzantine_strategies::Adversary;
 use crate::network::Network;
 use crate::node::{Effect, Node};
 use crate::queue::Queue;

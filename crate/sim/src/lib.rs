@@ -6,7 +6,7 @@
 //! Node 0 sends a value to node 1, which decides it after the delay of the network:
 //!
 //! ```
-//! use bivouac_sim::adversary::{Adversary, Behaviour};
+//! use bivouac_sim::byzantine_strategies::{Adversary, Behaviour};
 //! use bivouac_sim::engine::{Engine, Faults, Setup};
 //! use bivouac_sim::fields::MessageKind;
 //! use bivouac_sim::message_key::{MessageKey, StepKey};
@@ -79,7 +79,7 @@
 //! assert_eq!(engine.now(), 5 * MILLISECOND);
 //! ```
 
-pub mod adversary;
+pub mod byzantine_strategies;
 pub mod engine;
 pub mod fields;
 pub mod message_key;

@@ -6,7 +6,7 @@ use crate::trace_buffer::TraceBuffer;
 use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::{self, Checker, Job, Series};
-use bivouac::generals::om;
+use bivouac::generals;
 use bivouac::programs;
 use bivouac::questions::Inquiry;
 use bivouac::trace::{Record, encode::encode};
@@ -71,7 +71,7 @@ impl Session {
             }
             Request::ReportTree { tick, node } => {
                 let run = self.run()?;
-                let tree = om::report_tree(run.scenario(), run.trace(), tick as u64, node);
+                let tree = generals::report_tree(run.scenario(), run.trace(), tick as u64, node);
                 to_js(&tree.ok_or_else(no_general)?)
             }
             Request::RandomSeed {} => {

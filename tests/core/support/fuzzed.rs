@@ -2,7 +2,7 @@
 //! any bytes, none of them may panic, run without end or use much more memory than the input.
 //! `tests/fuzz` includes this file and `written.rs`, so they use no other support of the tests.
 
-use bivouac::generals::om;
+use bivouac::generals;
 use bivouac::scenario::checksum;
 use bivouac::sweep::Grid;
 use bivouac::trace::Record;
@@ -57,7 +57,7 @@ pub(crate) fn message(bytes: &[u8]) {
     if let Some((t, node)) = moment(bytes) {
         let run =
             Run::begin(&REGISTRY, "alg=om&n=4&m=1&faulty=3").expect("a valid scenario").finish();
-        assert_eq!(om::report_tree(run.scenario(), run.trace(), t, node).is_some(), node < 4);
+        assert_eq!(generals::report_tree(run.scenario(), run.trace(), t, node).is_some(), node < 4);
     }
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     // A grid of a million cells is allowed but slow. So long ranges and many values are skipped.

@@ -1,5 +1,5 @@
 // Looks up the votes by which the lieutenants of OM(m) decide. The core states them:
-// crate/algorithms/src/generals/om/tally.rs.
+// crate/algorithms/src/generals/trace_tables.rs.
 
 import { itemsUpTo, rowsByNode, sumsUpTo } from '../../trace/binary-search.js';
 import { readTables } from '../../trace/decode.js';

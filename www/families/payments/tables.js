@@ -1,5 +1,5 @@
 // The tables that gossip and lotteries add to a trace: payments, blocks, and the versions of
-// payments in messages. `crate/algorithms/src/payments/columns.rs` writes them.
+// payments in messages. `crate/algorithms/src/gossip/trace_tables.rs` writes them.
 
 import { readTables } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';

@@ -1,5 +1,5 @@
 // Looks up the turns of a majority vote: when a node has counted votes, which ones, and with what
-// result. The core states them: crate/algorithms/src/votes/neighbours/turns.rs. A run without
+// result. The core states them: crate/algorithms/src/neighbours/trace_tables.rs. A run without
 // messages has only the turns that change a value, and no ballots.
 
 import { t } from '../../i18n/index.js';

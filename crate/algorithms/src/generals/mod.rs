@@ -1,3 +1,234 @@
-//! The family of generals: node 0 is a commander, whose order the others must agree on.
+//! Oral messages, OM(m): Lamport, Shostak, Pease, "The Byzantine Generals Problem", TOPLAS 1982,
+//! section 3.
+//!
+//! Step 1: the commander sends his order to every lieutenant. Step 2: a lieutenant that receives a
+//! value along a path of at most m generals acts as the commander of OM(m-1) and sends it to all
+//! who are not on the path. Step 3: each lieutenant takes the majority of what it received, see
+//! [`eig_tree`]. Silence counts as RETREAT. With the rule `flat` the same messages are sent, and
+//! every report counts as a vote.
+//!
+//! A decision is valid if the lieutenants obey a loyal commander.
+//!
+//! The engine runs [`general`]. Sweeps and huge runs use [`fast_evaluation`].
 
-pub mod om;
+mod eig_tree;
+pub mod fast_evaluation;
+mod forecast;
+mod general;
+mod params;
+mod properties;
+mod report;
+mod report_tree;
+mod trace_tables;
+
+pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
+pub use general::{General, OralMessage, generals, rounds};
+pub use params::{OmConfig, Order, Rule, Tie};
+pub use report::{OmReport, RuleOutcome};
+pub use report_tree::{Level, ReportTree, report_tree};
+
+use bivouac_protocol::assumptions::{Assumption, RunFaults};
+use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::cost::Cost;
+use bivouac_protocol::monitor::{PropertyInfo, listed};
+use bivouac_protocol::report::measure;
+use bivouac_protocol::run_result::RunResult;
+use bivouac_protocol::{
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Part, Protocol,
+    ProtocolRun, STEP, Scenario, Speed,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::params::groups::COMPLETE_GRAPH;
+use bivouac_scenario::{Allowed, Alphabet, ParamReader};
+use bivouac_sim::engine::{Engine, Setup};
+use bivouac_sim::message_key::MessageKey;
+use bivouac_sim::trace::{EventKind, Record, RoundSpan, Trace};
+use bivouac_sim::{NodeId, Round};
+
+/// The commander's id.
+pub const COMMANDER: NodeId = 0;
+
+/// Oral messages.
+pub struct OralMessages;
+
+const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "order", kinds: OF_A_MESSAGE, rounds: (0, 1), ..STEP },
+    AlgorithmStep { name: "relay", kinds: OF_A_MESSAGE, rounds: (2, Round::MAX), ..STEP },
+    AlgorithmStep {
+        name: "count",
+        kinds: &["decide"],
+        only_with: Some(("rule", "flat")),
+        weight: 2,
+        ..STEP
+    },
+    AlgorithmStep { name: "fold", kinds: &["decide"], weight: 1, ..STEP },
+];
+
+static ALGORITHM: Algorithm = Algorithm {
+    name: "om",
+    alphabet: Alphabet::Orders,
+    family: Family::Generals,
+    has_program: false,
+    proposals: false,
+    tolerance: Some("m"),
+    speed: Speed::Fast,
+    steps: STEPS,
+    title: None,
+    event_kinds: &[],
+    measures: &[&[measure("heard_attack", "messages"), measure("heard_retreat", "messages")]],
+};
+
+/// The parameters of a scenario, if its algorithm is OM(m).
+pub fn config(scenario: &Scenario) -> Option<&OmConfig> {
+    scenario.config.get()
+}
+
+impl Protocol for OralMessages {
+    fn algorithm(&self) -> &'static Algorithm {
+        &ALGORITHM
+    }
+
+    fn params(&self) -> Vec<Param> {
+        [params::PARAMS, COMPLETE_GRAPH].concat()
+    }
+
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        listed(properties::properties(scenario))
+    }
+
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::configure(reader, members)
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        let om: &OmConfig = scenario.config();
+        Cost::exact(messages(scenario.n.into(), om.m.into()))
+    }
+
+    /// Every event is recorded in any case: the answers by both rules are read from them.
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        let record = if record == Record::Everything { record } else { Record::Events };
+        let setup = Setup { rounds: rounds(scenario), ..scenario.setup(record) };
+        let engine = Engine::new(setup, generals(scenario));
+        Box::new(EngineRun {
+            engine,
+            judge: properties::judge,
+            report: report::report,
+            columns: trace_tables::columns,
+        })
+    }
+
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        match scenario.config::<OmConfig>().rule {
+            Rule::Recursive => bound(scenario).into(),
+            Rule::Flat => vec![Condition::at_least("rule=recursive", 0, 1)],
+        }
+    }
+
+    fn broken_assumptions(
+        &self,
+        scenario: &Scenario,
+        trace: &Trace,
+        faults: &RunFaults,
+    ) -> Vec<Assumption> {
+        let &OmConfig { m, rule, .. } = scenario.config();
+        let traitors = faults.count();
+        let has_crash = traitors as usize > faults.byzantine.iter().filter(|&&it| it).count();
+        let needed = 3 * m.max(traitors) + 1;
+        let enough_generals = if traitors >= m {
+            Assumption::GeneralsForTraitors { traitors, needed, has_crash }
+        } else {
+            Assumption::GeneralsForDepth { m, needed }
+        };
+        faults.broken(&[
+            (enough_generals, scenario.n >= needed),
+            (Assumption::FewTraitors { m, traitors, has_crash }, traitors <= m),
+            (Assumption::RecursiveRule, rule == Rule::Recursive),
+            (Assumption::Timely, trace.events_of(&[EventKind::CUT]).next().is_none()),
+        ])
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        (key == "m").then(|| scenario.config::<OmConfig>().m.to_string())
+    }
+
+    fn message_error(
+        &self,
+        key: &MessageKey,
+        to: NodeId,
+        n: u32,
+        config: &Config,
+    ) -> Option<Allowed> {
+        params::path_error(key.hops(), to, n, config.get::<OmConfig>().map_or(0, |om| om.m))
+    }
+
+    /// The rounds of OM(m) overlap in time, so a round has no period. Each message has its round.
+    fn rounds(&self, _: &Scenario, _: &Trace) -> Vec<RoundSpan> {
+        Vec::new()
+    }
+
+    fn preview_part(&self, scenario: &Scenario) -> Part {
+        Part::new(GeneralsPreview::new(scenario))
+    }
+
+    fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
+        fast_evaluation::evaluate(scenario).map(|evaluation| report::result(scenario, &evaluation))
+    }
+}
+
+/// The conditions of Lamport 1982, Theorem 1.
+fn bound(scenario: &Scenario) -> [Condition; 2] {
+    let m = u64::from(scenario.config::<OmConfig>().m);
+    [
+        Condition::at_least("n>=3m+1", scenario.n.into(), 3 * m + 1),
+        Condition::at_least("m>=traitors", m, scenario.faulty.len() as u64),
+    ]
+}
+
+/// The messages that OM(m) sends among `n` generals: the sum of (n-1)(n-2)...(n-k) over the rounds
+/// k = 1..=m+1 (Lamport, Shostak, Pease 1982, section 3). `None` beyond 128 bits.
+pub fn messages(n: u64, m: u64) -> Option<u128> {
+    let mut level = Some(1_u128);
+    let mut sum = Some(0_u128);
+    for round in 1..=(m + 1).min(n.saturating_sub(1)) {
+        level = level?.checked_mul(u128::from(n - round));
+        sum = sum?.checked_add(level?);
+    }
+    sum
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn known_numbers_of_messages_come_out() {
+        let table = [
+            (4, 1, 9),
+            (7, 2, 156),
+            (10, 3, 3_609),
+            (13, 4, 108_384),
+            (16, 5, 3_999_675),
+            (19, 6, 174_865_860),
+            (15, 10, 19_029_436_804),
+            (30, 10, 1_457_513_533_249_789),
+            (1, 0, 0),
+            (2, 0, 1),
+        ];
+        for (n, m, count) in table {
+            assert_eq!(messages(n, m), Some(count), "n={n} m={m}");
+        }
+        assert_eq!(messages(1_000, 998), None);
+    }
+
+    #[test]
+    fn the_nearest_values_are_the_greatest_that_run() {
+        let nearest = |text| {
+            let scenario = Scenario::parse(&crate::REGISTRY, text).expect("a valid text");
+            let found = Cost::of(&scenario).cheaper(&scenario).into_iter();
+            found.map(|(key, value, _)| (key, value)).collect::<Vec<_>>()
+        };
+        assert_eq!(nearest("alg=om&n=30&m=10"), [("m", 3)]);
+        assert_eq!(nearest("alg=om&n=16&t=5"), [("n", 13), ("m", 4)]);
+    }
+}

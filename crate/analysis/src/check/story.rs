@@ -6,7 +6,7 @@ mod faults;
 mod text;
 
 use super::Case;
-use bivouac_algorithms::generals::om;
+use bivouac_algorithms::generals;
 use bivouac_interpreter::Effects;
 use bivouac_programs::ProgramConfig;
 use bivouac_protocol::report::as_milliseconds;
@@ -173,7 +173,7 @@ fn faults_on_messages(run: &Run) -> BTreeMap<u32, (&'static str, usize)> {
 /// The inputs, and the Byzantine nodes.
 fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     let scenario = run.scenario();
-    let order = om::config(scenario).map(|om| om.order);
+    let order = generals::config(scenario).map(|om| om.order);
     let problem = scenario.settings.word("problem");
     let has_sender = problem.is_some_and(|it| it == "generals" || it.ends_with("broadcast"));
     let inputs_matter = match problem {

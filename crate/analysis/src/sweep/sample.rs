@@ -3,7 +3,7 @@
 
 use super::grid::Grid;
 use super::table::Share;
-use bivouac_algorithms::payments::formulas::{Formula, formula};
+use bivouac_algorithms::lottery::formulas::{Formula, formula};
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::conditions::conditions;

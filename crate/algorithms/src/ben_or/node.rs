@@ -1,0 +1,207 @@
+//! A node of random agreement.
+//!
+//! Messages carry their round and phase, and early ones wait. A node that has decided goes on for
+//! one more round. After that it is silent, until it receives a message of a node that still goes
+//! on. So nobody waits in vain, and all are silent when all have decided.
+
+use super::params::{BenOrConfig, Coin, Variant};
+use crate::neighbours::{Vote, VoteCounts};
+use bivouac_protocol::Scenario;
+use bivouac_scenario::Alphabet;
+use bivouac_sim::fields::{Fields, MessageKind};
+use bivouac_sim::message_key::{MessageKey, StepKey};
+use bivouac_sim::node::{Context, Message, Node};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Value};
+use std::collections::BTreeMap;
+
+/// The messages of one phase of one round. Only the first of each sender counts.
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+struct PhaseMessages {
+    /// In the order of their arrival.
+    values: Vec<Value>,
+    /// By id, whether a message of this node is among them.
+    senders: Vec<bool>,
+}
+
+/// In phase 2 of the conflicts notebook's variant, a node adopts or decides a value with more
+/// proposals than this.
+const COURSE_ADOPT: u32 = 5;
+const COURSE_DECIDE: u32 = 15;
+
+/// A node.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct BenOrNode {
+    me: NodeId,
+    n: u32,
+    config: BenOrConfig,
+    /// How many messages of a phase it waits for.
+    waits_for: usize,
+    value: Value,
+    round: Round,
+    phase: u8,
+    /// The messages for this phase and later ones.
+    heard: BTreeMap<(Round, u8), PhaseMessages>,
+    decided: Option<Round>,
+    /// Whether it has stopped sending, because it has decided and no node needs its messages.
+    silent: bool,
+}
+
+/// The nodes of a scenario, by id.
+pub fn nodes(scenario: &Scenario) -> Vec<BenOrNode> {
+    let config: &BenOrConfig = scenario.config();
+    let missing = match config.variant {
+        Variant::Course => scenario.network.miss,
+        Variant::Crash | Variant::Byzantine => config.f,
+    };
+    let node = |me: NodeId| BenOrNode {
+        me,
+        n: scenario.n,
+        config: config.clone(),
+        waits_for: (scenario.n - missing).max(1) as usize,
+        value: scenario.inputs[me as usize],
+        round: 1,
+        phase: 1,
+        heard: BTreeMap::new(),
+        decided: None,
+        silent: false,
+    };
+    (0..scenario.n).map(node).collect()
+}
+
+impl Node for BenOrNode {
+    type Message = Vote;
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Vote> {
+        Vote::forged(key, value, fields)
+    }
+
+    fn kind_of(vote: &Vote) -> MessageKind {
+        MessageKind::new(if vote.key().phase() == 1 { "report" } else { "proposal" })
+    }
+
+    fn state(&self) -> Option<Fields> {
+        let state = Fields::of("value", Alphabet::Letters.name(self.value));
+        Some(state.with("round", self.round).with("phase", self.phase))
+    }
+
+    fn start(&mut self, cx: &mut Context<Vote>) {
+        cx.hold(self.value, 0);
+        self.send(self.value, cx);
+    }
+
+    fn receive(&mut self, from: NodeId, vote: Vote, cx: &mut Context<Vote>) {
+        let key = vote.key();
+        let index = (key.round(), key.phase());
+        if index < (self.round, self.phase) || self.round > self.config.rounds {
+            return;
+        }
+        let n = self.n as usize;
+        let none = || PhaseMessages { values: Vec::with_capacity(n), senders: vec![false; n] };
+        let received = self.heard.entry(index).or_insert_with(none);
+        if std::mem::replace(&mut received.senders[from as usize], true) {
+            return;
+        }
+        received.values.push(vote.value());
+        if std::mem::take(&mut self.silent) {
+            self.send(self.value, cx);
+        }
+        while self
+            .heard
+            .get(&(self.round, self.phase))
+            .is_some_and(|h| h.values.len() >= self.waits_for)
+        {
+            let heard = self.heard.remove(&(self.round, self.phase)).unwrap_or_default();
+            self.end_phase(&heard.values, cx);
+        }
+    }
+
+    fn held(&self) -> Option<Value> {
+        Some(self.value)
+    }
+}
+
+impl BenOrNode {
+    /// Sends a value to everybody, itself included.
+    fn send(&self, value: Value, cx: &mut Context<Vote>) {
+        let step = StepKey { round: self.round, phase: self.phase, from: self.me };
+        for to in 0..self.n {
+            cx.send(to, Vote::new(step, value));
+        }
+    }
+
+    /// Ends a phase with these messages.
+    fn end_phase(&mut self, heard: &[Value], cx: &mut Context<Vote>) {
+        if self.phase == 1 {
+            let proposal = self.proposal(heard);
+            self.phase = 2;
+            self.send(proposal, cx);
+            return;
+        }
+        if self.decided.is_none() || self.config.variant != Variant::Course {
+            self.conclude(heard, cx);
+        }
+        let done = self.decided.is_some_and(|decided| self.round > decided);
+        self.round += 1;
+        self.phase = 1;
+        let alone = self.heard.is_empty();
+        self.silent = done && alone && self.config.variant != Variant::Course;
+        if !self.silent && self.round <= self.config.rounds {
+            self.send(self.value, cx);
+        }
+    }
+
+    /// Phase 1: the value that enough messages have, or no proposal.
+    fn proposal(&self, heard: &[Value]) -> Value {
+        let counts = votes(heard);
+        let enough = match self.config.variant {
+            Variant::Crash => self.n,
+            Variant::Byzantine | Variant::Course => self.n + self.config.f,
+        };
+        let leader = counts.leaders().first().copied();
+        leader.filter(|&value| 2 * counts.count(value) > enough).unwrap_or(NO_PROPOSAL)
+    }
+
+    /// Phase 2: adopt, decide, or toss a coin.
+    fn conclude(&mut self, heard: &[Value], cx: &mut Context<Vote>) {
+        let counts = votes(heard);
+        let unsure = heard.len() as u32 - counts.total();
+        let leader = counts.leaders().first().copied().unwrap_or(NO_PROPOSAL);
+        let votes = if leader == NO_PROPOSAL { 0 } else { counts.count(leader) };
+        let f = self.config.f;
+        let (adopts, decides) = match self.config.variant {
+            Variant::Byzantine => (votes > f, 2 * votes > self.n + f),
+            Variant::Crash => (votes > 0, votes > f),
+            Variant::Course if no_proposal_leads(heard, unsure, votes, leader) => (false, false),
+            Variant::Course => (votes > COURSE_ADOPT, votes > COURSE_DECIDE),
+        };
+        let before = self.value;
+        self.value = if adopts { leader } else { self.toss(cx) };
+        if self.value != before {
+            cx.hold(self.value, self.round);
+        }
+        if decides && self.decided.is_none() {
+            self.decided = Some(self.round);
+            cx.decide(self.value, self.round);
+        }
+    }
+
+    fn toss(&self, cx: &mut Context<Vote>) -> Value {
+        let round = u64::from(self.round);
+        match self.config.coin {
+            Coin::Local => cx.toss(&[round, u64::from(self.me)], self.round),
+            Coin::Common => cx.toss(&[round], self.round),
+        }
+    }
+}
+
+/// The votes among some messages. No proposal is no vote.
+fn votes(heard: &[Value]) -> VoteCounts {
+    VoteCounts::of(heard.iter().copied().filter(|&value| value != NO_PROPOSAL))
+}
+
+/// Whether "no proposal" is the most common message, as the conflicts notebook's variant counts it.
+/// Of equally common ones, the first that arrived counts.
+fn no_proposal_leads(heard: &[Value], unsure: u32, votes: u32, leader: Value) -> bool {
+    let first = heard.iter().find(|&&value| value == NO_PROPOSAL || value == leader);
+    unsure > votes || (unsure == votes && first == Some(&NO_PROPOSAL))
+}

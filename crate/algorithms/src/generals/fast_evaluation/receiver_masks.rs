@@ -1,0 +1,115 @@
+//! What a traitor sends to many receivers at once, as bit masks over the receivers' ids.
+
+use super::bit_counters::set_bits;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::scenario::Strategy;
+use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::byzantine_strategies::Adversary;
+use bivouac_sim::message_key::{MessageKey, Path};
+use bivouac_sim::rng::{Counter, DrawState};
+use bivouac_sim::{NodeId, Value};
+
+/// The messages to a set of receivers. A receiver in neither mask gets RETREAT.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct ReceiverMasks {
+    /// The receivers that get ATTACK.
+    pub(super) attack: u64,
+    /// The receivers that get nothing.
+    pub(super) silence: u64,
+}
+
+impl ReceiverMasks {
+    /// Keeps only the messages to the receivers in the mask `to`.
+    #[must_use]
+    fn among(self, to: u64) -> Self {
+        Self { attack: self.attack & to, silence: self.silence & to }
+    }
+
+    /// Replaces the message to one receiver.
+    fn set(&mut self, receiver: NodeId, value: Option<Value>) {
+        let others = self.among(!(1 << receiver));
+        self.attack = others.attack | u64::from(value == Some(ATTACK)) << receiver;
+        self.silence = others.silence | u64::from(value.is_none()) << receiver;
+    }
+
+    /// The messages to `to`, one after another.
+    fn each(to: u64, value: impl Fn(NodeId) -> Option<Value>) -> Self {
+        let mut masks = Self::default();
+        set_bits(to).for_each(|receiver| masks.set(receiver, value(receiver)));
+        masks
+    }
+}
+
+/// How a strategy chooses its values.
+#[derive(Debug)]
+enum Choice {
+    /// By receiver and true value: the messages of a sender that has RETREAT, and of one that has
+    /// ATTACK.
+    ByValue([ReceiverMasks; 2]),
+    /// By a draw for each message. Its last counter is the receiver's.
+    Drawn(DrawState, Vec<Counter>),
+    /// In another way, so that each message has to be asked for.
+    ByMessage,
+}
+
+/// The strategy of a scenario of at most 64 generals.
+#[derive(Debug)]
+pub(super) struct Lies {
+    adversary: Adversary,
+    choice: Choice,
+}
+
+impl Lies {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let adversary = scenario.adversary();
+        let all = u64::MAX >> (64 - scenario.n);
+        let key = MessageKey::Path(Path::from_origin(0));
+        let masks = |held| ReceiverMasks::each(all, |to| adversary.strategy_value(&key, to, held));
+        let choice = if adversary.ignores_path() {
+            Choice::ByValue([masks(RETREAT), masks(ATTACK)])
+        } else if scenario.strategy == Strategy::Equivocate {
+            let receivers = (0..u64::from(scenario.n)).map(Counter::new);
+            Choice::Drawn(adversary.lie_draw(), receivers.collect())
+        } else {
+            Choice::ByMessage
+        };
+        Self { adversary, choice }
+    }
+
+    /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`. The
+    /// commander has it from nobody.
+    #[inline]
+    pub(super) fn sent(
+        &self,
+        before: Option<&Path>,
+        sender: NodeId,
+        attack: bool,
+        to: u64,
+    ) -> ReceiverMasks {
+        let path = || before.map_or_else(|| Path::from_origin(sender), |path| path.then(sender));
+        match &self.choice {
+            Choice::ByValue(masks) => masks[usize::from(attack)].among(to),
+            Choice::Drawn(draw, receivers) => {
+                let draw = draw.by(&path().counters());
+                // The highest bit chooses one of the two values.
+                let value = |to: NodeId| draw.then(receivers[to as usize]).bits() >> 63 << to;
+                ReceiverMasks { attack: set_bits(to).map(value).sum(), silence: 0 }
+            }
+            Choice::ByMessage => {
+                let key = MessageKey::Path(path());
+                let held = if attack { ATTACK } else { RETREAT };
+                ReceiverMasks::each(to, |to| self.adversary.strategy_value(&key, to, held))
+            }
+        }
+    }
+
+    /// The receivers that get ATTACK in the last round from a traitor that has RETREAT, and from
+    /// one that has ATTACK; `None` if it depends on the path.
+    #[inline]
+    pub(super) fn last_round(&self) -> Option<[u64; 2]> {
+        match &self.choice {
+            Choice::ByValue(masks) => Some(masks.map(|masks| masks.attack)),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! Facts about a run that may be too large to carry out: how many reports its generals receive,
+//! and what they decide.
+
+use super::COMMANDER;
+use super::fast_evaluation::{self, Evaluator};
+use super::params::{OmConfig, Rule, Tie};
+use super::properties::{answer, judge_decisions};
+use super::report::RuleOutcome;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::monitor::{Verdict, Verdicts};
+use bivouac_protocol::report::{Named, names};
+use bivouac_protocol::run::refusal;
+use bivouac_protocol::scenario::Strategy;
+use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::trace::Record;
+use bivouac_sim::{NodeId, Value};
+use serde::Serialize;
+
+/// The most paths that are evaluated while somebody types.
+const PATHS_MAX: u128 = 1 << 18;
+
+/// What OM(m) adds to the preview of a scenario.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct GeneralsPreview {
+    /// The depth of OM(m).
+    pub m: u32,
+    /// The commander's order before any lie.
+    pub order: &'static str,
+    /// How the run will end, where a formula exists.
+    pub forecast: Option<Forecast>,
+    /// What the loyal decide, where the run would have too many messages.
+    pub loyal_decisions: Option<LoyalDecisions>,
+    /// The result by the scenario's rule, where the run would have too many messages.
+    pub result: Option<ResultWithoutRun>,
+}
+
+/// The result of a run that is too large to carry out.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ResultWithoutRun {
+    /// The decision of each loyal lieutenant, by id.
+    pub decisions: Vec<Named>,
+    /// The verdict on each property, by name.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<String, Verdict>"))]
+    pub verdict: Verdicts,
+}
+
+impl ResultWithoutRun {
+    fn new(scenario: &Scenario, decisions: &[Named]) -> Self {
+        let value = |(&name, node): (&Named, NodeId)| {
+            let is_named = |&value: &Value| name == Some(scenario.alphabet().name(value));
+            [ATTACK, RETREAT].into_iter().find(is_named).filter(|_| scenario.is_honest(node))
+        };
+        let values: Vec<_> = decisions.iter().zip(0..).map(value).collect();
+        Self {
+            decisions: names(scenario, &values),
+            verdict: judge_decisions(scenario, &values).verdicts,
+        }
+    }
+}
+
+impl GeneralsPreview {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let om: &OmConfig = scenario.config();
+        let is_too_large = refusal(scenario, Record::Everything).is_some();
+        let forecast = forecast(scenario);
+        let loyal_decisions = if is_too_large { loyal_decisions(scenario) } else { None };
+        let decisions = match (&forecast, om.rule) {
+            (Some(forecast), Rule::Flat) => Some(&forecast.flat.decisions),
+            (Some(forecast), Rule::Recursive) => Some(&forecast.recursive.decisions),
+            (None, Rule::Recursive) => loyal_decisions.as_ref().map(|it| &it.decisions),
+            (None, Rule::Flat) => None,
+        };
+        Self {
+            m: om.m,
+            order: scenario.alphabet().name(om.order),
+            result: decisions
+                .filter(|_| is_too_large)
+                .map(|it| ResultWithoutRun::new(scenario, it)),
+            forecast,
+            loyal_decisions,
+        }
+    }
+}
+
+/// How a run will end, by a formula.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Forecast {
+    /// The reports that reach each node.
+    pub heard: Vec<HeardCounts>,
+    /// The decisions if every report counts as a vote.
+    pub flat: RuleOutcome,
+    /// The decisions of OM(m).
+    pub recursive: RuleOutcome,
+}
+
+/// The reports that reach a node.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct HeardCounts {
+    /// Reports of attack, as text.
+    pub a: String,
+    /// Reports of retreat, as text.
+    pub r: String,
+    /// The decision if every report counts as a vote.
+    pub decision: Named,
+}
+
+/// What the loyal decide, however many messages the run would have.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct LoyalDecisions {
+    /// The decision of each node; `None` for the commander and for traitors.
+    pub decisions: Vec<Named>,
+    /// Whether they agree.
+    pub agreement: Verdict,
+    /// Whether they obey a loyal commander.
+    pub validity: Verdict,
+    /// How many paths had to be evaluated.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub paths: u64,
+}
+
+/// What one general receives and decides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct GeneralForecast {
+    /// Reports of ATTACK.
+    attack: u128,
+    /// Reports of RETREAT.
+    retreat: u128,
+    /// The decision if every report counts as a vote; `None` for the commander.
+    flat: Option<Value>,
+    /// The decision of OM(m); `None` for the commander.
+    recursive: Option<Value>,
+}
+
+/// How a run will end if all traitors always send the same value, or the truth. `None` for other
+/// runs, and for counts beyond 128 bits.
+fn forecast(scenario: &Scenario) -> Option<Forecast> {
+    if !scenario.is_reliable() || scenario.until.is_some() {
+        return None;
+    }
+    let lie = match scenario.strategy {
+        Strategy::Honest => None,
+        Strategy::Retreat => Some(RETREAT),
+        Strategy::Attack => Some(ATTACK),
+        _ => return None,
+    };
+    let generals: Option<Vec<GeneralForecast>> =
+        (0..scenario.n).map(|node| forecast_of(scenario, lie, node)).collect();
+    let generals = generals?;
+    let heard = generals.iter().map(|general| HeardCounts {
+        a: general.attack.to_string(),
+        r: general.retreat.to_string(),
+        decision: general.flat.map(|value| scenario.alphabet().name(value)),
+    });
+    let answer = |rule: fn(&GeneralForecast) -> Option<Value>| {
+        answer(scenario, &generals.iter().map(rule).collect::<Vec<_>>())
+    };
+    Some(Forecast {
+        heard: heard.collect(),
+        flat: answer(|general| general.flat),
+        recursive: answer(|general| general.recursive),
+    })
+}
+
+/// The sum of P(from, j) over j = 0..=m: how many paths through `from` generals reach one receiver.
+fn arrangements(from: u128, m: u32) -> Option<u128> {
+    let mut term = 1_u128;
+    let mut sum = 1_u128;
+    for j in 0..u128::from(m).min(from) {
+        term = term.checked_mul(from - j)?;
+        sum = sum.checked_add(term)?;
+    }
+    Some(sum)
+}
+
+/// The forecast for one general if all traitors send `lie`. A report says the order if its relays
+/// are all loyal, and else the lie.
+fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<GeneralForecast> {
+    if node == COMMANDER {
+        return Some(GeneralForecast { attack: 0, retreat: 0, flat: None, recursive: None });
+    }
+    let om: &OmConfig = scenario.config();
+    let order = lie.filter(|_| !scenario.is_honest(COMMANDER)).unwrap_or(om.order);
+    let relays = u128::from(scenario.n - 2);
+    let contradicts = om.m > 0 && lie.is_some_and(|lie| lie != order);
+    let liars = scenario.faulty.iter().filter(|&&id| contradicts && id != node).count() as u128;
+    let by_value = |pro, contra| if order == ATTACK { (pro, contra) } else { (contra, pro) };
+    let truthful = arrangements(relays - liars, om.m)?;
+    let (attack, retreat) = by_value(truthful, arrangements(relays, om.m)? - truthful);
+    let flat = majority(attack, retreat, if om.tie == Tie::First { order } else { RETREAT });
+    // On a path of loyal relays, the deepest majority has the fewest votes for the order. Each
+    // majority above has the same result, so only the deepest is computed.
+    let loyal_left = (relays - liars).saturating_sub(om.m.saturating_sub(1).into());
+    let votes = by_value(1 + loyal_left, liars);
+    let recursive = majority(votes.0, votes.1, RETREAT);
+    Some(GeneralForecast { attack, retreat, flat: Some(flat), recursive: Some(recursive) })
+}
+
+fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
+    match attack.cmp(&retreat) {
+        std::cmp::Ordering::Greater => ATTACK,
+        std::cmp::Ordering::Less => RETREAT,
+        std::cmp::Ordering::Equal => tied,
+    }
+}
+
+/// What the loyal decide; `None` if too many paths would have to be evaluated.
+fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
+    let paths = Evaluator::new(scenario)?.cost() as u64;
+    let RuleOutcome { decisions, agreement, validity } =
+        answer(scenario, &fast_evaluation::decisions(scenario, PATHS_MAX)?);
+    Some(LoyalDecisions { decisions, agreement, validity, paths })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_decisions_of_the_loyal_need_few_paths() {
+        let text = "alg=om&n=19&m=6&faulty=0,14,15,16,17,18&strategy=split&order=attack";
+        let loyal_decisions =
+            loyal_decisions(&Scenario::parse(&crate::REGISTRY, text).expect("a valid text"))
+                .expect("few paths");
+        assert_eq!(loyal_decisions.agreement, Verdict::Held);
+        assert_eq!(loyal_decisions.decisions.iter().flatten().count(), 13);
+        assert!(loyal_decisions.paths < 2_000, "{}", loyal_decisions.paths);
+    }
+}

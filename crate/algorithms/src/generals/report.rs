@@ -1,0 +1,101 @@
+//! The report on a run of generals: the decisions by both rules, and how many reports there were.
+
+use super::COMMANDER;
+use super::fast_evaluation::OmEvaluation;
+use super::params::OmConfig;
+use super::properties::{answer, judge_decisions};
+use super::report_tree::{VotesByRule, answers};
+use bivouac_protocol::monitor::{Judgement, Verdict};
+use bivouac_protocol::report::{Measures, Named, Report};
+use bivouac_protocol::run_result::RunResult;
+use bivouac_protocol::{Part, ProtocolReport, Scenario};
+use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::Value;
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::Trace;
+use serde::Serialize;
+
+/// What OM(m) adds to a report: the decisions by both rules.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct OmReport {
+    /// The depth of OM(m).
+    pub m: u32,
+    /// The commander's order before any lie.
+    pub order: &'static str,
+    /// The decision of all loyal lieutenants, if they agree.
+    pub plan: Named,
+    /// Every report counts as a vote.
+    pub flat: RuleOutcome,
+    /// OM(m).
+    pub recursive: RuleOutcome,
+}
+
+/// The decisions by one of two rules.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct RuleOutcome {
+    /// The decision of each node.
+    pub decisions: Vec<Named>,
+    /// Whether the loyal agree.
+    pub agreement: Verdict,
+    /// Whether they obey a loyal commander.
+    pub validity: Verdict,
+}
+
+impl OmReport {
+    /// The part of a report, if it is one of OM(m).
+    pub fn of(report: &Report) -> Option<&Self> {
+        report.part.get()
+    }
+}
+
+/// The report on a finished run.
+pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
+    let trace = engine.trace();
+    let mut report = ProtocolReport::of_trace(scenario, trace);
+    let heard = &trace.tally().heard;
+    let total = |value: Value| heard.iter().map(|of| u64::from(of[usize::from(value.0)])).sum();
+    report.measures = measures(total(ATTACK), total(RETREAT));
+    report.part = Part::new(generals(scenario, trace, &report.decisions));
+    report
+}
+
+fn measures(heard_attack: u64, heard_retreat: u64) -> Measures {
+    Measures::from([("heard_attack".into(), heard_attack), ("heard_retreat".into(), heard_retreat)])
+}
+
+fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> OmReport {
+    let om: &OmConfig = scenario.config();
+    let answers = answers(scenario, trace, trace.ticks());
+    let name = |value| scenario.alphabet().name(value);
+    // A lieutenant without any report retreats.
+    let answer = |rule: fn(&VotesByRule) -> Option<Value>| {
+        let mut values: Vec<_> =
+            answers.iter().map(|answers| rule(answers).or(Some(RETREAT))).collect();
+        values[COMMANDER as usize] = None;
+        answer(scenario, &values)
+    };
+    OmReport {
+        m: om.m,
+        order: name(om.order),
+        plan: plan(scenario, decisions).map(name),
+        flat: answer(|answers| answers.flat.answer),
+        recursive: answer(|answers| answers.recursive.answer),
+    }
+}
+
+/// The value of all loyal lieutenants that decided, if it is the same one.
+fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
+    let mut values = scenario.correct_nodes().filter_map(|node| decisions[node as usize]);
+    let first = values.next()?;
+    values.all(|value| value == first).then_some(first)
+}
+
+/// The result of a run that was evaluated without an engine.
+pub(super) fn result(scenario: &Scenario, evaluation: &OmEvaluation) -> RunResult {
+    let judgement = judge_decisions(scenario, evaluation.by(scenario.config::<OmConfig>().rule));
+    let heard = |value: Value| evaluation.heard.iter().map(|of| of[usize::from(value.0)]).sum();
+    let measures = measures(heard(ATTACK), heard(RETREAT));
+    RunResult::new(judgement, evaluation.rounds, evaluation.sent, measures)
+}

@@ -1,0 +1,211 @@
+//! The measures of gossip and lotteries.
+
+use super::config::PaymentsConfig;
+use crate::gossip::StoredPayment;
+use crate::gossip::ledger::{self, Block, BlockId, PaymentId, PaymentVersions, creator};
+use crate::lottery::{Miner, PaymentNode, leading_secret_chain};
+use bivouac_protocol::report::{Measure, Measures, measure};
+use bivouac_protocol::{Scenario, rounding};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::Trace;
+use bivouac_sim::{MILLISECOND, TAMPERED, Tick};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Those of gossip, which a lottery has, too.
+pub(crate) const OF_PAYMENTS: &[Measure] = &[
+    measure("received", "messages"),
+    measure("bytes", "bytes"),
+    measure("payments", "payments"),
+    measure("overdraft", "coins"),
+    measure("true_pm", "per_mille"),
+    measure("false_pm", "per_mille"),
+    measure("none_pm", "per_mille"),
+    measure("coverage_pm", "per_mille"),
+    measure("full_pm", "per_mille"),
+    measure("unanimous_pm", "per_mille"),
+    measure("holders_true_pm", "per_mille"),
+    measure("tampered_pm", "per_mille"),
+    measure("seen_pm", "thousandths"),
+    measure("delay_ms", "milliseconds"),
+    measure("delay_p95_ms", "milliseconds"),
+    measure("last_heard_ms", "milliseconds"),
+    measure("contested", "payments"),
+    measure("settled", "payments"),
+];
+
+/// Those that only a lottery has.
+pub(crate) const OF_CHAINS: &[Measure] = &[
+    measure("blocks", "blocks"),
+    measure("height", "blocks"),
+    measure("forks", "heights"),
+    measure("stale", "blocks"),
+    measure("heads", "blocks"),
+    measure("faulty_blocks", "blocks"),
+    measure("shipped", "payments"),
+    measure("shipped_lost", "payments"),
+    measure("settled_blocks", "blocks"),
+];
+
+/// Payments of the last two seconds before the time limit are left out of some measures: they had
+/// no time to spread.
+const TIME_TO_SPREAD: Tick = 2_000_000;
+
+/// The measures of a finished run.
+pub(super) fn measures(scenario: &Scenario, nodes: &[PaymentNode], engine: &Engine) -> Measures {
+    let trace = engine.trace();
+    let mut measures = Measures::new();
+    let config: &PaymentsConfig = scenario.config();
+    traffic(&mut measures, scenario, trace);
+    let payments = ledger::payments(trace);
+    if !payments.is_empty() {
+        let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
+        let honest: Vec<&PaymentNode> = honest.map(|(node, _)| node).collect();
+        shares(&mut measures, &honest, &payments);
+        let until = config.until(&scenario.schedule);
+        spreading(&mut measures, until, &honest, &payments);
+        money(&mut measures, &payments);
+    }
+    if let Some(lottery) = &config.lottery {
+        chains(&mut measures, scenario, nodes, engine);
+        let merchant = nodes.get(lottery.merchant as usize).and_then(PaymentNode::miner);
+        if let Some(merchant) = merchant {
+            measures.insert("shipped".into(), merchant.merchant().shipped() as u64);
+            measures.insert("shipped_lost".into(), merchant.merchant().unpaid() as u64);
+        }
+    }
+    measures
+}
+
+fn whole_milliseconds(ticks: Tick) -> u64 {
+    (ticks + MILLISECOND / 2) / MILLISECOND
+}
+
+fn per_mille(part: usize, whole: usize) -> u64 {
+    rounding::scaled(part as u64, whole as u64, 1_000)
+}
+
+/// Messages and bytes that honest nodes handled.
+fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
+    let handled = || scenario.correct_nodes().map(|id| trace.tally().handled[id as usize]);
+    measures.insert("received".into(), handled().map(|(messages, _)| u64::from(messages)).sum());
+    measures.insert("bytes".into(), handled().map(|(_, bytes)| bytes).sum());
+}
+
+/// The shares of honest nodes that hold the version that the client recorded, another one, or none.
+fn shares(measures: &mut Measures, nodes: &[&PaymentNode], payments: &[PaymentVersions]) {
+    let cells = nodes.len() * payments.len();
+    let mut same = 0;
+    let mut any = 0;
+    for payment in payments {
+        for stored in nodes.iter().filter_map(|node| node.store().get(payment.a.id)) {
+            same += usize::from(stored.payment.version == payment.recorded().version);
+            any += 1;
+        }
+    }
+    measures.insert("true_pm".into(), per_mille(same, cells));
+    measures.insert("false_pm".into(), per_mille(any - same, cells));
+    measures.insert("none_pm".into(), per_mille(cells - any, cells));
+}
+
+/// How many nodes payments reached, and how fast.
+fn spreading(
+    measures: &mut Measures,
+    until: Tick,
+    nodes: &[&PaymentNode],
+    payments: &[PaymentVersions],
+) {
+    let holders = |id: PaymentId| nodes.iter().filter_map(move |node| node.store().get(id));
+    let old = |payment: &&PaymentVersions| payment.tick + TIME_TO_SPREAD <= until;
+    let old: Vec<&PaymentVersions> = payments.iter().filter(old).collect();
+    let reached_all =
+        payments.iter().filter(|payment| holders(payment.a.id).count() == nodes.len());
+    let delays = reached_all
+        .flat_map(|payment| holders(payment.a.id).map(|stored| stored.tick - payment.tick));
+    if let Some(last) = delays.max() {
+        measures.insert("last_heard_ms".into(), whole_milliseconds(last));
+    }
+    let mut same = 0;
+    let mut any = 0;
+    let mut full = 0;
+    let mut unanimous = 0;
+    for payment in &old {
+        let recorded = payment.recorded().version;
+        let versions: Vec<_> = holders(payment.a.id).map(|stored| stored.payment.version).collect();
+        same += versions.iter().filter(|&&version| version == recorded).count();
+        any += versions.len();
+        full += usize::from(versions.len() == nodes.len());
+        unanimous += usize::from(versions.windows(2).all(|two| two[0] == two[1]));
+    }
+    measures.insert("coverage_pm".into(), per_mille(any, nodes.len() * old.len()));
+    measures.insert("full_pm".into(), per_mille(full, old.len()));
+    measures.insert("unanimous_pm".into(), per_mille(unanimous, old.len()));
+    measures.insert("holders_true_pm".into(), per_mille(same, any));
+    let stored = nodes
+        .iter()
+        .flat_map(|node| payments.iter().filter_map(move |payment| node.store().get(payment.a.id)));
+    let versions: Vec<_> = stored.map(|stored| stored.payment.version).collect();
+    let tampered = versions.iter().filter(|&&version| version == TAMPERED).count();
+    measures.insert("tampered_pm".into(), per_mille(tampered, versions.len()));
+    times(
+        measures,
+        payments
+            .iter()
+            .flat_map(|payment| holders(payment.a.id).map(|stored| (payment.tick, stored))),
+    );
+}
+
+/// How long payments took, and how many copies of them arrived.
+fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a StoredPayment)>) {
+    let mut delays = Vec::new();
+    let mut seen = 0;
+    for (made, stored) in stored {
+        delays.push(stored.tick - made);
+        seen += u64::from(stored.seen);
+    }
+    delays.sort_unstable();
+    if !delays.is_empty() {
+        let count = delays.len();
+        measures.insert("seen_pm".into(), libm::round(1_000.0 * seen as f64 / count as f64) as u64);
+        let mean = delays.iter().sum::<Tick>() / count as Tick;
+        measures.insert("delay_ms".into(), whole_milliseconds(mean));
+        measures.insert(
+            "delay_p95_ms".into(),
+            whole_milliseconds(delays[(count * 95).div_ceil(100) - 1]),
+        );
+    }
+}
+
+/// How many payments there were, and how much clients spent that they did not have.
+fn money(measures: &mut Measures, payments: &[PaymentVersions]) {
+    let lowest = payments.iter().map(|payment| payment.recorded().balance).min().unwrap_or(0);
+    measures.insert("payments".into(), payments.len() as u64);
+    measures.insert("overdraft".into(), u64::from((-lowest).max(0).unsigned_abs()));
+}
+
+/// Counts blocks and forks. The longest chain of an honest node is the main chain.
+fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[PaymentNode], engine: &Engine) {
+    let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
+    let chains: Vec<_> = honest.filter_map(|(node, _)| node.miner()).map(Miner::chain).collect();
+    let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
+    let all = ledger::blocks(engine.trace()).into_iter();
+    let blocks: BTreeMap<BlockId, &Block> = all.map(|(_, block)| (block.id, block)).collect();
+    // Another block may still win at the last height.
+    let settled = best.height().saturating_sub(1);
+    let mut at = vec![0_usize; settled as usize + 1];
+    for block in blocks.values().filter(|block| block.height <= settled) {
+        at[block.height as usize] += 1;
+    }
+    let forked = at.iter().filter(|&&count| count > 1).count();
+    let made: usize = at.iter().sum();
+    measures.insert("blocks".into(), blocks.len() as u64);
+    measures.insert("height".into(), u64::from(best.height()));
+    measures.insert("forks".into(), forked as u64);
+    measures.insert("stale".into(), (made - settled as usize) as u64);
+    let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
+    measures.insert("heads".into(), heads.len() as u64);
+    // Otherwise the end of the run would cost a selfish miner all blocks of its last race.
+    let winner = leading_secret_chain(engine).unwrap_or(best);
+    let main = winner.ancestors(winner.head()).filter(|block| block.height <= best.height());
+    let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));
+    measures.insert("faulty_blocks".into(), faulty.count() as u64);
+}

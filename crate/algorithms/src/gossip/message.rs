@@ -1,0 +1,242 @@
+//! The messages of gossip and lotteries, and their sizes.
+
+use super::store::SharedIds;
+use crate::gossip::ledger::{
+    Block, BlockId, GENESIS, Payment, PaymentId, creator, name_of, sequence_of,
+};
+use bivouac_sim::fields::{Fields, MessageKind};
+use bivouac_sim::message_key::{MessageKey, SequenceKey};
+use bivouac_sim::node::{Message, MessageMeta, Validated};
+use bivouac_sim::{NOTHING, SubjectId, Value};
+use std::rc::Rc;
+
+/// A message.
+#[derive(Clone, Debug)]
+pub(crate) struct GossipMessage {
+    key: SequenceKey,
+    /// Its size when it was sent.
+    bytes: u32,
+    content: Content,
+}
+
+/// The content of a message.
+#[derive(Clone, Debug)]
+pub(crate) enum Content {
+    /// "I am here." The receiver makes a link.
+    Hello,
+    /// "Are you there?"
+    Ping,
+    /// "I am."
+    Pong,
+    /// "I have removed the link to you."
+    Bye,
+    /// A payment, and how many more times it is sent on.
+    Payment(Payment, u32),
+    /// The payments that the sender has; with ranges, the last one of each client.
+    KnownIds(KnownIds),
+    /// Payments that the sender has and the receiver does not.
+    News(Rc<[PaymentId]>),
+    /// "Send me these payments."
+    Request(Rc<[PaymentId]>),
+    /// The payments that were asked for.
+    Response(Rc<[Payment]>),
+    /// A block, and how many more times it is sent on.
+    Block(Rc<Block>, u32),
+    /// "Send me this block and its ancestors. My chain has the blocks of this locator."
+    BlockRequest(BlockId, Rc<[BlockId]>),
+    /// The block that was asked for, and then the ancestors that the receiver may lack.
+    Blocks(Rc<[Rc<Block>]>),
+}
+
+/// The list of payments that a sender has.
+#[derive(Clone, Debug)]
+pub(crate) enum KnownIds {
+    /// As it was when the message was sent.
+    AsSent(Rc<[PaymentId]>),
+    /// As it is when the message is read: p2psimpy's network passes the list itself, not a copy.
+    Live(SharedIds),
+}
+
+impl KnownIds {
+    /// The payments.
+    pub(crate) fn ids(&self) -> Rc<[PaymentId]> {
+        match self {
+            Self::AsSent(ids) => Rc::clone(ids),
+            Self::Live(ids) => ids.ids(),
+        }
+    }
+}
+
+/// The sizes of a message, a payment and a block without their data, in bytes.
+const BASE: u32 = 20;
+const PAYMENT: u32 = 250;
+const BLOCK: u32 = 350;
+/// The size of a block's id.
+const BLOCK_ID: u32 = 8;
+/// The size of a payment's data as text, without the digits of its balance: a hash of twenty
+/// letters, the names of the fields, and one digit of the amount.
+const DATA: u32 = 68;
+/// The size of a plain payment's data as text: twenty letters, each quoted.
+const PLAIN_DATA: u32 = 60;
+
+impl GossipMessage {
+    /// A message with its place among those of its sender, and the size of its content.
+    pub(crate) fn new(key: SequenceKey, bytes: u32, content: Content) -> Self {
+        Self { key, bytes, content }
+    }
+
+    /// Its content.
+    pub(crate) fn content(self) -> Content {
+        self.content
+    }
+
+    /// Its kind. Data are payments and blocks. Control messages ask for them, or keep links up.
+    pub(crate) fn kind(&self) -> MessageKind {
+        let (name, class) = match self.content {
+            Content::Hello => ("hello", "control"),
+            Content::Ping => ("ping", "control"),
+            Content::Pong => ("pong", "control"),
+            Content::Bye => ("bye", "control"),
+            Content::Payment(..) => ("item", "data"),
+            Content::KnownIds(_) => ("known", "control"),
+            Content::News(_) => ("news", "control"),
+            Content::Request(_) => ("request", "control"),
+            Content::Response(_) => ("response", "data"),
+            Content::Block(..) | Content::Blocks(_) => ("block", "data"),
+            Content::BlockRequest(..) => ("block_request", "control"),
+        };
+        MessageKind { name: name.into(), class: Some(class) }
+    }
+
+    /// How many times its content has been sent on.
+    pub(crate) fn hop(&self) -> u16 {
+        self.key.hop
+    }
+}
+
+impl Message for GossipMessage {
+    fn key(&self) -> MessageKey {
+        MessageKey::Sequence(self.key)
+    }
+
+    fn value(&self) -> Value {
+        if let Content::Payment(payment, _) = &self.content { payment.version } else { NOTHING }
+    }
+
+    fn with_value(&self, value: Value) -> Self {
+        match &self.content {
+            Content::Payment(payment, ttl) => {
+                let content = Content::Payment(Payment { version: value, ..*payment }, *ttl);
+                Self { content, ..*self }
+            }
+            _ => self.clone(),
+        }
+    }
+
+    fn meta(&self) -> MessageMeta {
+        let subject_id = match &self.content {
+            Content::Payment(payment, _) => Some(payment.id),
+            Content::Block(block, _) => Some(block.id),
+            Content::BlockRequest(id, _) => Some(*id),
+            Content::Blocks(blocks) => Some(blocks[0].id),
+            _ => None,
+        };
+        MessageMeta {
+            subject_id,
+            bytes: match self.content {
+                // The list may have grown on the way.
+                Content::KnownIds(KnownIds::Live(_)) => self.content.bytes(),
+                _ => self.bytes,
+            },
+            validated: match &self.content {
+                Content::Payment(payment, _) if payment.is_plain() => Validated::Signature,
+                Content::Payment(..) | Content::Block(..) | Content::Blocks(_) => Validated::Data,
+                _ => Validated::Nothing,
+            },
+            invalid: matches!(&self.content, Content::Payment(payment, _) if payment.balance < 0),
+            forged: false,
+            skips_links: matches!(self.content, Content::Hello),
+            ..MessageMeta::default()
+        }
+    }
+
+    fn fields(&self) -> Fields {
+        let names = |all: &[Payment]| all.iter().map(|one| name_of(one.id)).collect::<Vec<_>>();
+        let ids = |all: &[PaymentId]| all.iter().copied().map(name_of).collect::<Vec<_>>();
+        match &self.content {
+            Content::Hello | Content::Ping | Content::Pong | Content::Bye => Fields::default(),
+            Content::Payment(payment, ttl) => Fields::of("payment", name_of(payment.id))
+                .with("amount", payment.amount)
+                .with("balance", payment.balance)
+                .with("ttl", ttl),
+            Content::KnownIds(known) => Fields::of("payments", ids(&known.ids())),
+            Content::News(all) | Content::Request(all) => Fields::of("payments", ids(all)),
+            Content::Response(payments) => Fields::of("payments", names(payments)),
+            Content::Block(block, ttl) => Fields::of("block", name_of(block.id))
+                .with("parent", (block.parent != GENESIS).then(|| name_of(block.parent)))
+                .with("height", block.height)
+                .with("payments", names(&block.payments))
+                .with("ttl", ttl),
+            Content::BlockRequest(id, locator) => {
+                Fields::of("block", name_of(*id)).with("locator", ids(locator))
+            }
+            Content::Blocks(blocks) => Fields::of("block", name_of(blocks[0].id))
+                .with("height", blocks[0].height)
+                .with("ancestors", blocks.len() - 1),
+        }
+    }
+
+    fn contents(&self) -> Vec<(SubjectId, Value)> {
+        match &self.content {
+            Content::KnownIds(known) => known.ids().iter().map(|&id| (id, NOTHING)).collect(),
+            Content::News(ids) | Content::Request(ids) => {
+                ids.iter().map(|&id| (id, NOTHING)).collect()
+            }
+            Content::Response(payments) => {
+                payments.iter().map(|one| (one.id, one.version)).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl Content {
+    /// Its size in bytes, with the data as text.
+    pub(crate) fn bytes(&self) -> u32 {
+        let ids = |ids: &[PaymentId]| ids.iter().map(|&id| id_bytes(id)).sum::<u32>();
+        match self {
+            Self::Hello | Self::Ping | Self::Pong | Self::Bye => BASE + 4,
+            Self::Payment(payment, _) => payment_bytes(payment),
+            Self::KnownIds(known) => BASE + ids(&known.ids()),
+            Self::News(list) | Self::Request(list) => BASE + ids(list),
+            Self::Response(payments) => {
+                let each = |one: &Payment| id_bytes(one.id) + payment_bytes(one);
+                BASE + payments.iter().map(each).sum::<u32>()
+            }
+            Self::Block(block, _) => block_bytes(block),
+            Self::BlockRequest(_, locator) => BASE + BLOCK_ID * (1 + locator.len() as u32),
+            Self::Blocks(blocks) => blocks.iter().map(|block| block_bytes(block)).sum(),
+        }
+    }
+}
+
+fn digits(number: u32) -> u32 {
+    number.checked_ilog10().unwrap_or(0) + 1
+}
+
+/// The size of a payment's id as text: client and number, joined and quoted.
+fn id_bytes(id: PaymentId) -> u32 {
+    digits(creator(id)) + digits(sequence_of(id)) + 3
+}
+
+fn block_bytes(block: &Block) -> u32 {
+    BLOCK + block.payments.iter().map(payment_bytes).sum::<u32>()
+}
+
+fn payment_bytes(payment: &Payment) -> u32 {
+    if payment.is_plain() {
+        return PAYMENT + PLAIN_DATA;
+    }
+    let sign = u32::from(payment.balance < 0);
+    PAYMENT + DATA + sign + digits(payment.balance.unsigned_abs())
+}

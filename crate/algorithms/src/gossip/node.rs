@@ -1,0 +1,506 @@
+//! A node or a client of gossip. Nodes may take part in a lottery as well.
+
+use super::links::Links;
+use super::message::{Content, GossipMessage, KnownIds};
+use super::params::{
+    CLIENT_FANOUT, Client, GossipConfig, PAY_EVERY, PING_EVERY, PULL_AFTER, SILENCE, Service,
+};
+use super::store::Store;
+use super::wallet::Wallet;
+use crate::gossip::ledger::{self, Block, BlockId, Payment, PaymentId, creator};
+use bivouac_protocol::Scenario;
+use bivouac_sim::fields::{Fields, MessageKind};
+use bivouac_sim::message_key::SequenceKey;
+use bivouac_sim::network::latency::normal_ticks;
+use bivouac_sim::node::{Context, Node, NodeEvent, Timer};
+use bivouac_sim::rng::{Purpose, below};
+use bivouac_sim::{NOTHING, NodeId, Round, Tick};
+use std::rc::Rc;
+
+/// The RNG stream that chooses to whom a node gossips.
+const GOSSIP_DRAWS: Purpose = Purpose(20);
+
+const PING: Timer = 1;
+const PULL: Timer = 2;
+const PAY: Timer = 3;
+pub(crate) const WIN: Timer = 4;
+const ROUND: Timer = 5;
+
+/// The part of a node that makes and keeps blocks. Gossip only carries them.
+pub(crate) trait BlockProducer: Sized {
+    /// The run begins.
+    fn start(&mut self, cx: &mut Context<GossipMessage>);
+    /// Its node becomes Byzantine, or honest.
+    fn set_byzantine(&mut self, now: Tick, byzantine: bool);
+    /// The block `id` and its ancestors, the newest first, back to a block of `locator`, which is
+    /// left out. Empty if it does not have them.
+    fn missing(&self, id: BlockId, locator: &[BlockId]) -> Rc<[Rc<Block>]>;
+    /// The height of its chain.
+    fn height(&self) -> u32;
+    /// The timer [`WIN`] has expired.
+    fn wake(node: &mut GossipNode<Self>, cx: &mut Context<GossipMessage>);
+    /// A block arrives, with the hops that it has made and may still make.
+    fn receive(
+        node: &mut GossipNode<Self>,
+        from: NodeId,
+        block: &Rc<Block>,
+        hop: Round,
+        ttl: u32,
+        cx: &mut Context<GossipMessage>,
+    );
+    /// The blocks arrive that it has asked for.
+    fn receive_missing(
+        node: &mut GossipNode<Self>,
+        from: NodeId,
+        blocks: &[Rc<Block>],
+        cx: &mut Context<GossipMessage>,
+    );
+}
+
+/// A node or a client.
+#[derive(Clone, Debug)]
+pub(crate) struct GossipNode<M> {
+    me: NodeId,
+    /// The first id of a client.
+    clients_from: NodeId,
+    gossip: Rc<GossipConfig>,
+    /// The nodes that it can reach, ascending.
+    neighbours: Vec<NodeId>,
+    links: Links,
+    store: Store,
+    wallet: Option<Wallet>,
+    pub(crate) miner: Option<Box<M>>,
+    /// How many messages it has sent.
+    sent: u32,
+    /// With so many payments it is done, if the run ends when all are.
+    expected: Option<usize>,
+}
+
+/// The nodes and the client of a scenario, by id. A node decides when it has `expected` payments.
+pub(crate) fn nodes<M>(
+    scenario: &Scenario,
+    gossip: &GossipConfig,
+    expected: Option<usize>,
+    miner: impl Fn(NodeId) -> Option<M>,
+) -> Vec<GossipNode<M>> {
+    let gossip = Rc::new(gossip.clone());
+    let node = |(me, neighbours): (usize, Vec<NodeId>)| {
+        let me = me as NodeId;
+        let links = if gossip.is_p2psimpy { Links::default() } else { Links::given(&neighbours) };
+        let pays = me >= scenario.n;
+        let miner = if pays { None } else { miner(me) };
+        GossipNode {
+            me,
+            clients_from: scenario.n,
+            gossip: Rc::clone(&gossip),
+            neighbours,
+            links,
+            store: Store::default(),
+            wallet: pays.then(|| Wallet::new(me, &gossip.client)),
+            miner: miner.map(Box::new),
+            sent: 0,
+            expected,
+        }
+    };
+    scenario.neighbours().into_iter().enumerate().map(node).collect()
+}
+
+impl<M: BlockProducer> Node for GossipNode<M> {
+    type Message = GossipMessage;
+
+    fn kind_of(message: &GossipMessage) -> MessageKind {
+        message.kind()
+    }
+
+    fn state(&self) -> Option<Fields> {
+        let state = Fields::of("links", self.links.neighbours().len())
+            .with("payments", self.store.ids().len());
+        Some(match &self.miner {
+            Some(miner) => state.with("height", miner.height()),
+            None => state,
+        })
+    }
+
+    fn timer_name(&self, timer: Timer) -> Option<String> {
+        let name = match timer {
+            PING => "ping",
+            PULL => "pull",
+            PAY => "pay",
+            ROUND => "round",
+            _ => "mine",
+        };
+        Some(name.into())
+    }
+
+    fn start(&mut self, cx: &mut Context<GossipMessage>) {
+        self.greet(cx);
+        if let Some(miner) = &mut self.miner {
+            miner.start(cx);
+        }
+    }
+
+    fn listens(&self, from: NodeId) -> bool {
+        self.gossip.restores_links || self.links.has(from)
+    }
+
+    fn receive(&mut self, from: NodeId, message: GossipMessage, cx: &mut Context<GossipMessage>) {
+        self.links.note_message(from, cx.now);
+        let hop = message.hop();
+        match message.content() {
+            Content::Hello => {
+                if self.link(from, cx) {
+                    self.send(&[from], 1, &Content::Hello, cx);
+                }
+            }
+            Content::Bye => self.unlink(from, cx),
+            Content::Ping => {
+                self.restore_link(from, cx);
+                self.send(&[from], 1, &Content::Pong, cx);
+            }
+            Content::Pong => self.restore_link(from, cx),
+            Content::Payment(payment, ttl) => self.receive_payment(from, payment, hop, ttl, cx),
+            Content::KnownIds(known) if self.gossip.service.has_rounds() => {
+                self.answer(from, &known.ids(), cx);
+            }
+            Content::KnownIds(known) => self.compare(from, &known.ids(), cx),
+            Content::News(ids) => self.request_missing(from, &ids, cx),
+            Content::Request(ids) => self.respond(from, &ids, cx),
+            Content::Response(payments) => {
+                for &payment in payments.iter() {
+                    self.keep(from, payment, cx);
+                }
+            }
+            Content::Block(block, ttl) => M::receive(self, from, &block, hop, ttl, cx),
+            Content::BlockRequest(id, locator) => {
+                let blocks = self.miner.as_ref().map(|miner| miner.missing(id, &locator));
+                if let Some(blocks) = blocks.filter(|blocks| !blocks.is_empty()) {
+                    self.send(&[from], hop.saturating_add(1), &Content::Blocks(blocks), cx);
+                }
+            }
+            Content::Blocks(blocks) => M::receive_missing(self, from, &blocks, cx),
+        }
+    }
+
+    fn wake(&mut self, timer: Timer, cx: &mut Context<GossipMessage>) {
+        match timer {
+            PING => self.check_links(cx),
+            PULL => self.pull(cx),
+            PAY => self.pay(true, cx),
+            ROUND => self.gossip_with_one(cx),
+            _ => M::wake(self, cx),
+        }
+    }
+
+    fn set_byzantine(&mut self, now: Tick, byzantine: bool) {
+        if let Some(miner) = &mut self.miner {
+            miner.set_byzantine(now, byzantine);
+        }
+    }
+
+    fn takes_requests(&self) -> bool {
+        self.wallet.as_ref().is_some_and(Wallet::has_ids_left)
+    }
+
+    fn request(&mut self, _command: &str, cx: &mut Context<GossipMessage>) {
+        self.pay(false, cx);
+    }
+
+    fn recover(&mut self, cx: &mut Context<GossipMessage>) {
+        if !self.gossip.restores_links {
+            let linked = self.links.neighbours().to_vec();
+            self.send(&linked, 1, &Content::Hello, cx);
+        }
+    }
+
+    fn reconnect(&mut self, cx: &mut Context<GossipMessage>) {
+        if self.links.are_kept() {
+            self.recover(cx);
+        }
+    }
+}
+
+impl<M> GossipNode<M> {
+    /// Sends a hello to all nodes that it can reach, and sets its timers.
+    fn greet(&mut self, cx: &mut Context<GossipMessage>) {
+        if self.links.are_kept() {
+            let neighbours = self.neighbours.clone();
+            self.send(&neighbours, 1, &Content::Hello, cx);
+            cx.wake_in(PING_EVERY, PING);
+        }
+        if let Some(wallet) = &self.wallet {
+            if wallet.goes_on() {
+                cx.wake_in(wallet.config().from, PAY);
+            }
+        } else if self.gossip.service.has_rounds() {
+            cx.wake_in(self.gossip.interval, ROUND);
+        } else if self.pulls() {
+            let mut draws = cx.draws(Purpose::TIMER, &[u64::from(self.me)]);
+            let first = normal_ticks(PULL_AFTER, &mut draws);
+            cx.wake_in(first + self.gossip.interval, PULL);
+        }
+    }
+
+    fn pulls(&self) -> bool {
+        matches!(self.gossip.service, Service::Pull | Service::Ranged | Service::PushPull)
+    }
+
+    /// Pings the nodes that were silent, and gives up links to those that were silent for too long.
+    fn check_links(&mut self, cx: &mut Context<GossipMessage>) {
+        let given_up = self.links.silent_for(SILENCE, cx.now);
+        self.send(&given_up, 1, &Content::Bye, cx);
+        for neighbour in given_up {
+            self.unlink(neighbour, cx);
+        }
+        let mut silent = self.links.silent_for(PING_EVERY, cx.now);
+        if self.gossip.restores_links {
+            silent.extend(self.neighbours.iter().filter(|&&neighbour| !self.links.has(neighbour)));
+        }
+        self.send(&silent, 1, &Content::Ping, cx);
+        cx.wake_in(PING_EVERY, PING);
+    }
+
+    /// Makes a link, and says whether it is new.
+    fn link(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) -> bool {
+        let is_new = self.links.add(neighbour, cx.now);
+        if is_new {
+            cx.report(NodeEvent::new(ledger::LINK).peer(neighbour));
+        }
+        is_new
+    }
+
+    fn restore_link(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) {
+        if self.gossip.restores_links {
+            self.link(neighbour, cx);
+        }
+    }
+
+    fn unlink(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) {
+        if self.links.remove(neighbour) {
+            cx.report(NodeEvent::new(ledger::UNLINK).peer(neighbour));
+        }
+    }
+
+    /// A client makes its next payment and sends it to its neighbours, in the order of its links.
+    fn pay(&mut self, periodic: bool, cx: &mut Context<GossipMessage>) {
+        let Some(wallet) = &mut self.wallet else { return };
+        let kind = wallet.config().kind;
+        let payment = wallet.pay(cx.now, |purpose, counters| cx.draw(purpose, counters));
+        if periodic && wallet.goes_on() {
+            cx.wake_in(PAY_EVERY, PAY);
+        }
+        let Some(payment) = payment else { return cx.report(NodeEvent::new(ledger::SKIP)) };
+        cx.attach(Rc::new(payment));
+        let recorded = payment.recorded();
+        cx.report(NodeEvent::new(ledger::PRODUCE).about(recorded.id).value(recorded.version));
+        let ttl = self.gossip.ttl;
+        match payment.b {
+            Some(b) if kind == Client::Conflicting => {
+                let links = self.links.neighbours().to_vec();
+                let (first, rest) = links.split_at(links.len() / 2);
+                self.send(first, 1, &Content::Payment(payment.a, ttl), cx);
+                self.send(rest, 1, &Content::Payment(b, ttl), cx);
+            }
+            _ => {
+                let receivers = self.some_links(CLIENT_FANOUT, None, cx);
+                self.send(&receivers, 1, &Content::Payment(payment.a, ttl), cx);
+            }
+        }
+        self.store.add(recorded, cx.now);
+    }
+
+    /// Keeps a payment if it is new, and says whether it is.
+    fn keep(&mut self, from: NodeId, payment: Payment, cx: &mut Context<GossipMessage>) -> bool {
+        let new = self.store.add(payment, cx.now);
+        if new {
+            let report = NodeEvent::new(ledger::STORE).about(payment.id).value(payment.version);
+            cx.report(report.peer(from));
+            if self.expected == Some(self.store.ids().len()) {
+                cx.decide(NOTHING, 0);
+            }
+        }
+        new
+    }
+
+    /// Keeps a payment that was sent on its own, and sends it on.
+    fn receive_payment(
+        &mut self,
+        from: NodeId,
+        payment: Payment,
+        hop: Round,
+        ttl: u32,
+        cx: &mut Context<GossipMessage>,
+    ) {
+        let new = self.keep(from, payment, cx);
+        let onward = Content::Payment(payment, ttl.saturating_sub(1));
+        match self.gossip.service {
+            Service::Push | Service::PushPull if ttl > 0 => {
+                let receivers = self.some_links(self.gossip.fanout, Some(from), cx);
+                self.send(&receivers, hop.saturating_add(1), &onward, cx);
+            }
+            Service::Flood if new => {
+                let receivers = self.all_links(Some(from));
+                self.send(&receivers, hop.saturating_add(1), &onward, cx);
+            }
+            _ => {}
+        }
+    }
+
+    /// Sends a few nodes the list of its payments, so that they answer with what it does not have.
+    fn pull(&mut self, cx: &mut Context<GossipMessage>) {
+        let known = if self.gossip.is_p2psimpy && self.gossip.service != Service::Ranged {
+            KnownIds::Live(self.store.shared_ids())
+        } else {
+            KnownIds::AsSent(self.known())
+        };
+        let asked = self.some_links(self.gossip.fanout, None, cx);
+        self.send(&asked, 1, &Content::KnownIds(known), cx);
+        cx.wake_in(self.gossip.interval, PULL);
+    }
+
+    fn known(&self) -> Rc<[PaymentId]> {
+        match self.gossip.service {
+            Service::Ranged => self.store.last_of_each().into(),
+            _ => self.store.ids().into(),
+        }
+    }
+
+    /// Compares two lists of payments: sends the ids that the other node does not have, and asks
+    /// for those that this one does not have.
+    fn compare(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
+        let ranged = self.gossip.service == Service::Ranged;
+        let lacks = |id: &PaymentId| {
+            if ranged {
+                !theirs.iter().any(|other| creator(*other) == creator(*id) && other >= id)
+            } else {
+                !theirs.contains(id)
+            }
+        };
+        let news: Vec<PaymentId> = self.known().iter().copied().filter(lacks).collect();
+        if !news.is_empty() {
+            self.send(&[from], 1, &Content::News(news.into()), cx);
+        }
+        self.request_missing(from, theirs, cx);
+    }
+
+    /// Asks for the payments that it does not have.
+    fn request_missing(
+        &mut self,
+        from: NodeId,
+        theirs: &[PaymentId],
+        cx: &mut Context<GossipMessage>,
+    ) {
+        let lacking: Vec<PaymentId> = if self.gossip.service == Service::Ranged {
+            for &id in theirs {
+                self.store.note_id(id);
+            }
+            self.store.missing()
+        } else {
+            theirs.iter().copied().filter(|&id| self.store.get(id).is_none()).collect()
+        };
+        if !lacking.is_empty() {
+            self.send(&[from], 1, &Content::Request(lacking.into()), cx);
+        }
+    }
+
+    fn respond(&mut self, from: NodeId, ids: &[PaymentId], cx: &mut Context<GossipMessage>) {
+        let stored = ids.iter().filter_map(|&id| self.store.get(id));
+        let payments: Rc<[Payment]> = stored.map(|stored| stored.payment).collect();
+        self.send(&[from], 1, &Content::Response(payments), cx);
+    }
+
+    /// All linked nodes except `from`.
+    pub(crate) fn all_links(&self, from: Option<NodeId>) -> Vec<NodeId> {
+        let fits = |neighbour: &NodeId| *neighbour < self.clients_from && Some(*neighbour) != from;
+        let mut links = Vec::with_capacity(self.links.neighbours().len());
+        links.extend(self.links.neighbours().iter().copied().filter(fits));
+        links
+    }
+
+    /// A number of them, drawn at random.
+    pub(crate) fn some_links(
+        &self,
+        count: u32,
+        from: Option<NodeId>,
+        cx: &Context<GossipMessage>,
+    ) -> Vec<NodeId> {
+        let mut links = self.all_links(from);
+        let count = links.len().min(count as usize);
+        let mut draws = cx.draws(GOSSIP_DRAWS, &[u64::from(self.me), u64::from(self.sent)]);
+        for index in 0..count {
+            let left = (links.len() - index) as u64;
+            links.swap(index, index + below(left, draws.next_u64()) as usize);
+        }
+        links.truncate(count);
+        links
+    }
+
+    /// Sends the same content to several nodes.
+    pub(crate) fn send(
+        &mut self,
+        to: &[NodeId],
+        hop: Round,
+        content: &Content,
+        cx: &mut Context<GossipMessage>,
+    ) {
+        let bytes = content.bytes();
+        for (copy, &receiver) in to.iter().enumerate() {
+            let copy = (copy.min(255) as u8, to.len().min(255) as u8);
+            let key = SequenceKey { from: self.me, sequence: self.sent, hop, copy };
+            self.sent += 1;
+            cx.send(receiver, GossipMessage::new(key, bytes, content.clone()));
+        }
+    }
+
+    /// The nodes that it can reach, ascending. The client may be among them.
+    pub(crate) fn neighbours(&self) -> &[NodeId] {
+        &self.neighbours
+    }
+
+    /// Its part in a lottery.
+    pub(crate) fn miner(&self) -> Option<&M> {
+        self.miner.as_deref()
+    }
+
+    /// How it passes on payments and blocks.
+    pub(crate) fn gossip(&self) -> &GossipConfig {
+        &self.gossip
+    }
+
+    /// The payments that it keeps.
+    pub(crate) fn store(&self) -> &Store {
+        &self.store
+    }
+}
+
+/// Uniform gossip: in each round every node turns to one random node (Karp and others, "Randomized
+/// rumor spreading", FOCS 2000).
+impl<M> GossipNode<M> {
+    /// Sends its payments to a random node, asks that node for others, or both.
+    fn gossip_with_one(&mut self, cx: &mut Context<GossipMessage>) {
+        let one = self.some_links(1, None, cx);
+        if self.gossip.service != Service::UniformPull {
+            let stored = self.store.ids().iter().filter_map(|&id| self.store.get(id));
+            let payments: Vec<Payment> = stored.map(|stored| stored.payment).collect();
+            for payment in payments {
+                self.send(&one, 1, &Content::Payment(payment, 0), cx);
+            }
+        }
+        if self.gossip.service != Service::UniformPush {
+            self.send(&one, 1, &Content::KnownIds(KnownIds::AsSent(self.known())), cx);
+        }
+        cx.wake_in(self.gossip.interval, ROUND);
+    }
+
+    /// Sends the payments that the other node lacks, of those that it had when the round began.
+    fn answer(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
+        let round = self.gossip.round_at(cx.now);
+        let early = |id: &PaymentId| {
+            self.store.get(*id).is_some_and(|stored| self.gossip.round_at(stored.tick) < round)
+        };
+        let lacking = self.store.ids().iter().copied().filter(|id| !theirs.contains(id));
+        let lacking: Vec<PaymentId> = lacking.filter(early).collect();
+        if !lacking.is_empty() {
+            self.respond(from, &lacking, cx);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! The payments that a node keeps: the first version of each, in the order of arrival.
+
+use crate::gossip::ledger::{Payment, PaymentId, creator, number, sequence_of};
+use bivouac_sim::{NodeId, Tick};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// A payment that is kept.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct StoredPayment {
+    /// The version that arrived first.
+    pub payment: Payment,
+    /// When it arrived.
+    pub tick: Tick,
+    /// How many copies of any version have arrived.
+    pub seen: u32,
+}
+
+/// A list of payments that grows while others have it.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct SharedIds(Rc<RefCell<Vec<PaymentId>>>);
+
+impl SharedIds {
+    /// Its ids now.
+    pub(crate) fn ids(&self) -> Rc<[PaymentId]> {
+        self.0.borrow().as_slice().into()
+    }
+}
+
+/// The payments that a node keeps.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Store {
+    payments: BTreeMap<PaymentId, StoredPayment>,
+    order: Vec<PaymentId>,
+    /// The ids of `order`, shared with the messages that list them.
+    shared_ids: SharedIds,
+    /// The highest known number of each client.
+    highest: BTreeMap<NodeId, u32>,
+}
+
+impl Store {
+    /// Keeps a payment, unless a version of it is kept already, and says whether it is new.
+    pub(crate) fn add(&mut self, payment: Payment, now: Tick) -> bool {
+        self.note_id(payment.id);
+        if let Some(stored) = self.payments.get_mut(&payment.id) {
+            stored.seen += 1;
+            return false;
+        }
+        self.payments.insert(payment.id, StoredPayment { payment, tick: now, seen: 1 });
+        self.order.push(payment.id);
+        self.shared_ids.0.borrow_mut().push(payment.id);
+        true
+    }
+
+    /// A payment, if it is kept.
+    pub(crate) fn get(&self, id: PaymentId) -> Option<&StoredPayment> {
+        self.payments.get(&id)
+    }
+
+    /// The ids of all payments, in the order of arrival.
+    pub(crate) fn ids(&self) -> &[PaymentId] {
+        &self.order
+    }
+
+    /// The ids as a shared list for messages. It is no copy, so it grows with the store.
+    pub(crate) fn shared_ids(&self) -> SharedIds {
+        self.shared_ids.clone()
+    }
+
+    /// The last payment of each client that is kept.
+    pub(crate) fn last_of_each(&self) -> Vec<PaymentId> {
+        let mut last: Vec<PaymentId> = self.payments.keys().rev().copied().collect();
+        last.dedup_by_key(|id| creator(*id));
+        last.reverse();
+        last
+    }
+
+    /// Notes that a payment exists.
+    pub(crate) fn note_id(&mut self, id: PaymentId) {
+        let highest = self.highest.entry(creator(id)).or_insert(0);
+        *highest = (*highest).max(sequence_of(id));
+    }
+
+    /// The payments that must exist but are not kept, by client and number.
+    pub(crate) fn missing(&self) -> Vec<PaymentId> {
+        let all = self.highest.iter().flat_map(|(&client, &highest)| {
+            (1..=highest).map(move |sequence| number(client, sequence))
+        });
+        all.filter(|id| !self.payments.contains_key(id)).collect()
+    }
+}

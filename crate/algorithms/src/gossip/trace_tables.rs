@@ -1,0 +1,78 @@
+//! The tables that gossip and lotteries add to an encoded trace: payments, blocks, and the versions
+//! of payments in messages. `www/families/payments/tables.js` describes them.
+
+use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
+use crate::lottery;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::rng::{below, draw};
+use bivouac_sim::trace::Trace;
+
+/// The letters of a hash.
+const HASH_LENGTH: usize = 20;
+
+/// The columns of all these tables.
+pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
+    let trace = engine.trace();
+    let contents = trace.contents();
+    let mut columns = vec![
+        ("contents", "payment", Cells::Numbers(each(contents, |(id, _)| *id))),
+        ("contents", "value", Cells::Bytes(each(contents, |(_, version)| version.0))),
+    ];
+    columns.extend(payments(trace, scenario.seed));
+    columns.extend(blocks(trace));
+    columns.extend(lottery::trace_tables::columns(engine));
+    columns
+}
+
+fn payments(trace: &Trace, seed: u64) -> Vec<NamedColumn<'static>> {
+    let all = &ledger::payments(trace);
+    let versions = |payment: &PaymentVersions| 1 + u8::from(payment.b.is_some());
+    let amount_b = |payment: &PaymentVersions| payment.b.map_or(0, |b| b.amount);
+    let balance_b = |payment: &PaymentVersions| payment.b.map_or(0, |b| b.balance);
+    let hashes = |payment: &PaymentVersions| {
+        [hash(seed, &payment.a), payment.b.map_or([0; HASH_LENGTH], |b| hash(seed, &b))]
+    };
+    vec![
+        ("payments", "tick", Cells::of_ticks(all.iter().map(|payment| payment.tick), trace)),
+        ("payments", "id", Cells::Numbers(each(all, |payment| payment.a.id))),
+        ("payments", "client", Cells::Nodes(each(all, |payment| creator(payment.a.id)))),
+        ("payments", "counter", Cells::Numbers(each(all, |payment| sequence_of(payment.a.id)))),
+        ("payments", "versions", Cells::Bytes(each(all, versions))),
+        ("payments", "amount_a", Cells::Numbers(each(all, |payment| payment.a.amount))),
+        ("payments", "balance_a", Cells::Signed(each(all, |payment| payment.a.balance))),
+        ("payments", "amount_b", Cells::Numbers(each(all, amount_b))),
+        ("payments", "balance_b", Cells::Signed(each(all, balance_b))),
+        ("hashes", "letter", Cells::Bytes(all.iter().flat_map(hashes).flatten().collect())),
+    ]
+}
+
+fn blocks(trace: &Trace) -> Vec<NamedColumn<'static>> {
+    let (mined_at, all): (Vec<_>, Vec<_>) = ledger::blocks(trace).into_iter().unzip();
+    let mut starts = Vec::new();
+    let mut payments: Vec<Payment> = Vec::new();
+    for block in &all {
+        starts.push(payments.len() as u32);
+        payments.extend(&block.payments);
+    }
+    vec![
+        ("blocks", "tick", Cells::of_ticks(mined_at, trace)),
+        ("blocks", "id", Cells::Numbers(each(&all, |block| block.id))),
+        ("blocks", "parent", Cells::Numbers(each(&all, |block| block.parent))),
+        ("blocks", "height", Cells::Numbers(each(&all, |block| block.height))),
+        ("blocks", "miner", Cells::Nodes(each(&all, |block| creator(block.id)))),
+        ("blocks", "payments", Cells::Numbers(starts.into())),
+        ("blocks", "count", Cells::Shorts(each(&all, |block| block.payments.len() as u16))),
+        ("block_payments", "payment", Cells::Numbers(each(&payments, |payment| payment.id))),
+        ("block_payments", "value", Cells::Bytes(each(&payments, |payment| payment.version.0))),
+    ]
+}
+
+/// The hash of a version as the page shows it, in capital letters.
+fn hash(seed: u64, payment: &Payment) -> [u8; HASH_LENGTH] {
+    std::array::from_fn(|index| {
+        let counters = [u64::from(payment.id), u64::from(payment.version.0), index as u64, 1];
+        b'A' + below(26, draw(seed, PAYMENT_DRAWS, &counters)) as u8
+    })
+}

@@ -1,0 +1,4 @@
+//! What Byzantine miners do.
+
+pub(super) mod pool;
+mod selfish_mining;

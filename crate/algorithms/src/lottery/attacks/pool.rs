@@ -1,0 +1,96 @@
+//! The power of each miner. Faulty miners with `private` or `selfish` are one pool, as in the papers:
+//! its first member mines with the power of all, and the others only pass blocks on.
+
+use crate::lottery::params::LotteryConfig;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::scenario::Strategy;
+use bivouac_sim::schedule::{Action, ScheduleEntry};
+use bivouac_sim::{NodeId, Tick};
+
+/// From `tick` on, `node` mines with `power`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PowerChange {
+    pub(crate) tick: Tick,
+    pub(crate) node: NodeId,
+    pub(crate) power: u64,
+}
+
+/// The pool of the attacker, and the power that it leaves to each miner.
+#[derive(Debug)]
+pub(crate) struct Pool {
+    /// Whether the strategy makes faulty miners a pool.
+    exists: bool,
+    /// Those of the start by id, then those that have joined later.
+    members: Vec<NodeId>,
+    /// By node, its power outside the pool.
+    own_power: Vec<u64>,
+    /// By node, the power with which it mines now.
+    pub(crate) power: Vec<u64>,
+    /// The history of `power`, by time. A node without an entry has no power.
+    pub(crate) changes: Vec<PowerChange>,
+    /// The nodes that are members at any time, if there are several. Ascending.
+    candidates: Vec<NodeId>,
+    /// The ticks at which the schedule corrupts or restores a node. Ascending.
+    change_ticks: Vec<Tick>,
+}
+
+impl Pool {
+    pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig) -> Self {
+        let exists = matches!(scenario.strategy, Strategy::Private | Strategy::Selfish);
+        let attackers = config.attackers(&scenario.schedule);
+        let change_ticks = scenario.schedule.iter().filter_map(|entry| match *entry {
+            ScheduleEntry::At(tick, Action::Corrupt(_) | Action::Restore(_)) => Some(tick),
+            _ => None,
+        });
+        let mut pool = Self {
+            exists,
+            members: if exists { scenario.faulty.clone() } else { Vec::new() },
+            own_power: config.power.clone(),
+            power: vec![0; config.power.len()],
+            changes: Vec::new(),
+            candidates: if exists && attackers.len() > 1 { attackers } else { Vec::new() },
+            change_ticks: change_ticks.collect(),
+        };
+        pool.update_power(0);
+        pool
+    }
+
+    /// Whether another member of the pool mines in place of the faulty miner `node`.
+    pub(crate) fn is_relay(&self, node: NodeId) -> bool {
+        self.members.first().is_some_and(|&first| first != node)
+    }
+
+    /// `node` becomes faulty, or honest. A new member does not take over the secret chain.
+    pub(crate) fn set_member(&mut self, now: Tick, node: NodeId, is_member: bool) {
+        self.members.retain(|&member| member != node);
+        if is_member && self.exists {
+            self.members.push(node);
+        }
+        if now == 0 {
+            self.members.sort_unstable();
+        }
+        self.update_power(now);
+    }
+
+    /// The next tick at which `node` has to draw again, because its power may have changed. The
+    /// schedule acts after the timers of a tick, so that is one tick after the change.
+    pub(crate) fn next_redraw(&self, now: Tick, node: NodeId) -> Option<Tick> {
+        self.candidates.binary_search(&node).ok()?;
+        self.change_ticks.iter().find(|&&tick| tick >= now).map(|tick| tick + 1)
+    }
+
+    fn update_power(&mut self, tick: Tick) {
+        let mut powers = self.own_power.clone();
+        if let [first, others @ ..] = &self.members[..] {
+            for &member in others {
+                powers[*first as usize] += std::mem::take(&mut powers[member as usize]);
+            }
+        }
+        for (node, &power) in (0..).zip(&powers) {
+            if power != self.power[node as usize] {
+                self.changes.push(PowerChange { tick, node, power });
+            }
+        }
+        self.power = powers;
+    }
+}

@@ -1,0 +1,251 @@
+//! The blocks that a node has, and its chain: the longest valid one. Of equally long chains, the
+//! first one that it saw counts. A chain is valid if no payment is in it twice, in whichever
+//! version.
+
+use crate::gossip::ledger::{Block, BlockId, GENESIS, Payment, PaymentId};
+use bivouac_sim::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// A tree of blocks, and the chain that counts.
+#[derive(Clone, Debug)]
+pub(crate) struct Chain {
+    /// The blocks and their ids, by id.
+    ids: Vec<BlockId>,
+    blocks: Vec<Rc<Block>>,
+    /// Blocks whose parent is missing, by that parent.
+    waiting: BTreeMap<BlockId, Vec<Rc<Block>>>,
+    /// The ids of all blocks that arrived, also of those that wait or are invalid.
+    heard: BTreeSet<BlockId>,
+    /// The ids of the chain that counts, from height 1 on.
+    main: Vec<BlockId>,
+    /// The payments in the chain that counts: their versions, and the heights of their blocks.
+    included_payments: BTreeMap<PaymentId, (Value, u32)>,
+}
+
+/// The effect of a block.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Added {
+    /// None: it was there already, or is invalid.
+    Nothing,
+    /// It waits for the block before it, which is missing.
+    Waits,
+    /// It is in the tree. If another chain counts now, this is the number of blocks of the old
+    /// chain that are not in the new one.
+    Grown(Option<u32>),
+}
+
+impl Chain {
+    /// A chain with the first block only.
+    pub(crate) fn new() -> Self {
+        Self {
+            ids: Vec::new(),
+            blocks: Vec::new(),
+            waiting: BTreeMap::new(),
+            heard: BTreeSet::new(),
+            main: Vec::new(),
+            included_payments: BTreeMap::new(),
+        }
+    }
+
+    /// The last block of the chain that counts.
+    pub(crate) fn head(&self) -> BlockId {
+        self.main.last().copied().unwrap_or(GENESIS)
+    }
+
+    /// How many blocks it has after the first.
+    pub(crate) fn height(&self) -> u32 {
+        self.main.len() as u32
+    }
+
+    /// A block.
+    pub(crate) fn block(&self, id: BlockId) -> Option<&Rc<Block>> {
+        self.ids.binary_search(&id).ok().map(|index| &self.blocks[index])
+    }
+
+    /// Whether the block has arrived before.
+    pub(crate) fn has_seen(&self, id: BlockId) -> bool {
+        self.heard.contains(&id)
+    }
+
+    /// Whether `block` is in the chain that counts.
+    pub(crate) fn is_on_main_chain(&self, block: &Block) -> bool {
+        self.main.get(block.height as usize - 1) == Some(&block.id)
+    }
+
+    /// Whether the parent of `block` is not in the tree.
+    pub(crate) fn lacks_parent(&self, block: &Block) -> bool {
+        block.parent != GENESIS && self.block(block.parent).is_none()
+    }
+
+    /// Its block locator, as in Bitcoin: the blocks 1, 2, 4, 8, ... from the end of the chain that
+    /// counts. From these another node sees about where the two chains fork.
+    pub(crate) fn locator(&self) -> Rc<[BlockId]> {
+        let depths = std::iter::successors(Some(1), |depth| Some(2 * depth));
+        let indices = depths.map_while(|depth| self.main.len().checked_sub(depth));
+        indices.map(|index| self.main[index]).collect()
+    }
+
+    /// How many blocks come before it, the first one included.
+    pub(crate) fn height_of(&self, id: BlockId) -> u32 {
+        self.block(id).map_or(0, |block| block.height)
+    }
+
+    /// Whether a version of a payment is in the chain that counts.
+    pub(crate) fn has(&self, payment: &Payment) -> bool {
+        self.included_payments.contains_key(&payment.id)
+    }
+
+    /// The payments of the chain that counts, each with its version and its block's height.
+    pub(crate) fn included_payments(&self) -> impl Iterator<Item = (PaymentId, Value, u32)> + '_ {
+        self.included_payments.iter().map(|(&id, &(version, height))| (id, version, height))
+    }
+
+    /// The version of a payment in the chain that counts, if it is this many blocks deep.
+    pub(crate) fn version(&self, id: PaymentId, deep: u32) -> Option<Value> {
+        let &(version, height) = self.included_payments.get(&id)?;
+        (self.height() + 1 >= height + deep).then_some(version)
+    }
+
+    /// The block `id` and its ancestors, newest first, without the genesis block.
+    pub(crate) fn ancestors(&self, id: BlockId) -> impl Iterator<Item = &Rc<Block>> {
+        std::iter::successors(self.block(id), |block| self.block(block.parent))
+    }
+
+    /// Adds a block and those that waited for it.
+    pub(crate) fn add(&mut self, block: &Rc<Block>) -> Added {
+        self.heard.insert(block.id);
+        if self.block(block.id).is_some() {
+            return Added::Nothing;
+        }
+        if self.lacks_parent(block) {
+            let waiting = self.waiting.entry(block.parent).or_default();
+            if !waiting.contains(block) {
+                waiting.push(Rc::clone(block));
+            }
+            return Added::Waits;
+        }
+        let old = self.head();
+        let mut grown = false;
+        let mut ready = vec![Rc::clone(block)];
+        while let Some(next) = ready.pop() {
+            if self.attach(&next) {
+                grown = true;
+                ready.extend(self.waiting.remove(&next.id).unwrap_or_default());
+            }
+        }
+        if !grown {
+            return Added::Nothing;
+        }
+        Added::Grown((self.head() != old).then(|| self.reorg_depth(old)))
+    }
+
+    /// Changes to the chain that ends in `id`, which is as long as the present one.
+    pub(crate) fn change_to(&mut self, id: BlockId) -> Added {
+        let old = self.head();
+        self.set_head(id);
+        Added::Grown(Some(self.reorg_depth(old)))
+    }
+
+    /// Adds a block after its parent. Returns false if the block is invalid.
+    fn attach(&mut self, block: &Rc<Block>) -> bool {
+        if !self.is_valid(block) {
+            return false;
+        }
+        self.keep(block);
+        if block.parent == self.head() {
+            self.enter(block);
+        } else if block.height > self.height() {
+            self.set_head(block.id);
+        }
+        true
+    }
+
+    fn keep(&mut self, block: &Rc<Block>) {
+        if let Err(index) = self.ids.binary_search(&block.id) {
+            self.ids.insert(index, block.id);
+            self.blocks.insert(index, Rc::clone(block));
+        }
+    }
+
+    /// Whether no payment of the block is in its chain already.
+    fn is_valid(&self, block: &Block) -> bool {
+        let same = |one: &Payment, two: &Payment| one.id == two.id;
+        let payments = &block.payments;
+        let twice = (1..payments.len())
+            .any(|index| payments[..index].iter().any(|other| same(other, &payments[index])));
+        let before = |payment: &Payment| {
+            if block.parent == self.head() {
+                return self.has(payment);
+            }
+            let mut earlier = self.ancestors(block.parent).flat_map(|block| &block.payments);
+            earlier.any(|other| same(other, payment))
+        };
+        !twice && !payments.iter().any(before)
+    }
+
+    /// Appends a block to the chain that counts.
+    fn enter(&mut self, block: &Block) {
+        self.main.push(block.id);
+        for payment in &block.payments {
+            self.included_payments.insert(payment.id, (payment.version, block.height));
+        }
+    }
+
+    /// Makes the chain that ends in `head` the one that counts.
+    fn set_head(&mut self, head: BlockId) {
+        self.main.clear();
+        self.included_payments.clear();
+        let mut chain: Vec<Rc<Block>> = self.ancestors(head).cloned().collect();
+        chain.reverse();
+        for block in &chain {
+            self.enter(block);
+        }
+    }
+
+    /// How many blocks up to `old` are not in the chain that counts.
+    pub(crate) fn reorg_depth(&self, old: BlockId) -> u32 {
+        self.ancestors(old).take_while(|block| !self.is_on_main_chain(block)).count() as u32
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn block(id: BlockId, parent: BlockId, height: u32, versions: &[u8]) -> Rc<Block> {
+        let payment =
+            |&version: &u8| Payment { id: 7, version: Value(version), amount: 1, balance: 9 };
+        let payments = versions.iter().map(payment).collect();
+        Rc::new(Block { id, parent, height, payments })
+    }
+
+    #[test]
+    fn of_equally_long_chains_the_first_seen_counts_and_a_longer_one_takes_over() {
+        let mut chain = Chain::new();
+        assert_eq!(chain.add(&block(1, GENESIS, 1, &[0])), Added::Grown(Some(0)));
+        assert_eq!(chain.add(&block(2, GENESIS, 1, &[1])), Added::Grown(None));
+        assert_eq!((chain.head(), chain.version(7, 1)), (1, Some(Value(0))));
+        assert_eq!(chain.add(&block(3, 2, 2, &[])), Added::Grown(Some(1)));
+        assert_eq!((chain.head(), chain.version(7, 2)), (3, Some(Value(1))));
+        assert_eq!(chain.version(7, 3), None, "two deep is not three deep");
+    }
+
+    #[test]
+    fn a_block_waits_for_its_parent() {
+        let mut chain = Chain::new();
+        assert_eq!(chain.add(&block(2, 1, 2, &[])), Added::Waits);
+        assert_eq!(chain.add(&block(1, GENESIS, 1, &[])), Added::Grown(Some(0)));
+        assert_eq!(chain.height(), 2);
+    }
+
+    #[test]
+    fn a_payment_fits_in_a_chain_only_once_in_whichever_version() {
+        let mut chain = Chain::new();
+        chain.add(&block(1, GENESIS, 1, &[0]));
+        assert_eq!(chain.add(&block(2, 1, 2, &[1])), Added::Nothing);
+        assert_eq!(chain.add(&block(3, 1, 2, &[0])), Added::Nothing);
+        assert_eq!(chain.add(&block(4, GENESIS, 1, &[0, 1])), Added::Nothing);
+        assert_eq!(chain.height(), 1);
+    }
+}

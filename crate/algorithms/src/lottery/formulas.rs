@@ -1,0 +1,133 @@
+//! What the papers expect of many runs of a lottery. A formula is given only for a scenario that
+//! meets its assumptions, so that it can stand beside the runs.
+
+use crate::gossip::config::PaymentsConfig;
+use crate::gossip::{Client, Service};
+use crate::lottery::{Leader, LotteryConfig, Mining};
+use bivouac_protocol::Scenario;
+use bivouac_protocol::scenario::Strategy;
+use bivouac_sim::MILLION;
+use serde::Serialize;
+
+/// The papers assume that blocks arrive at once. Here the time between two blocks is at least this
+/// many times the delay.
+const IDEAL_DELAYS_PER_BLOCK: u64 = 100;
+/// The papers assume a race without end. This is the chance of a win that a run may cut off.
+const CUT_OFF_MAX: f64 = 0.005;
+/// A selfish miner's last blocks are still secret when a run ends. They matter little in a run of
+/// at least this many blocks.
+const SELFISH_BLOCKS_MIN: u32 = 100;
+/// With a greater share of the power, its secret chain is too long to be ignored.
+const SELFISH_POWER_MAX: f64 = 0.4;
+
+/// A payment counts as safe if the chance of losing it is below this.
+const RISK_MAX: f64 = 0.01;
+/// The most confirmations that [`safe_confirmations`] tries.
+const CONFIRMATIONS_MAX: u32 = 96;
+
+/// The mean of a measure according to a formula.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Formula {
+    /// `rosenfeld`, `eyal-sirer`, or `power` for the share of an honest miner.
+    pub name: &'static str,
+    /// The mean, in thousandths of the measure's unit.
+    pub mean_pm: u32,
+}
+
+/// The formula for the mean of a measure, if there is one and the scenario meets its assumptions:
+/// one attacker, and a complete network without faults and with short delays.
+pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
+    let config @ PaymentsConfig { gossip, lottery, .. } = scenario.config.get()?;
+    let until = config.until(&scenario.schedule);
+    let lottery = lottery.as_ref()?;
+    if scenario.faulty.is_empty() {
+        return None;
+    }
+    let n = scenario.n as usize;
+    let neighbours = scenario.neighbours();
+    let complete = neighbours[..n]
+        .iter()
+        .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
+    let q = attacker_share(scenario, lottery);
+    let blocks = f64::from(lottery.blocks);
+    // The honest miners alone reach the last block in half of the time.
+    let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
+    let is_fast = lottery.block_time >= IDEAL_DELAYS_PER_BLOCK * scenario.network.delay;
+    let is_ideal =
+        scenario.is_reliable() && !gossip.is_p2psimpy && gossip.service == Service::Flood;
+    let is_fair = (lottery.mining, lottery.leader) == (Mining::Exponential, Leader::Any);
+    if !(is_ideal && is_fair && complete && is_fast && has_time) {
+        return None;
+    }
+    let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
+    let (name, mean) = match (measure, scenario.strategy) {
+        ("shipped_lost", Strategy::Private)
+            if pays_once
+                && scenario.is_honest(lottery.merchant)
+                && cut_off(q, lottery) <= CUT_OFF_MAX =>
+        {
+            ("rosenfeld", double_spend(q, lottery.confirmations))
+        }
+        ("faulty_blocks", Strategy::Selfish)
+            if lottery.blocks >= SELFISH_BLOCKS_MIN && q <= SELFISH_POWER_MAX =>
+        {
+            ("eyal-sirer", blocks * selfish_share(q, lottery.gamma as f64 / MILLION as f64))
+        }
+        ("faulty_blocks", Strategy::Honest) => ("power", blocks * q),
+        _ => return None,
+    };
+    Some(Formula { name, mean_pm: libm::round(1e3 * mean) as u32 })
+}
+
+/// The fewest confirmations with which Rosenfeld's formula puts the chance of a double spend below
+/// 1 %, for the computing power of the faulty miners. The formula assumes an ideal network,
+/// whatever the scenario has. `None` if 96 are not enough, or if the scenario is no lottery.
+pub fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
+    let lottery = scenario.config::<PaymentsConfig>().lottery.as_ref()?;
+    let q = attacker_share(scenario, lottery);
+    (1..=CONFIRMATIONS_MAX).find(|&n| q < 0.5 && double_spend(q, n) < RISK_MAX)
+}
+
+/// The share of the computing power that the faulty miners have together, from 0 to 1.
+fn attacker_share(scenario: &Scenario, lottery: &LotteryConfig) -> f64 {
+    let attacker: u64 = scenario.faulty.iter().map(|&node| lottery.power[node as usize]).sum();
+    attacker as f64 / lottery.power.iter().sum::<u64>() as f64
+}
+
+/// A bound on the chance that an attacker with share `q` would win only after the last block
+/// (Chernoff).
+fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
+    if lottery.confirmations > lottery.blocks {
+        return 1.0;
+    }
+    let p = 1.0 - q;
+    libm::pow(4.0 * p * q, lottery.blocks.into())
+}
+
+/// The chance that an attacker with share `q` < 1/2 and one block mined in advance reverses a
+/// payment with `n` confirmations (Rosenfeld, "Analysis of hashrate-based double spending", 2014,
+/// equation 1).
+fn double_spend(q: f64, n: u32) -> f64 {
+    let p = 1.0 - q;
+    let depth = f64::from(n);
+    // The terms of the paper's sum, without binomial coefficients that would overflow.
+    let mut honest = libm::pow(p, depth);
+    let mut attacker = libm::pow(q, depth);
+    let mut sum = 0.0;
+    for m in (0..n).map(f64::from) {
+        sum += honest - attacker;
+        honest *= q * (m + depth) / (m + 1.0);
+        attacker *= p * (m + depth) / (m + 1.0);
+    }
+    1.0 - sum
+}
+
+/// The share of the blocks that a selfish miner with share `alpha` of the power gets, if `gamma` of
+/// the others choose its block in a tie (Eyal, Sirer, "Majority is not enough", 2014, equation 8).
+fn selfish_share(alpha: f64, gamma: f64) -> f64 {
+    let rest = 1.0 - alpha;
+    let gained =
+        alpha * rest * rest * (4.0 * alpha + gamma * (1.0 - 2.0 * alpha)) - alpha * alpha * alpha;
+    gained / (1.0 - alpha * (1.0 + (2.0 - alpha) * alpha))
+}

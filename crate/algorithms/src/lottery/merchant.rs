@@ -1,0 +1,105 @@
+//! Which payments are final in a node's chain, and for which the merchant has shipped. A later
+//! reorganisation of the chain may reverse a payment.
+
+use super::chain::Chain;
+use super::params::LotteryConfig;
+use super::trace_tables::Sale;
+use crate::gossip::GossipMessage;
+use crate::gossip::ledger::{self, BlockId, PaymentId};
+use bivouac_sim::node::{Context, NodeEvent};
+use bivouac_sim::{NodeId, Tick, Value};
+use std::collections::BTreeMap;
+
+/// What a node knows about final and shipped payments.
+#[derive(Clone, Debug)]
+pub(crate) struct Merchant {
+    /// How many confirmations make a payment final, and whether this node then ships the goods.
+    confirmations: u32,
+    ships: bool,
+    /// The payments in its chain: the version, and since when the chain has had it without a break.
+    kept: BTreeMap<PaymentId, (Value, Tick)>,
+    /// The final payments, with their versions.
+    confirmed: BTreeMap<PaymentId, Value>,
+    /// The latest state of each payment for which it has shipped.
+    shipped: BTreeMap<PaymentId, Sale>,
+    /// All states that `shipped` has had, by time.
+    pub(super) sales: Vec<Sale>,
+}
+
+impl Merchant {
+    /// No payment is final yet.
+    pub(crate) fn new(lottery: &LotteryConfig, me: NodeId) -> Self {
+        Self {
+            confirmations: lottery.confirmations,
+            ships: lottery.merchant == me,
+            kept: BTreeMap::new(),
+            confirmed: BTreeMap::new(),
+            shipped: BTreeMap::new(),
+            sales: Vec::new(),
+        }
+    }
+
+    /// For how many payments it has shipped.
+    pub(crate) fn shipped(&self) -> usize {
+        self.shipped.len()
+    }
+
+    /// How many of these are not in its chain any more.
+    pub(crate) fn unpaid(&self) -> usize {
+        self.shipped.values().filter(|sale| !sale.is_paid).count()
+    }
+
+    /// Since when its chain has had the present version of a payment.
+    pub(crate) fn kept_since(&self, id: PaymentId) -> Option<Tick> {
+        self.kept.get(&id).map(|&(_, tick)| tick)
+    }
+
+    /// Checks a chain whose head was `old_head` until now.
+    pub(super) fn check(
+        &mut self,
+        chain: &Chain,
+        old_head: BlockId,
+        cx: &mut Context<GossipMessage>,
+    ) {
+        if chain.reorg_depth(old_head) > 0 {
+            self.remove_replaced(chain, cx);
+        }
+        for sale in self.shipped.values_mut() {
+            let is_paid = chain.version(sale.payment, 1) == Some(sale.version);
+            if is_paid != sale.is_paid {
+                let head = if is_paid { chain.head() } else { old_head };
+                *sale = Sale { tick: cx.now, is_paid, head, ..*sale };
+                self.sales.push(*sale);
+            }
+        }
+        for (id, version, height) in chain.included_payments() {
+            self.kept.entry(id).or_insert((version, cx.now));
+            let deep = chain.height() + 1 - height;
+            if deep >= self.confirmations && self.confirmed.insert(id, version).is_none() {
+                cx.report(NodeEvent::new(ledger::CONFIRM).about(id).value(version).round(deep));
+            }
+            let ships = self.ships && deep >= self.confirmations;
+            if ships && !self.shipped.contains_key(&id) {
+                let sale =
+                    Sale { tick: cx.now, payment: id, version, is_paid: true, head: chain.head() };
+                self.shipped.insert(id, sale);
+                self.sales.push(sale);
+                cx.report(NodeEvent::new(ledger::SHIP).about(id).value(version).round(deep));
+            }
+        }
+    }
+
+    /// Forgets the payments that a reorganisation has removed from the chain.
+    fn remove_replaced(&mut self, chain: &Chain, cx: &mut Context<GossipMessage>) {
+        let stands = |id: &PaymentId, version: &Value| chain.version(*id, 1) == Some(*version);
+        self.kept.retain(|id, (version, _)| stands(id, version));
+        let gone: Vec<(PaymentId, Value)> = (self.confirmed.iter())
+            .filter(|(id, version)| !stands(id, version))
+            .map(|(&id, &version)| (id, version))
+            .collect();
+        for (id, version) in gone {
+            self.confirmed.remove(&id);
+            cx.report(NodeEvent::new(ledger::REVERSE).about(id).value(version));
+        }
+    }
+}

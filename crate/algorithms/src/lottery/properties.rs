@@ -1,0 +1,216 @@
+//! The properties of a lottery: all have the same chain, confirmed blocks stay, and no money is
+//! spent twice (Nakamoto 2008, sections 2 and 11).
+
+use super::ending::{Miners, Race};
+use super::miner::Miner;
+use super::params::{BLOCKS_MAX, LotteryConfig};
+use crate::gossip::ledger::{self, Block, BlockId, PaymentId};
+use bivouac_protocol::Scenario;
+use bivouac_protocol::limit::Limit;
+use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, Verdict, listed};
+use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
+use bivouac_protocol::violation::{Violation, ViolationReason};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::{EventKind, Trace};
+use bivouac_sim::{NodeId, Value};
+use std::collections::BTreeMap;
+
+const SAME_CHAIN: &str = "same_chain";
+const FINALITY: &str = "finality";
+const NO_DOUBLE_SPEND: &str = "no_double_spend";
+
+/// The chain of a node.
+#[derive(Clone, Copy, PartialEq)]
+struct Head {
+    /// The index of its last block.
+    block: usize,
+    /// Whether the node has replaced a confirmed block to get it.
+    reverses: bool,
+    /// An honest miner that has confirmed another block at a height that this chain confirms.
+    conflicts_with: Option<NodeId>,
+    /// Whether it has the other version of a payment for which the node has shipped.
+    double_spend: bool,
+}
+
+/// The height of each block and the index of its parent, in the order in which they were made.
+#[derive(Default)]
+struct Tree(Vec<(u32, Option<usize>)>);
+
+impl Tree {
+    /// A block and those before it.
+    fn ancestors(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
+        std::iter::successors(block, |&child| self.0[child].1)
+    }
+
+    fn height(&self, block: Option<usize>) -> u32 {
+        block.map_or(0, |block| self.0[block].0)
+    }
+}
+
+/// By height from 1, the first block that an honest miner has confirmed there, and that miner.
+#[derive(Default)]
+struct CommonPrefix(Vec<(usize, NodeId)>);
+
+impl CommonPrefix {
+    /// `node` confirms the chain that ends in `last`. Returns a miner that has confirmed another one.
+    fn confirm(&mut self, tree: &Tree, last: Option<usize>, node: NodeId) -> Option<NodeId> {
+        let mut new = Vec::new();
+        for block in tree.ancestors(last) {
+            match self.0.get(tree.height(Some(block)) as usize - 1) {
+                None => new.push((block, node)),
+                Some(&(known, _)) if known == block => break,
+                Some(&(_, other)) => return Some(other),
+            }
+        }
+        self.0.extend(new.into_iter().rev());
+        None
+    }
+}
+
+/// Confirmed blocks stay, and are the same for all (common prefix: Garay, Kiayias, Leonardos 2015).
+fn finality(node: NodeId, head: Head) -> Option<Violation> {
+    if head.reverses {
+        return Some(Violation::new(ViolationReason::Reversed, vec![node], Vec::new()));
+    }
+    Some(Violation::new(ViolationReason::Fork, vec![head.conflicts_with?, node], Vec::new()))
+}
+
+fn no_double_spend(node: NodeId, head: Head) -> Option<Violation> {
+    head.double_spend.then(|| Violation::new(ViolationReason::Merchant, vec![node], Vec::new()))
+}
+
+/// A block is confirmed when it is `confirm` blocks deep. Different chains violate nothing if the
+/// nodes `can_agree` later.
+fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
+    let none_has = |fault: fn(NodeId, Head) -> Option<Violation>| {
+        move |nodes: &Nodes<Head>, _| {
+            if nodes.honest().next().is_none() {
+                return Finding::Vacuous;
+            }
+            let violation = |(node, head): (_, Option<Head>)| fault(node, head?);
+            nodes.correct().find_map(violation).map_or(Finding::Held, Finding::from)
+        }
+    };
+    vec![
+        Property::eventually(SAME_CHAIN, "same-chain", move |nodes, is_over| {
+            match same_chain(nodes, &tree, confirm, is_over) {
+                Finding::Fails(_) if can_agree => Finding::Open,
+                outcome => outcome,
+            }
+        }),
+        Property::always(FINALITY, "finality", none_has(finality)),
+        Property::always(NO_DOUBLE_SPEND, "no-double-spend", none_has(no_double_spend)),
+    ]
+}
+
+/// Each correct node has the confirmed blocks of the longest chain. The newest block never counts,
+/// because it may be on its way when the run ends.
+fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> Finding {
+    let heads = nodes.distinct();
+    let heads = || heads.iter().map(|&(node, head)| (node, head.map(|it| it.block)));
+    let (first, longest) = heads().max_by_key(|&(_, head)| tree.height(head)).unwrap_or_default();
+    let height = (tree.height(longest) + 1).saturating_sub(confirm.max(2));
+    if height == 0 {
+        return if is_over { Finding::Vacuous } else { Finding::Open };
+    }
+    let block = |head| tree.ancestors(head).find(|&block| tree.0[block].0 <= height);
+    let confirmed = block(longest);
+    match heads().find(|&(_, head)| block(head) != confirmed) {
+        Some((last, _)) => {
+            Violation::new(ViolationReason::Fork, vec![first, last], Vec::new()).into()
+        }
+        None => Finding::Held,
+    }
+}
+
+pub(crate) fn list() -> Vec<PropertyInfo> {
+    listed(properties(Tree::default(), 0, false))
+}
+
+/// The limit that has ended a run before its last block, if there is one.
+pub(crate) fn early_limit(scenario: &Scenario, engine: &Engine) -> Option<Limit> {
+    let is_exhausted = Miners { engine }.all().any(Miner::is_exhausted);
+    Limit::of(scenario, engine).or(is_exhausted.then_some(Limit::Draws))
+}
+
+/// The judgement on a finished run.
+pub(crate) fn judge(
+    scenario: &Scenario,
+    lottery: &LotteryConfig,
+    engine: &Engine,
+    replay: &Replay,
+) -> Judgement {
+    let trace = engine.trace();
+    let miners = Miners { engine };
+    let mut judgement = judge_chains(scenario, lottery, trace, replay, miners.can_agree());
+    let races = miners.races();
+    let may_reverse = races.iter().any(|race| race.may_reverse(lottery.confirmations));
+    if may_reverse {
+        judgement.leave_open(FINALITY, trace.ticks());
+    }
+    if races.iter().any(Race::may_spend_twice) {
+        judgement.leave_open(NO_DOUBLE_SPEND, trace.ticks());
+    }
+    let is_too_long = miners.all().any(|miner| miner.chain().height() >= BLOCKS_MAX as u32);
+    let is_cut_off = is_too_long || judgement.verdicts[SAME_CHAIN] == Verdict::Open;
+    judgement.limit = early_limit(scenario, engine)
+        .or(may_reverse.then_some(Limit::Race))
+        .or(is_cut_off.then_some(Limit::Blocks));
+    judgement
+}
+
+/// The judgement on the chains that the nodes have had.
+fn judge_chains(
+    scenario: &Scenario,
+    lottery: &LotteryConfig,
+    trace: &Trace,
+    replay: &Replay,
+    can_agree: bool,
+) -> Judgement {
+    let blocks: Vec<&Block> = ledger::blocks(trace).into_iter().map(|(_, block)| block).collect();
+    let indices: BTreeMap<BlockId, usize> = blocks.iter().map(|it| it.id).zip(0..).collect();
+    let tree =
+        Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
+    let events = trace.events();
+    let mut heads: Vec<ValueChange<Head>> = Vec::new();
+    // What the merchant has shipped for, and the height of its chain.
+    let mut shipped = BTreeMap::<PaymentId, Value>::new();
+    let mut height = 0_u32;
+    let mut prefix = CommonPrefix::default();
+    let mut has_conflict = false;
+    let mut is_honest: Vec<bool> = (0..scenario.nodes()).map(|it| scenario.is_honest(it)).collect();
+    let kinds = [ledger::HEAD, ledger::REORGANISE, ledger::SHIP, EventKind::CORRUPT];
+    for (kind, event) in trace.events_of(&kinds) {
+        let node = events.node[event];
+        if kind == EventKind::CORRUPT {
+            is_honest[node as usize] = false;
+            continue;
+        }
+        let subject = events.subject_id[event];
+        if kind == ledger::SHIP {
+            shipped.insert(subject, Value(events.value[event]));
+            continue;
+        }
+        let block = indices[&subject];
+        let replaced = if kind == ledger::REORGANISE { events.round[event].into() } else { 0 };
+        let mut double_spend = false;
+        if node == lottery.merchant {
+            let kept =
+                std::mem::replace(&mut height, blocks[block].height).saturating_sub(replaced);
+            let new =
+                tree.ancestors(Some(block)).map(|it| blocks[it]).take_while(|it| it.height > kept);
+            let mut payments = new.flat_map(|block| &block.payments);
+            double_spend =
+                payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version));
+        }
+        let reverses = replaced >= lottery.confirmations;
+        let confirmed = tree.ancestors(Some(block)).nth(lottery.confirmations as usize - 1);
+        // One conflict decides the verdict. Finding each later one would take quadratic time.
+        let confirmed = confirmed.filter(|_| is_honest[node as usize] && !has_conflict);
+        let conflicts_with = prefix.confirm(&tree, confirmed, node);
+        has_conflict |= conflicts_with.is_some();
+        heads.push((event, node, Some(Head { block, reverses, conflicts_with, double_spend })));
+    }
+    let properties = properties(tree, lottery.confirmations, can_agree);
+    replay.judge(properties, Nodes::of(scenario), heads)
+}

@@ -1,0 +1,111 @@
+//! What a lottery states about itself in an encoded trace: each miner's power and tip, the secret
+//! blocks, and the merchant's sales. `www/families/payments/tables.js` describes the columns.
+
+use super::ending::Miners;
+use super::miner::Miner;
+use crate::gossip::ledger::{self, BlockId, PaymentId};
+use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::{NONE, Outcome, Trace};
+use bivouac_sim::{MILLION, NodeId, Tick, Value};
+use std::collections::BTreeMap;
+
+/// The state of a miner from a tick on.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Tip {
+    pub(super) tick: Tick,
+    pub(super) node: NodeId,
+    /// The last block of its chain.
+    pub(super) head: BlockId,
+    /// The parent of its next block. It differs from `head` in a private chain, and with
+    /// `draw=normal`.
+    pub(super) mines_on: BlockId,
+    /// Whether another member of its pool mines for it.
+    pub(super) is_relay: bool,
+    /// How many blocks of its old chain it has given up.
+    pub(super) replaced: u32,
+}
+
+impl Tip {
+    pub(super) fn differs_from(&self, old: &Self) -> bool {
+        let state = |tip: &Self| (tip.head, tip.mines_on, tip.is_relay);
+        state(self) != state(old)
+    }
+}
+
+/// The state of a payment for which the merchant has shipped, from a tick on.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Sale {
+    pub(super) tick: Tick,
+    pub(super) payment: PaymentId,
+    /// The version for which it has shipped.
+    pub(super) version: Value,
+    /// Whether that version is in the merchant's chain.
+    pub(super) is_paid: bool,
+    /// The merchant's last head up to `tick` whose chain has that version.
+    pub(super) head: BlockId,
+}
+
+/// The columns of all these tables; none without miners.
+pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
+    let trace = engine.trace();
+    let miners: Vec<&Miner> = Miners { engine }.all().collect();
+    let Some(lottery) = miners.first().map(|miner| &miner.lottery) else { return Vec::new() };
+    let powers = &lottery.pool.borrow().changes;
+    let share = |power| libm::round(MILLION as f64 * power as f64 / lottery.total as f64) as u32;
+    let tips: Vec<&Tip> = miners.iter().flat_map(|miner| &miner.tips).collect();
+    let sales = &miners[lottery.config.merchant as usize].merchant().sales;
+    let mut columns = vec![
+        ("powers", "tick", Cells::of_ticks(powers.iter().map(|it| it.tick), trace)),
+        ("powers", "node", Cells::Nodes(each(powers, |it| it.node))),
+        ("powers", "millionths", Cells::Numbers(each(powers, |it| share(it.power)))),
+        ("tips", "tick", Cells::of_ticks(tips.iter().map(|tip| tip.tick), trace)),
+        ("tips", "node", Cells::Nodes(each(&tips, |tip| tip.node))),
+        ("tips", "head", Cells::Numbers(each(&tips, |tip| tip.head))),
+        ("tips", "mines_on", Cells::Numbers(each(&tips, |tip| tip.mines_on))),
+        ("tips", "relay", Cells::Bytes(each(&tips, |tip| tip.is_relay.into()))),
+        ("tips", "replaced", Cells::Numbers(each(&tips, |tip| tip.replaced))),
+        ("sales", "tick", Cells::of_ticks(sales.iter().map(|sale| sale.tick), trace)),
+        ("sales", "payment", Cells::Numbers(each(sales, |sale| sale.payment))),
+        ("sales", "value", Cells::Bytes(each(sales, |sale| sale.version.0))),
+        ("sales", "paid", Cells::Bytes(each(sales, |sale| sale.is_paid.into()))),
+        ("sales", "head", Cells::Numbers(each(sales, |sale| sale.head))),
+    ];
+    columns.extend(secrets(&miners, trace));
+    columns
+}
+
+/// The table of the blocks that were mined in secret.
+fn secrets(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 3] {
+    let blocks: Vec<BlockId> = miners.iter().flat_map(|it| &it.secret_blocks).copied().collect();
+    let published = publications(trace);
+    let message = |id: &BlockId| published.get(id).copied().unwrap_or(NONE);
+    let is_invalid = |&id: &BlockId| {
+        let chain = miners[ledger::creator(id) as usize].chain();
+        u8::from(chain.has_seen(id) && chain.block(id).is_none())
+    };
+    [
+        ("secrets", "message", Cells::Numbers(each(&blocks, message))),
+        ("secrets", "invalid", Cells::Bytes(each(&blocks, is_invalid))),
+        ("secrets", "block", Cells::Numbers(blocks.into())),
+    ]
+}
+
+/// For each block that is published, the first message about it or about one of its descendants.
+fn publications(trace: &Trace) -> BTreeMap<BlockId, u32> {
+    let blocks = ledger::blocks(trace).into_iter();
+    let mut unpublished: BTreeMap<_, _> = blocks.map(|(_, it)| (it.id, it.parent)).collect();
+    let mut published = BTreeMap::new();
+    let messages = trace.messages();
+    for (message, &subject) in messages.details.subject_id.iter().enumerate() {
+        if messages.outcome[message] == Outcome::Withheld as u8 {
+            continue;
+        }
+        let mut block = subject;
+        while let Some(parent) = unpublished.remove(&block) {
+            published.insert(block, message as u32);
+            block = parent;
+        }
+    }
+    published
+}

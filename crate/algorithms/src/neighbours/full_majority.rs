@@ -1,0 +1,38 @@
+//! Majority among all: every node sends its value to all others and takes the majority of what it
+//! received and its own value (an exercise of the conflicts notebook; Thomas 1979 for the idea).
+//!
+//! It is the vote of [`super`] in a complete graph, with two differences: all vote at
+//! the same time, and a node's own value counts as a vote.
+
+use super::{MEASURES, MajorityVote, NeighbourTie, STEPS, VoteRule};
+use bivouac_protocol::{Algorithm, Family, Speed};
+use bivouac_scenario::Alphabet;
+use bivouac_scenario::params::Fallback::Value;
+use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS};
+use bivouac_scenario::params::{Param, Role, choice, param};
+
+/// Majority among all.
+pub static MAJORITY: MajorityVote = MajorityVote {
+    algorithm: &Algorithm {
+        name: "majority",
+        alphabet: Alphabet::Letters,
+        family: Family::Votes,
+        has_program: false,
+        proposals: false,
+        tolerance: None,
+        speed: Speed::Fast,
+        steps: STEPS,
+        title: None,
+        event_kinds: &[],
+        measures: &[MEASURES],
+    },
+    params: &[SIZE_AND_LIMITS, INPUTS, PARAMS, COMPLETE_GRAPH],
+    among_all: true,
+};
+
+#[rustfmt::skip]
+const PARAMS: &[Param] = &[
+    param("rule", Role::Algorithm, choice(VoteRule::NAMES), Value("plurality")).prominent(),
+    param("tie", Role::Algorithm, choice(NeighbourTie::NAMES), Value("lowest"))
+        .needs(&[("rule", &["plurality"])]).prominent(),
+];

@@ -1,0 +1,60 @@
+//! The run of a large vote among neighbours. It is evaluated, and its trace has no messages.
+
+use super::fast_evaluation::VoteEvaluation;
+use super::{properties, report, trace_tables, voter};
+use bivouac_protocol::encode::NamedColumn;
+use bivouac_protocol::monitor::Judgement;
+use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
+use bivouac_sim::engine::Faults;
+use bivouac_sim::trace::{RoundSpan, Trace};
+
+/// The most nodes of a vote in the engine; a larger one is evaluated. With this many on a grid, a
+/// million messages last for a thousand rounds.
+pub(super) const SIMULATED_NODES_MAX: u32 = 256;
+
+/// An evaluation in progress.
+pub(super) struct LargeRun {
+    vote: VoteEvaluation,
+    /// Always empty: a run with a schedule needs the engine.
+    faults: Faults,
+}
+
+impl LargeRun {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let trace = Trace::without_messages(scenario.n);
+        Self { vote: VoteEvaluation::new(scenario, Some(trace)), faults: Faults::default() }
+    }
+}
+
+impl TracedRun for LargeRun {
+    fn trace(&self) -> &Trace {
+        self.vote.trace.as_ref().expect("it was made with a trace")
+    }
+
+    fn faults(&self) -> &Faults {
+        &self.faults
+    }
+
+    /// A round counts as one event for each node.
+    fn advance(&mut self, budget: u32) -> bool {
+        let rounds = budget.div_ceil(self.vote.decided.len() as u32);
+        (0..rounds).any(|_| self.vote.next_round())
+    }
+
+    fn judge(&self, scenario: &Scenario) -> Judgement {
+        properties::judge_trace(scenario, self.trace(), self.vote.observation())
+    }
+
+    fn report(&self, scenario: &Scenario, _: &Judgement) -> ProtocolReport {
+        let held = self.trace().tally().held.clone();
+        ProtocolReport { held, ..report::of_evaluation(scenario, &self.vote) }
+    }
+
+    fn columns(&self, _scenario: &Scenario) -> Vec<NamedColumn<'static>> {
+        trace_tables::turn_columns(&Vec::from_iter(&self.vote.turns), self.trace())
+    }
+
+    fn rounds(&self, scenario: &Scenario) -> Vec<RoundSpan> {
+        voter::round_spans(scenario, self.trace())
+    }
+}

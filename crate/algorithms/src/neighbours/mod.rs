@@ -1,0 +1,150 @@
+//! Majority among neighbours: in each round every node sends its value to its neighbours and takes
+//! the most common value that they sent (local majority rule; Goles and Olivos 1980 for two values
+//! at once). In the conflicts notebook, nodes vote one after another within a round.
+//!
+//! The nodes must converge, and to a value that was among the most common ones at the start.
+//! A node without neighbours keeps its value.
+
+mod fast_evaluation;
+mod full_majority;
+mod large_run;
+mod params;
+mod properties;
+mod report;
+mod trace_tables;
+mod vote_counts;
+mod voter;
+
+pub use full_majority::MAJORITY;
+pub use params::{NeighbourTie, Stop, Update, VoteRule, VotingConfig};
+use report::MEASURES;
+pub use vote_counts::VoteCounts;
+pub use voter::{Vote, Voter, voters};
+
+use bivouac_protocol::cost::{Cost, MESSAGES_MAX};
+use bivouac_protocol::monitor::PropertyInfo;
+use bivouac_protocol::run_result::RunResult;
+use bivouac_protocol::{
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
+    ProtocolRun, STEP, Scenario, Speed, TracedRun,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::params::groups::{GRAPH_DETAILS, INPUTS};
+use bivouac_scenario::{Alphabet, ParamReader};
+use bivouac_sim::engine::{Engine, Setup};
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use fast_evaluation::VoteEvaluation;
+use large_run::{LargeRun, SIMULATED_NODES_MAX};
+
+/// A majority vote, among all or among neighbours.
+pub struct MajorityVote {
+    algorithm: &'static Algorithm,
+    /// The parameters that not all majority votes have.
+    params: &'static [&'static [Param]],
+    /// Whether everybody votes with everybody.
+    among_all: bool,
+}
+
+/// Majority among neighbours.
+pub static NEIGHBOURS: MajorityVote = MajorityVote {
+    algorithm: &Algorithm {
+        name: "neighbours",
+        alphabet: Alphabet::Letters,
+        family: Family::Votes,
+        has_program: false,
+        proposals: false,
+        tolerance: None,
+        speed: Speed::Fast,
+        steps: STEPS,
+        title: None,
+        event_kinds: &[],
+        measures: &[MEASURES],
+    },
+    params: &[params::ROUNDS_OF_NEIGHBOURS, INPUTS, params::PARAMS, GRAPH_DETAILS],
+    among_all: false,
+};
+
+/// The steps of a majority vote.
+const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "tell", kinds: OF_A_MESSAGE, ..STEP },
+    AlgorithmStep {
+        name: "choose",
+        kinds: &["hold", "toss"],
+        rounds: (1, u16::MAX),
+        weight: 3,
+        ..STEP
+    },
+    AlgorithmStep { name: "stop", kinds: &["decide", "unanimous"], weight: 8, ..STEP },
+];
+
+impl Protocol for MajorityVote {
+    fn algorithm(&self) -> &'static Algorithm {
+        self.algorithm
+    }
+
+    fn params(&self) -> Vec<Param> {
+        [params::MAJORITY_VOTES, &self.params.concat()].concat()
+    }
+
+    fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
+        properties::list(scenario)
+    }
+
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        params::check_positions(reader, members.n);
+        params::configure(reader, members, self.among_all)
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        Cost::rounds(scenario.links(), scenario.config::<VotingConfig>().rounds.into())
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        let setup = Setup { observer: Some(voter::observer(scenario)), ..scenario.setup(record) };
+        let mut engine = Engine::new(setup, voters(scenario, record));
+        engine.end_at_message_limit();
+        Box::new(EngineRun {
+            engine,
+            judge: properties::judge,
+            report: report::report,
+            columns: trace_tables::columns,
+        })
+    }
+
+    fn start_evaluation(&self, scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
+        self.is_large(scenario).then(|| Box::new(LargeRun::new(scenario)) as _)
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        (key == "rounds").then(|| scenario.config::<VotingConfig>().rounds.to_string())
+    }
+
+    fn rounds(&self, scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+        voter::round_spans(scenario, trace)
+    }
+
+    fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
+        if !scenario.is_reliable() {
+            return None;
+        }
+        let is_large = self.is_large(scenario);
+        let mut vote = VoteEvaluation::new(scenario, None);
+        loop {
+            let is_over = vote.next_round();
+            // Only the engine knows at which message its limit ends the run.
+            if !is_large && u128::from(vote.sent) >= MESSAGES_MAX {
+                return None;
+            }
+            if is_over {
+                return Some(report::result(scenario, &vote));
+            }
+        }
+    }
+}
+
+impl MajorityVote {
+    /// Whether `scenario` is computed without the engine even if a trace is asked for.
+    fn is_large(&self, scenario: &Scenario) -> bool {
+        !self.among_all && scenario.n > SIMULATED_NODES_MAX && scenario.is_reliable()
+    }
+}

@@ -1,0 +1,112 @@
+//! The properties of majority votes. Convergence and validity are about the values that nodes hold.
+//! Agreement is about decisions, which there are only where nodes stop by themselves.
+
+use super::fast_evaluation::VoteEvaluation;
+use super::params::{NeighbourTie, Stop, VotingConfig};
+use super::vote_counts::VoteCounts;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, listed};
+use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
+use bivouac_protocol::scenario::Strategy;
+use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
+use bivouac_scenario::Alphabet;
+use bivouac_sim::Value;
+use bivouac_sim::engine::{Engine, Observation};
+use bivouac_sim::trace::{EventKind, Trace};
+
+type Values = Nodes<Value>;
+
+fn name(value: Value) -> String {
+    Alphabet::Letters.name(value).into()
+}
+
+fn value_properties(scenario: &Scenario) -> Vec<Property<Values>> {
+    let inputs = scenario.inputs.clone();
+    vec![
+        Property::eventually("convergence", "convergence", |nodes: &Values, is_over| {
+            nodes.convergence(is_over, &name)
+        }),
+        Property::always("validity", "majority", move |nodes, is_over| {
+            validity(nodes, &inputs, is_over)
+        }),
+    ]
+}
+
+/// No value was more common among the correct nodes at the start than the one that they end with.
+fn validity(nodes: &Values, inputs: &[Value], is_over: bool) -> Finding {
+    let [(_, Some(value))] = nodes.distinct()[..] else {
+        return if is_over { Finding::Vacuous } else { Finding::Open };
+    };
+    let leaders = VoteCounts::of(nodes.correct().map(|(node, _)| inputs[node as usize])).leaders();
+    if leaders.contains(&value) {
+        Finding::Held
+    } else if is_over {
+        Violation::new(
+            ViolationReason::NotMostCommon,
+            Vec::new(),
+            vec![name(value), name(leaders[0])],
+        )
+        .into()
+    } else {
+        Finding::Open
+    }
+}
+
+fn decision_properties(scenario: &Scenario) -> Option<Vec<Property<Values>>> {
+    let agreement = |nodes: &Values, is_over| nodes.agreement(is_over, &name);
+    let is_local = scenario.config::<VotingConfig>().stop == Stop::Decided;
+    is_local.then(|| vec![Property::always("agreement", "agreement", agreement)])
+}
+
+pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
+    listed(
+        value_properties(scenario)
+            .into_iter()
+            .chain(decision_properties(scenario).unwrap_or_default())
+            .collect(),
+    )
+}
+
+/// Whether later rounds depend on random numbers. A liar that flips its value uses none.
+fn uses_chance(scenario: &Scenario) -> bool {
+    let random = [Strategy::Random, Strategy::Equivocate, Strategy::Crash];
+    scenario.config::<VotingConfig>().tie == NeighbourTie::Random
+        || scenario.network.loss > 0
+        || scenario.network.churn.is_some()
+        || (random.contains(&scenario.strategy) && !scenario.faulty.is_empty())
+}
+
+/// Why the observer has ended the vote. `None` if another limit has ended it before.
+fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
+    let voting: &VotingConfig = scenario.config();
+    match seen.stuck {
+        Some((period, _)) => Some(RunEnd::Cycle { period }),
+        None if seen.reached.is_some() => Some(RunEnd::Stop),
+        None if seen.rounds < voting.rounds => None,
+        None => Some(RunEnd::Rounds { rounds: seen.rounds, chance: uses_chance(scenario) }),
+    }
+}
+
+/// The judgement on a finished run.
+pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
+    judge_trace(scenario, engine.trace(), engine.observation().expect("each vote has an observer"))
+}
+
+/// The judgement on the trace of a vote, whose observer has seen `seen`.
+pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation) -> Judgement {
+    let replay = Replay::new(scenario, trace, end(scenario, seen));
+    let by = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
+    let decided = decision_properties(scenario).map(|list| by(list, EventKind::DECIDE));
+    decided.into_iter().fold(by(value_properties(scenario), EventKind::HOLD), Judgement::and)
+}
+
+/// The judgement on a vote that was evaluated without a trace.
+pub(super) fn judge_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> Judgement {
+    let end = end(scenario, vote.observation());
+    let held = Nodes::of(scenario).with(vote.held_by_nodes());
+    let decided = decision_properties(scenario).map(|list| {
+        let decisions = vote.decided.iter().map(|decided| decided.map(|(value, _)| value));
+        judge_last(list, &Nodes::of(scenario).with(decisions), end)
+    });
+    decided.into_iter().fold(judge_last(value_properties(scenario), &held, end), Judgement::and)
+}

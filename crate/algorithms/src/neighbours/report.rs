@@ -1,0 +1,105 @@
+//! The report on a majority vote.
+
+use super::fast_evaluation::VoteEvaluation;
+use super::params::{Stop, VotingConfig};
+use super::properties::judge_evaluation;
+use super::vote_counts::VoteCounts;
+use bivouac_protocol::limit::Limit;
+use bivouac_protocol::monitor::Judgement;
+use bivouac_protocol::report::{Measure, Measures, VALUE, measure};
+use bivouac_protocol::run_result::RunResult;
+use bivouac_protocol::{ProtocolReport, Scenario, rounding};
+use bivouac_sim::engine::{Engine, Observation};
+use bivouac_sim::{Round, Value};
+
+pub(crate) const MEASURES: &[Measure] = &[
+    measure("winner", VALUE),
+    measure("winner_pm", "per_mille"),
+    measure("lost_rounds", "rounds"),
+    measure("stuck_period", "rounds"),
+    measure("stuck_since", "rounds"),
+    measure("wrong_stops", "nodes"),
+];
+
+/// The report on a finished run.
+pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
+    let observation = engine.observation().expect("an observer watches each vote");
+    let tally = engine.trace().tally();
+    let report = of_end(scenario, observation, &engine.held(), &tally.decided);
+    ProtocolReport { held: tally.held.clone(), ..report }
+}
+
+/// The report on a vote that was evaluated.
+pub(super) fn of_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> ProtocolReport {
+    let report = of_end(scenario, vote.observation(), &vote.held_by_nodes(), &vote.decided);
+    ProtocolReport { limit: vote.limit.or(report.limit), ..report }
+}
+
+/// The result of a vote that was evaluated without a trace.
+pub(super) fn result(scenario: &Scenario, vote: &VoteEvaluation) -> RunResult {
+    let ProtocolReport { rounds, limit, measures, .. } = of_evaluation(scenario, vote);
+    let judgement = judge_evaluation(scenario, vote);
+    RunResult { limit, ..RunResult::new(judgement, rounds, vote.sent, measures) }
+}
+
+/// The report on a vote at whose end the nodes hold `held`, and have decided `decided`.
+fn of_end(
+    scenario: &Scenario,
+    observation: &Observation,
+    held: &[Option<Value>],
+    decided: &[Option<(Value, Round)>],
+) -> ProtocolReport {
+    let decisions = decisions(scenario, observation, held, decided);
+    let rounds = observation.reached.unwrap_or(observation.rounds);
+    ProtocolReport {
+        limit: observation.is_out_of_rounds.then_some(Limit::Rounds { rounds: observation.rounds }),
+        measures: measures(scenario, observation, held, decided),
+        ..ProtocolReport::of_decisions(decisions, rounds)
+    }
+}
+
+/// What each node decided. If only an observer knows when the vote is over, this is what each node
+/// held when all honest ones held the same.
+fn decisions(
+    scenario: &Scenario,
+    observation: &Observation,
+    held: &[Option<Value>],
+    decided: &[Option<(Value, Round)>],
+) -> Vec<Option<Value>> {
+    if scenario.config::<VotingConfig>().stop == Stop::Decided {
+        return decided.iter().map(|decided| decided.map(|(value, _)| value)).collect();
+    }
+    held.iter().map(|held| held.filter(|_| observation.reached.is_some())).collect()
+}
+
+fn measures(
+    scenario: &Scenario,
+    observation: &Observation,
+    held: &[Option<Value>],
+    decided: &[Option<(Value, Round)>],
+) -> Measures {
+    let mut measures = Measures::new();
+    if observation.unanimous.is_some() {
+        measures.insert("lost_rounds".into(), u64::from(observation.lost));
+    }
+    if let Some((period, since)) = observation.stuck {
+        measures.insert("stuck_period".into(), u64::from(period));
+        measures.insert("stuck_since".into(), u64::from(since));
+    }
+    let counts = VoteCounts::of(scenario.correct_nodes().filter_map(|node| held[node as usize]));
+    let leaders = counts.leaders();
+    if let [winner] = leaders[..] {
+        measures.insert("winner".into(), winner.0.into());
+    }
+    if let Some(&leader) = leaders.first() {
+        let share = rounding::scaled(counts.count(leader).into(), counts.total().into(), 1_000);
+        measures.insert("winner_pm".into(), share);
+    }
+    if decided.iter().any(Option::is_some) {
+        // If several values are equally common in the end, none of them is wrong.
+        let decisions = scenario.correct_nodes().filter_map(|node| decided[node as usize]);
+        let wrong = decisions.filter(|(value, _)| !leaders.contains(value));
+        measures.insert("wrong_stops".into(), wrong.count() as u64);
+    }
+    measures
+}

@@ -1,0 +1,299 @@
+//! The nodes of a majority vote, the order in which they vote, and the observer that ends the run.
+
+use super::params::{Stop, Update, VotingConfig};
+use super::trace_tables::{Count, Turn, TurnLog};
+use super::vote_counts::VoteCounts;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::scenario::Strategy;
+use bivouac_scenario::Alphabet;
+use bivouac_sim::engine::Observer;
+use bivouac_sim::fields::{Fields, MessageKind};
+use bivouac_sim::message_key::{MessageKey, StepKey};
+use bivouac_sim::node::{Context, Message, Node, Timer};
+use bivouac_sim::rng::Purpose;
+use bivouac_sim::rng::Stream;
+use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::{NodeId, Round, Tick, Value};
+
+/// The RNG stream for the order in which nodes vote.
+const TURN_ORDER_DRAWS: Purpose = Purpose(9);
+
+/// The RNG stream with which a node breaks a tie.
+pub(super) const TIE_BREAK_DRAWS: Purpose = Purpose(11);
+
+/// A voter's only timer.
+const ROUND_TIMER: Timer = 0;
+
+/// The value that its sender holds in a round.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Vote {
+    step: StepKey,
+    value: Value,
+}
+
+impl Vote {
+    /// A vote for `value` with the round, phase and sender of `step`.
+    pub fn new(step: StepKey, value: Value) -> Self {
+        Self { step, value }
+    }
+
+    /// See [`Node::forge`]. It has no other fields.
+    pub(crate) fn forged(key: MessageKey, value: Value, fields: &str) -> Option<Self> {
+        let MessageKey::Step(step) = key else { return None };
+        fields.is_empty().then_some(Self { step, value })
+    }
+}
+
+impl Message for Vote {
+    fn key(&self) -> MessageKey {
+        MessageKey::Step(self.step)
+    }
+
+    fn value(&self) -> Value {
+        self.value
+    }
+
+    fn with_value(&self, value: Value) -> Self {
+        Self { value, ..*self }
+    }
+}
+
+/// A node of a vote.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Voter {
+    me: NodeId,
+    config: VoterConfig,
+    /// The receivers of its votes, whose votes it counts.
+    neighbours: Vec<NodeId>,
+    value: Value,
+    /// In how many rounds it has voted.
+    round: Round,
+    /// The last vote of each neighbour.
+    heard: Vec<Option<Value>>,
+    /// For how many rounds its value has been the same.
+    stable: Round,
+    decided: bool,
+    /// Whether it counts votes when it wakes next; else it sends its own.
+    counts_next: bool,
+    /// Only a recorded run has one. A node without neighbours has none, because the limit of
+    /// messages would not bound its size.
+    pub(super) log: Option<TurnLog>,
+}
+
+/// What a voter needs to know of the scenario.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct VoterConfig {
+    voting: VotingConfig,
+    /// How long it takes until all votes have arrived.
+    slot: Tick,
+    /// Where nodes vote one after another: this node's place in the order, and how many there are.
+    turn: Tick,
+    turns: Tick,
+}
+
+/// The voters of a scenario, by id.
+pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
+    let voting: &VotingConfig = scenario.config();
+    let mut turns = vec![0; scenario.n as usize];
+    for (turn, node) in (0..).zip(turn_order(scenario)) {
+        turns[node as usize] = turn;
+    }
+    let neighbours = scenario.neighbours();
+    let messages_per_round = neighbours.iter().map(Vec::len).sum::<usize>().max(1);
+    let rounds_to_limit = (scenario.message_limit as usize).div_ceil(messages_per_round);
+    let rounds_max = rounds_to_limit.min(voting.rounds.into());
+    let voter = |(me, neighbours): (usize, Vec<NodeId>)| Voter {
+        me: me as NodeId,
+        config: VoterConfig {
+            voting: voting.clone(),
+            slot: scenario.slot_ticks(),
+            turn: turns[me],
+            turns: Tick::from(scenario.n),
+        },
+        log: (record == Record::Everything && !neighbours.is_empty())
+            .then(|| TurnLog::new(neighbours.len(), rounds_max)),
+        heard: vec![None; neighbours.len()],
+        neighbours,
+        value: scenario.inputs[me],
+        round: 0,
+        stable: 0,
+        decided: false,
+        counts_next: true,
+    };
+    neighbours.into_iter().enumerate().map(voter).collect()
+}
+
+/// The nodes in the order in which they vote: first the honest in a random order, then the faulty.
+pub(super) fn turn_order(scenario: &Scenario) -> Vec<NodeId> {
+    let mut order: Vec<NodeId> = (0..scenario.n).collect();
+    Stream::new(scenario.seed, TURN_ORDER_DRAWS).shuffle(&mut order);
+    order.sort_by_key(|&node| !scenario.is_honest(node));
+    order
+}
+
+/// Whether faulty nodes send the same in every round.
+fn constant_lies(scenario: &Scenario) -> bool {
+    let unchanging = [Strategy::Same, Strategy::Stubborn, Strategy::Silent, Strategy::Split];
+    unchanging.contains(&scenario.strategy) && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
+}
+
+/// Whether a round without a random tie is determined by the one before. Then a repeated state is a
+/// cycle.
+fn can_detect_cycles(scenario: &Scenario) -> bool {
+    let constant = constant_lies(scenario) || scenario.faulty.is_empty();
+    let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
+    constant && is_steady
+}
+
+/// The observer that ends the vote of a scenario.
+pub(super) fn observer(scenario: &Scenario) -> Observer {
+    let voting: &VotingConfig = scenario.config();
+    let slot = scenario.slot_ticks();
+    let (first, every) = match voting.update {
+        Update::Sync => (slot, slot),
+        Update::InPlace => {
+            let round = slot * Tick::from(scenario.n);
+            (slot + round, round)
+        }
+    };
+    Observer {
+        first,
+        until_decided: voting.stop == Stop::Decided,
+        after: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
+        repeats: can_detect_cycles(scenario),
+        constant_lies: constant_lies(scenario),
+        ..scenario.observer(every, voting.rounds)
+    }
+}
+
+/// The rounds as the observer counts them; a voter that has restarted counts fewer. A round ends one
+/// tick before the observer looks, because the next one begins in the tick of the look. The last
+/// round ends with the run.
+pub(super) fn round_spans(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+    let Observer { first, every, .. } = observer(scenario);
+    let looks = (0..).map(|past| first + past * every).take_while(|&look| look < trace.ticks());
+    trace.spans(&looks.map(|look| look - 1).chain([trace.ticks()]).collect::<Vec<_>>())
+}
+
+impl Node for Voter {
+    type Message = Vote;
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Vote> {
+        Vote::forged(key, value, fields)
+    }
+
+    fn kind_of(_vote: &Vote) -> MessageKind {
+        MessageKind::new("vote")
+    }
+
+    fn state(&self) -> Option<Fields> {
+        let state = Fields::of("value", Alphabet::Letters.name(self.value));
+        Some(state.with("round", self.round).with("stable_rounds", self.stable))
+    }
+
+    fn timer_name(&self, _timer: Timer) -> Option<String> {
+        Some("round".into())
+    }
+
+    fn start(&mut self, cx: &mut Context<Vote>) {
+        cx.hold(self.value, 0);
+        self.send_vote(cx);
+        let config = &self.config;
+        let until_first_vote = match config.voting.update {
+            Update::Sync => config.slot - 1,
+            Update::InPlace => config.slot * (1 + config.turn),
+        };
+        cx.wake_in(until_first_vote, ROUND_TIMER);
+    }
+
+    fn receive(&mut self, from: NodeId, vote: Vote, _cx: &mut Context<Vote>) {
+        let neighbour = self.neighbours.binary_search(&from).ok();
+        if let Some(log) = &mut self.log {
+            log.add_message(neighbour);
+        }
+        if let Some(index) = neighbour {
+            self.heard[index] = Some(vote.value);
+        }
+    }
+
+    fn wake(&mut self, _timer: Timer, cx: &mut Context<Vote>) {
+        let slot = self.config.slot;
+        let turns = self.config.turns;
+        match self.config.voting.update {
+            Update::InPlace => {
+                self.vote(cx);
+                self.send_vote(cx);
+                cx.wake_in(slot * turns, ROUND_TIMER);
+            }
+            Update::Sync if self.counts_next => {
+                self.vote(cx);
+                self.heard.iter_mut().for_each(|heard| *heard = None);
+                cx.wake_in(1, ROUND_TIMER);
+                self.counts_next = false;
+            }
+            Update::Sync => {
+                self.send_vote(cx);
+                cx.wake_in(slot - 1, ROUND_TIMER);
+                self.counts_next = true;
+            }
+        }
+    }
+
+    fn held(&self) -> Option<Value> {
+        Some(self.value)
+    }
+}
+
+impl Voter {
+    /// Sends its value to its neighbours.
+    fn send_vote(&self, cx: &mut Context<Vote>) {
+        let step = StepKey { round: self.round + 1, phase: 1, from: self.me };
+        for &to in &self.neighbours {
+            cx.send(to, Vote { step, value: self.value });
+        }
+    }
+
+    /// Takes the value that wins among the votes, unless it has decided.
+    fn vote(&mut self, cx: &mut Context<Vote>) {
+        self.round += 1;
+        if self.decided {
+            return;
+        }
+        let voting = &self.config.voting;
+        let votes = self.votes();
+        let winner = votes.winner(voting, || {
+            cx.note_chance();
+            cx.draw(TIE_BREAK_DRAWS, &[u64::from(self.me), u64::from(self.round)])
+        });
+        let value = winner.unwrap_or(self.value);
+        if let Some(log) = &mut self.log {
+            let turn = Turn {
+                tick: cx.now,
+                node: self.me,
+                round: self.round,
+                before: self.value,
+                after: value,
+                count: Count::new(&votes, voting, winner),
+            };
+            log.add_turn(turn, &self.heard);
+        }
+        if value == self.value {
+            self.stable += 1;
+        } else {
+            self.value = value;
+            self.stable = 0;
+            cx.hold(value, self.round);
+        }
+        if voting.stop == Stop::Decided && self.stable >= voting.stable {
+            self.decided = true;
+            cx.decide(value, self.round);
+        }
+    }
+
+    /// The votes of its neighbours in the order of their ids, and its own if that counts.
+    fn votes(&self) -> VoteCounts {
+        let own = self.config.voting.own_vote.then_some(self.value);
+        VoteCounts::of(self.heard.iter().flatten().copied().chain(own))
+    }
+}

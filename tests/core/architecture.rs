@@ -1,0 +1,70 @@
+//! The rules for imports that Cargo does not enforce by itself.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+fn entries(folder: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).expect("a folder");
+    entries.map(|entry| entry.expect("an entry").path()).collect()
+}
+
+fn files_below(path: &Path) -> Vec<PathBuf> {
+    if path.is_file() {
+        return vec![path.into()];
+    }
+    entries(path).iter().flat_map(|entry| files_below(entry)).collect()
+}
+
+/// Each folder of `crate/algorithms/src`, with the other folders that it may import.
+const ALGORITHM_IMPORTS: [(&str, &[&str]); 5] = [
+    ("generals", &[]),
+    ("neighbours", &[]),
+    ("ben_or", &["neighbours"]),
+    ("gossip", &["lottery"]),
+    ("lottery", &["gossip"]),
+];
+
+/// The first segment of each path in `source` that begins with `crate::`.
+fn imported_modules(source: &str) -> impl Iterator<Item = &str> {
+    let is_end = |c: char| !c.is_alphanumeric() && c != '_';
+    source.split("crate::").skip(1).filter_map(move |path| path.split(is_end).next())
+}
+
+#[test]
+fn an_algorithm_imports_only_the_algorithms_that_it_builds_on() {
+    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("crate/algorithms/src");
+    for folder in entries(&sources).iter().filter(|path| !path.ends_with("lib.rs")) {
+        let row = ALGORITHM_IMPORTS.iter().find(|(name, _)| folder.ends_with(name));
+        let (name, allowed) = row.expect("a row for each folder");
+        for file in files_below(folder) {
+            let source = fs::read_to_string(&file).expect("a source file");
+            let leaves_folder = file == folder.join("mod.rs") && source.contains("\nuse super::");
+            assert!(!leaves_folder, "{} must import by crate::", file.display());
+            for imported in imported_modules(&source) {
+                let is_allowed =
+                    [*name, "REGISTRY"].contains(&imported) || allowed.contains(&imported);
+                assert!(is_allowed, "{} imports crate::{imported}", file.display());
+            }
+        }
+    }
+}
+
+/// The order is that of the table in `lib.rs`.
+#[test]
+fn a_module_of_programs_imports_only_earlier_ones() {
+    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("crate/programs/src");
+    let root = fs::read_to_string(sources.join("lib.rs")).expect("a source file");
+    let rows = root.lines().filter_map(|line| line.strip_prefix("//! | `")?.split('`').next());
+    let order: Vec<&str> = rows.collect();
+    for module in entries(&sources).iter().filter(|path| !path.ends_with("lib.rs")) {
+        let name = module.file_stem().expect("a name");
+        let rank = order.iter().position(|known| name == *known).expect("a row for each module");
+        for file in files_below(module) {
+            let source = fs::read_to_string(&file).expect("a source file");
+            assert!(!source.contains("super::"), "{} must import by crate::", file.display());
+            for imported in imported_modules(&source) {
+                assert!(order[..=rank].contains(&imported), "{} has {imported}", file.display());
+            }
+        }
+    }
+}
