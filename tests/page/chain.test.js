@@ -41,7 +41,7 @@ for (const text of LOTTERIES) {
         assert.equal(chain.isAncestorOrSelf(one.position, position), ids.has(one.id));
       }
     }
-    const moves = ['head', 'reorganise'].map((name) => header.kinds.indexOf(name));
+    const moves = [header.kinds.indexOf('head'), header.kinds.indexOf('reorganise')];
     for (const share of [0.2, 0.7, 1]) {
       const tick = Math.floor(header.ticks * share);
       const last = new Map();

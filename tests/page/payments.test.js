@@ -118,7 +118,7 @@ const SMALL = {
 };
 
 function small() {
-  const trace = handMadeTrace('v=2&alg=gossip&n=3', { ticks: 100 }, SMALL);
+  const trace = handMadeTrace('v=2&alg=gossip&n=3&network=p2psimpy', { ticks: 100 }, SMALL);
   return readersOf({ trace }).payments;
 }
 
@@ -159,7 +159,7 @@ test('a balance follows from what a node holds', () => {
 });
 
 test('a run without items gives no items', () => {
-  const plain = readersOf({ trace: decode(run('v=2&alg=om').buffer) });
+  const plain = readersOf({ trace: decode(run('v=2&alg=om&n=4').buffer) });
   assert.deepEqual([plain.payments.list, plain.chain, plain.ledger], [[], null, null]);
 });
 

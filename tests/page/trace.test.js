@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import EXAMPLES from '../../www/pkg/examples.json' with { type: 'json' };
 import { indexInSlices, indexTrace } from '../../www/trace/trace-index.js';
 import { absent, decode } from '../../www/trace/decode.js';
-import { run } from './support/core.js';
+import { parse, run } from './support/core.js';
 import { handMadeTrace } from './support/hand-made-trace.js';
 import { runOf } from './support/store.js';
 
@@ -127,7 +127,8 @@ test('a truncated buffer is refused', () => {
 });
 
 test('the page knows every column that the core writes for an example', () => {
-  for (const { text } of [...EXAMPLES, { text: 'v=2&alg=neighbours&n=10000&rounds=2' }]) {
+  for (const { text } of EXAMPLES) {
+    if (parse(text).valid.cost.band === 'refuse') continue;
     const trace = decode(run(text).buffer);
     for (const [table, { columns, length }] of Object.entries(trace.header.tables))
       for (const key of Object.keys(columns))

@@ -5,8 +5,8 @@
 //! there and are multiples of eight, too. A number whose bits are all 1 stands for no value. Ticks
 //! are u32, or f64 (exact up to 2^53) if the run is too long for that.
 //!
-//! The page's build learns the names of all columns from a run of each algorithm's default scenario.
-//! So that run must write every column of the algorithm, even one that is empty.
+//! The page's build learns the names of all columns by running each algorithm with its default
+//! settings. That run must write every column of the algorithm, even one that is empty.
 
 use crate::assumptions::{Assumption, RunFaults};
 use crate::monitor::{PropertyInfo, VerdictEvent};

@@ -31,13 +31,13 @@ function params() {
 /**
  * The tables of a trace with their columns, as in `{ events: { time: 0, kind: 0 } }`. The names are
  * keys, because TypeScript infers the keys of a JSON file but not its strings. Each algorithm
- * writes all of its columns in its default scenario, so one run of each finds them all.
+ * writes all of its columns with its default settings, so one run of each finds them all.
  */
 function tables() {
   /** @type {Record<string, Record<string, 0>>} */
   const all = {};
   for (const { name } of call({ describe: {} }).algorithms) {
-    const text = `v=2&alg=${name}`;
+    const text = `v=2&alg=${name}&n=4`;
     if (call({ parse: { text, file: false } }).valid?.has_program) continue;
     const buffer = Buffer.from(call({ run: { text } }).buffer);
     /** @type {import('../../../www/pkg/types.js').Header} */

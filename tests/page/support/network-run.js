@@ -110,7 +110,9 @@ function smallNetwork() {
   const payment = { tick: 1000, id: ITEM, client: 4, counter: 1, versions: 2 };
   const amounts = { amount_a: 3, balance_a: 97, amount_b: 5, balance_b: 95 };
   const tables = { events: ROWS, messages: MESSAGES, payments: [{ ...payment, ...amounts }] };
-  return runOf(handMadeTrace('v=2&alg=gossip&n=4&client=conflicting', header, tables));
+  return runOf(
+    handMadeTrace('v=2&alg=gossip&n=4&client=conflicting&network=p2psimpy', header, tables),
+  );
 }
 
 /** @param {Run} run */

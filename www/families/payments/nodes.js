@@ -24,7 +24,7 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 
 /**
  * The kinds of event for messages that failed to arrive.
- * @type {import('../../trace/events-by-kind.js').Kind[]}
+ * @type {import('../../pkg/types.js').EventName[]}
  */
 const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
 

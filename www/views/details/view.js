@@ -242,6 +242,7 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
         link(timeText(tick), () => store.dispatch({ type: 'seek', now: tick })),
       ),
   );
+  /** @type {string} */
   let status = outcome;
   if (REACHED.includes(outcome) && now < handled[id]) status = 'unread';
   if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : 'in-transit';

@@ -9,7 +9,10 @@ import { currentEntry, storyOf } from './shown.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 
-/** Of the events of one tick, these kinds are told before all others: the first before the rest. */
+/**
+ * Of the events of one tick, these kinds are told before all others: the first before the rest.
+ * @type {import('../../pkg/types.js').EventName[]}
+ */
 const TOLD_FIRST = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arrive', 'depart'];
 /** In a longer run, a presenter stops only at the rounds that the story reports. */
 const ROUND_STOPS_MAX = 20;

@@ -66,7 +66,9 @@ function freeLane(wanted, secret, isFree) {
 
 /** The ticks at which a block is mined or a chain changes. */
 const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, events } }) => {
-  const kinds = ['mine', 'head', 'reorganise'].map((kind) => header.kinds.indexOf(kind));
+  const kinds = /** @type {const} */ (['mine', 'head', 'reorganise']).map((kind) =>
+    header.kinds.indexOf(kind),
+  );
   return events.time.filter((_, event) => kinds.includes(events.kind[event]));
 });
 

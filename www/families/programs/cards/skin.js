@@ -70,7 +70,7 @@ function drawLinks(pen, frame) {
 }
 
 const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
-  ['lost', 'missed', 'rejected'].some((name) =>
+  /** @type {const} */ (['lost', 'missed', 'rejected']).some((name) =>
     messages.outcome.includes(header.outcomes.indexOf(name)),
   ),
 );
