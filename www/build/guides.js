@@ -1,0 +1,145 @@
+// Builds the guides of docs/ as pages of the site. README.md lists them in groups and says what each
+// is for.
+
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { micromark } from 'micromark';
+import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
+
+const ROOT = new URL('../../', import.meta.url);
+/** The address in Markdown links to runs. On the site, these links open the site's own page. */
+const LOCAL_PAGE = 'http://127.0.0.1:5173/';
+/** What the guides link to or show. */
+const FILES = ['notebooks/agreement.ipynb', 'slides.html', 'speed.svg'];
+/** What the example deck needs of reveal.js. */
+const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'dist/plugin/notes.js', 'LICENSE'];
+
+/** @typedef {{ name: string, title: string, about: string }} Entry */
+/** @typedef {{ heading: string, entries: Entry[] }} Group */
+
+/**
+ * @param {string} path
+ * @returns {string}
+ */
+const read = (path) => readFileSync(new URL(path, ROOT), 'utf8');
+
+/**
+ * @param {string} text
+ * @returns {string}
+ */
+const toHtml = (text) =>
+  micromark(text, {
+    allowDangerousHtml: true,
+    extensions: [gfmTable()],
+    htmlExtensions: [gfmTableHtml()],
+  });
+
+/**
+ * The id of a heading, made as GitHub makes it, so that a link to it works in both places.
+ * @param {string} title
+ */
+export const idOf = (title) =>
+  title
+    .toLowerCase()
+    .replace(/[^\w\s-]/g, '')
+    .replace(/\s/g, '-');
+
+/**
+ * The list of README.md: each heading of the third level, with the guides below it.
+ * @returns {Group[]}
+ */
+export const groupsOfGuides = () =>
+  [...read('README.md').matchAll(/^### (.*)\n([^#]*)/gm)].map(([, heading, list]) => ({
+    heading,
+    entries: [...list.matchAll(/^\* \[(.*?)\]\(docs\/(\w+)\.md\): (.*)$/gm)].map(
+      ([, title, name, about]) => ({ name, title, about }),
+    ),
+  }));
+
+/**
+ * @param {string} name
+ * @returns {string} as HTML
+ */
+export const guide = (name) =>
+  toHtml(read(`docs/${name}.md`))
+    .replace(/(href="\w+)\.md(?=["#])/g, '$1.html')
+    .replaceAll(`href="${LOCAL_PAGE}`, 'href="../index.html')
+    .replace(/<table>[^]*?<\/table>/g, '<div class="table">$&</div>')
+    .replace(/<(h[123])>(.*?)<\/\1>/g, (_, tag, title) => {
+      const id = idOf(title.replace(/<[^>]*>|&\w+;/g, ''));
+      return `<${tag} id="${id}">${title}</${tag}>`;
+    });
+
+/**
+ * @param {Group[]} groups
+ * @param {string} tag of each list
+ * @param {(entry: Entry) => string} item
+ */
+const lists = (groups, tag, item) =>
+  groups
+    .map(
+      ({ heading, entries }) =>
+        `<h2>${heading}</h2>\n<${tag}>\n${entries.map(item).join('\n')}\n</${tag}>`,
+    )
+    .join('\n');
+
+/**
+ * @param {Group[]} groups
+ * @param {string} title
+ * @param {string} body
+ * @param {string} [here]
+ */
+const page = (groups, title, body, here) => `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${title} · Bivouac</title>
+<link rel="icon" type="image/svg+xml" href="icon.svg">
+<link rel="stylesheet" href="guides.css">
+</head>
+<body>
+<nav aria-label="Guides">
+<a href="../index.html">Bivouac</a> · <a href="index.html">All guides</a>
+${lists(
+  groups,
+  'ul',
+  ({ name, title: other }) =>
+    `<li><a href="${name}.html"${name === here ? ' aria-current="page"' : ''}>${other}</a></li>`,
+)}
+</nav>
+<main>
+${body}
+</main>
+</body>
+</html>
+`;
+
+/** @param {URL} site the folder of the site */
+export function writeGuides(site) {
+  const folder = new URL('docs/', site);
+  const write = (/** @type {string} */ name, /** @type {string} */ text) =>
+    writeFileSync(new URL(name, folder), text);
+  const groups = groupsOfGuides();
+  const index = lists(
+    groups,
+    'dl',
+    ({ name, title, about }) => `<dt><a href="${name}.html">${title}</a></dt><dd>${about}</dd>`,
+  );
+
+  mkdirSync(folder, { recursive: true });
+  write('index.html', page(groups, 'Guides', `<h1>Guides</h1>\n${index}`));
+  for (const { name, title } of groups.flatMap(({ entries }) => entries)) {
+    write(`${name}.html`, page(groups, title, guide(name), name));
+  }
+  write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
+  write('icon.svg', read('www/icon.svg'));
+  for (const path of FILES) cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
+  for (const path of REVEAL) {
+    cpSync(
+      new URL(`node_modules/reveal.js/${path}`, ROOT),
+      new URL(`reveal/${basename(path)}`, folder),
+    );
+  }
+}

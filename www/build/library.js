@@ -1,0 +1,89 @@
+// Joins the folders of the library and the examples into files for the page. The page also needs a
+// part of the table of parameters, and the names of the trace's tables, without a worker.
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { call, initSync } from '../pkg/bivouac_wasm.js';
+
+const WWW = new URL('../', import.meta.url);
+const LIBRARY = new URL('../crate/programs/library/', WWW);
+const EXAMPLES = new URL('../crate/cli/examples/', WWW);
+
+/** @param {string} name of a folder */
+function algorithm(name) {
+  const read = (/** @type {string} */ file) =>
+    readFileSync(new URL(`${name}/${file}`, LIBRARY), 'utf8').replaceAll('\r\n', '\n');
+  const { sources, defaults, scenarios } = JSON.parse(read('algorithm.json'));
+  return { name, program: read('program.py'), sources, defaults, scenarios };
+}
+
+/** The parameters, without what only the settings need. */
+function params() {
+  const rows = call({ describe: {} }).params.map(({ key, role, kind, overridden_by, ...rest }) =>
+    JSON.stringify({
+      key,
+      role,
+      type: kind.type,
+      formula: rest.default.type === 'derived' ? rest.default.text : undefined,
+      overriddenBy: overridden_by ?? undefined,
+    }),
+  );
+  return `[${[...new Set(rows)]}]`;
+}
+
+/**
+ * The tables of a trace with their columns, as in `{ events: { time: 0, kind: 0 } }`. The names are
+ * keys, because TypeScript infers the keys of a JSON file but not its strings. Each algorithm
+ * writes all of its columns with its default settings, so one run of each finds them all.
+ */
+function tables() {
+  /** @type {Record<string, Record<string, 0>>} */
+  const all = {};
+  for (const { name } of call({ describe: {} }).algorithms) {
+    const text = `v=2&alg=${name}&n=4`;
+    if (call({ parse: { text, file: false } }).valid?.has_program) continue;
+    const buffer = Buffer.from(call({ run: { text } }).buffer);
+    /** @type {import('../pkg/types.js').Header} */
+    const header = JSON.parse(buffer.toString('utf8', 12, 12 + buffer.readUInt32LE(8)));
+    for (const [table, { columns }] of Object.entries(header.tables)) {
+      // The export of events as CSV keeps the order in which the core writes the columns.
+      const keys = Object.keys(columns).sort((a, b) => columns[a].offset - columns[b].offset);
+      for (const key of keys) (all[table] ??= {})[key] = 0;
+    }
+  }
+  return all;
+}
+
+/**
+ * The scenarios of crate/cli/examples and of the library, each with its algorithm and family.
+ * @param {ReturnType<typeof algorithm>[]} library
+ */
+function examples(library) {
+  const files = readdirSync(EXAMPLES)
+    .filter((file) => file.endsWith('.bivouac'))
+    .map((file) => [file.split('.')[0], readFileSync(new URL(file, EXAMPLES), 'utf8').trim()]);
+  const programs = library.flatMap(({ name, scenarios }) =>
+    Object.keys(scenarios).map((key) => [
+      `${name}-${key}`,
+      `v=2&alg=${name}&${scenarios[key].settings}`,
+    ]),
+  );
+  return [...files, ...programs].map(([name, text]) => {
+    const { valid } = call({ parse: { text, file: true } });
+    if (!valid) throw new Error(`the scenario ${name} is not valid: ${text}`);
+    return { name, text, algorithm: valid.algorithm, family: valid.family };
+  });
+}
+
+/** Writes library.json, examples.json, params.json and tables.json into www/pkg. */
+export function writeLibrary() {
+  initSync({ module: readFileSync(new URL('pkg/bivouac_wasm_bg.wasm', WWW)) });
+  const names = readdirSync(LIBRARY, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
+    .sort();
+  const library = names.map(algorithm);
+  writeFileSync(new URL('pkg/library.json', WWW), JSON.stringify(library));
+  writeFileSync(new URL('pkg/examples.json', WWW), JSON.stringify(examples(library)));
+  writeFileSync(new URL('pkg/params.json', WWW), params());
+  writeFileSync(new URL('pkg/tables.json', WWW), JSON.stringify(tables()));
+}

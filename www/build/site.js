@@ -1,0 +1,41 @@
+// Builds the site from www/ into a folder: node www/build/site.js FOLDER. The compiled cores
+// must already be in www/pkg. Without a folder, it only adds the other files that the page imports
+// from there.
+
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { build } from 'vite';
+import { SMALL, WHOLE, writeCores } from './cores.js';
+import { writeGuides } from './guides.js';
+import { writeLibrary } from './library.js';
+import { embed, page, worker } from './vite.config.js';
+
+const PKG = new URL('../pkg/', import.meta.url);
+const [, , folder] = process.argv;
+
+/**
+ * @param {import('vite').UserConfig} config
+ * @param {URL} into
+ */
+async function bundle(config, into) {
+  const outDir = fileURLToPath(into);
+  await build({
+    ...config,
+    configFile: false,
+    logLevel: 'warn',
+    build: { emptyOutDir: false, ...config.build, outDir },
+  });
+}
+
+writeLibrary();
+await bundle(worker(WHOLE), PKG);
+await writeCores({ hasSmall: false });
+if (folder) {
+  const site = pathToFileURL(`${folder}/`);
+  await bundle(worker(SMALL), PKG);
+  await writeCores({ hasSmall: true });
+  await bundle(page, site);
+  // embed.html and the server of `dev` have only the whole core.
+  await writeCores({ hasSmall: false });
+  await bundle(embed, site);
+  writeGuides(site);
+}

@@ -1,0 +1,134 @@
+// What Vite builds: the page, the same page in one file, and the script of the engine's worker.
+
+import { fileURLToPath } from 'node:url';
+import { catalogs } from './catalogs.js';
+import { oneFile } from './one-file.js';
+import { pagePolicy } from './policy.js';
+
+/** @import { UserConfig } from 'vite' */
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const target = 'es2022';
+
+/** In a browser this package would read characters from markup, which the policy forbids. */
+const entities = 'decode-named-character-reference';
+const resolve = { alias: { [entities]: fileURLToPath(import.meta.resolve(entities)) } };
+
+/** Temml's style sheet names a font for the letters of `\mathscr`, which the page does without. */
+const withoutFonts = {
+  postcssPlugin: 'bivouac-without-fonts',
+  /** @param {import('postcss').Root} sheet */
+  Once: (sheet) => void sheet.walkAtRules('font-face', (rule) => void rule.remove()),
+};
+
+/** @param {string} text */
+const inRem = (text) => text.replace(/(\d*\.?\d+)px\b/g, (_, px) => `${px / 16}rem`);
+
+/**
+ * The style sheets give lengths in px, like the drawing code. The build converts them to rem, so
+ * that the whole page follows one scale: the font size of the root element (style/tokens.css).
+ */
+const scalableLengths = {
+  postcssPlugin: 'bivouac-scalable-lengths',
+  /** @param {import('postcss').Root} sheet */
+  Once(sheet) {
+    sheet.walkDecls((declaration) => void (declaration.value = inRem(declaration.value)));
+    sheet.walkAtRules((rule) => void (rule.params = inRem(rule.params)));
+  },
+};
+const plugins = [withoutFonts, scalableLengths];
+
+/**
+ * What the two forms of the page share. All its paths are relative, so it runs at any address.
+ * @type {UserConfig}
+ */
+const shared = { root, base: './', resolve, css: { postcss: { plugins } } };
+
+/**
+ * Preloads the chunks that main.js imports, so that the browser downloads them in parallel.
+ * @type {import('vite').Plugin}
+ */
+const preloadPage = {
+  name: 'bivouac-preload-page',
+  transformIndexHtml: {
+    order: 'post',
+    handler: (_, { bundle }) =>
+      Object.values(bundle ?? {})
+        .filter(
+          (chunk) => chunk.type === 'chunk' && /^(i18n|site|rolldown-runtime)$/.test(chunk.name),
+        )
+        .map(({ fileName }) => ({
+          tag: 'link',
+          injectTo: 'head',
+          attrs: { rel: 'modulepreload', crossorigin: true, href: `./${fileName}` },
+        })),
+  },
+};
+
+/**
+ * The page in many files.
+ * @type {UserConfig}
+ */
+export const page = {
+  ...shared,
+  plugins: [catalogs, preloadPage, pagePolicy],
+  build: {
+    emptyOutDir: true,
+    target,
+    // Every browser that runs the page's modules preloads them itself.
+    modulePreload: { polyfill: false },
+    // The build driver makes LICENSES.txt from this list.
+    license: { fileName: 'packages.json' },
+    // The page starts with three chunks: `main` starts the engine, `i18n` has the English
+    // sentences, and `site` is the page. Without these groups the bundler makes about forty
+    // chunks, because the page shares modules with views that load later.
+    rollupOptions: {
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'main', test: /www[\\/]main\.js$/, priority: 2 },
+            { name: 'i18n', test: /www[\\/]i18n[\\/]preference\.js$/, priority: 1 },
+            { name: 'site', test: /www[\\/]app[\\/]site\.js$/ },
+          ],
+        },
+      },
+    },
+  },
+};
+
+/**
+ * The same page in one file, embed.html.
+ * @type {UserConfig}
+ */
+export const embed = {
+  ...shared,
+  plugins: [catalogs, oneFile('embed.html')],
+  build: {
+    target,
+    modulePreload: false,
+    cssCodeSplit: false,
+    assetsInlineLimit: (path) => path.endsWith('.woff2') || undefined,
+    // One script: a module that is loaded later in the page runs later here, too.
+    rollupOptions: { output: { codeSplitting: false } },
+    chunkSizeWarningLimit: Infinity,
+  },
+};
+
+/**
+ * The worker as one script that is no module. Each core has its own bindings.
+ * @param {string} core the name of its files
+ * @returns {UserConfig}
+ */
+export const worker = (core) => ({
+  root,
+  resolve: { alias: { '../pkg/bivouac_wasm.js': `${root}/pkg/${core}.js` } },
+  build: {
+    target,
+    lib: {
+      entry: 'worker/worker.js',
+      formats: ['iife'],
+      name: 'bivouac',
+      fileName: () => `${core}.worker.js`,
+    },
+  },
+});
