@@ -32,9 +32,7 @@ fn examples() -> String {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let mut sentences = String::new();
     let mut texts = BTreeMap::new();
-    for path in
-        ["crate/cli/examples", "crate/programs/library"].map(Path::new).into_iter().flat_map(files)
-    {
+    for path in ["examples", "../programs/library"].map(Path::new).into_iter().flat_map(files) {
         if path.extension().is_some_and(|end| end == "bivouac") {
             texts.insert(stem(&path), read(&path).trim().to_owned());
         } else if path.ends_with("en.ftl") {
@@ -61,7 +59,7 @@ fn examples() -> String {
 fn site() -> String {
     println!("cargo::rerun-if-env-changed={SITE}");
     let Some(folder) = env::var_os(SITE).map(PathBuf::from) else {
-        let folder = env::current_dir().expect("the package has a folder").join("dist");
+        let folder = env::current_dir().expect("the package has a folder").join("../../dist");
         return format!("Site {{ files: &[], folder: Some({:?}) }}", folder.to_string_lossy());
     };
     let entry = |path: &PathBuf| {

@@ -1,5 +1,6 @@
 //! The rules for imports that Cargo does not enforce by itself.
 
+use crate::support::repository;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -32,7 +33,7 @@ fn imported_modules(source: &str) -> impl Iterator<Item = &str> {
 
 #[test]
 fn an_algorithm_imports_only_the_algorithms_that_it_builds_on() {
-    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("crate/algorithms/src");
+    let sources = repository::path("crate/algorithms/src");
     for folder in entries(&sources).iter().filter(|path| !path.ends_with("lib.rs")) {
         let row = ALGORITHM_IMPORTS.iter().find(|(name, _)| folder.ends_with(name));
         let (name, allowed) = row.expect("a row for each folder");
@@ -52,7 +53,7 @@ fn an_algorithm_imports_only_the_algorithms_that_it_builds_on() {
 /// The order is that of the table in `lib.rs`.
 #[test]
 fn a_module_of_programs_imports_only_earlier_ones() {
-    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("crate/programs/src");
+    let sources = repository::path("crate/programs/src");
     let root = fs::read_to_string(sources.join("lib.rs")).expect("a source file");
     let rows = root.lines().filter_map(|line| line.strip_prefix("//! | `")?.split('`').next());
     let order: Vec<&str> = rows.collect();

@@ -1,6 +1,7 @@
 //! The checker. Each program of `tests/data/corpus` says in its second line whether it is right, by
 //! a paper, or which property it violates, by a run that was found by hand.
 
+use crate::support::repository;
 use bivouac::check::exhaustive::Options;
 use bivouac::check::{
     Case, CheckReport, CheckResult, Checker, Origin, RUNS, SERIES_WORK, Series, Shrinker,
@@ -22,7 +23,9 @@ const CRASH: &str = "n=3 f=1 faults=crash timing=sync";
 
 /// The paths and texts of the programs with a prefix.
 fn corpus(prefix: &str) -> Vec<(String, String)> {
-    let files = fs::read_dir("tests/data/corpus").unwrap().map(|file| file.unwrap().path());
+    let files = fs::read_dir(repository::path("tests/data/corpus"))
+        .unwrap()
+        .map(|file| file.unwrap().path());
     let files = files.map(|path| (path.display().to_string(), fs::read_to_string(path).unwrap()));
     files.filter(|(path, _)| path.contains(prefix)).collect()
 }
@@ -638,7 +641,7 @@ def receive(me, m):
 /// The vote is erased in line 110, and the story must show that.
 #[test]
 fn the_story_names_the_change_that_causes_the_violation_and_its_line() {
-    let program = fs::read_to_string("tests/data/real-bugs/wrong-raft-forget-vote.py").unwrap();
+    let program = repository::read("tests/data/real-bugs/wrong-raft-forget-vote.py");
     let checker = Checker::new(&REGISTRY, &text_of(&program)).unwrap();
     let story = search::first_report(&checker, RUNS).story;
     let erases = |change: &String| change.starts_with("voted_for") && change.ends_with("→ None");
@@ -701,7 +704,10 @@ fn details_are_printed_only_on_request() {
 /// one those of a default check, which must miss exactly those in `missed`.
 /// The short test has only the `quick` ones.
 fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: &[&str]) {
-    let files: Vec<_> = fs::read_dir(format!("tests/data/{folder}")).unwrap().flatten().collect();
+    let files: Vec<_> = fs::read_dir(repository::path(&format!("tests/data/{folder}")))
+        .unwrap()
+        .flatten()
+        .collect();
     assert_eq!(files.len(), count);
     files.par_iter().for_each(|file| {
         let name = file.file_name().into_string().unwrap();

@@ -1,6 +1,7 @@
 //! Clients, their history, and what the checker and the grader find with them. Also the client of a
 //! log, and FIFO channels.
 
+use crate::support::repository::read;
 use bivouac::assignment::{Assignment, GradeResult, Grader};
 use bivouac::check::{CheckReport, Checker, Origin};
 use bivouac::programs::Command;
@@ -12,7 +13,7 @@ use std::collections::BTreeSet;
 
 use crate::support::command::{call, error_of};
 use crate::support::long;
-use crate::support::program::{read, scenario};
+use crate::support::program::scenario;
 use crate::support::search::{self, first};
 
 fn program(name: &str) -> String {

@@ -58,8 +58,7 @@ fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
     }
 }
 
-const LEADER: &str =
-    concat!(env!("CARGO_MANIFEST_DIR"), "/crate/programs/library/leader/program.py");
+const LEADER: &str = "crate/programs/library/leader/program.py";
 /// The subcommands that take any scenario, each with an option that makes it quick.
 const VERBS: [[&str; 2]; 2] = [["run", "--format=text"], ["sweep", "--seeds=5"]];
 

@@ -3,6 +3,7 @@
 //! The tests of the page compare them under Node and in three browsers. `BLESS=1 cargo test` writes
 //! the file again.
 
+use crate::support::repository;
 use crate::support::scenarios::buffer;
 use bivouac::generals::OmReport;
 use bivouac::trace::Record;
@@ -10,17 +11,12 @@ use bivouac::{REGISTRY, Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
-use std::path::PathBuf;
-
-fn root() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
-}
 
 /// The examples and the further scenarios by name.
 fn scenarios() -> BTreeMap<String, String> {
     ["crate/cli/examples", "tests/data/scenarios"]
         .into_iter()
-        .flat_map(|folder| fs::read_dir(root().join(folder)).expect("a folder of scenarios"))
+        .flat_map(|folder| fs::read_dir(repository::path(folder)).expect("a folder of scenarios"))
         .map(|file| file.expect("a file").path())
         .filter(|path| path.extension().is_some_and(|ending| ending == "bivouac"))
         .map(|path| {
@@ -47,7 +43,7 @@ fn the_digests_of_the_scenarios_do_not_change() {
         out.write_str(&line(name, text)).expect("a string takes all");
         out
     });
-    let path = root().join("tests/data/golden/digests.tsv");
+    let path = repository::path("tests/data/golden/digests.tsv");
     if std::env::var_os("BLESS").is_some() {
         fs::write(&path, &lines).expect("the file can be written");
     }
@@ -109,7 +105,7 @@ fn a_run_does_not_change_the_next_one() {
 fn random_numbers_use_libm_on_every_platform() {
     let mut meta = std::process::Command::new(env!("CARGO"));
     meta.args(["tree", "--workspace", "--locked", "--edges", "features", "--invert", "num-traits"]);
-    let tree = meta.current_dir(root()).output().expect("cargo runs");
+    let tree = meta.current_dir(repository::ROOT).output().expect("cargo runs");
     let text = String::from_utf8_lossy(&tree.stdout);
     assert!(text.contains("num-traits feature \"libm\""), "{text}");
     assert!(!text.contains("num-traits feature \"std\""), "{text}");

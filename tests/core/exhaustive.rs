@@ -3,6 +3,7 @@
 
 mod models;
 
+use crate::support::repository;
 use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
@@ -19,7 +20,7 @@ const PAXOS: &str = include_str!("../data/exhaustive/paxos.py");
 const ELECTION: &str = include_str!("../data/exhaustive/election.py");
 
 fn library(name: &str) -> String {
-    fs::read_to_string(format!("crate/programs/library/{name}/program.py")).unwrap()
+    repository::read(&format!("crate/programs/library/{name}/program.py"))
 }
 
 fn changed(program: &str, old: &str, new: &str) -> String {
@@ -417,7 +418,7 @@ fn compare_with_random(program: &str, settings: &str, megabytes: u32) -> Option<
 
 #[test]
 fn no_program_of_the_corpus_holds_against_the_random_search() {
-    for file in fs::read_dir("tests/data/corpus").unwrap() {
+    for file in fs::read_dir(repository::path("tests/data/corpus")).unwrap() {
         let path = file.unwrap().path();
         let program = fs::read_to_string(&path).unwrap();
         let settings = if program.contains("faults=restart") { "faults=crash" } else { "" };

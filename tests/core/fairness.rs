@@ -1,6 +1,7 @@
 //! The checker accuses nobody outside the stated model, and claims only what it has tried. A comment
 //! in each program of `tests/data/fairness` says why it is right or wrong.
 
+use crate::support::repository;
 use bivouac::check::{CheckReport, Checker, Origin, RUNS};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Run};
@@ -16,7 +17,7 @@ const ASYNCHRONOUS: &str = "n=3&f=1&faults=crash&timing=async";
 const RUNS_WITH_CUTS: u32 = 80;
 
 fn read(name: &str) -> String {
-    fs::read_to_string(format!("tests/data/{name}.py")).expect(name)
+    repository::read(&format!("tests/data/{name}.py"))
 }
 
 fn checker(program: &str, settings: &str) -> Checker {
@@ -38,7 +39,8 @@ fn assert_says(name: &str, arguments: &[&str], parts: &[&str]) {
 
 #[test]
 fn right_algorithms_from_textbooks_are_not_accused() {
-    let files: Vec<_> = fs::read_dir("tests/data/fairness/textbook").unwrap().flatten().collect();
+    let files: Vec<_> =
+        fs::read_dir(repository::path("tests/data/fairness/textbook")).unwrap().flatten().collect();
     assert_eq!(files.len(), 20);
     let runs = if long::is_on() { 5_000 } else { RUNS_WITH_CUTS };
     files.par_iter().for_each(|file| {

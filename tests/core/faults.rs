@@ -1,6 +1,7 @@
 //! The fault schedule. Each kind of entry is applied to each algorithm, and its effect is read from
 //! the trace. Random schedules check what must hold for all of them.
 
+use crate::support::repository;
 use bivouac::generals::{GeneralsPreview, OmReport};
 use bivouac::programs::Output;
 use bivouac::scenario::Allowed;
@@ -205,9 +206,9 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         assert_eq!(buffer(&finish(&link)), buffer(&schedule.run));
         links += &(link + "\n");
     }
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/faults.txt");
+    let path = repository::path("tests/data/golden/faults.txt");
     if std::env::var_os("BLESS").is_some() {
-        std::fs::write(path, &links).unwrap();
+        std::fs::write(&path, &links).unwrap();
     }
     assert_eq!(std::fs::read_to_string(path).unwrap(), links);
 }

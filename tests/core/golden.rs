@@ -1,6 +1,7 @@
 //! Compares the command with results of the generals notebook and of an independent implementation
 //! of OM(m). Each case is passed to the command as a line of text, and its report is read as JSON.
 
+use crate::support::repository;
 use bivouac::REGISTRY;
 use serde_json::Value;
 
@@ -8,8 +9,7 @@ use crate::support::command::{error_of, reports};
 use crate::support::scenarios::lie;
 
 fn fixture(name: &str) -> Value {
-    let path = format!("{}/tests/data/golden/{name}", env!("CARGO_MANIFEST_DIR"));
-    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let text = repository::read(&format!("tests/data/golden/{name}"));
     serde_json::from_str(&text).expect("a fixture is JSON")
 }
 

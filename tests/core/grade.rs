@@ -1,6 +1,7 @@
 //! `bivouac grade`: right programs get all points, cheats do not, and a hostile submission harms no
 //! other. Each counterexample is replayed by `bivouac run`, which knows nothing of assignments.
 
+use crate::support::repository;
 use bivouac::REGISTRY;
 use bivouac::assignment::Assignment;
 use serde_json::{Value, json};
@@ -30,8 +31,7 @@ const CASE: &str = "[[case]]\nname = 'A <case>, \"one\"'\npoints = 3\n\
                     model = 'n=3 f=1 faults=crash timing=sync problem=consensus'\n";
 
 fn program(name: &str) -> String {
-    let path = format!("{}/tests/data/assignments/{name}.py", env!("CARGO_MANIFEST_DIR"));
-    fs::read_to_string(path).expect("a program")
+    repository::read(&format!("tests/data/assignments/{name}.py"))
 }
 
 /// Writes the programs into the folder. Returns their paths.
@@ -489,16 +489,17 @@ fn the_starting_code_gets_the_stored_grades() {
             grades += &format!("{name} {}\n", fields.join(" ").replace('"', ""));
         }
     }
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/assignments/grades.txt");
+    let path = repository::path("tests/data/assignments/grades.txt");
     if std::env::var_os("BLESS").is_some() {
-        fs::write(path, &grades).expect("a writable file");
+        fs::write(&path, &grades).expect("a writable file");
     }
     assert_eq!(grades, fs::read_to_string(path).expect("stored grades"));
 }
 
 /// The programs of a folder whose names begin with that of an assignment, as paths.
 fn submissions(folder: &str, name: &str) -> Vec<String> {
-    let files = fs::read_dir(format!("tests/data/assignments/{folder}")).expect("a folder");
+    let files = fs::read_dir(repository::path(&format!("tests/data/assignments/{folder}")))
+        .expect("a folder");
     let paths = files.flatten().map(|file| file.path().display().to_string());
     paths.filter(|path| path.contains(&format!("/{name}-"))).collect()
 }
@@ -591,7 +592,7 @@ fn rare_mistakes_fail_and_runs_that_are_not_judged_earn_nothing() {
 fn a_failed_grade_exits_with_1_also_if_nobody_reads_it() {
     let (reader, writer) = std::io::pipe().unwrap();
     drop(reader);
-    let mut command = Command::new(env!("CARGO_BIN_EXE_bivouac"));
+    let mut command = crate::support::command::bivouac();
     command.args(["grade", "floodset", "tests/data/assignments/cheats/always-a.py", "--case=1"]);
     assert_eq!(command.stdout(writer).stderr(Stdio::null()).status().unwrap().code(), Some(1));
 }
@@ -615,7 +616,7 @@ fn a_shell_can_replay_a_lie_from_the_feedback_for_gradescope() {
 fn an_interrupted_grade_writes_its_finished_rows() {
     let files = ["tests/data/assignments/solutions/floodset.py"; 1_000];
     let interrupted = |milliseconds| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_bivouac"));
+        let mut command = crate::support::command::bivouac();
         command.args(["grade", "floodset", "--case=2", "--format=csv", "--threads=1"]).args(files);
         let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
         std::thread::sleep(std::time::Duration::from_millis(milliseconds));

@@ -2,6 +2,7 @@
 //! and in browsers, and must give the same error codes everywhere. `BLESS=1 cargo test --test core
 //! hostile` writes the codes again.
 
+use crate::support::repository;
 use bivouac::{Preview, REGISTRY, Run, Source, preview};
 use serde_json::{Value, json};
 use std::fs;
@@ -10,7 +11,7 @@ use std::path::PathBuf;
 use crate::support::fuzzed;
 
 fn path(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/hostile").join(name)
+    repository::path("tests/data/hostile").join(name)
 }
 
 fn table(name: &str) -> Value {

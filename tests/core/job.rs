@@ -1,11 +1,12 @@
 //! The job of a check: all its callers get the same result, and can stop it and go on.
 
+use crate::support::repository;
 use bivouac::check::{self, CheckProgress, CheckResult, Checker, Job, Origin, SERIES_RUNS, Series};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, questions};
 use serde_json::{Value, json};
 use std::fs;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use crate::support::command::call;
 use crate::support::long;
@@ -25,13 +26,13 @@ fn report_of(arguments: &[&str]) -> Value {
 /// tests/page/check.test.js compares the page with the same file. `BLESS=1` writes it.
 #[test]
 fn the_command_and_a_lesson_give_the_stored_results() {
-    let mut stored: Value = serde_json::from_str(&fs::read_to_string(STORED).unwrap()).unwrap();
+    let mut stored: Value = serde_json::from_str(&repository::read(STORED)).unwrap();
     let programs = [("random", "no"), ("right", "yes"), ("rare", "no"), ("clock", "unknown")];
     let count = if long::is_on() { programs.len() } else { 2 };
     for &(name, answer) in &programs[..count] {
         let path = format!("tests/data/checks/{name}.py");
         let report = report_of(&[&path, "--threads=3"]);
-        let text = format!("alg=program&py={}", escape(&fs::read_to_string(path).unwrap()));
+        let text = format!("alg=program&py={}", escape(&repository::read(&path)));
         // The run of a lesson has as many faulty nodes as its check.
         let run = format!("{}&t={}", check::complete(&REGISTRY, &text), report["model"]["t"]);
         let found = questions::answer(&REGISTRY, "holds in every run", &run).unwrap();
@@ -43,7 +44,7 @@ fn the_command_and_a_lesson_give_the_stored_results() {
         for key in ["result", "property", "runs", "schedule", "next_run"] {
             if std::env::var_os("BLESS").is_some() {
                 stored[name][key] = report[key].clone();
-                fs::write(STORED, format!("{stored:#}\n")).unwrap();
+                fs::write(repository::path(STORED), format!("{stored:#}\n")).unwrap();
             }
             assert_eq!(report[key], stored[name][key], "{name}");
         }
@@ -52,7 +53,7 @@ fn the_command_and_a_lesson_give_the_stored_results() {
 
 #[test]
 fn series_that_were_searched_before_the_job_give_the_same_report() {
-    let checker = checker(&fs::read_to_string("tests/data/checks/random.py").unwrap());
+    let checker = checker(&repository::read("tests/data/checks/random.py"));
     let series = || [0..2, 2..1_000, 1_000..2_000].map(Series::new);
     let mut searched = series();
     for series in searched.iter_mut().rev() {
@@ -126,7 +127,7 @@ fn a_violation_sets_the_exit_code_also_if_nobody_reads_the_output() {
         ["right", "right", "random", "right"].map(|it| format!("tests/data/checks/{it}.py"));
     let (reader, writer) = std::io::pipe().unwrap();
     drop(reader);
-    let mut command = Command::new(env!("CARGO_BIN_EXE_bivouac"));
+    let mut command = crate::support::command::bivouac();
     command.args(["check", "--runs=300"]).args(files).stdout(writer).stderr(Stdio::null());
     assert_eq!(command.status().unwrap().code(), Some(1));
 }

@@ -1,6 +1,7 @@
 //! Problems, properties in Python, and rounds. Each program is so small that its verdicts can be
 //! read from its text. `same_verdicts.rs` shows that all parts give these verdicts.
 
+use crate::support::repository::read;
 use bivouac::Verdict::{Held, Vacuous, Violated};
 use bivouac::assignment::{Assignment, GradeResult, Grader};
 use bivouac::check::exhaustive::{Options, Reason};
@@ -10,7 +11,7 @@ use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Report, Run, Scenario, ViolationReason};
 use serde_json::json;
 
-use crate::support::program::{read, scenario};
+use crate::support::program::scenario;
 use crate::support::search;
 
 const MODEL: &str = "f=1&faults=crash&timing=async";

@@ -1,11 +1,11 @@
 //! Each program of the library gets its expected result in the fault model of its first line. If
 //! that is no violation, the checker finds one in a harder model. Both are in `algorithm.json`.
 
+use crate::support::repository;
 use bivouac::REGISTRY;
 use bivouac::check::{Checker, Origin};
 use bivouac::scenario::escape;
 use serde_json::{Value, json};
-use std::fs;
 
 use crate::support::long;
 use crate::support::search::on_all_cores;
@@ -19,7 +19,7 @@ fn violated(text: &str, runs: u32) -> Value {
 }
 
 fn expectation(name: &str) -> Value {
-    let file = fs::read_to_string(format!("crate/programs/library/{name}/algorithm.json")).unwrap();
+    let file = repository::read(&format!("crate/programs/library/{name}/algorithm.json"));
     serde_json::from_str::<Value>(&file).unwrap()["check"].take()
 }
 
@@ -49,7 +49,7 @@ fn each_program_that_passes_fails_in_a_harder_model() {
 
 #[test]
 fn the_exercise_passes_with_its_missing_line() {
-    let program = fs::read_to_string("crate/programs/library/missing-line/program.py").unwrap();
+    let program = repository::read("crate/programs/library/missing-line/program.py");
     let solved = program.replace("    pass", "    me.broadcast(message.value)");
     let text = format!("alg=program&py={}", escape(&solved));
     assert_eq!(violated(&text, long::cases(10_000)), Value::Null);

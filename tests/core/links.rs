@@ -5,6 +5,7 @@
 //! `LINKS=FILE cargo test --test core links::every` appends the new links of a
 //! file with one link in each line.
 
+use crate::support::repository;
 use bivouac::scenario::Allowed;
 use bivouac::scenario::checksum;
 use bivouac::trace::Record;
@@ -18,7 +19,7 @@ use std::path::PathBuf;
 const REFUSED: &str = "-";
 
 fn path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/golden/links.tsv")
+    repository::path("tests/data/golden/links.tsv")
 }
 
 fn lines() -> Vec<String> {

@@ -1,6 +1,7 @@
 //! The notice that something keeps an attack on the lottery from working. Its claims are compared
 //! with what happens in runs.
 
+use crate::support::repository::path;
 use bivouac::gossip::ledger;
 use bivouac::trace::EventKind;
 use bivouac::{REGISTRY, Run, Source, preview};
@@ -10,7 +11,6 @@ use std::fs;
 
 use crate::support::command::call;
 use crate::support::long;
-use crate::support::program::path;
 use crate::support::scenarios::Pick;
 
 /// The obstacle that the notice about a scenario names, if it has that notice.

@@ -2,13 +2,13 @@
 //! comparison is changed, or a condition or a statement is left out. The checker must find a
 //! violation in each, unless `tests/data/surviving-mutants.txt` says why there is none.
 
+use crate::support::repository;
 use bivouac::check::{Checker, complete};
 use bivouac::scenario::escape;
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, Scenario};
 use rayon::prelude::*;
 use std::collections::BTreeSet;
-use std::fs;
 use std::ops::Range;
 
 use crate::support::long;
@@ -120,7 +120,7 @@ fn mutants(program: &str) -> Vec<Mutant> {
 
 /// The names of a program's harmless mutants. In the file, they follow its name and their reason.
 fn harmless(name: &str) -> BTreeSet<String> {
-    let file = fs::read_to_string("tests/data/surviving-mutants.txt").unwrap();
+    let file = repository::read("tests/data/surviving-mutants.txt");
     let section = file.split("\n== ").find_map(|it| it.strip_prefix(name)).unwrap();
     section.lines().filter_map(|line| line.strip_prefix("    ")).map(Into::into).collect()
 }
@@ -144,8 +144,7 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
 
 /// An ordinary run of the tests tries every tenth mutant.
 fn only_harmless_mutants_survive(name: &str) {
-    let mutants =
-        mutants(&fs::read_to_string(format!("crate/programs/library/{name}/program.py")).unwrap());
+    let mutants = mutants(&repository::read(&format!("crate/programs/library/{name}/program.py")));
     let harmless = harmless(name);
     for listed in &harmless {
         assert!(mutants.iter().any(|it| it.name == *listed), "{name} has no mutant {listed}");

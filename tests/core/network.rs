@@ -4,6 +4,7 @@
 //!
 //! Most tests call `bivouac sweep` with fixed seeds. The message of a failure contains the call.
 
+use crate::support::repository;
 use bivouac::generals::OmReport;
 use bivouac::gossip::{PaymentReport, ledger};
 use bivouac::sweep::RunResult;
@@ -18,8 +19,7 @@ use crate::support::statistics::{
 use crate::support::sweeps::cell;
 
 fn golden(file: &str) -> Value {
-    let path = format!("{}/tests/data/golden/{file}", env!("CARGO_MANIFEST_DIR"));
-    serde_json::from_str(&std::fs::read_to_string(path).expect("the fixture")).expect("JSON")
+    serde_json::from_str(&repository::read(&format!("tests/data/golden/{file}"))).expect("JSON")
 }
 
 fn measure(row: &Value, name: &str) -> Histogram {

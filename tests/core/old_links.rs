@@ -3,6 +3,7 @@
 //! The expected decisions, numbers of messages and times were written by that version:
 //! `VERSION_1=path/to/its/command cargo test --test core old_links` writes them again.
 
+use crate::support::repository;
 use bivouac::gossip::PaymentReport;
 use bivouac::topology::client_draws;
 use bivouac::trace::Record;
@@ -47,7 +48,7 @@ fn now(link: &str) -> (String, bool) {
 
 /// The summaries by version 1.0.0, from a file.
 fn then(file: &str, links: &[String]) -> Vec<String> {
-    let path = format!("tests/data/golden/version-1/{file}.txt");
+    let path = repository::path(&format!("tests/data/golden/version-1/{file}.txt"));
     if let Some(command) = std::env::var_os("VERSION_1") {
         let line = |link: &String| {
             let output = Command::new(&command).args(["run", link, "--format", "json"]).output();
@@ -229,7 +230,7 @@ fn random_links_have_the_runs_that_they_had() {
 /// The examples, the library and the lessons of 1.0.0, without those of algorithms that are gone.
 #[test]
 fn each_scenario_that_was_shipped_opens_with_its_run_or_with_a_notice() {
-    let links = fs::read_to_string("tests/data/golden/version-1/shipped-links.txt").unwrap();
+    let links = repository::read("tests/data/golden/version-1/shipped-links.txt");
     let links: Vec<String> = links.lines().map(Into::into).collect();
     let differ = links.par_iter().zip(then("shipped", &links)).filter_map(|(link, expected)| {
         let (summary, is_noticed) = now(link);

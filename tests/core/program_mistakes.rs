@@ -1,12 +1,13 @@
 //! Mistakes in programs end with an error that names the line, and correct programs that look
 //! similar run. tests/page/program-mistakes.test.js expects the same errors from WebAssembly.
 
+use crate::support::repository::{self, read};
 use bivouac::programs::Output;
 use bivouac::{REGISTRY, Run};
 use serde_json::{Value, json};
 
 use crate::support::command::call;
-use crate::support::program::{self, read, scenario};
+use crate::support::program::scenario;
 
 /// What a program prints, or the line and the problem of its error.
 fn printed(text: &str) -> Result<Vec<String>, Value> {
@@ -179,7 +180,9 @@ fn a_single_raft_server_is_a_majority() {
 /// default seed.
 #[test]
 fn programs_in_ordinary_python_decide() {
-    for file in std::fs::read_dir(program::path("tests/data/program/ordinary")).expect("a folder") {
+    for file in
+        std::fs::read_dir(repository::path("tests/data/program/ordinary")).expect("a folder")
+    {
         let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
         let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
         let settings = format!("n=5&f=1&t=0&inputs=a,a,b,a,b{seed}");

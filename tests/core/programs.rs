@@ -1,6 +1,7 @@
 //! Programs that readers write, and those of the library. Each program of the library keeps its
 //! guarantees within its bound, and breaks them beyond it.
 
+use crate::support::repository::{path, read};
 use bivouac::gossip::PaymentReport;
 use bivouac::programs::{Output, last_call};
 use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, describe, preview};
@@ -8,7 +9,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 use crate::support::long;
-use crate::support::program::{path, read, scenario};
+use crate::support::program::scenario;
 
 fn report(text: &str) -> Report {
     Run::begin(&REGISTRY, text)

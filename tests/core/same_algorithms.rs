@@ -3,12 +3,13 @@
 //!
 //! A digest covers all events with their times. Each test says which settings it leaves out.
 
+use crate::support::repository::{path, read};
 use bivouac::trace::EventKind;
 use bivouac::{Draws, Purpose, REGISTRY, Run};
 use std::collections::BTreeSet;
 
 use crate::support::long;
-use crate::support::program::{path, read, scenario};
+use crate::support::program::scenario;
 
 /// A program without its comments, for which a link has no room.
 fn program(name: &str) -> String {

@@ -2,6 +2,7 @@
 //! the page and a question of a lesson, with and without a fault model. The badges are those of the
 //! page's own code, under Node.
 
+use crate::support::repository;
 use crate::support::scenarios::buffer;
 use bivouac::check::Checker;
 use bivouac::scenario::escape;
@@ -52,7 +53,9 @@ fn badges(name: &str, texts: &[String]) -> Vec<Value> {
         file
     };
     let mut node = Command::new("node");
-    node.arg("tests/core/support/badges.js").args(texts.iter().enumerate().map(write));
+    node.current_dir(repository::ROOT)
+        .arg("tests/core/support/badges.js")
+        .args(texts.iter().enumerate().map(write));
     let output = node.output().expect("Node is installed");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let parse = |line: &str| {
@@ -119,7 +122,9 @@ fn compare(name: &str, runs: &[Checked]) {
 
 #[test]
 fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
-    let files = fs::read_dir("tests/data/corpus").unwrap().map(|file| file.unwrap().path());
+    let files = fs::read_dir(repository::path("tests/data/corpus"))
+        .unwrap()
+        .map(|file| file.unwrap().path());
     let is_chosen = |name: &str| {
         let is_hard = name.contains("raft") || name.contains("pbft");
         name.contains("wrong-") && (!is_hard || long::is_on())

@@ -3,6 +3,7 @@
 //! this test needs no Python. `BLESS=1` stores that output again. A long test compares it with the
 //! output of the installed Python.
 
+use crate::support::repository;
 use bivouac_interpreter::{Budget, Error, Host, Machine, Problem, Program};
 use std::fs;
 use std::io::Write;
@@ -13,7 +14,7 @@ use crate::support::long;
 use crate::support::written;
 
 fn path(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/program").join(name)
+    repository::path("tests/data/program").join(name)
 }
 
 fn read(name: &str) -> String {

@@ -1,6 +1,7 @@
 //! The story of a counterexample has its faulty step, in few words. Each test gives the failing run, so
 //! it does not depend on the search.
 
+use crate::support::repository;
 use bivouac::check::{self, Case, Checker, StoryStep};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Run, Scenario, Violation};
@@ -22,12 +23,12 @@ fn story(program: &str, settings: &str, faults: &str) -> Vec<StoryStep> {
 }
 
 fn wrong(name: &str) -> String {
-    fs::read_to_string(format!("tests/data/deep-bugs/wrong-{name}.py")).unwrap()
+    repository::read(&format!("tests/data/deep-bugs/wrong-{name}.py"))
 }
 
 /// A program that believes a lie about a round.
 fn gullible(name: &str) -> String {
-    fs::read_to_string(format!("tests/data/fairness/{name}.py")).unwrap()
+    repository::read(&format!("tests/data/fairness/{name}.py"))
 }
 
 #[track_caller]

@@ -3,6 +3,7 @@
 //!
 //! Every test calls `bivouac sweep` with a fixed seed. The message of a failure contains the call.
 
+use crate::support::repository;
 use serde_json::Value;
 
 use crate::support::command;
@@ -32,8 +33,7 @@ fn rounds(row: &Value) -> Histogram {
 }
 
 fn golden() -> Value {
-    let path = format!("{}/tests/data/golden/votes.json", env!("CARGO_MANIFEST_DIR"));
-    serde_json::from_str(&std::fs::read_to_string(path).expect("the fixture")).expect("JSON")
+    serde_json::from_str(&repository::read("tests/data/golden/votes.json")).expect("JSON")
 }
 
 /// The vote among neighbours of the exercise: 25 peers on a random graph. Each run draws other

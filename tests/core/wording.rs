@@ -2,6 +2,7 @@
 //! docstrings change no run, no property, no grade and no result of the exhaustive search. Forks of the
 //! random search are not compared: the choice of their parents depends on hashes of line numbers.
 
+use crate::support::repository::path;
 use bivouac::check::exhaustive::Options;
 use bivouac::check::{CheckReport, CheckResult, Checker, Origin};
 use bivouac::scenario::Pairs;
@@ -13,7 +14,6 @@ use std::fs;
 use std::path::PathBuf;
 
 use crate::support::long;
-use crate::support::program::path;
 use crate::support::reworded::reworded;
 use crate::support::search;
 

@@ -1,5 +1,6 @@
 //! Runs the command `bivouac` and reads its output.
 
+use crate::support::repository;
 use serde_json::Value;
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -12,6 +13,13 @@ pub(crate) struct Answer {
     pub(crate) err: String,
 }
 
+/// The `bivouac` command, which starts in the top folder of the repository.
+pub(crate) fn bivouac() -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_bivouac"));
+    command.current_dir(repository::ROOT);
+    command
+}
+
 /// Calls the command with these arguments and this standard input.
 pub(crate) fn call(arguments: &[&str], input: &str) -> Answer {
     call_with(arguments, input.as_bytes())
@@ -19,7 +27,7 @@ pub(crate) fn call(arguments: &[&str], input: &str) -> Answer {
 
 /// The same with any bytes as its standard input.
 pub(crate) fn call_with(arguments: &[&str], input: &[u8]) -> Answer {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_bivouac"))
+    let mut child = bivouac()
         .args(arguments)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())

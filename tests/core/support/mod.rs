@@ -5,6 +5,7 @@ pub(crate) mod folder;
 pub(crate) mod fuzzed;
 pub(crate) mod long;
 pub(crate) mod program;
+pub(crate) mod repository;
 pub(crate) mod reworded;
 pub(crate) mod scenarios;
 pub(crate) mod search;
