@@ -12,6 +12,7 @@ use bivouac::{REGISTRY, Run, RunEnd, Violation};
 use rayon::prelude::*;
 use serde_json::Value;
 use std::fs;
+use std::path::MAIN_SEPARATOR;
 
 use crate::support::command::{call, reports};
 use crate::support::long;
@@ -27,7 +28,7 @@ fn corpus(prefix: &str) -> Vec<(String, String)> {
         .unwrap()
         .map(|file| file.unwrap().path());
     let files = files.map(|path| (path.display().to_string(), fs::read_to_string(path).unwrap()));
-    files.filter(|(path, _)| path.contains(prefix)).collect()
+    files.filter(|(path, _)| path.contains(&format!("corpus{MAIN_SEPARATOR}{prefix}"))).collect()
 }
 
 fn text_of(program: &str) -> String {

@@ -129,7 +129,8 @@ fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
         let is_hard = name.contains("raft") || name.contains("pbft");
         name.contains("wrong-") && (!is_hard || long::is_on())
     };
-    let files: Vec<_> = files.filter(|path| is_chosen(path.to_str().unwrap())).collect();
+    let files: Vec<_> =
+        files.filter(|path| is_chosen(path.file_name().unwrap().to_str().unwrap())).collect();
     let counterexample = |path| {
         let program = fs::read_to_string(path).unwrap();
         let checker =
