@@ -7,11 +7,11 @@ use crate::input::{self, InputArguments};
 use crate::sentences;
 use bivouac::{REGISTRY, Source, preview};
 use std::borrow::Cow;
-use std::io::{self, BufRead, BufReader, Read, Write};
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use std::io::{self, Write};
+use std::net::{Ipv4Addr, TcpListener};
 use std::path::Path;
-use std::time::Duration;
 use std::{fs, thread};
+use tiny_http::{Header, Method, Request, Response, ResponseBox, Server};
 
 /// The files of the page by their paths. Only a release has them inside; other builds read a
 /// folder.
@@ -27,9 +27,6 @@ const PORTS: std::ops::Range<u16> = 8462..8482;
 const RUN: &str = "run";
 /// The longest scenario that is printed as an address.
 const PRINTED_MAX: usize = 300;
-/// The most bytes of a request that are read, and how long they may take.
-const REQUEST_MAX: u64 = 64 * 1024;
-const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// What to open.
 #[derive(clap::Args)]
@@ -60,6 +57,7 @@ pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
         _ => RUN.into(),
     };
     let address = format!("http://{}/{path}", listener.local_addr()?);
+    let server = Server::from_listener(listener, None).map_err(io::Error::other)?;
     writeln!(io::stdout(), "{address}")?;
     eprintln!("bivouac: the page is served until you press Ctrl+C.");
     let scenario = scenario.as_str();
@@ -70,8 +68,10 @@ pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
             }
         });
         // A browser may close a connection at any time, so errors are of no interest.
-        for stream in listener.incoming().flatten() {
-            scope.spawn(move || answer(stream, scenario));
+        for request in server.incoming_requests() {
+            let response = answer(&request, scenario);
+            let response = response.with_header(header("Cache-Control", "no-store"));
+            scope.spawn(|| request.respond(response));
         }
     });
     Ok(0)
@@ -103,34 +103,32 @@ fn listen(port: Option<u16>) -> io::Result<TcpListener> {
     })
 }
 
-/// Answers one request.
-fn answer(mut stream: TcpStream, scenario: &str) -> io::Result<()> {
-    stream.set_read_timeout(Some(TIMEOUT))?;
-    let lines = BufReader::new((&stream).take(REQUEST_MAX)).lines().map_while(Result::ok);
-    let request: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
-    let target =
-        request.first().and_then(|line| line.strip_prefix("GET /")?.split([' ', '?']).next());
-    let path = target.map(|path| {
-        if path.is_empty() || path.ends_with('/') {
-            format!("{path}index.html")
-        } else {
-            path.into()
+/// The response to a request: a file of the page, the redirect to the scenario, or 404.
+fn answer(request: &Request, scenario: &str) -> ResponseBox {
+    let mut path = request.url().split('?').next().unwrap_or_default().to_owned();
+    if path.ends_with('/') {
+        path += "index.html";
+    }
+    match path.strip_prefix('/').filter(|_| *request.method() == Method::Get) {
+        Some(RUN) => {
+            let location = format!("/#{}", in_header(scenario));
+            Response::empty(302).with_header(header("Location", &location)).boxed()
         }
-    });
-    let (head, body) = match path.as_deref() {
-        Some(RUN) => (format!("302 Found\r\nLocation: /#{}", in_header(scenario)), Cow::default()),
         Some(path) if let Some(bytes) = SITE.read(path) => {
             let media_type = mime_guess::from_path(path).first_or_octet_stream();
-            (format!("200 OK\r\nContent-Type: {media_type}"), bytes)
+            Response::from_data(bytes)
+                .with_header(header("Content-Type", media_type.as_ref()))
+                .boxed()
         }
-        _ => ("404 Not Found".into(), Cow::default()),
-    };
-    let rest = "Cache-Control: no-store\r\nConnection: close";
-    let head = format!("HTTP/1.1 {head}\r\nContent-Length: {}\r\n{rest}\r\n\r\n", body.len());
-    stream.write_all(&[head.as_bytes(), &body].concat())
+        _ => Response::empty(404).boxed(),
+    }
 }
 
-/// A scenario with all escaped that a header cannot have.
+fn header(name: &str, value: &str) -> Header {
+    Header::from_bytes(name, value).expect("the name and the value are ASCII")
+}
+
+/// Percent-encodes the bytes of a scenario that an HTTP header cannot contain.
 fn in_header(scenario: &str) -> String {
     let escaped = |byte: u8| {
         if byte.is_ascii_graphic() { char::from(byte).into() } else { format!("%{byte:02X}") }

@@ -6,12 +6,17 @@ use crate::allowed::Allowed;
 use crate::error::{InputError, Reason};
 use crate::params::{ParamTable, Role};
 use crate::text::{self, Pair, TEXT_MAX};
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+use base64::{Engine, alphabet};
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 
 /// The key of the packed part.
 const KEY: &str = "z";
+/// Base64url without padding. The unused bits of the last character are ignored.
+const BASE64URL: GeneralPurpose =
+    GeneralPurpose::new(&alphabet::URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
 /// Whether a key is never packed, because it must be known before.
 fn is_beside(table: &ParamTable, key: &str) -> bool {
@@ -63,9 +68,7 @@ pub(super) fn hides_all(table: &ParamTable, pairs: &[Pair], errors: &[InputError
 
 /// The text that was packed. If it cannot be unpacked, what would be allowed.
 fn unpack(packed: &str) -> Result<String, Allowed> {
-    // One character after the last group of four has only six bits, which are no byte.
-    let whole = packed.len() % 4 != 1;
-    let bytes = base64url(packed).filter(|_| whole).ok_or(Allowed::WholeLink)?;
+    let bytes = BASE64URL.decode(packed).map_err(|_| Allowed::WholeLink)?;
     String::from_utf8(inflate(&bytes)?).map_err(|_| Allowed::Utf8)
 }
 
@@ -82,33 +85,5 @@ fn inflate(stream: &[u8]) -> Result<Vec<u8>, Allowed> {
         }
         TINFLStatus::HasMoreOutput => Err(Allowed::Bytes { max: TEXT_MAX }),
         _ => Err(Allowed::WholeLink),
-    }
-}
-
-/// Decodes base64url without padding.
-fn base64url(text: &str) -> Option<Vec<u8>> {
-    let mut bytes = Vec::with_capacity(text.len() * 3 / 4);
-    let mut bits = 0_u32;
-    let mut held = 0;
-    for slot in text.bytes() {
-        bits = bits << 6 | u32::from(sextet(slot)?);
-        held += 6;
-        if held >= 8 {
-            held -= 8;
-            bytes.push((bits >> held) as u8);
-            bits &= (1 << held) - 1;
-        }
-    }
-    Some(bytes)
-}
-
-fn sextet(slot: u8) -> Option<u8> {
-    match slot {
-        b'A'..=b'Z' => Some(slot - b'A'),
-        b'a'..=b'z' => Some(slot - b'a' + 26),
-        b'0'..=b'9' => Some(slot - b'0' + 52),
-        b'-' => Some(62),
-        b'_' => Some(63),
-        _ => None,
     }
 }
