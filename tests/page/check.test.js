@@ -18,7 +18,8 @@ import { markupOf } from './support/template.js';
 
 const RUN =
   'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
-const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
+/** @type {Pick<import('../../www/worker/pool.js').Pool, 'request'>} */
+const pool = { request: async (request) => call(request) };
 
 /** @param {number} runs */
 const seriesOf = (runs) =>
@@ -127,12 +128,12 @@ const withoutFinding = ({ runs: { start, end }, ...series }) => ({
  */
 const endlessPool = (onExhaustive) => ({
   /**
-   * @param {any[]} requests
+   * @param {any} request
    * @param {any} options
    */
-  async run([request], { signal } = {}) {
-    if (request.check_series) return [withoutFinding(request.check_series.series)];
-    if (!request.check || request.check.is_stopped) return [call(request)];
+  async request(request, { signal } = {}) {
+    if (request.check_series) return withoutFinding(request.check_series.series);
+    if (!request.check || request.check.is_stopped) return call(request);
     return new Promise((_, reject) => {
       signal.addEventListener('abort', () => reject({ code: 'STOPPED' }));
       onExhaustive();
@@ -165,9 +166,9 @@ test('after a counterexample, Run returns to the run that the reader had set up'
 
 test('a counterexample does not open while the reader writes again', async () => {
   const page = await visit('v=2&alg=missing-line&n=4', {
-    run(/** @type {any[]} */ requests) {
+    request(/** @type {any} */ request) {
       page.typeProgram('# I have an idea');
-      return pool.run(requests);
+      return pool.request(request);
     },
   });
   await page.check();

@@ -25,7 +25,8 @@ const SCENARIOS = { om: 24, neighbours: 16, lottery: 40 };
 const RUNS = 2;
 
 /** @type {any} */
-const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
+/** @type {{ request: import('../../www/worker/pool.js').Pool['request'] }} */
+const pool = { request: async (request) => call(request) };
 
 /** @type {(pick: Pick) => Changes} */
 const faultsOf = (pick) => ({

@@ -15,7 +15,8 @@ import { call, describe, parse, sample } from './support/core.js';
 /** @import { ManyRunsChoice } from '../../www/store/algorithm-ui.js' */
 
 /** @type {any} */
-const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
+/** @type {Pick<import('../../www/worker/pool.js').Pool, 'request'>} */
+const pool = { request: async (request) => call(request) };
 
 /**
  * @param {string} text

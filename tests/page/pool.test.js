@@ -71,25 +71,30 @@ const TASKS = ['a', 'b', 'c'].map((text) => ({ sample: { text, fact: 'all', from
 /** @param {any} worker the text of its last task */
 const taskOf = (worker) => worker.asked('sample').request.sample.text;
 
-test('answers come in the order of the tasks', async () => {
+/**
+ * @param {Pool} pool
+ * @param {typeof TASKS} requests
+ * @param {AbortSignal} [signal]
+ */
+const requestAll = (pool, requests, signal) =>
+  Promise.all(requests.map((request) => pool.request(request, { signal })));
+
+test('a free worker takes the next request, and each request gets its own answer', async () => {
   const { pool, workers } = stage(2);
-  /** @type {string[]} */
-  const seen = [];
-  const all = pool.run(TASKS, { onAnswer: (index, value) => seen.push(`${index}${value}`) });
+  const all = requestAll(pool, TASKS);
   await settle();
   workers[1].answer('sample', 'B');
   await settle();
   workers[1].answer('sample', 'C');
   workers[0].answer('sample', 'A');
   assert.deepEqual(await all, ['A', 'B', 'C']);
-  assert.deepEqual(seen, ['1B', '2C', '0A']);
 });
 
 test('a task at which three workers fail is given up, and the others go on', async () => {
   const { pool, workers } = stage(1);
-  const failed = pool.run(TASKS.slice(0, 1));
+  const failed = pool.request(TASKS[0]);
   failed.catch(() => {});
-  const other = pool.run(TASKS.slice(1, 2));
+  const other = pool.request(TASKS[1]);
   for (const index of [0, 1, 2]) {
     await settle();
     assert.equal(taskOf(workers[index]), 'a');
@@ -102,13 +107,13 @@ test('a task at which three workers fail is given up, and the others go on', asy
   });
   await settle();
   workers[3].answer('sample', 'B');
-  assert.deepEqual(await other, ['B']);
+  assert.equal(await other, 'B');
 });
 
 test('a worker that does not start or stops answering is replaced', async () => {
   const { pool, workers, pass } = stage(1);
   for (const code of ['NO_START', 'SILENT']) {
-    const given = codeOf(pool.run(TASKS.slice(0, 1)));
+    const given = codeOf(pool.request(TASKS[0]));
     for (let i = 0; i < 3; i++) {
       await settle();
       if (code === 'SILENT') workers.at(-1)?.ready();
@@ -125,7 +130,7 @@ test('a worker that does not start or stops answering is replaced', async () => 
 test('a stopped job ends at once, and so do busy workers unless they finish in time', async () => {
   const { pool, workers, pass } = stage(2);
   const life = new AbortController();
-  const stopped = codeOf(pool.run([...TASKS, ...TASKS], { signal: life.signal }));
+  const stopped = codeOf(requestAll(pool, [...TASKS, ...TASKS], life.signal));
   await settle();
   life.abort();
   assert.equal(await stopped, 'STOPPED');
@@ -135,26 +140,38 @@ test('a stopped job ends at once, and so do busy workers unless they finish in t
     workers.map(({ ended }) => ended),
     [false, true],
   );
-  const next = pool.run(TASKS.slice(0, 2));
+  const next = requestAll(pool, TASKS.slice(0, 2));
   await settle();
   assert.equal(workers.length, 3);
   for (const worker of [workers[0], workers[2]]) worker.answer('sample', taskOf(worker));
   assert.deepEqual(await next, ['a', 'b']);
-  assert.equal(await codeOf(pool.run(TASKS, { signal: life.signal })), 'STOPPED');
+  assert.equal(await codeOf(requestAll(pool, TASKS, life.signal)), 'STOPPED');
 });
 
-test('an error of the core ends its job with its code, and the next job runs', async () => {
+test('an error of the core is not retried, and an urgent request goes before the others', async () => {
   const { pool, workers } = stage(1);
-  const refused = pool.run(TASKS);
+  const refused = requestAll(pool, TASKS);
   await settle();
-  const first = pool.run([{ cells: { text: 'z', axes: [] } }], { first: true });
+  const first = pool.request({ cells: { text: 'z', axes: [] } }, { first: true });
   const error = { code: 'E_VALUE', message: 'n got 0', errors: [{ code: 'E_VALUE' }] };
   workers[0].fail('sample', error);
   await assert.rejects(refused, error);
   await settle();
   workers[0].answer('cells', 'Z');
-  assert.deepEqual(await first, ['Z']);
-  assert.deepEqual(await pool.run([]), []);
+  assert.equal(await first, 'Z');
+});
+
+test('a request that waits behind other work is stopped at once, and is never sent', async () => {
+  const { pool, workers } = stage(1);
+  const life = new AbortController();
+  pool.request(TASKS[0]);
+  const waiting = codeOf(pool.request(TASKS[1], { signal: life.signal }));
+  await settle();
+  life.abort();
+  assert.equal(await waiting, 'STOPPED');
+  workers[0].answer('sample', 'A');
+  await settle();
+  assert.equal(taskOf(workers[0]), 'a');
 });
 
 test('if no worker can be made, the job fails at once', async () => {
@@ -168,8 +185,11 @@ test('if no worker can be made, the job fails at once', async () => {
     },
     2,
   );
-  await assert.rejects(pool.run(TASKS), { code: 'NO_WORKER', message: /blocked by a policy/ });
-  await assert.rejects(pool.run(TASKS), { code: 'NO_WORKER' });
+  await assert.rejects(requestAll(pool, TASKS), {
+    code: 'NO_WORKER',
+    message: /blocked by a policy/,
+  });
+  await assert.rejects(requestAll(pool, TASKS), { code: 'NO_WORKER' });
 });
 
 test('there is a worker for each core, at least one and not too many', () => {

@@ -9,7 +9,7 @@ const PROGRESS_MS = 500;
 
 /**
  * If it is stopped, it returns the result so far.
- * @param {Pick<Pool, 'run'>} pool
+ * @param {Pick<Pool, 'request'>} pool
  * @param {string} text a scenario with a fault model
  * @param {Series[]} series of the check; each is replaced as it advances
  * @param {AbortSignal} signal
@@ -24,12 +24,9 @@ export async function runCheck(pool, text, series, signal, onProgress) {
     reported = performance.now();
     onProgress(progress);
   }
-  /** @param {Parameters<Pool['run']>[1]} options */
-  async function finish(options) {
-    const request = { check: { text, series, is_stopped: signal.aborted } };
-    const [result] = await pool.run([request], options);
-    return result;
-  }
+  /** @param {Parameters<Pool['request']>[1]} options */
+  const finish = (options) =>
+    pool.request({ check: { text, series, is_stopped: signal.aborted } }, options);
   const rest = new AbortController();
   signal.addEventListener('abort', () => rest.abort());
   if (signal.aborted) rest.abort();
@@ -41,7 +38,7 @@ export async function runCheck(pool, text, series, signal, onProgress) {
       report({ stage: 'random' });
     }
     const options = { signal: rest.signal, onProgress: note };
-    [series[index]] = await pool.run([{ check_series: { text, series: one } }], options);
+    series[index] = await pool.request({ check_series: { text, series: one } }, options);
     return series[index].finding;
   });
   // The job ignores the series after a finding. They are stopped, which is no error.

@@ -1,29 +1,11 @@
-// Several workers for many small tasks. A free worker takes the next task; the answers are returned
-// in the order of the tasks.
+// A pool of workers for sweeps, checks and questions. Requests wait in one queue, and each free
+// worker takes the next one.
 
 import { EngineError, stopped, SupervisedWorker } from './supervised-worker.js';
 import { clamp } from '../trace/clamp.js';
 
-/** @import { Request } from '../pkg/bivouac_wasm.js' */
-/** @import { WorkerEnvironment } from './supervised-worker.js' */
-
-/**
- * @typedef {object} JobOptions
- * @property {(index: number, value: any) => void} [onAnswer] is called with each answer at once
- * @property {(progress: any) => void} [onProgress] is called during long work
- * @property {AbortSignal} [signal] ends the job
- * @property {boolean} [first] goes before the tasks that wait
- */
-
-/**
- * @typedef {object} Task
- * @property {Request} request
- * @property {AbortSignal} signal is aborted when the job is over
- * @property {JobOptions['onProgress']} onProgress
- * @property {number} tries how many workers have failed at it
- * @property {(value: any) => void} resolve
- * @property {(reason: unknown) => void} reject
- */
+/** @import { AnswerTo, Request } from '../pkg/bivouac_wasm.js' */
+/** @import { RequestOptions, WorkerEnvironment } from './supervised-worker.js' */
 
 /** After these failures the worker was replaced, and another one may succeed. */
 const REPLACED = ['CRASH', 'NO_START', 'SILENT'];
@@ -41,7 +23,7 @@ export function workerCountFor({ hardwareConcurrency }) {
 export class Pool {
   /** @type {SupervisedWorker[]} */
   #free;
-  /** @type {Task[]} */
+  /** @type {((worker: SupervisedWorker) => Promise<void>)[]} */
   #queue = [];
 
   /**
@@ -53,84 +35,50 @@ export class Pool {
   }
 
   /**
-   * @param {Request[]} requests
-   * @param {JobOptions} [options]
-   * @returns {Promise<any[]>} the answers, in the order of the requests
+   * Sends a request to the next free worker.
+   * @template {Request} R
+   * @param {R} request
+   * @param {RequestOptions & { first?: boolean }} [options] `first` puts the request before those
+   *   that wait
+   * @returns {Promise<AnswerTo<R>>} rejects with an `EngineError`, at once if the signal is aborted
    */
-  run(requests, { onAnswer = () => {}, onProgress, signal, first = false } = {}) {
+  request(request, options = {}) {
     return new Promise((resolve, reject) => {
-      const job = new AbortController();
-      /** @type {any[]} */
-      const answers = Array(requests.length);
-      let left = requests.length;
-      const end = (/** @type {unknown} */ reason) => {
-        reject(reason);
-        job.abort();
-      };
-      if (signal?.aborted) return end(stopped());
-      if (left === 0) return resolve([]);
-      signal?.addEventListener('abort', () => end(stopped()), { once: true });
-      const tasks = requests.map((request, index) => ({
-        request,
-        signal: job.signal,
-        onProgress,
-        tries: 0,
-        reject: end,
-        resolve: (/** @type {any} */ value) => {
-          answers[index] = value;
-          left -= 1;
-          onAnswer(index, value);
-          if (left === 0) resolve(answers);
-        },
-      }));
-      this.#queue = first ? [...tasks, ...this.#queue] : [...this.#queue, ...tasks];
-      this.#schedule();
+      if (options.signal?.aborted) return reject(stopped());
+      options.signal?.addEventListener('abort', () => reject(stopped()));
+      /** @param {SupervisedWorker} worker */
+      const task = (worker) => requestWithRetries(worker, request, options).then(resolve, reject);
+      if (options.first) this.#queue.unshift(task);
+      else this.#queue.push(task);
+      this.#work();
     });
   }
 
-  /** Gives the tasks that wait to the workers that are free. */
-  #schedule() {
-    this.#queue = this.#queue.filter(({ signal }) => !signal.aborted);
-    while (this.#queue.length > 0) {
-      const worker = this.#free.pop();
-      if (!worker) return;
-      this.#work(worker, /** @type {Task} */ (this.#queue.shift()));
-    }
-  }
-
-  /**
-   * @param {SupervisedWorker} worker
-   * @param {Task} task
-   */
-  async #work(worker, task) {
-    const { request, signal, onProgress } = task;
-    try {
-      const value = await worker.request(request, { signal, onProgress });
-      if (!signal.aborted) task.resolve(value);
-    } catch (cause) {
-      this.#retry(task, cause);
-    }
+  /** Lets a free worker, if there is one, take tasks until the queue is empty. */
+  async #work() {
+    const worker = this.#free.pop();
+    if (!worker) return;
+    while (this.#queue.length > 0) await this.#queue.shift()?.(worker);
     this.#free.push(worker);
-    this.#schedule();
-  }
-
-  /**
-   * Gives a task to another worker, unless the task itself caused the failure.
-   * @param {Task} task
-   * @param {unknown} cause
-   */
-  #retry(task, cause) {
-    task.tries += 1;
-    const lost = cause instanceof EngineError && REPLACED.includes(cause.code);
-    if (!lost) task.reject(cause);
-    else if (task.tries < TRIES_MAX) this.#queue.unshift(task);
-    else task.reject(new EngineError({ code: cause.code, message: failed(task, cause.message) }));
   }
 }
 
 /**
- * @param {Task} task
- * @param {string} message
+ * Repeats a request after the worker has failed. An error that the core reports is final.
+ * @template {Request} R
+ * @param {SupervisedWorker} worker
+ * @param {R} request
+ * @param {RequestOptions} options
  */
-const failed = ({ request, tries }, message) =>
-  `${JSON.stringify(request).slice(0, 200)} failed ${tries} times. ${message}`;
+async function requestWithRetries(worker, request, options) {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await worker.request(request, options);
+    } catch (cause) {
+      if (!(cause instanceof EngineError && REPLACED.includes(cause.code))) throw cause;
+      if (tries < TRIES_MAX) continue;
+      const summary = `${JSON.stringify(request).slice(0, 200)} failed ${tries} times.`;
+      throw new EngineError({ code: cause.code, message: `${summary} ${cause.message}` });
+    }
+  }
+}

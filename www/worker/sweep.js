@@ -23,30 +23,31 @@
 const TASKS = 10;
 
 /**
- * @param {Pick<Pool, 'run'>} pool
+ * @param {Pick<Pool, 'request'>} pool
  * @param {Sweep} sweep
  * @param {SweepOptions} [options]
  * @returns {Promise<RunSet[]>} one for each cell
  */
 export async function runSweep(pool, sweep, { onCell, onProgress, signal } = {}) {
   const { axes, fact, marked, runs } = sweep;
-  /** @type {string[][]} */
-  const [cells] = await pool.run([{ cells: { text: sweep.text, axes } }], { signal });
+  const cells = await pool.request({ cells: { text: sweep.text, axes } }, { signal });
   const start = (/** @type {number} */ task) => Math.floor((task * runs) / TASKS);
   let done = 0;
-  const onAnswer = () => onProgress?.(++done / (TASKS * cells.length));
 
   /**
    * @param {string} text
    * @param {number} index
    */
   async function runCell(text, index) {
-    const tasks = Array.from({ length: TASKS }, (_, task) => ({
-      sample: { text, fact, from: start(task), to: start(task + 1) },
-    }));
-    const parts = await pool.run(tasks, { signal, onAnswer });
+    const samples = Array.from({ length: TASKS }, async (_, task) => {
+      const sample = { text, fact, from: start(task), to: start(task + 1) };
+      const part = await pool.request({ sample }, { signal });
+      onProgress?.(++done / (TASKS * cells.length));
+      return part;
+    });
+    const parts = await Promise.all(samples);
     const sum = { run_set: { text, fact, marked, runs: parts.flat() } };
-    const [cell] = await pool.run([sum], { signal, first: true });
+    const cell = await pool.request(sum, { signal, first: true });
     onCell?.(index, cell);
     return cell;
   }

@@ -39,8 +39,7 @@ const sum = (all) => all.reduce((total, one) => total + one);
  * @param {number} from the number of its first run
  */
 async function search({ pool, signal, update }, text, series, from) {
-  const [plan] = await pool.run([{ check_plan: { from } }]);
-  series.push(...plan);
+  series.push(...(await pool.request({ check_plan: { from } })));
   /** @param {CheckProgress} progress */
   function onProgress(progress) {
     const tried = sum(series.map((one) => one.tried));
@@ -71,8 +70,7 @@ async function grade({ pool, signal, update }, assignment, program) {
       update({ message: t('assignment-running'), done: sum(tried) / runs });
     };
     const request = { grade: { source, case: index, program } };
-    /** @type {Grade[]} */
-    const [result] = await pool.run([request], { signal, onProgress });
+    const result = await pool.request(request, { signal, onProgress });
     if (result.report?.scenario)
       result.report.scenario = within(result.report.scenario, assignment);
     onProgress(cases[index].runs);

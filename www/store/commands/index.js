@@ -70,8 +70,8 @@ export function createCommands(parts) {
      * @param {AbortSignal} [signal]
      * @returns {Promise<import('../../pkg/types.js').QuestionAnswer>}
      */
-    ask: async (question, text, signal) =>
-      (await pool.run([{ question: { question, text } }], { signal, first: true }))[0],
+    ask: (question, text, signal) =>
+      pool.request({ question: { question, text } }, { signal, first: true }),
     /**
      * @param {string} text
      * @param {boolean} [isTyped] only a link must begin with `v=2`
