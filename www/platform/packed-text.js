@@ -13,18 +13,23 @@ const base64url = (bytes) =>
 export const pack = (text) => base64url(deflateSync(strToU8(text)));
 
 /**
+ * @param {string} base64
+ * @param {CompressionFormat} format
+ * @returns the decompressed bytes as a stream, which fails if the data is damaged
+ * @throws if the text is not base64
+ */
+export const decompress = (base64, format) =>
+  new Blob([strToU8(atob(base64), true)]).stream().pipeThrough(new DecompressionStream(format));
+
+/**
  * @param {string} packed
  * @param {number} most how many bytes the text may have: a short link can hold gigabytes
  * @returns {Promise<string | null>} null if it is damaged, incomplete or longer
  */
 export async function unpack(packed, most) {
   try {
-    const bytes = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
-    const packedBytes = Uint8Array.from(bytes, (letter) => letter.charCodeAt(0));
-    const reader = new Blob([packedBytes])
-      .stream()
-      .pipeThrough(new DecompressionStream('deflate-raw'))
-      .getReader();
+    const base64 = packed.replaceAll('-', '+').replaceAll('_', '/');
+    const reader = decompress(base64, 'deflate-raw').getReader();
     const decoder = new TextDecoder('utf-8', { fatal: true });
     let text = '';
     for (let size = 0; ;) {

@@ -4,6 +4,7 @@
 import { SMALL, WHOLE } from '../pkg/cores.js';
 import { addressOfPage, setTimer } from '../platform/browser.js';
 import { MissingFile, showProgress, withRetry } from '../platform/loading.js';
+import { decompress } from '../platform/packed-text.js';
 import { Client } from './client.js';
 import { fitsSmallCore } from './small-core.js';
 import { EngineError } from './supervised-worker.js';
@@ -14,13 +15,8 @@ import { EngineError } from './supervised-worker.js';
  * @param {string} packed
  * @returns {Response} what a server would answer
  */
-function unpacked(packed) {
-  const letters = atob(packed);
-  const bytes = new Uint8Array(letters.length);
-  for (let i = 0; i < bytes.length; i += 1) bytes[i] = letters.charCodeAt(i);
-  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return new Response(stream, { headers: { 'Content-Type': 'application/wasm' } });
-}
+const unpacked = (packed) =>
+  new Response(decompress(packed, 'gzip'), { headers: { 'Content-Type': 'application/wasm' } });
 
 /**
  * @param {Response} response
