@@ -99,12 +99,12 @@ function shapeOf(outline) {
 function paint(context, palette, style, ink, shapes) {
   const alpha = context.globalAlpha;
   context.globalAlpha = alpha * (style.opacity ?? 1);
-  if (style.fill && style.fill !== 'none') {
+  if (style.fill) {
     context.fillStyle = palette[style.fill];
     context.fill();
     for (const shape of shapes) context.fill(shape);
   }
-  if (style.stroke && style.stroke !== 'none') {
+  if (style.stroke) {
     context.strokeStyle = palette[style.stroke];
     context.lineWidth = ink?.width ?? style.width ?? 1;
     context.setLineDash(style.dash ?? []);
@@ -171,10 +171,8 @@ const cacheFor = memoizeWeak(() => ({ bitmaps: new Map(), pixels: 0 }));
 function drawCached(context, palette, { key, box }, draw) {
   const page = context.canvas?.ownerDocument;
   const matrix = context.getTransform?.();
-  // The pixels of a rotated part would not match those of the canvas.
-  if (!page || !matrix || matrix.b !== 0 || matrix.c !== 0 || matrix.a === 0 || matrix.d <= 0) {
-    return false;
-  }
+  // A pen never rotates, so the matrix only scales, mirrors and moves.
+  if (!page || !matrix || matrix.a === 0 || matrix.d <= 0) return false;
   const { a, d, e, f } = matrix;
   const begin = e + (a < 0 ? box.x + box.width : box.x) * a;
   const over = f + box.y * d;

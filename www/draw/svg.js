@@ -127,14 +127,13 @@ function groupAttributes({ x = 0, y = 0, scale = 1, flip = false, opacity = 1, d
  */
 function pathAttributes(style, palette, ink) {
   /** @type {Record<string, string>} */
-  const attributes = { fill: style.fill ? (palette[style.fill] ?? 'none') : 'none' };
+  const attributes = { fill: style.fill ? palette[style.fill] : 'none' };
   if (style.opacity !== undefined) attributes.opacity = String(style.opacity);
   if (!style.stroke) return attributes;
-  attributes.stroke = palette[style.stroke] ?? 'none';
+  attributes.stroke = palette[style.stroke];
   attributes['stroke-width'] = short(ink?.width ?? style.width ?? 1);
   attributes['stroke-linecap'] = attributes['stroke-linejoin'] = 'round';
   if (style.dash) attributes['stroke-dasharray'] = style.dash.join(' ');
-  if (style.stroke === 'none') attributes['pointer-events'] = 'stroke';
   return attributes;
 }
 
