@@ -36,7 +36,9 @@ const contentsOf = memoizeWeak(() => new Map());
 /** For each node, the ticks at which its card changes, and the notes that were asked for. */
 const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
   Array.from({ length: trace.header.n }, (_, node) => {
-    const changes = changesOf(trace, Infinity, node, 'field').map(({ tick }) => tick);
+    const changes = changesOf(trace, Infinity, node)
+      .filter(({ kind }) => kind === 'field')
+      .map(({ tick }) => tick);
     const events = Array.from(
       index.nodeEvents(node, 0, trace.header.ticks),
       (event) => trace.events.time[event],

@@ -3,7 +3,7 @@
 
 import { present } from './decode.js';
 import { memoizeLast } from './memoize.js';
-import { groupBy, lastUpTo, rowsByNode } from './binary-search.js';
+import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
 
 /** @import { EventName } from '../pkg/types.js' */
 /** @import { Trace } from './decode.js' */
@@ -67,46 +67,45 @@ export function faultsOf(trace, kinds) {
     peer: present(events.peer, event),
     message: present(events.message, event),
   }));
-  const details = new Map(header.schedule.map(({ event, ...detail }) => [event, detail]));
-  const crashes = groupBy(
-    all.filter(({ kind }) => kind === 'crash' || kind === 'restart'),
-    ({ node }) => node,
-  );
+  const details = new Map(header.schedule.map((detail) => [detail.event, detail]));
   const extra = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);
-  const sides = groupBy(
-    all.filter(({ kind }) => kind === 'corrupt' || kind === 'restore'),
-    ({ node }) => node,
-  );
+  /**
+   * @param {...EventName} names
+   * @returns {(tick: number, node: number) => EventName | null} which of these events happened
+   *   last to a node, up to a tick
+   */
+  function lastAmong(...names) {
+    const byNode = groupItems(kinds.events(...names), events.node, header.n);
+    return (tick, node) => {
+      const event = lastUpTo(byNode, node, events.time, tick);
+      return event === undefined ? null : header.kinds[events.kind[event]];
+    };
+  }
+  const lastSide = lastAmong('corrupt', 'restore');
+  const lastCrash = lastAmong('crash', 'restart');
+  const lastOutage = lastAmong('offline', 'online');
   const traitors = new Set(header.byzantine);
   /** @type {Faults['faulty']} */
   const faulty = (tick, node) => {
-    const last = sides.get(node)?.findLast((fault) => fault.tick <= tick);
-    return last ? last.kind === 'corrupt' : traitors.has(node);
+    const last = lastSide(tick, node);
+    return last ? last === 'corrupt' : traitors.has(node);
   };
   // A node that is set to crash is Byzantine only if its messages are altered as well.
   const liars =
     header.settings.strategy === 'crash'
       ? new Set(messages.from.filter((_, id) => messages.value[id] !== messages.held[id]))
       : null;
-  const ever = new Set([...header.byzantine, ...sides.keys()]);
-  const outages = groupBy(kinds.events('offline', 'online'), (event) => events.node[event]);
   /** @type {Faults['crashed']} */
-  const crashed = (tick, node) =>
-    crashes.get(node)?.findLast((one) => one.tick <= tick)?.kind === 'crash';
-  /** @type {Faults['offline']} */
-  function offline(tick, node) {
-    const last = outages.get(node)?.findLast((event) => events.time[event] <= tick);
-    return header.kinds[events.kind[last ?? -1]] === 'offline' || crashed(tick, node);
-  }
+  const crashed = (tick, node) => lastCrash(tick, node) === 'crash';
   return {
     all,
     detail: (event) => details.get(event),
     faulty,
     byzantine: (tick, node) => faulty(tick, node) && (liars?.has(node) ?? true),
-    everFaulty: (node) => ever.has(node),
-    hasCrash: crashes.size > 0,
+    everFaulty: (node) => traitors.has(node) || lastSide(Infinity, node) !== null,
+    hasCrash: kinds.events('crash').length > 0,
     crashed,
-    offline,
+    offline: (tick, node) => lastOutage(tick, node) === 'offline' || crashed(tick, node),
     ...cutsOf(trace, all),
     isExtra: (message) => extra.has(message),
     to: (message) => all.filter((fault) => fault.message === message),

@@ -2,7 +2,7 @@
 // node stand next to each other, sorted by time and with running counts, so every answer is a
 // binary search.
 
-import { absent } from './decode.js';
+import { present } from './decode.js';
 import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
@@ -39,13 +39,15 @@ export function knowledge(trace, kinds) {
     events.node,
     header.n,
   );
-  const decisions = decisionsOf(trace, kinds.events('decide'));
+  const decided = kinds.events('decide').filter((event) => present(events.value, event) !== null);
+  /** The last event in which each node decides. */
+  const decisions = new Map(Array.from(decided, (event) => [events.node[event], event]));
   /** @type {Knowledge['heard']} */
   const heard = (tick, node) => totals.map((total) => total(tick, node));
   /** @type {Knowledge['decision']} */
   const decision = (tick, node) => {
-    const made = decisions[node];
-    return made !== null && made.time <= tick ? made.value : null;
+    const event = decisions.get(node);
+    return event !== undefined && events.time[event] <= tick ? events.value[event] : null;
   };
   const nodes = Array.from({ length: header.n }, (_, node) => node);
   return {
@@ -56,24 +58,7 @@ export function knowledge(trace, kinds) {
       return past.subarray(upperBoundBy(past, events.time, from - 0.5));
     },
     decision,
-    decidedAt: (node) => decisions[node]?.time ?? null,
+    decidedAt: (node) => events.time[decisions.get(node) ?? -1] ?? null,
     mostHeard: nodes.reduce((most, node) => Math.max(most, ...heard(header.ticks, node)), 0),
   };
-}
-
-/** @typedef {{time: number, value: number}} Dated */
-
-/**
- * @param {Trace} trace
- * @param {Uint32Array} decided  events
- * @returns {(Dated | null)[]}  by node
- */
-function decisionsOf({ header, events }, decided) {
-  /** @type {(Dated | null)[]} */
-  const made = new Array(header.n).fill(null);
-  for (const event of decided) {
-    if (events.value[event] === absent(events.value)) continue;
-    made[events.node[event]] = { time: events.time[event], value: events.value[event] };
-  }
-  return made;
 }

@@ -1,9 +1,10 @@
 // The state and the timers of a node at a moment, from the changes that the core recorded.
 
-import { groupBy, groupItems, itemsUpTo, upperBoundBy } from './binary-search.js';
+import { groupBy, itemsUpTo, lastUpTo, rowsByNode } from './binary-search.js';
 import { textAt } from './decode.js';
 import { memoizeWeak } from './memoize.js';
 
+/** @import { ChangeName } from '../pkg/types.js' */
 /** @import { Trace } from './decode.js' */
 /** @import { Data, Tagged } from './fields.js' */
 
@@ -14,12 +15,24 @@ import { memoizeWeak } from './memoize.js';
  *   first
  */
 
+/**
+ * A node sets or deletes a field, or one of its timers is set or ends. `json` is the new value of
+ * the field, empty if it is deleted, or the tick at which the timer is due.
+ * @typedef {{ tick: number, node: number, kind: ChangeName, name: string, json: string }} Change
+ */
+
 const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
-  const all = Array.from(trace.changes.kind.keys());
+  const { header, changes } = trace;
   return {
-    ...groupItems(all, trace.changes.node, trace.header.n),
-    names: all.map((at) => textAt(trace.change_names, trace.change_names_utf8, at)),
-    values: all.map((at) => textAt(trace.change_values, trace.change_values_utf8, at)),
+    /** @type {Change[]} */
+    all: Array.from(changes.kind, (kind, at) => ({
+      tick: changes.time[at],
+      node: changes.node[at],
+      kind: header.change_kinds[kind],
+      name: textAt(trace.change_names, trace.change_names_utf8, at),
+      json: textAt(trace.change_values, trace.change_values_utf8, at),
+    })),
+    byNode: rowsByNode(changes, header.n),
     /**
      * The last answer for each node: most frames ask for the same.
      * @type {Map<number, {end: number, state: NodeState}>}
@@ -56,30 +69,21 @@ export const hasStates = (trace, tick) =>
  */
 export function stateAt(trace, tick, node) {
   if (!hasStates(trace, tick)) return null;
-  const { start, items, last } = indexOf(trace);
-  const end = upperBoundBy(
-    items,
-    trace.changes.time,
-    until(trace, tick),
-    start[node],
-    start[node + 1],
-  );
-  if (end === start[node]) return null;
+  const { byNode, last } = indexOf(trace);
+  const end = lastUpTo(byNode, node, trace.changes.time, until(trace, tick));
+  if (end === undefined) return null;
   const known = last.get(node);
   if (known?.end === end) return known.state;
-  const state = stateAfter(trace, items.subarray(start[node], end));
+  const state = stateAfter(changesOf(trace, until(trace, tick), node));
   last.set(node, { end, state });
   return state;
 }
 
 /**
- * @param {Trace} trace
- * @param {Iterable<number>} past changes of one node
+ * @param {Change[]} past the changes of one node
  * @returns {NodeState}
  */
-function stateAfter(trace, past) {
-  const { names, values } = indexOf(trace);
-  const { header, changes } = trace;
+function stateAfter(past) {
   /** @type {Map<string, string>} */
   const fields = new Map();
   /**
@@ -87,19 +91,12 @@ function stateAfter(trace, past) {
    * @type {Map<string, NodeState['timers']>}
    */
   const timers = new Map();
-  for (const at of past) {
-    const kind = header.change_kinds[changes.kind[at]];
-    const name = names[at];
-    const value = values[at];
-    if (kind === 'field') fields.set(name, value);
+  for (const { tick, kind, name, json } of past) {
+    if (kind === 'field') fields.set(name, json);
     else if (kind === 'timer_set') {
       const set = timers.get(name) ?? [];
-      const due = Number(value);
-      set.splice(set.findLastIndex((one) => one.due <= due) + 1, 0, {
-        name,
-        since: changes.time[at],
-        due,
-      });
+      const due = Number(json);
+      set.splice(set.findLastIndex((one) => one.due <= due) + 1, 0, { name, since: tick, due });
       timers.set(name, set);
     } else timers.get(name)?.shift();
   }
@@ -116,33 +113,16 @@ function stateAfter(trace, past) {
  * @param {Trace} trace
  * @param {number} tick
  * @param {number} node
- * @param {'field' | 'timer_fired'} kind
  */
-export function changesOf(trace, tick, node, kind) {
-  const byNode = indexOf(trace);
-  const { header, changes } = trace;
-  const code = header.change_kinds.indexOf(kind);
-  const own = itemsUpTo(byNode, node, changes.time, tick).filter((at) => changes.kind[at] === code);
-  return Array.from(own, (at) => ({
-    tick: changes.time[at],
-    name: byNode.names[at],
-    json: byNode.values[at],
-  }));
+export function changesOf(trace, tick, node) {
+  const { all, byNode } = indexOf(trace);
+  return Array.from(itemsUpTo(byNode, node, trace.changes.time, tick), (at) => all[at]);
 }
 
 /** For each field, all values that any node got in it, in the order of the run. */
 export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { names, values } = indexOf(trace);
-  const { time, node, kind } = trace.changes;
-  const field = trace.header.change_kinds.indexOf('field');
-  const set = [...names.keys()].filter((at) => kind[at] === field && values[at]);
-  const byName = [...groupBy(set, (at) => names[at])];
-  return new Map(
-    byName.map(([name, all]) => [
-      name,
-      all.map((at) => ({ tick: time[at], node: node[at], json: values[at] })),
-    ]),
-  );
+  const assignments = indexOf(trace).all.filter(({ kind, json }) => kind === 'field' && json);
+  return groupBy(assignments, ({ name }) => name);
 });
 
 /**
@@ -151,16 +131,12 @@ export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
  * @returns {number} the most of these fields that a node has after any tick
  */
 export function mostAtOnce(trace, fields) {
-  const { names, values, start, items } = indexOf(trace);
-  const { time, kind } = trace.changes;
-  const field = trace.header.change_kinds.indexOf('field');
   let most = 0;
   for (let node = 0; node < trace.header.n; node++) {
     const present = new Set();
-    items.subarray(start[node], start[node + 1]).forEach((at, i, all) => {
-      if (kind[at] === field && fields.includes(names[at]))
-        present[values[at] ? 'add' : 'delete'](names[at]);
-      if (time[all[i + 1]] !== time[at]) most = Math.max(most, present.size);
+    changesOf(trace, Infinity, node).forEach(({ tick, kind, name, json }, i, all) => {
+      if (kind === 'field' && fields.includes(name)) present[json ? 'add' : 'delete'](name);
+      if (all[i + 1]?.tick !== tick) most = Math.max(most, present.size);
     });
   }
   return most;

@@ -16,7 +16,7 @@
 export function neighboursOf({ complete, edges, n }, node) {
   if (complete) return [...Array(n).keys()].filter((other) => other !== node);
   const own = edges.filter((edge) => edge[0] === node || edge[1] === node);
-  return own.map(([one, other]) => (one === node ? other : one)).sort((a, b) => a - b);
+  return own.map(([one, other]) => (one === node ? other : one));
 }
 
 /**
@@ -36,7 +36,7 @@ export function listenerOf({ trace: { header }, index }, preferred = []) {
  * @returns {number[][]} all edges, also those of a complete graph, each with its lower id first
  */
 export function edgesOf({ n, complete, edges }) {
-  if (!complete) return edges.map((ends) => ends.toSorted((a, b) => a - b));
+  if (!complete) return edges;
   const ids = [...Array(n).keys()];
   return ids.flatMap((a) => ids.slice(a + 1).map((b) => [a, b]));
 }

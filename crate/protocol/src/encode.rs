@@ -65,7 +65,8 @@ pub struct Header {
     pub schedule: Vec<bivouac_sim::trace::FaultDetail>,
     /// The input of each node, by number; empty if the algorithm has no inputs.
     pub inputs: Vec<u8>,
-    /// The pairs of nodes that can reach each other; empty where all can.
+    /// The pairs of nodes that can reach each other, ascending and each with its lower id first;
+    /// empty where all can.
     pub edges: Vec<(NodeId, NodeId)>,
     /// The tick of the last event.
     #[cfg_attr(feature = "types", ts(type = "number"))]

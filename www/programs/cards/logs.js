@@ -21,9 +21,7 @@ export const isReplicatedLog = (trace) =>
  * @param {string[]} names
  */
 function* statesOf({ trace, index }, names) {
-  const changes = names
-    .flatMap((name) => (fieldHistory(trace).get(name) ?? []).map((one) => ({ ...one, name })))
-    .sort(earlierFirst);
+  const changes = names.flatMap((name) => fieldHistory(trace).get(name) ?? []).sort(earlierFirst);
   /** @type {Record<string, Data>[]} */
   const states = [];
   for (const all of groupBy(changes, ({ tick, node }) => `${tick} ${node}`).values()) {

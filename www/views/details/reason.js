@@ -81,7 +81,9 @@ function causeText(run, id) {
   const { tick, node } = eventOf(run, id);
   const cause = present(trace.events.cause, id);
   if (cause !== null) return t('reason-program.cause', { event: eventText(run, cause) });
-  const fired = changesOf(trace, tick, node, 'timer_fired').filter((one) => one.tick === tick);
+  const fired = changesOf(trace, tick, node).filter(
+    (one) => one.kind === 'timer_fired' && one.tick === tick,
+  );
   if (fired.length !== 1) return '';
   return t('reason-program.timer', { name: clipped(fired[0].name, NAME_MAX) });
 }
