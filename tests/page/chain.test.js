@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { tablesOf } from '../../www/algorithms/gossip/tables.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from './support/core.js';
 import { chainOf } from '../../www/algorithms/lottery/chain.js';
@@ -19,7 +18,7 @@ for (const text of LOTTERIES) {
   test(`the tree agrees with the blocks: ${text}`, () => {
     const trace = decode(run(text).buffer);
     const { events, header } = trace;
-    const { blocks, block_payments: payments } = tablesOf(trace);
+    const { blocks, block_payments: payments } = trace;
     const chain = chainOf({ trace });
     const table = new Map(Array.from({ length: blocks.length }, (_, i) => [blocks.id[i], i]));
     /**
@@ -42,7 +41,7 @@ for (const text of LOTTERIES) {
         assert.equal(chain.isAncestorOrSelf(one.position, position), ids.has(one.id));
       }
     }
-    const moves = ['head', 'reorganise'].map((name) => header.kinds.indexOf(name));
+    const moves = [header.kinds.indexOf('head'), header.kinds.indexOf('reorganise')];
     for (const share of [0.2, 0.7, 1]) {
       const tick = Math.floor(header.ticks * share);
       const last = new Map();

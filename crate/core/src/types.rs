@@ -1,9 +1,11 @@
 //! TypeScript declarations of the data that the page gets, generated from the types in Rust.
 
-use bivouac_algorithms::generals::om;
-use bivouac_algorithms::payments;
+use bivouac_algorithms::generals;
+use bivouac_algorithms::{gossip, lottery};
 use bivouac_programs as programs;
 use bivouac_protocol::{self as protocol, encode, preview};
+use bivouac_sim::trace::{CHANGE_NAMES, NO_VALUE, OUTCOME_NAMES};
+use bivouac_sim::{NO_PROPOSAL, TAMPERED};
 use ts_rs::{Config, TS};
 
 /// Adds the declarations of some types to a text.
@@ -21,14 +23,28 @@ pub fn declarations() -> String {
     checks(&mut text);
     assignments(&mut text);
     parts(&mut text);
+    codes(&mut text);
     text.join("\n\n") + "\n"
 }
 
+/// The names and the special values in a trace, as literal types. So the type check of the page
+/// rejects a misspelt name, or a constant that differs from the core's.
+fn codes(text: &mut Vec<String>) {
+    text.extend([
+        format!("export type EventName = {:?}[number];", crate::REGISTRY.event_names),
+        format!("export type OutcomeName = {OUTCOME_NAMES:?}[number];"),
+        format!("export type ChangeName = {CHANGE_NAMES:?}[number];"),
+        format!("export type NoValue = {NO_VALUE};"),
+        format!("export type NoProposal = {};", NO_PROPOSAL.0),
+        format!("export type Tampered = {};", TAMPERED.0),
+    ]);
+}
+
 /// The parts that protocols add to the shared types, and these types with all parts that the page
-/// may find in them. It asks for [`om::OmReport`] by itself.
+/// may find in them. It asks for [`generals::OmReport`] by itself.
 fn parts(text: &mut Vec<String>) {
-    declare!(text, om::GeneralsPreview, om::ResultWithoutRun);
-    declare!(text, payments::PaymentsPart, payments::PaymentsHeader, payments::PaymentsPreview);
+    declare!(text, generals::GeneralsPreview, generals::ResultWithoutRun);
+    declare!(text, gossip::PaymentsPart, gossip::PaymentsHeader, gossip::PaymentsPreview);
     declare!(text, programs::ProgramPart, programs::ProgramHeader, programs::ProgramPreview);
     text.extend([
         "export type Valid = SharedValid & Partial<GeneralsPreview & PaymentsPreview & ProgramPreview>;".into(),
@@ -62,9 +78,9 @@ fn scenarios(text: &mut Vec<String>) {
         preview::CostPreview,
         preview::Nearest,
         protocol::conditions::Condition,
-        om::Forecast,
-        om::HeardCounts,
-        om::LoyalDecisions,
+        generals::Forecast,
+        generals::HeardCounts,
+        generals::LoyalDecisions,
     );
 }
 
@@ -101,15 +117,15 @@ fn results(text: &mut Vec<String>) {
         protocol::monitor::VerdictEvent,
         protocol::report::MessageCounts,
         protocol::report::NodeReport,
-        om::OmReport,
-        payments::PaymentReport,
-        payments::Settlement,
+        generals::OmReport,
+        gossip::PaymentReport,
+        gossip::Settlement,
         protocol::report::FaultReport,
         bivouac_sim::trace::FaultDetail,
         bivouac_sim::trace::Missed,
         bivouac_sim::trace::RoundSpan,
         protocol::report::Measure,
-        om::RuleOutcome,
+        generals::RuleOutcome,
         programs::Output,
         programs::Command,
         programs::Printed,
@@ -119,16 +135,16 @@ fn results(text: &mut Vec<String>) {
         bivouac_interpreter::TracebackEntry,
         programs::ProgramCall,
         programs::Variable,
-        om::ReportTree,
-        om::Level,
+        generals::ReportTree,
+        generals::Level,
         bivouac_analysis::questions::QuestionAnswer,
         bivouac_analysis::sweep::RunSet,
-        payments::formulas::Formula,
+        lottery::formulas::Formula,
         bivouac_analysis::sweep::Share,
         crate::MessageKind,
         encode::Header,
         encode::Table,
         encode::Column,
-        payments::PaymentTerms,
+        gossip::PaymentTerms,
     );
 }

@@ -5,7 +5,6 @@
 import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeLast, memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
-import { tablesOf } from '../gossip/tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
@@ -62,8 +61,7 @@ export const chainOf = ({ trace }) => buildChain(trace);
 
 /** @type {(trace: Trace) => Chain} */
 const buildChain = memoizeWeak((trace) => {
-  const { header } = trace;
-  const { tips } = tablesOf(trace);
+  const { header, tips } = trace;
   const miners = [...Array(header.n - header.clients).keys()];
   const correct = miners.filter((node) => !header.faulty.includes(node));
   const { blocks, roots, positions } = growTree(trace);
@@ -117,7 +115,7 @@ const buildChain = memoizeWeak((trace) => {
  * @returns {{blocks: Block[], roots: number[], positions: Map<number, number>}}
  */
 function growTree(trace) {
-  const { blocks: table, block_payments: payments } = tablesOf(trace);
+  const { blocks: table, block_payments: payments } = trace;
   const order = Array.from({ length: table.length }, (_, i) => i).sort(
     (a, b) => table.tick[a] - table.tick[b] || table.height[a] - table.height[b] || a - b,
   );

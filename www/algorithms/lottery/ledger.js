@@ -5,7 +5,6 @@ import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { queriesOf } from '../gossip/queries.js';
 import { chainOf } from './chain.js';
-import { tablesOf } from '../gossip/tables.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Payment } from '../gossip/payments.js' */
@@ -47,7 +46,7 @@ const buildLedger = memoizeWeak((trace) => {
   const { header } = trace;
   if (header.payments?.merchant == null || !payments.list.length) return null;
   const { merchant: shop, confirmations } = header.payments;
-  const table = tablesOf(trace).sales;
+  const table = trace.sales;
   const sales = Array.from(table.tick, (tick, row) => ({
     tick,
     payment: table.payment[row],

@@ -4,7 +4,6 @@
 import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { chainOf, GENESIS } from './chain.js';
-import { tablesOf } from '../gossip/tables.js';
 
 /** @import { Block } from './chain.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -34,7 +33,7 @@ const MILLION = 1e6;
 /** @type {(run: Run) => Miners} of a run with blocks */
 export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const { n, clients, settings } = trace.header;
-  const { powers, tips, secrets: table } = tablesOf(trace);
+  const { powers, tips, secrets: table } = trace;
   const chain = chainOf({ trace });
   const { positionOf, tipRow } = chain;
   const powerRows = rowsByNode(powers, n);
