@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { FluentResource } from '@fluent/bundle';
 import { parseAst } from 'vite';
-import { FAMILIES } from '../../www/app/families.js';
+import { FAMILIES } from '../../www/app/algorithms.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core.js';
 import { has, setLanguage, t } from '../../www/i18n/index.js';
@@ -98,7 +98,7 @@ for (const [tag, catalog] of catalogs) {
 
 /** The syntax trees of all scripts of the page. */
 const code = readdirSync(WWW, { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.js') && !file.startsWith('pkg'))
+  .filter((file) => file.endsWith('.js') && !/^(pkg|build)/.test(file))
   .flatMap((file) => nodesOf(parseAst(read(file))));
 const calls = code
   .filter(({ callee }) => ['t', 'tFor'].includes(callee?.name))
