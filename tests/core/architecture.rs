@@ -20,7 +20,7 @@ const ALGORITHM_IMPORTS: [(&str, &[&str]); 5] = [
     ("generals", &[]),
     ("neighbours", &[]),
     ("ben_or", &["neighbours"]),
-    ("gossip", &["lottery"]),
+    ("gossip", &[]),
     ("lottery", &["gossip"]),
 ];
 

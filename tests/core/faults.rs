@@ -883,7 +883,7 @@ fn sweeps_consider_entries() {
     assert_eq!(cell["verdicts"]["validity_violated"]["count"], wrong.count(), "{cell}");
     let forecast = |text| {
         let valid = preview(&REGISTRY, text, Source::File).valid.expect("a scenario");
-        valid.part.get::<GeneralsPreview>().expect("generals").forecast.clone()
+        valid.extension.get::<GeneralsPreview>().expect("generals").forecast.clone()
     };
     assert!(forecast("alg=om&n=4&t=1").is_some() && forecast(text).is_none());
 }

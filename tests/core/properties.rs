@@ -26,7 +26,7 @@ fn generals(text: &str) -> OmReport {
 
 fn forecast(text: &str) -> Forecast {
     let valid = preview(&REGISTRY, text, Source::File).valid.expect("a valid text");
-    let generals = valid.part.get::<GeneralsPreview>().expect("a scenario of generals");
+    let generals = valid.extension.get::<GeneralsPreview>().expect("a scenario of generals");
     generals.forecast.clone().unwrap_or_else(|| panic!("no forecast: {text}"))
 }
 

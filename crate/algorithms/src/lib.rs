@@ -1,5 +1,6 @@
-//! The algorithms that are written in Rust, in one folder for each family of the page. The families
-//! do not import each other; `tests/core/architecture.rs` checks that.
+//! The algorithms that are written in Rust, one in each folder. The lottery uses the nodes of
+//! gossip, and Ben-Or the votes of neighbours. `tests/core/architecture.rs` allows no other import
+//! between folders.
 //!
 //! Three generals are too few for one traitor:
 //!
@@ -26,6 +27,6 @@ pub mod neighbours;
 #[cfg(test)]
 static REGISTRY: std::sync::LazyLock<bivouac_protocol::Registry> = std::sync::LazyLock::new(|| {
     let protocols: [&dyn bivouac_protocol::Protocol; _] =
-        [&generals::OralMessages, &neighbours::NEIGHBOURS, &gossip::GOSSIP];
+        [&generals::OralMessages, &neighbours::NEIGHBOURS, &gossip::Gossip];
     bivouac_protocol::Registry::new(&protocols, &[])
 });

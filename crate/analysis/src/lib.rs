@@ -66,8 +66,8 @@ mod tests {
             &generals::OralMessages,
             &neighbours::NEIGHBOURS,
             &ben_or::BenOr,
-            &gossip::GOSSIP,
-            &lottery::LOTTERY,
+            &gossip::Gossip,
+            &lottery::Lottery,
         ];
         Registry::new(&protocols, &[])
     });

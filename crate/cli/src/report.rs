@@ -296,7 +296,7 @@ fn answer(rule: &str, answer: &RuleOutcome, out: &mut dyn Write) -> io::Result<(
 /// Prints how a run that has too many messages would end, if there is a formula for it.
 pub(crate) fn forecast(preview: &Preview, out: &mut dyn Write) -> io::Result<()> {
     let Some(valid) = &preview.valid else { return Ok(()) };
-    let Some(GeneralsPreview { forecast: Some(forecast), .. }) = valid.part.get() else {
+    let Some(GeneralsPreview { forecast: Some(forecast), .. }) = valid.extension.get() else {
         return Ok(());
     };
     writeln!(out, "{}", valid.scenario)?;

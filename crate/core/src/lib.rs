@@ -46,7 +46,7 @@ pub use bivouac_protocol::rounding;
 /// The text of scenarios, and what it describes.
 pub mod scenario {
     pub use bivouac_protocol::cost;
-    pub use bivouac_protocol::scenario::{Reading, Scenario, Strategy};
+    pub use bivouac_protocol::scenario::{Reading, Scenario};
     pub use bivouac_scenario::*;
     pub use bivouac_sim::schedule::{
         Action, MessageFault, MessageId, ScheduleEntry, Selector, Which,

@@ -10,7 +10,7 @@ use std::sync::LazyLock;
 static ONE_VALUE: &[&dyn Protocol] =
     &[&generals::OralMessages, &neighbours::MAJORITY, &neighbours::NEIGHBOURS, &ben_or::BenOr];
 
-static PAYMENTS: &[&dyn Protocol] = &[&gossip::GOSSIP, &lottery::LOTTERY];
+static PAYMENTS: &[&dyn Protocol] = &[&gossip::Gossip, &lottery::Lottery];
 
 /// All protocols of Bivouac. Whatever reads the text of a scenario takes it.
 pub static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {

@@ -20,19 +20,21 @@ pub fn declarations() -> String {
     results(&mut text);
     checks(&mut text);
     assignments(&mut text);
-    parts(&mut text);
+    extensions(&mut text);
     text.join("\n\n") + "\n"
 }
 
-/// The parts that protocols add to the shared types, and these types with all parts that the page
-/// may find in them. It asks for [`generals::OmReport`] by itself.
-fn parts(text: &mut Vec<String>) {
+/// The extensions of the shared types, and these types with all extensions that the page may find
+/// in them. The page asks for [`generals::OmReport`] by itself.
+fn extensions(text: &mut Vec<String>) {
     declare!(text, generals::GeneralsPreview, generals::ResultWithoutRun);
-    declare!(text, gossip::PaymentsPart, gossip::PaymentsHeader, gossip::PaymentsPreview);
-    declare!(text, programs::ProgramPart, programs::ProgramHeader, programs::ProgramPreview);
+    declare!(text, gossip::PaymentsExtension, gossip::PaymentsHeader, lottery::LotteryPreview);
+    declare!(text, programs::ProgramExtension, programs::ProgramHeader, programs::ProgramPreview);
+    declare!(text, generals::GeneralsAssumption, lottery::LotteryAssumption);
     text.extend([
-        "export type Valid = SharedValid & Partial<GeneralsPreview & PaymentsPreview & ProgramPreview>;".into(),
-        "export type Report = SharedReport & Partial<PaymentsPart & ProgramPart>;".into(),
+        "export type Assumption = SharedAssumption | GeneralsAssumption | LotteryAssumption;".into(),
+        "export type Valid = SharedValid & Partial<GeneralsPreview & LotteryPreview & ProgramPreview>;".into(),
+        "export type Report = SharedReport & Partial<PaymentsExtension & ProgramExtension>;".into(),
         "export type Header = SharedHeader & Partial<PaymentsHeader & ProgramHeader>;".into(),
     ]);
 }

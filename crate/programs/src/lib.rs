@@ -55,7 +55,7 @@ pub use config::params::{CONSTANTS_KEY, PROGRAM_MAX};
 pub use config::{ProgramConfig, Stop};
 pub use messages::fault_text::write_fields;
 pub use messages::message::MessageContent;
-pub use node::output::{Output, Printed, ProgramPart};
+pub use node::output::{Output, Printed, ProgramExtension};
 pub use node::recorder::{HandlerCall, ProgramCall, Variable};
 pub use properties::judge::{GRACE_ROUNDS, USUAL_DELAYS, grace};
 pub use run::handler_calls::{CallHistory, history, last_call};
@@ -66,7 +66,7 @@ use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Clients, Config, Family, Members, OF_A_MESSAGE, Part, Protocol,
+    Algorithm, AlgorithmStep, Clients, Config, Extension, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
@@ -115,6 +115,7 @@ const ALGORITHM: Algorithm = Algorithm {
     has_program: true,
     proposals: true,
     tolerance: Some("f"),
+    strategies: &params::STRATEGIES,
     speed: Speed::Medium,
     steps: STEPS,
     title: None,
@@ -223,15 +224,15 @@ impl Protocol for InPython {
         }
     }
 
-    fn preview_part(&self, scenario: &Scenario) -> Part {
-        Part::new(ProgramPreview { uncalled: scenario.config::<ProgramConfig>().uncalled() })
+    fn preview_extension(&self, scenario: &Scenario) -> Extension {
+        Extension::new(ProgramPreview { uncalled: scenario.config::<ProgramConfig>().uncalled() })
     }
 
-    fn header_part(&self, scenario: &Scenario) -> Part {
+    fn header_extension(&self, scenario: &Scenario) -> Extension {
         let program = &scenario.config::<ProgramConfig>().program;
         let handlers =
             Handlers { wake: program.defines("wake"), request: program.defines("request") };
-        Part::new(ProgramHeader { program: handlers })
+        Extension::new(ProgramHeader { program: handlers })
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
@@ -245,11 +246,13 @@ impl Protocol for InPython {
         scenario: &Scenario,
         _: &Trace,
         faults: &RunFaults,
-    ) -> Vec<Assumption> {
+    ) -> Vec<Extension> {
         let config: &ProgramConfig = scenario.config();
         let (f, count) = (config.f, faults.count());
         let is_broken = count > f && config.program.attributes().contains("f");
-        Vec::from_iter(is_broken.then_some(Assumption::FewFaulty { f, faulty: count }))
+        Vec::from_iter(
+            is_broken.then(|| Extension::new(Assumption::FewFaulty { f, faulty: count })),
+        )
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

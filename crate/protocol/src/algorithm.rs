@@ -3,6 +3,7 @@
 use crate::report::Measure;
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Round;
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::EventKind;
 use serde::Serialize;
 
@@ -24,6 +25,10 @@ pub struct Algorithm {
     pub proposals: bool,
     /// The key that says how many faulty nodes the protocol is set up for, if there is one.
     pub tolerance: Option<&'static str>,
+    /// The values of the key `strategy`, each with what the engine does to the messages of
+    /// Byzantine nodes. With a value that is not listed, the nodes themselves carry out the strategy.
+    #[serde(skip)]
+    pub strategies: &'static [(&'static str, Strategy)],
     /// How long its runs take.
     pub speed: Speed,
     /// Its steps. An event belongs to the first one that fits it.

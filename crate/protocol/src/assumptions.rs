@@ -1,35 +1,23 @@
 //! The assumptions of an algorithm that a run does not meet. They explain why no theorem applies to a
 //! run with a violation. They do not say what has caused the violation.
 
-use crate::Scenario;
+use crate::{Extension, Scenario};
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 
-/// What an algorithm assumes. The fields are the numbers that the page needs to describe it.
+/// An assumption that several algorithms make. An algorithm declares further ones in an enum of its
+/// own, with the same attributes. The fields are the numbers that the page needs to describe one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "name", rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedAssumption"))]
 #[expect(missing_docs, reason = "the description of each variant explains its fields")]
 pub enum Assumption {
-    /// The generals decide by the recursive majorities of OM(m).
-    RecursiveRule,
-    /// OM(m) tolerates at most `m` traitors. With `has_crash`, crashed generals are among the
-    /// `traitors` of the run.
-    FewTraitors { m: u32, traitors: u32, has_crash: bool },
-    /// The `traitors` of the run need `needed` generals, whatever the algorithm.
-    GeneralsForTraitors { traitors: u32, needed: u32, has_crash: bool },
-    /// OM(`m`) needs `needed` generals.
-    GeneralsForDepth { m: u32, needed: u32 },
     /// At most `f` nodes are Byzantine or crashed. The run has `faulty` such nodes.
     FewFaulty { f: u32, faulty: u32 },
     /// The algorithm needs `needed` nodes to tolerate `f` faulty ones.
     EnoughNodes { f: u32, needed: u32 },
     /// Faulty nodes only crash.
     NoLiars,
-    /// The honest miners have more power than the attackers.
-    HonestMajority,
-    /// A block usually reaches all miners before the next one is mined.
-    RareForks,
     /// The graph is connected, and no link is cut.
     Connected,
     /// No honest node is offline for a while.
@@ -38,8 +26,6 @@ pub enum Assumption {
     NoLoss,
     /// No message of an honest node is altered or injected.
     Authentic,
-    /// Each message arrives in time.
-    Timely,
 }
 
 /// The faults of a whole run.
@@ -94,9 +80,13 @@ impl RunFaults {
         nodes.map(|(&is_byzantine, &is_crashed)| u32::from(is_byzantine || is_crashed)).sum()
     }
 
-    /// The broken assumptions. `own` has those of the algorithm, each with whether it holds.
-    pub fn broken(&self, own: &[(Assumption, bool)]) -> Vec<Assumption> {
-        let own = own.iter().filter(|(_, holds)| !holds).map(|&(assumption, _)| assumption);
-        own.chain(self.network.iter().copied()).collect()
+    /// The broken assumptions: first those of `own`, in which each has whether it holds, and then
+    /// those about the network.
+    pub fn broken<T>(&self, own: &[(T, bool)]) -> Vec<Extension>
+    where
+        T: Copy + Serialize + Send + Sync + 'static,
+    {
+        let own = own.iter().filter(|(_, holds)| !holds).map(|&(broken, _)| Extension::new(broken));
+        own.chain(self.network.iter().copied().map(Extension::new)).collect()
     }
 }

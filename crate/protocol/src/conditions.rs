@@ -3,13 +3,11 @@
 use crate::Scenario;
 use serde::Serialize;
 
-/// One condition of a theorem: `left` must be at least `right`
-/// (Lamport 1982, Theorem 1; Ben-Or 1983; Nakamoto 2008, section 11).
+/// One condition of a theorem: `left` must be at least `right`.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Condition {
-    /// `rule=recursive`, `n>=3m+1`, `m>=traitors`, `n>=3f+1`, `n>=5f+1`, `n>=2f+1` or `f>=faulty`;
-    /// `honest_power>faulty_power`; `block_gap>=10*delay`, in ticks.
+    /// The inequality as the algorithm states it, such as `n>=3m+1`. The page selects its text by it.
     pub name: &'static str,
     /// The greater side.
     #[cfg_attr(feature = "types", ts(type = "number"))]

@@ -5,10 +5,10 @@
 //! there and are multiples of eight, too. A number whose bits are all 1 stands for no value. Ticks
 //! are u32, or f64 (exact up to 2^53) if the run is too long for that.
 
-use crate::assumptions::{Assumption, RunFaults};
+use crate::assumptions::RunFaults;
 use crate::monitor::{PropertyInfo, VerdictEvent};
 use crate::run::Run;
-use crate::{Family, Part, Scenario};
+use crate::{Extension, Family, Scenario};
 use bivouac_scenario::ValueName;
 use bivouac_sim::fields::MessageKind;
 use bivouac_sim::network::topology::Graph;
@@ -76,7 +76,8 @@ pub struct Header {
     /// Each change of a verdict, by time.
     pub verdicts: Vec<VerdictEvent>,
     /// The assumptions of the algorithm that the run does not meet; empty without a violation.
-    pub broken_assumptions: Vec<Assumption>,
+    #[cfg_attr(feature = "types", ts(type = "Assumption[]"))]
+    pub broken_assumptions: Vec<Extension>,
     /// The names of the values, by number: letters, or literals of Python.
     pub values: Vec<ValueName>,
     /// How many of them the scenario has. A program computed the others.
@@ -101,7 +102,7 @@ pub struct Header {
     /// What the protocol adds.
     #[serde(flatten)]
     #[cfg_attr(feature = "types", ts(skip))]
-    pub part: Part,
+    pub extension: Extension,
     /// The tables by name, such as `events` and `messages`.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, Table>"))]
     pub tables: BTreeMap<&'static str, Table>,
@@ -246,7 +247,7 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         changes_truncated: trace.changes().truncated,
         regions: regions.map(|it| it.names.clone()).unwrap_or_default(),
         region_of: regions.map(|it| it.of.clone()).unwrap_or_default(),
-        part: scenario.protocol.header_part(scenario),
+        extension: scenario.protocol.header_extension(scenario),
         tables,
     }
 }

@@ -1,6 +1,6 @@
 //! What all algorithms share: the trait [`Protocol`], the [`Scenario`], properties and their
 //! monitor, runs and reports. This crate imports no algorithm. The caller lists its protocols in a
-//! [`Registry`], and each protocol adds its own [`Part`] to a report.
+//! [`Registry`], and each protocol adds its own [`Extension`] to a report.
 //!
 //! A [monitor](monitor::Monitor) judges each state of a run. Here two nodes decide differently:
 //!
@@ -32,9 +32,9 @@ pub mod assumptions;
 pub mod conditions;
 pub mod cost;
 pub mod encode;
+mod extension;
 pub mod limit;
 pub mod monitor;
-mod part;
 mod partitions;
 pub mod preview;
 pub mod properties;
@@ -47,13 +47,13 @@ pub mod scenario;
 pub mod violation;
 
 pub use algorithm::{Algorithm, AlgorithmStep, Family, OF_A_MESSAGE, STEP, Speed};
-pub use part::Part;
+pub use extension::Extension;
 pub use registry::Registry;
 pub use report::ProtocolReport;
 pub use run::{EngineRun, ProtocolRun, TracedRun};
 pub use scenario::Scenario;
 
-use crate::assumptions::{Assumption, RunFaults};
+use crate::assumptions::RunFaults;
 use crate::conditions::Condition;
 use crate::cost::Cost;
 use crate::monitor::PropertyInfo;
@@ -132,7 +132,7 @@ pub trait Protocol: Sync {
 
     /// Every assumption of the algorithm that a run does not meet. An algorithm without a theorem has
     /// none.
-    fn broken_assumptions(&self, _: &Scenario, _: &Trace, _: &RunFaults) -> Vec<Assumption> {
+    fn broken_assumptions(&self, _: &Scenario, _: &Trace, _: &RunFaults) -> Vec<Extension> {
         Vec::new()
     }
 
@@ -165,13 +165,13 @@ pub trait Protocol: Sync {
     }
 
     /// The fields that it adds to the preview of a scenario.
-    fn preview_part(&self, _scenario: &Scenario) -> Part {
-        Part::default()
+    fn preview_extension(&self, _scenario: &Scenario) -> Extension {
+        Extension::default()
     }
 
     /// The fields that it adds to the header of an encoded trace.
-    fn header_part(&self, _scenario: &Scenario) -> Part {
-        Part::default()
+    fn header_extension(&self, _scenario: &Scenario) -> Extension {
+        Extension::default()
     }
 }
 

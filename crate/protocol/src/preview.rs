@@ -5,7 +5,7 @@ use crate::conditions::{Condition, conditions};
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::monitor::PropertyInfo;
 use crate::run::refusal;
-use crate::{Family, Part, Registry, Scenario};
+use crate::{Extension, Family, Registry, Scenario};
 use bivouac_scenario::{InputError, Notice, ParamValue, Source};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
@@ -72,7 +72,7 @@ pub struct Valid {
     /// What the protocol adds.
     #[serde(flatten)]
     #[cfg_attr(feature = "types", ts(skip))]
-    pub part: Part,
+    pub extension: Extension,
 }
 
 /// What a run costs.
@@ -151,7 +151,7 @@ fn valid(scenario: &Scenario) -> Valid {
         digest: scenario.expected_digest.clone(),
         cost: cost(scenario),
         conditions: conditions(scenario),
-        part: scenario.protocol.preview_part(scenario),
+        extension: scenario.protocol.preview_extension(scenario),
     }
 }
 

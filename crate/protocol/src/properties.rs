@@ -3,8 +3,8 @@
 
 use crate::Scenario;
 use crate::monitor::{Finding, Judgement, Monitor, Property};
-use crate::scenario::Strategy;
 use crate::violation::{RunEnd, Violation, ViolationReason};
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Value};
 

@@ -3,7 +3,7 @@
 use crate::limit::Limit;
 use crate::monitor::{Name, Verdicts};
 use crate::violation::{Violation, ViolationReason};
-use crate::{Part, Scenario, TracedRun};
+use crate::{Extension, Scenario, TracedRun};
 use bivouac_scenario::{Alphabet, InputError, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{Missed, Tally, Trace};
@@ -65,7 +65,7 @@ pub struct Report {
     /// What the protocol adds.
     #[serde(flatten)]
     #[cfg_attr(feature = "types", ts(skip))]
-    pub part: Part,
+    pub extension: Extension,
 }
 
 /// An error of a program that ended a run.
@@ -120,7 +120,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
     let faults = run.faults();
     let mut judgement = run.judge(scenario);
     let scenario = &scenario.with_faulty(&faults.made_faulty());
-    let ProtocolReport { decisions, held, rounds, limit, mut measures, error, part } =
+    let ProtocolReport { decisions, held, rounds, limit, mut measures, error, extension } =
         run.report(scenario, &judgement);
     let schedule = fault_reports(scenario, faults);
     if !schedule.is_empty() {
@@ -149,7 +149,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
         decisions: nodes.iter().map(|node| node.decision.clone()).collect(),
         nodes,
         error,
-        part,
+        extension,
     }
 }
 
@@ -254,7 +254,7 @@ pub struct ProtocolReport {
     /// The error with which a program failed, if one did.
     pub error: Option<RunError>,
     /// The protocol's own fields of the report.
-    pub part: Part,
+    pub extension: Extension,
 }
 
 impl ProtocolReport {
@@ -267,7 +267,7 @@ impl ProtocolReport {
             limit: None,
             measures: Measures::new(),
             error: None,
-            part: Part::default(),
+            extension: Extension::default(),
         }
     }
 

@@ -11,10 +11,10 @@ use crate::{Algorithm, Config, Family, Members, Protocol, Registry};
 use bivouac_interpreter::Problem;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
-    ATTACK, Allowed, Alphabet, InputError, Notice, ParamReader, ParamValue, RETREAT, Settings,
-    Source, TEXT_MAX, ValueName, ValueTable, choice, escaped_once, random_ids, repaired,
+    Allowed, Alphabet, InputError, Notice, ParamReader, ParamValue, Settings, Source, TEXT_MAX,
+    ValueName, ValueTable, escaped_once, random_ids, repaired,
 };
-use bivouac_sim::byzantine_strategies::{Adversary, Behaviour};
+use bivouac_sim::byzantine_strategies::{Adversary, Strategy};
 use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::network::topology::{self, Graph};
@@ -34,7 +34,7 @@ pub struct Scenario {
     pub n: u32,
     /// The ids of the faulty, ascending.
     pub faulty: Vec<NodeId>,
-    /// What the faulty send.
+    /// How the engine changes the messages of the faulty nodes.
     pub strategy: Strategy,
     /// The registry with which it was read.
     pub registry: &'static Registry,
@@ -339,46 +339,6 @@ impl Scenario {
 /// larger graph would take longer than the whole rest of a preview.
 const DRAWS_MAX: u64 = 10_000;
 
-choice! {
-    /// What faulty nodes send. All of them follow one strategy.
-    Strategy {
-        /// What the protocol says, as an honest node would.
-        Honest = "honest",
-        /// Always RETREAT.
-        Retreat = "retreat",
-        /// Always ATTACK.
-        Attack = "attack",
-        /// The next value after the true one; of two values, the other.
-        Flip = "flip",
-        /// The truth to receivers with an even id, the next value to the others.
-        Alternate = "alternate",
-        /// ATTACK or `a` to receivers with an even id, RETREAT or `b` to the others.
-        Split = "split",
-        /// A random value for each broadcast, the same to all receivers.
-        Random = "random",
-        /// A random value for each message.
-        Equivocate = "equivocate",
-        /// One random value for the whole run, the same to all.
-        Same = "same",
-        /// The node's own starting value, always and to all.
-        Stubborn = "stubborn",
-        /// One random value for the whole run in phase 1, one for each round in phase 2.
-        Course = "course",
-        /// The truth, until the node crashes while it sends.
-        Crash = "crash",
-        /// Nothing.
-        Silent = "silent",
-        /// Payments that it passes on: half of the copies as they are, half with a changed content.
-        Tamper = "tamper",
-        /// The truth, but it sends nobody the blocks that it makes.
-        Withhold = "withhold",
-        /// A secret chain, which it publishes once that is longer than the public one.
-        Private = "private",
-        /// Blocks only once others have found one, too.
-        Selfish = "selfish",
-    }
-}
-
 /// Builds the scenario of some settings. What is wrong with it goes to `errors`.
 pub fn scenario(
     registry: &'static Registry,
@@ -391,7 +351,7 @@ pub fn scenario(
     let seed = reader.int("seed");
     let faulty = reader.faulty(n, seed);
     let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
-    let Algorithm { alphabet, has_program, proposals, .. } = *protocol.algorithm();
+    let Algorithm { alphabet, has_program, proposals, strategies, .. } = *protocol.algorithm();
     let (domain, inputs) = has_program.then(|| reader.program_values(n, seed)).flatten().unzip();
     let letters = reader.settings.int("values").unwrap_or(2) as u8;
     let values = domain.as_ref().map_or(letters, ValueTable::count);
@@ -405,7 +365,7 @@ pub fn scenario(
     let schedule =
         reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, fallible, values });
     let until = reader.settings.time("until");
-    let strategy = reader.settings.word("strategy").map_or(Strategy::Honest, Strategy::named);
+    let strategy = reader.settings.chosen("strategy", strategies).unwrap_or(Strategy::Honest);
     let graph = reader.graph(n);
     reader.check_model(n);
     let names = reader.names(nodes);
@@ -492,8 +452,7 @@ impl Scenario {
     /// What chooses the messages of its faulty nodes.
     pub fn adversary(&self) -> Adversary {
         let faulty = (0..self.nodes()).map(|node| !self.is_honest(node)).collect();
-        Adversary::new(faulty, self.strategy.behaviour(self.alphabet()), self.values, self.seed)
-            .with_inputs(&self.inputs)
+        Adversary::new(faulty, self.strategy, self.values, self.seed).with_inputs(&self.inputs)
     }
 
     /// The ticks that a node waits for one exchange of messages: twice the network's `delay`, which
@@ -517,30 +476,5 @@ impl Scenario {
         let is_small = topology::draws(&self.graph, self.n) <= DRAWS_MAX;
         (self.graph != Graph::Complete && is_small)
             .then(|| topology::groups(&self.neighbours(), self.n))
-    }
-}
-
-impl Strategy {
-    /// What the strategy does to messages.
-    fn behaviour(self, alphabet: Alphabet) -> Behaviour {
-        let orders = alphabet == Alphabet::Orders;
-        match self {
-            // Miners carry out their strategies themselves.
-            Self::Honest | Self::Withhold | Self::Private | Self::Selfish => Behaviour::Honest,
-            Self::Retreat => Behaviour::Constant(RETREAT),
-            Self::Attack => Behaviour::Constant(ATTACK),
-            Self::Split if orders => Behaviour::Split(ATTACK, RETREAT),
-            Self::Split => Behaviour::Split(Value(0), Value(1)),
-            Self::Random => Behaviour::Random,
-            Self::Equivocate => Behaviour::Equivocate,
-            Self::Flip => Behaviour::Flip,
-            Self::Alternate => Behaviour::Alternate,
-            Self::Same => Behaviour::Same,
-            Self::Stubborn => Behaviour::Stubborn,
-            Self::Course => Behaviour::Course,
-            Self::Crash => Behaviour::Crash,
-            Self::Silent => Behaviour::Silent,
-            Self::Tamper => Behaviour::Tamper,
-        }
     }
 }

@@ -113,6 +113,18 @@ pub const fn choice(values: &'static [&'static str]) -> ParamType {
     ParamType::Choice { values }
 }
 
+/// The names in a table of choices, for [`choice`]. [`Settings::chosen`](crate::Settings::chosen)
+/// looks a name up again.
+pub const fn names<T, const N: usize>(choices: &[(&'static str, T); N]) -> [&'static str; N] {
+    let mut names = [""; N];
+    let mut index = 0;
+    while index < N {
+        names[index] = choices[index].0;
+        index += 1;
+    }
+    names
+}
+
 /// A parameter without a unit that always has an effect.
 pub const fn param(key: &'static str, role: Role, kind: ParamType, default: Fallback) -> Param {
     Param {

@@ -251,6 +251,12 @@ impl Settings {
         }
     }
 
+    /// What the name that `key` has stands for in `choices`; `None` if that name is not listed.
+    pub fn chosen<T: Copy>(&self, key: &str, choices: &[(&str, T)]) -> Option<T> {
+        let word = self.word(key)?;
+        choices.iter().find(|(name, _)| *name == word).map(|&(_, choice)| choice)
+    }
+
     /// The ids given.
     pub fn ids(&self, key: &str) -> Option<Vec<NodeId>> {
         match self.get(key) {

@@ -1,16 +1,20 @@
-//! Chooses what faulty nodes send. It sees the key, the receiver and the true value of each
-//! message. It does not know the protocol, so each strategy is written once for all protocols.
+//! The strategies by which Byzantine nodes lie, and the [`Adversary`] that carries them out.
+//!
+//! A Byzantine node runs the honest algorithm, and the engine asks the adversary what each of its
+//! messages says instead. The adversary sees only the key, the receiver and the true value, so each
+//! strategy is written once for all algorithms. [`Adversary::strategy_value`] defines the lies.
+//! Each algorithm lists the strategies that it offers, with their names in links, as `STRATEGIES`.
 
 use crate::message_key::MessageKey;
 use crate::rng::{DrawState, Purpose, below, draw, start_draw};
 use crate::{NO_PROPOSAL, NOTHING, NodeId, TAMPERED, Value};
 
-/// The last round in which a node with [`Behaviour::Crash`] may crash.
+/// The last round in which a node with [`Strategy::Crash`] may crash.
 const CRASH_ROUND_MAX: u64 = 4;
 
-/// What a faulty node sends in place of the true value.
+/// What a Byzantine node sends in place of the true value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Behaviour {
+pub enum Strategy {
     /// The true value.
     Honest,
     /// Always this value.
@@ -39,21 +43,26 @@ pub enum Behaviour {
     Tamper,
 }
 
-/// Chooses what faulty nodes send.
+impl Strategy {
+    /// `a` to receivers with an even id, `b` to the others.
+    pub const SPLIT: Self = Self::Split(Value(0), Value(1));
+}
+
+/// Chooses what the Byzantine nodes of a run send. All of them follow one [`Strategy`].
 #[derive(Debug)]
 pub struct Adversary {
     faulty: Vec<bool>,
-    behaviour: Behaviour,
+    strategy: Strategy,
     values: u8,
     seed: u64,
-    /// The starting value of each node. Only [`Behaviour::Stubborn`] reads it.
+    /// The starting value of each node. Only [`Strategy::Stubborn`] reads it.
     inputs: Vec<Value>,
 }
 
 impl Adversary {
     /// An adversary that controls the nodes marked in `faulty`, and chooses among `values` values.
-    pub fn new(faulty: Vec<bool>, behaviour: Behaviour, values: u8, seed: u64) -> Self {
-        Self { faulty, behaviour, values, seed, inputs: Vec::new() }
+    pub fn new(faulty: Vec<bool>, strategy: Strategy, values: u8, seed: u64) -> Self {
+        Self { faulty, strategy, values, seed, inputs: Vec::new() }
     }
 
     /// Tells the adversary the starting value of each node, indexed by its id.
@@ -81,40 +90,40 @@ impl Adversary {
 
     /// Whether the strategy depends only on the receiver and the true value.
     pub fn ignores_path(&self) -> bool {
-        use Behaviour::{Alternate, Constant, Flip, Honest, Silent, Split};
-        matches!(self.behaviour, Honest | Constant(_) | Flip | Alternate | Split(..) | Silent)
+        use Strategy::{Alternate, Constant, Flip, Honest, Silent, Split};
+        matches!(self.strategy, Honest | Constant(_) | Flip | Alternate | Split(..) | Silent)
     }
 
     /// The value that the strategy chooses.
     pub fn strategy_value(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
         // A message without a value cannot have another one, but it may be withheld.
         if held == NOTHING {
-            return (self.behaviour != Behaviour::Silent).then_some(held);
+            return (self.strategy != Strategy::Silent).then_some(held);
         }
         let [one, two] = key.counters();
         let from = u64::from(key.sender());
         let to_all = u64::from(to);
-        Some(match self.behaviour {
-            Behaviour::Tamper => return Self::tampered(key, held),
-            Behaviour::Alternate if to.is_multiple_of(2) => held,
-            Behaviour::Honest | Behaviour::Crash => held,
-            Behaviour::Constant(value) => value,
-            Behaviour::Flip | Behaviour::Alternate => self.next_value(held, &[one, two, to_all]),
-            Behaviour::Split(even, _) if to.is_multiple_of(2) => even,
-            Behaviour::Split(_, odd) => odd,
-            Behaviour::Course if key.phase() == 1 => self.random_value(&[from]),
-            Behaviour::Random | Behaviour::Course => self.random_value(&[one, two]),
-            Behaviour::Equivocate => self.random_value(&[one, two, to_all]),
-            Behaviour::Same => self.random_value(&[from]),
-            Behaviour::Stubborn => self.inputs[key.sender() as usize],
-            Behaviour::Silent => return None,
+        Some(match self.strategy {
+            Strategy::Tamper => return Self::tampered(key, held),
+            Strategy::Alternate if to.is_multiple_of(2) => held,
+            Strategy::Honest | Strategy::Crash => held,
+            Strategy::Constant(value) => value,
+            Strategy::Flip | Strategy::Alternate => self.next_value(held, &[one, two, to_all]),
+            Strategy::Split(even, _) if to.is_multiple_of(2) => even,
+            Strategy::Split(_, odd) => odd,
+            Strategy::Course if key.phase() == 1 => self.random_value(&[from]),
+            Strategy::Random | Strategy::Course => self.random_value(&[one, two]),
+            Strategy::Equivocate => self.random_value(&[one, two, to_all]),
+            Strategy::Same => self.random_value(&[from]),
+            Strategy::Stubborn => self.inputs[key.sender() as usize],
+            Strategy::Silent => return None,
         })
     }
 
     /// Whether faulty nodes crash. Until then they are honest.
     #[inline]
     pub fn crashes(&self) -> bool {
-        self.behaviour == Behaviour::Crash
+        self.strategy == Strategy::Crash
     }
 
     /// Whether a Byzantine node crashed before this message. It crashes in a round up to

@@ -6,7 +6,7 @@
 //! Node 0 sends a value to node 1, which decides it after the delay of the network:
 //!
 //! ```
-//! use bivouac_sim::byzantine_strategies::{Adversary, Behaviour};
+//! use bivouac_sim::byzantine_strategies::{Adversary, Strategy};
 //! use bivouac_sim::engine::{Engine, Faults, Setup};
 //! use bivouac_sim::fields::MessageKind;
 //! use bivouac_sim::message_key::{MessageKey, StepKey};
@@ -64,7 +64,7 @@
 //!     network: Network::new(&network, 2, seed),
 //!     trace: Trace::new(Record::Everything, 2),
 //!     faults: Faults::default(),
-//!     adversary: Adversary::new(vec![false; 2], Behaviour::Honest, 2, seed),
+//!     adversary: Adversary::new(vec![false; 2], Strategy::Honest, 2, seed),
 //!     seed,
 //!     limit: 100,
 //!     until: None,

@@ -1,4 +1,5 @@
 //! Random agreement: Ben-Or, "Another advantage of free choice", PODC 1983, protocols A and B.
+//! Read `node.rs` first, which has the honest node.
 //!
 //! A round has two phases. Phase 1: send your value, wait for n - f messages, and propose the value
 //! that enough of them have, or none. Phase 2: send your proposal and wait for n - f messages. If
@@ -22,15 +23,15 @@ use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, listed};
 use bivouac_protocol::properties::{Nodes, Replay, changes};
 use bivouac_protocol::report::measure;
-use bivouac_protocol::scenario::Strategy;
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
-    ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, EngineRun, Extension, Family, Members, OF_A_MESSAGE,
+    Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Alphabet, ParamReader};
 use bivouac_sim::Value;
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, Record, Trace};
 
@@ -52,6 +53,7 @@ static ALGORITHM: Algorithm = Algorithm {
     has_program: false,
     proposals: true,
     tolerance: Some("f"),
+    strategies: &params::STRATEGIES,
     speed: Speed::Medium,
     steps: STEPS,
     title: None,
@@ -105,7 +107,7 @@ impl Protocol for BenOr {
         scenario: &Scenario,
         _: &Trace,
         faults: &RunFaults,
-    ) -> Vec<Assumption> {
+    ) -> Vec<Extension> {
         let &BenOrConfig { f, variant, .. } = scenario.config();
         let enough = self.conditions(scenario)[0];
         let count = faults.count();

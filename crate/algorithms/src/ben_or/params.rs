@@ -4,9 +4,10 @@ use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Fault};
 use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS, strategy};
-use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
+use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, names, param};
 use bivouac_scenario::{ParamReader, choice};
 use bivouac_sim::Round;
+use bivouac_sim::byzantine_strategies::Strategy;
 
 /// The parameters of random agreement.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -43,10 +44,17 @@ choice! {
     }
 }
 
-/// What faulty nodes may do.
-#[rustfmt::skip]
-const STRATEGIES: &[&str] = &[
-    "honest", "same", "random", "equivocate", "flip", "split", "course", "crash", "silent",
+/// The strategies of Byzantine nodes, by their names in links.
+pub(super) const STRATEGIES: [(&str, Strategy); 9] = [
+    ("honest", Strategy::Honest),
+    ("same", Strategy::Same),
+    ("random", Strategy::Random),
+    ("equivocate", Strategy::Equivocate),
+    ("flip", Strategy::Flip),
+    ("split", Strategy::SPLIT),
+    ("course", Strategy::Course),
+    ("crash", Strategy::Crash),
+    ("silent", Strategy::Silent),
 ];
 
 #[rustfmt::skip]
@@ -54,7 +62,7 @@ const PARAMS: &[Param] = &[
     param("variant", Algorithm, choice(Variant::NAMES), Value("byzantine")).prominent(),
     param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty").prominent(),
     param("coin", Algorithm, choice(Coin::NAMES), Value("local")).prominent(),
-    strategy(STRATEGIES, "random"),
+    strategy(&names(&STRATEGIES), "random"),
     param("miss", Fault, NODES_OR_NONE, Value("0")).unit("messages"),
 ];
 

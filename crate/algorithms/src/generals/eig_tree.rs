@@ -4,7 +4,7 @@
 //! Level k has one report for each path of k + 1 generals that does not contain this lieutenant.
 //! The paths that continue one path have consecutive numbers, so a majority is taken over a slice.
 
-use super::params::Tie;
+use super::ties::{RECURSIVE_TIE, Tie, majority};
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::message_key::Path;
 use bivouac_sim::{NodeId, Round, Value};
@@ -107,7 +107,7 @@ impl EigTree {
         let relays = if depth + 1 < self.levels.len() { self.relays(depth) } else { 0 };
         let continuations = index * relays..(index + 1) * relays;
         let majorities = continuations.map(|next| self.resolve_path(depth + 1, next).answer);
-        Votes::of(majorities.chain([self.levels[depth][index].vote()]), RETREAT)
+        Votes::of(majorities.chain([self.levels[depth][index].vote()]), RECURSIVE_TIE)
     }
 
     /// The votes of every path, level by level.
@@ -140,11 +140,7 @@ impl EigTree {
             Received::Value(value) => Some(*value),
             Received::Nothing | Received::Silence => None,
         });
-        let tied = match tie {
-            Tie::Retreat => RETREAT,
-            Tie::First => self.direct().counts_as(),
-        };
-        Votes::of(reports, tied)
+        Votes::of(reports, tie.decision(self.direct().counts_as()))
     }
 
     /// The order as the commander sent it.
@@ -184,15 +180,11 @@ impl Votes {
     /// Counts votes; a tie has the answer `tied`.
     fn of(votes: impl Iterator<Item = Option<Value>>, tied: Value) -> Self {
         let mut attack = 0_u32;
-        let mut retreat = 0;
+        let mut retreat = 0_u32;
         for vote in votes.flatten() {
             if vote == ATTACK { attack += 1 } else { retreat += 1 }
         }
-        let answer = match attack.cmp(&retreat) {
-            std::cmp::Ordering::Greater => ATTACK,
-            std::cmp::Ordering::Less => RETREAT,
-            std::cmp::Ordering::Equal => tied,
-        };
+        let answer = majority(attack.into(), retreat.into(), tied);
         Self { attack, retreat, answer: (attack + retreat > 0).then_some(answer) }
     }
 }

@@ -3,15 +3,16 @@
 
 use super::COMMANDER;
 use super::fast_evaluation::{self, Evaluator};
-use super::params::{OmConfig, Rule, Tie};
+use super::params::{OmConfig, Rule};
 use super::properties::{answer, judge_decisions};
 use super::report::RuleOutcome;
+use super::ties::{RECURSIVE_TIE, majority};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Verdict, Verdicts};
 use bivouac_protocol::report::{Named, names};
 use bivouac_protocol::run::refusal;
-use bivouac_protocol::scenario::Strategy;
 use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Value};
 use serde::Serialize;
@@ -144,8 +145,7 @@ fn forecast(scenario: &Scenario) -> Option<Forecast> {
     }
     let lie = match scenario.strategy {
         Strategy::Honest => None,
-        Strategy::Retreat => Some(RETREAT),
-        Strategy::Attack => Some(ATTACK),
+        Strategy::Constant(lie) => Some(lie),
         _ => return None,
     };
     let generals: Option<Vec<GeneralForecast>> =
@@ -191,21 +191,13 @@ fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<
     let by_value = |pro, contra| if order == ATTACK { (pro, contra) } else { (contra, pro) };
     let truthful = arrangements(relays - liars, om.m)?;
     let (attack, retreat) = by_value(truthful, arrangements(relays, om.m)? - truthful);
-    let flat = majority(attack, retreat, if om.tie == Tie::First { order } else { RETREAT });
+    let flat = majority(attack, retreat, om.tie.decision(order));
     // On a path of loyal relays, the deepest majority has the fewest votes for the order. Each
     // majority above has the same result, so only the deepest is computed.
     let loyal_left = (relays - liars).saturating_sub(om.m.saturating_sub(1).into());
     let votes = by_value(1 + loyal_left, liars);
-    let recursive = majority(votes.0, votes.1, RETREAT);
+    let recursive = majority(votes.0, votes.1, RECURSIVE_TIE);
     Some(GeneralForecast { attack, retreat, flat: Some(flat), recursive: Some(recursive) })
-}
-
-fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
-    match attack.cmp(&retreat) {
-        std::cmp::Ordering::Greater => ATTACK,
-        std::cmp::Ordering::Less => RETREAT,
-        std::cmp::Ordering::Equal => tied,
-    }
 }
 
 /// What the loyal decide; `None` if too many paths would have to be evaluated.

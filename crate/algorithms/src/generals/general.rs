@@ -2,7 +2,8 @@
 
 use super::COMMANDER;
 use super::eig_tree::{EigTree, Received};
-use super::params::{OmConfig, Rule, Tie};
+use super::params::{OmConfig, Rule};
+use super::ties::Tie;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::{Alphabet, RETREAT};
 use bivouac_sim::fields::{Fields, MessageKind};

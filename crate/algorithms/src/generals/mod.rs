@@ -1,16 +1,16 @@
 //! Oral messages, OM(m): Lamport, Shostak, Pease, "The Byzantine Generals Problem", TOPLAS 1982,
-//! section 3.
+//! section 3. Read `general.rs` first, which has the loyal general.
 //!
 //! Step 1: the commander sends his order to every lieutenant. Step 2: a lieutenant that receives a
 //! value along a path of at most m generals acts as the commander of OM(m-1) and sends it to all
-//! who are not on the path. Step 3: each lieutenant takes the majority of what it received, see
-//! [`eig_tree`]. Silence counts as RETREAT. With the rule `flat` the same messages are sent, and
-//! every report counts as a vote.
+//! who are not on the path. Step 3: each lieutenant takes the majority of what it received
+//! (`eig_tree.rs`, `ties.rs`). Silence counts as RETREAT. With `rule=flat` the same messages are
+//! sent, and every report counts as a vote.
 //!
-//! A decision is valid if the lieutenants obey a loyal commander.
-//!
-//! The engine runs [`general`]. Sweeps and huge runs use [`fast_evaluation`].
+//! A decision is valid if the lieutenants obey a loyal commander. `strategies.rs` lists what
+//! traitors can do. Sweeps and huge runs use [`fast_evaluation`] in place of the engine.
 
+mod conditions;
 mod eig_tree;
 pub mod fast_evaluation;
 mod forecast;
@@ -19,30 +19,34 @@ mod params;
 mod properties;
 mod report;
 mod report_tree;
+mod strategies;
+mod ties;
 mod trace_tables;
 
+pub use conditions::GeneralsAssumption;
 pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
 pub use general::{General, OralMessage, generals, rounds};
-pub use params::{OmConfig, Order, Rule, Tie};
+pub use params::{OmConfig, Order, Rule};
 pub use report::{OmReport, RuleOutcome};
 pub use report_tree::{Level, ReportTree, report_tree};
+pub use ties::Tie;
 
-use bivouac_protocol::assumptions::{Assumption, RunFaults};
+use bivouac_protocol::assumptions::RunFaults;
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
 use bivouac_protocol::report::measure;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Part, Protocol,
-    ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, EngineRun, Extension, Family, Members, OF_A_MESSAGE,
+    Protocol, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
 use bivouac_scenario::{Allowed, Alphabet, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::message_key::MessageKey;
-use bivouac_sim::trace::{EventKind, Record, RoundSpan, Trace};
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use bivouac_sim::{NodeId, Round};
 
 /// The commander's id.
@@ -71,6 +75,7 @@ static ALGORITHM: Algorithm = Algorithm {
     has_program: false,
     proposals: false,
     tolerance: Some("m"),
+    strategies: &strategies::STRATEGIES,
     speed: Speed::Fast,
     steps: STEPS,
     title: None,
@@ -119,10 +124,7 @@ impl Protocol for OralMessages {
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
-        match scenario.config::<OmConfig>().rule {
-            Rule::Recursive => bound(scenario).into(),
-            Rule::Flat => vec![Condition::at_least("rule=recursive", 0, 1)],
-        }
+        conditions::conditions(scenario)
     }
 
     fn broken_assumptions(
@@ -130,22 +132,8 @@ impl Protocol for OralMessages {
         scenario: &Scenario,
         trace: &Trace,
         faults: &RunFaults,
-    ) -> Vec<Assumption> {
-        let &OmConfig { m, rule, .. } = scenario.config();
-        let traitors = faults.count();
-        let has_crash = traitors as usize > faults.byzantine.iter().filter(|&&it| it).count();
-        let needed = 3 * m.max(traitors) + 1;
-        let enough_generals = if traitors >= m {
-            Assumption::GeneralsForTraitors { traitors, needed, has_crash }
-        } else {
-            Assumption::GeneralsForDepth { m, needed }
-        };
-        faults.broken(&[
-            (enough_generals, scenario.n >= needed),
-            (Assumption::FewTraitors { m, traitors, has_crash }, traitors <= m),
-            (Assumption::RecursiveRule, rule == Rule::Recursive),
-            (Assumption::Timely, trace.events_of(&[EventKind::CUT]).next().is_none()),
-        ])
+    ) -> Vec<Extension> {
+        conditions::broken_assumptions(scenario, trace, faults)
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -167,22 +155,13 @@ impl Protocol for OralMessages {
         Vec::new()
     }
 
-    fn preview_part(&self, scenario: &Scenario) -> Part {
-        Part::new(GeneralsPreview::new(scenario))
+    fn preview_extension(&self, scenario: &Scenario) -> Extension {
+        Extension::new(GeneralsPreview::new(scenario))
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
         fast_evaluation::evaluate(scenario).map(|evaluation| report::result(scenario, &evaluation))
     }
-}
-
-/// The conditions of Lamport 1982, Theorem 1.
-fn bound(scenario: &Scenario) -> [Condition; 2] {
-    let m = u64::from(scenario.config::<OmConfig>().m);
-    [
-        Condition::at_least("n>=3m+1", scenario.n.into(), 3 * m + 1),
-        Condition::at_least("m>=traitors", m, scenario.faulty.len() as u64),
-    ]
 }
 
 /// The messages that OM(m) sends among `n` generals: the sum of (n-1)(n-2)...(n-k) over the rounds

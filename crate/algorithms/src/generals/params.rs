@@ -1,10 +1,12 @@
 //! The parameters of oral messages, and which paths its messages have.
 
+use super::strategies::STRATEGIES;
+use super::ties::Tie;
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Fault, Network, Size};
 use bivouac_scenario::params::groups::{N, UNTIL, strategy};
-use bivouac_scenario::params::{Param, choice, param};
+use bivouac_scenario::params::{Param, choice, names, param};
 use bivouac_scenario::{ATTACK, Allowed, ParamReader, ParamType, RETREAT, choice};
 use bivouac_sim::NodeId;
 use bivouac_sim::rng::Purpose;
@@ -48,38 +50,15 @@ choice! {
     }
 }
 
-choice! {
-    /// The decision if the flat count is a tie. A tie in OM(m) is always RETREAT.
-    Tie {
-        /// The default order.
-        Retreat = "retreat",
-        /// The order as the commander sent it.
-        First = "first",
-    }
-}
-
 /// The most generals; with m = 1 they send about a million messages.
 const GENERALS_MAX: u64 = 1_000;
-
-/// What faulty generals may do.
-const STRATEGIES: &[&str] = &[
-    "honest",
-    "retreat",
-    "attack",
-    "flip",
-    "alternate",
-    "split",
-    "equivocate",
-    "silent",
-    "random",
-];
 
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
     Param { kind: ParamType::Int { min: 1, max: GENERALS_MAX }, unit: "generals", ..N },
     param("m", Size, ParamType::Int { min: 0, max: GENERALS_MAX }, Derived("min(t, n - 2)"))
         .unit("rounds").prominent(),
-    strategy(STRATEGIES, "retreat"),
+    strategy(&names(&STRATEGIES), "retreat"),
     param("order", Algorithm, choice(Order::NAMES), Value("attack")).prominent(),
     param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
     param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")).needs(&[("rule", &["flat"])]),

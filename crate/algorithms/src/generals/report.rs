@@ -8,7 +8,7 @@ use super::report_tree::{VotesByRule, answers};
 use bivouac_protocol::monitor::{Judgement, Verdict};
 use bivouac_protocol::report::{Measures, Named, Report};
 use bivouac_protocol::run_result::RunResult;
-use bivouac_protocol::{Part, ProtocolReport, Scenario};
+use bivouac_protocol::{Extension, ProtocolReport, Scenario};
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
@@ -46,7 +46,7 @@ pub struct RuleOutcome {
 impl OmReport {
     /// The part of a report, if it is one of OM(m).
     pub fn of(report: &Report) -> Option<&Self> {
-        report.part.get()
+        report.extension.get()
     }
 }
 
@@ -57,7 +57,7 @@ pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> Pro
     let heard = &trace.tally().heard;
     let total = |value: Value| heard.iter().map(|of| u64::from(of[usize::from(value.0)])).sum();
     report.measures = measures(total(ATTACK), total(RETREAT));
-    report.part = Part::new(generals(scenario, trace, &report.decisions));
+    report.extension = Extension::new(generals(scenario, trace, &report.decisions));
     report
 }
 

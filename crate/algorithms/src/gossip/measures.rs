@@ -1,17 +1,13 @@
-//! The measures of gossip and lotteries.
+//! The measures of payments: how far and how fast they spread. A lottery has them, too.
 
-use super::config::PaymentsConfig;
-use crate::gossip::StoredPayment;
-use crate::gossip::ledger::{self, Block, BlockId, PaymentId, PaymentVersions, creator};
-use crate::lottery::{Miner, PaymentNode, leading_secret_chain};
+use super::ledger::{self, PaymentId, PaymentVersions};
+use super::{GossipNode, StoredPayment, until};
 use bivouac_protocol::report::{Measure, Measures, measure};
 use bivouac_protocol::{Scenario, rounding};
-use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
 use bivouac_sim::{MILLISECOND, TAMPERED, Tick};
-use std::collections::{BTreeMap, BTreeSet};
 
-/// Those of gossip, which a lottery has, too.
+/// The names and units of the measures.
 pub(crate) const OF_PAYMENTS: &[Measure] = &[
     measure("received", "messages"),
     measure("bytes", "bytes"),
@@ -33,45 +29,21 @@ pub(crate) const OF_PAYMENTS: &[Measure] = &[
     measure("settled", "payments"),
 ];
 
-/// Those that only a lottery has.
-pub(crate) const OF_CHAINS: &[Measure] = &[
-    measure("blocks", "blocks"),
-    measure("height", "blocks"),
-    measure("forks", "heights"),
-    measure("stale", "blocks"),
-    measure("heads", "blocks"),
-    measure("faulty_blocks", "blocks"),
-    measure("shipped", "payments"),
-    measure("shipped_lost", "payments"),
-    measure("settled_blocks", "blocks"),
-];
-
 /// Payments of the last two seconds before the time limit are left out of some measures: they had
 /// no time to spread.
 const TIME_TO_SPREAD: Tick = 2_000_000;
 
 /// The measures of a finished run.
-pub(super) fn measures(scenario: &Scenario, nodes: &[PaymentNode], engine: &Engine) -> Measures {
-    let trace = engine.trace();
+pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], trace: &Trace) -> Measures {
     let mut measures = Measures::new();
-    let config: &PaymentsConfig = scenario.config();
     traffic(&mut measures, scenario, trace);
     let payments = ledger::payments(trace);
     if !payments.is_empty() {
         let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
-        let honest: Vec<&PaymentNode> = honest.map(|(node, _)| node).collect();
+        let honest: Vec<&GossipNode> = honest.map(|(node, _)| node).collect();
         shares(&mut measures, &honest, &payments);
-        let until = config.until(&scenario.schedule);
-        spreading(&mut measures, until, &honest, &payments);
+        spreading(&mut measures, until(scenario), &honest, &payments);
         money(&mut measures, &payments);
-    }
-    if let Some(lottery) = &config.lottery {
-        chains(&mut measures, scenario, nodes, engine);
-        let merchant = nodes.get(lottery.merchant as usize).and_then(PaymentNode::miner);
-        if let Some(merchant) = merchant {
-            measures.insert("shipped".into(), merchant.merchant().shipped() as u64);
-            measures.insert("shipped_lost".into(), merchant.merchant().unpaid() as u64);
-        }
     }
     measures
 }
@@ -92,7 +64,7 @@ fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
 }
 
 /// The shares of honest nodes that hold the version that the client recorded, another one, or none.
-fn shares(measures: &mut Measures, nodes: &[&PaymentNode], payments: &[PaymentVersions]) {
+fn shares(measures: &mut Measures, nodes: &[&GossipNode], payments: &[PaymentVersions]) {
     let cells = nodes.len() * payments.len();
     let mut same = 0;
     let mut any = 0;
@@ -111,7 +83,7 @@ fn shares(measures: &mut Measures, nodes: &[&PaymentNode], payments: &[PaymentVe
 fn spreading(
     measures: &mut Measures,
     until: Tick,
-    nodes: &[&PaymentNode],
+    nodes: &[&GossipNode],
     payments: &[PaymentVersions],
 ) {
     let holders = |id: PaymentId| nodes.iter().filter_map(move |node| node.store().get(id));
@@ -180,32 +152,4 @@ fn money(measures: &mut Measures, payments: &[PaymentVersions]) {
     let lowest = payments.iter().map(|payment| payment.recorded().balance).min().unwrap_or(0);
     measures.insert("payments".into(), payments.len() as u64);
     measures.insert("overdraft".into(), u64::from((-lowest).max(0).unsigned_abs()));
-}
-
-/// Counts blocks and forks. The longest chain of an honest node is the main chain.
-fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[PaymentNode], engine: &Engine) {
-    let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
-    let chains: Vec<_> = honest.filter_map(|(node, _)| node.miner()).map(Miner::chain).collect();
-    let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
-    let all = ledger::blocks(engine.trace()).into_iter();
-    let blocks: BTreeMap<BlockId, &Block> = all.map(|(_, block)| (block.id, block)).collect();
-    // Another block may still win at the last height.
-    let settled = best.height().saturating_sub(1);
-    let mut at = vec![0_usize; settled as usize + 1];
-    for block in blocks.values().filter(|block| block.height <= settled) {
-        at[block.height as usize] += 1;
-    }
-    let forked = at.iter().filter(|&&count| count > 1).count();
-    let made: usize = at.iter().sum();
-    measures.insert("blocks".into(), blocks.len() as u64);
-    measures.insert("height".into(), u64::from(best.height()));
-    measures.insert("forks".into(), forked as u64);
-    measures.insert("stale".into(), (made - settled as usize) as u64);
-    let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
-    measures.insert("heads".into(), heads.len() as u64);
-    // Otherwise the end of the run would cost a selfish miner all blocks of its last race.
-    let winner = leading_secret_chain(engine).unwrap_or(best);
-    let main = winner.ancestors(winner.head()).filter(|block| block.height <= best.height());
-    let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));
-    measures.insert("faulty_blocks".into(), faulty.count() as u64);
 }

@@ -1,9 +1,7 @@
 //! The messages of gossip and lotteries, and their sizes.
 
+use super::ledger::{Block, BlockId, GENESIS, Payment, PaymentId, creator, name_of, sequence_of};
 use super::store::SharedIds;
-use crate::gossip::ledger::{
-    Block, BlockId, GENESIS, Payment, PaymentId, creator, name_of, sequence_of,
-};
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::{MessageKey, SequenceKey};
 use bivouac_sim::node::{Message, MessageMeta, Validated};
@@ -86,8 +84,8 @@ impl GossipMessage {
     }
 
     /// Its content.
-    pub(crate) fn content(self) -> Content {
-        self.content
+    pub(crate) fn content(&self) -> &Content {
+        &self.content
     }
 
     /// Its kind. Data are payments and blocks. Control messages ask for them, or keep links up.

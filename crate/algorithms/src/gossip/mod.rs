@@ -1,14 +1,15 @@
-//! Gossip among nodes: a node that receives a payment sends it on to a few neighbours (push), or
-//! regularly asks a few neighbours for payments that it does not have (pull; Demers et al.,
-//! "Epidemic algorithms for replicated database maintenance", PODC 1987). The network of p2psimpy
-//! has push, pull, pull with ranges, and push with pull. There are also flooding, and no sending on
-//! at all.
+//! Gossip: Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987.
+//! Read `node.rs` first, which has the honest node.
+//!
+//! A node that receives a payment sends it on to a few neighbours (push), or regularly asks a few
+//! neighbours for payments that it does not have (pull). The network of p2psimpy has push, pull,
+//! pull with ranges, and push with pull. There are also flooding, and no sending on at all.
 //!
 //! A node keeps the first version of a payment that it receives. Clients make payments and receive
-//! nothing. Where nodes hold different versions in the end, another run may decide on one.
+//! nothing. Where nodes hold different versions in the end, another run may decide on one
+//! (`follow_up.rs`). The lottery uses these nodes to carry its payments and blocks.
 
-pub(crate) mod config;
-mod cost;
+pub(crate) mod cost;
 mod follow_up;
 pub mod ledger;
 mod links;
@@ -16,42 +17,45 @@ pub(crate) mod measures;
 mod message;
 mod node;
 mod params;
-mod properties;
-mod protocol;
-mod report;
-mod run;
+pub(crate) mod properties;
+pub(crate) mod report;
 mod store;
-mod trace_tables;
+pub(crate) mod trace_tables;
 mod wallet;
 
 pub(crate) use message::{Content, GossipMessage};
 pub(crate) use node::{BlockProducer, GossipNode, WIN, nodes};
 pub(crate) use params::{
-    BALANCE, Client, GossipConfig, PAY_EVERY, PAYMENTS, PING_EVERY, Service, configure,
+    BALANCE, Client, GossipConfig, PAY_EVERY, PAYMENTS, Service, adjust, configure, until,
 };
+pub use report::{PaymentReport, PaymentsExtension, Settlement};
 pub(crate) use store::{Store, StoredPayment};
 
-pub(crate) use protocol::MESSAGE_STEPS;
-pub use protocol::{PaymentProtocol, PaymentTerms, PaymentsHeader, PaymentsPreview};
-pub use report::{PaymentReport, PaymentsPart, Settlement};
-
-use bivouac_protocol::{Algorithm, AlgorithmStep, Family, STEP, Speed};
-use bivouac_scenario::Alphabet;
+use bivouac_protocol::cost::Cost;
+use bivouac_protocol::monitor::PropertyInfo;
+use bivouac_protocol::{
+    Algorithm, AlgorithmStep, Clients, Config, EngineRun, Extension, Family, Members, Protocol,
+    ProtocolRun, STEP, Scenario, Speed,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::params::groups::GRAPH_DETAILS;
+use bivouac_scenario::{Alphabet, ParamReader, units};
+use bivouac_sim::NodeId;
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use serde::Serialize;
 
 /// Gossip among nodes.
-pub static GOSSIP: PaymentProtocol = PaymentProtocol {
-    algorithm: &ALGORITHM,
-    params: params::PARAMS,
-    configure: |reader, _members| config::configure(reader, None),
-};
+pub struct Gossip;
 
-static ALGORITHM: Algorithm = Algorithm {
+pub(crate) const ALGORITHM: Algorithm = Algorithm {
     name: "gossip",
     alphabet: Alphabet::Letters,
     family: Family::Payments,
     has_program: false,
     proposals: false,
     tolerance: None,
+    strategies: &params::STRATEGIES,
     speed: Speed::Slow,
     steps: STEPS,
     title: None,
@@ -63,8 +67,93 @@ const STEPS: &[AlgorithmStep] = &[
     AlgorithmStep { name: "make", kinds: &["produce", "skip"], weight: 5, ..STEP },
     AlgorithmStep { name: "keep", kinds: &["store", "reject"], ..STEP },
     AlgorithmStep { name: "link", kinds: &["link", "unlink"], ..STEP },
-    MESSAGE_STEPS[0],
-    MESSAGE_STEPS[1],
-    MESSAGE_STEPS[2],
-    MESSAGE_STEPS[3],
+    AlgorithmStep { name: "pass", messages: &["item"], ..STEP },
+    ASK,
+    LINK,
+    SPREAD,
 ];
+
+pub(crate) const ASK: AlgorithmStep =
+    AlgorithmStep { name: "ask", messages: &["known", "news", "request", "response"], ..STEP };
+pub(crate) const LINK: AlgorithmStep =
+    AlgorithmStep { name: "link", messages: &["hello", "ping", "pong", "bye"], ..STEP };
+pub(crate) const SPREAD: AlgorithmStep =
+    AlgorithmStep { name: "spread", messages: &["block", "block_request"], ..STEP };
+
+impl Protocol for Gossip {
+    fn algorithm(&self) -> &'static Algorithm {
+        &ALGORITHM
+    }
+
+    fn params(&self) -> Vec<Param> {
+        [PAYMENTS, params::PARAMS, GRAPH_DETAILS].concat()
+    }
+
+    fn configure(&self, reader: &mut ParamReader, _: &Members) -> Config {
+        Config::new(configure(reader))
+    }
+
+    fn properties(&self, _: &Scenario) -> Vec<PropertyInfo> {
+        properties::list()
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        cost::estimate(cost::messages(scenario))
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        let gossip: &GossipConfig = scenario.config();
+        let mut engine = Engine::new(scenario.setup(record), nodes(scenario, gossip, &|_| None));
+        if gossip.ends_when_delivered {
+            engine.end_when_all_decided(scenario.n);
+        }
+        Box::new(EngineRun {
+            engine,
+            judge: properties::judge,
+            report: report::report,
+            columns: trace_tables::columns,
+        })
+    }
+
+    fn clients(&self, config: &Config) -> Clients {
+        config.get().map(GossipConfig::clients).unwrap_or_default()
+    }
+
+    fn adjust(&self, scenario: &mut Scenario) {
+        let gossip: &GossipConfig = scenario.config();
+        adjust(scenario, gossip.validation, gossip.time_limit());
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        (key == "until").then(|| units::time_text(until(scenario)))
+    }
+
+    fn rounds(&self, _: &Scenario, _: &Trace) -> Vec<RoundSpan> {
+        Vec::new()
+    }
+
+    fn header_extension(&self, _: &Scenario) -> Extension {
+        let payments = PaymentTerms { balance: BALANCE, merchant: None, confirmations: 0 };
+        Extension::new(PaymentsHeader { payments })
+    }
+}
+
+/// What gossip and the lottery add to the header of an encoded trace.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaymentsHeader {
+    /// The terms of payments.
+    pub payments: PaymentTerms,
+}
+
+/// The terms for the client and the merchant.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct PaymentTerms {
+    /// What the client has at first.
+    pub balance: u32,
+    /// The merchant, in a lottery.
+    pub merchant: Option<NodeId>,
+    /// How many confirmations a payment needs before the merchant ships; 0 without a lottery.
+    pub confirmations: u32,
+}

@@ -1,5 +1,6 @@
-//! A node or a client of gossip. Nodes may take part in a lottery as well.
+//! An honest node of gossip, and the client. In a lottery, each node also has a [`BlockProducer`].
 
+use super::ledger::{self, Payment, PaymentId, creator};
 use super::links::Links;
 use super::message::{Content, GossipMessage, KnownIds};
 use super::params::{
@@ -7,7 +8,6 @@ use super::params::{
 };
 use super::store::Store;
 use super::wallet::Wallet;
-use crate::gossip::ledger::{self, Block, BlockId, Payment, PaymentId, creator};
 use bivouac_protocol::Scenario;
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::SequenceKey;
@@ -15,6 +15,7 @@ use bivouac_sim::network::latency::normal_ticks;
 use bivouac_sim::node::{Context, Node, NodeEvent, Timer};
 use bivouac_sim::rng::{Purpose, below};
 use bivouac_sim::{NOTHING, NodeId, Round, Tick};
+use std::any::Any;
 use std::rc::Rc;
 
 /// The RNG stream that chooses to whom a node gossips.
@@ -27,39 +28,27 @@ pub(crate) const WIN: Timer = 4;
 const ROUND: Timer = 5;
 
 /// The part of a node that makes and keeps blocks. Gossip only carries them.
-pub(crate) trait BlockProducer: Sized {
+pub(crate) trait BlockProducer: Any {
     /// The run begins.
     fn start(&mut self, cx: &mut Context<GossipMessage>);
-    /// Its node becomes Byzantine, or honest.
+    /// The node becomes Byzantine, or honest.
     fn set_byzantine(&mut self, now: Tick, byzantine: bool);
-    /// The block `id` and its ancestors, the newest first, back to a block of `locator`, which is
-    /// left out. Empty if it does not have them.
-    fn missing(&self, id: BlockId, locator: &[BlockId]) -> Rc<[Rc<Block>]>;
-    /// The height of its chain.
+    /// The height of the node's chain.
     fn height(&self) -> u32;
-    /// The timer [`WIN`] has expired.
-    fn wake(node: &mut GossipNode<Self>, cx: &mut Context<GossipMessage>);
-    /// A block arrives, with the hops that it has made and may still make.
+    /// The timer [`WIN`] of `node` has expired.
+    fn wake(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
+    /// `node` has received a message about blocks.
     fn receive(
-        node: &mut GossipNode<Self>,
+        &mut self,
+        node: &mut GossipNode,
         from: NodeId,
-        block: &Rc<Block>,
-        hop: Round,
-        ttl: u32,
-        cx: &mut Context<GossipMessage>,
-    );
-    /// The blocks arrive that it has asked for.
-    fn receive_missing(
-        node: &mut GossipNode<Self>,
-        from: NodeId,
-        blocks: &[Rc<Block>],
+        message: &GossipMessage,
         cx: &mut Context<GossipMessage>,
     );
 }
 
 /// A node or a client.
-#[derive(Clone, Debug)]
-pub(crate) struct GossipNode<M> {
+pub(crate) struct GossipNode {
     me: NodeId,
     /// The first id of a client.
     clients_from: NodeId,
@@ -69,20 +58,21 @@ pub(crate) struct GossipNode<M> {
     links: Links,
     store: Store,
     wallet: Option<Wallet>,
-    pub(crate) miner: Option<Box<M>>,
+    miner: Option<Box<dyn BlockProducer>>,
     /// How many messages it has sent.
     sent: u32,
     /// With so many payments it is done, if the run ends when all are.
     expected: Option<usize>,
 }
 
-/// The nodes and the client of a scenario, by id. A node decides when it has `expected` payments.
-pub(crate) fn nodes<M>(
+/// The nodes and the client of a scenario, by id. `miner` makes the block producer of a node.
+pub(crate) fn nodes(
     scenario: &Scenario,
     gossip: &GossipConfig,
-    expected: Option<usize>,
-    miner: impl Fn(NodeId) -> Option<M>,
-) -> Vec<GossipNode<M>> {
+    miner: &dyn Fn(NodeId) -> Option<Box<dyn BlockProducer>>,
+) -> Vec<GossipNode> {
+    let requests = scenario.schedule.iter().filter(|entry| entry.is_request()).count();
+    let expected = gossip.ends_when_delivered.then_some(gossip.client.count as usize + requests);
     let gossip = Rc::new(gossip.clone());
     let node = |(me, neighbours): (usize, Vec<NodeId>)| {
         let me = me as NodeId;
@@ -97,7 +87,7 @@ pub(crate) fn nodes<M>(
             links,
             store: Store::default(),
             wallet: pays.then(|| Wallet::new(me, &gossip.client)),
-            miner: miner.map(Box::new),
+            miner,
             sent: 0,
             expected,
         }
@@ -105,7 +95,7 @@ pub(crate) fn nodes<M>(
     scenario.neighbours().into_iter().enumerate().map(node).collect()
 }
 
-impl<M: BlockProducer> Node for GossipNode<M> {
+impl Node for GossipNode {
     type Message = GossipMessage;
 
     fn kind_of(message: &GossipMessage) -> MessageKind {
@@ -158,26 +148,21 @@ impl<M: BlockProducer> Node for GossipNode<M> {
                 self.send(&[from], 1, &Content::Pong, cx);
             }
             Content::Pong => self.restore_link(from, cx),
-            Content::Payment(payment, ttl) => self.receive_payment(from, payment, hop, ttl, cx),
+            &Content::Payment(payment, ttl) => self.receive_payment(from, payment, hop, ttl, cx),
             Content::KnownIds(known) if self.gossip.service.has_rounds() => {
                 self.answer(from, &known.ids(), cx);
             }
             Content::KnownIds(known) => self.compare(from, &known.ids(), cx),
-            Content::News(ids) => self.request_missing(from, &ids, cx),
-            Content::Request(ids) => self.respond(from, &ids, cx),
+            Content::News(ids) => self.request_missing(from, ids, cx),
+            Content::Request(ids) => self.respond(from, ids, cx),
             Content::Response(payments) => {
                 for &payment in payments.iter() {
                     self.keep(from, payment, cx);
                 }
             }
-            Content::Block(block, ttl) => M::receive(self, from, &block, hop, ttl, cx),
-            Content::BlockRequest(id, locator) => {
-                let blocks = self.miner.as_ref().map(|miner| miner.missing(id, &locator));
-                if let Some(blocks) = blocks.filter(|blocks| !blocks.is_empty()) {
-                    self.send(&[from], hop.saturating_add(1), &Content::Blocks(blocks), cx);
-                }
+            Content::Block(..) | Content::BlockRequest(..) | Content::Blocks(_) => {
+                self.with_miner(|miner, node| miner.receive(node, from, &message, cx));
             }
-            Content::Blocks(blocks) => M::receive_missing(self, from, &blocks, cx),
         }
     }
 
@@ -187,7 +172,7 @@ impl<M: BlockProducer> Node for GossipNode<M> {
             PULL => self.pull(cx),
             PAY => self.pay(true, cx),
             ROUND => self.gossip_with_one(cx),
-            _ => M::wake(self, cx),
+            _ => self.with_miner(|miner, node| miner.wake(node, cx)),
         }
     }
 
@@ -219,7 +204,7 @@ impl<M: BlockProducer> Node for GossipNode<M> {
     }
 }
 
-impl<M> GossipNode<M> {
+impl GossipNode {
     /// Sends a hello to all nodes that it can reach, and sets its timers.
     fn greet(&mut self, cx: &mut Context<GossipMessage>) {
         if self.links.are_kept() {
@@ -456,9 +441,17 @@ impl<M> GossipNode<M> {
         &self.neighbours
     }
 
-    /// Its part in a lottery.
-    pub(crate) fn miner(&self) -> Option<&M> {
-        self.miner.as_deref()
+    /// The node's block producer, if it has one of the type `M`.
+    pub(crate) fn miner<M: BlockProducer>(&self) -> Option<&M> {
+        (self.miner.as_deref()? as &dyn Any).downcast_ref()
+    }
+
+    /// Lends the node to its block producer, which sends through it.
+    fn with_miner(&mut self, act: impl FnOnce(&mut dyn BlockProducer, &mut Self)) {
+        if let Some(mut miner) = self.miner.take() {
+            act(&mut *miner, self);
+            self.miner = Some(miner);
+        }
     }
 
     /// How it passes on payments and blocks.
@@ -474,13 +467,12 @@ impl<M> GossipNode<M> {
 
 /// Uniform gossip: in each round every node turns to one random node (Karp and others, "Randomized
 /// rumor spreading", FOCS 2000).
-impl<M> GossipNode<M> {
+impl GossipNode {
     /// Sends its payments to a random node, asks that node for others, or both.
     fn gossip_with_one(&mut self, cx: &mut Context<GossipMessage>) {
         let one = self.some_links(1, None, cx);
         if self.gossip.service != Service::UniformPull {
-            let stored = self.store.ids().iter().filter_map(|&id| self.store.get(id));
-            let payments: Vec<Payment> = stored.map(|stored| stored.payment).collect();
+            let payments: Vec<Payment> = self.store.payments().collect();
             for payment in payments {
                 self.send(&one, 1, &Content::Payment(payment, 0), cx);
             }

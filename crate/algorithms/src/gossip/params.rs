@@ -1,11 +1,13 @@
 //! The parameters of gossip as types, and how they are read.
 
+use bivouac_protocol::{Clients, Scenario};
 use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Model, Size};
 use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
-use bivouac_scenario::params::{DURATION, Param, SOME, SWITCH, choice, param};
+use bivouac_scenario::params::{DURATION, Param, SOME, SWITCH, TICKS_MAX, choice, names, param};
 use bivouac_scenario::{P2PSIMPY, ParamReader, ParamType, choice};
 use bivouac_sim::Tick;
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::network::{Normal, Validation};
 
 /// How long a node waits before it first asks, beyond one interval.
@@ -19,6 +21,10 @@ pub(crate) const PAY_EVERY: Tick = 200_000;
 pub(crate) const BALANCE: u32 = 100;
 /// To how many of its neighbours an honest client sends a payment.
 pub(crate) const CLIENT_FANOUT: u32 = 5;
+/// The most messages of a run. It may send more than was estimated, up to this limit.
+const MESSAGES_MAX: u128 = 4_000_000;
+/// Without `until`, periodic gossip goes on for at most so many intervals after the last payment.
+const INTERVALS_MAX: Tick = 200;
 
 /// The parameters of gossip.
 #[derive(Clone, Debug, PartialEq)]
@@ -41,6 +47,8 @@ pub(crate) struct GossipConfig {
     pub validation: Validation,
     /// What the client does.
     pub client: ClientConfig,
+    /// Whether the run ends as soon as all correct nodes have all payments.
+    pub ends_when_delivered: bool,
 }
 
 /// What the client does.
@@ -78,6 +86,21 @@ impl GossipConfig {
     /// The round at a tick: 0 before the first.
     pub(crate) fn round_at(&self, tick: Tick) -> u64 {
         tick / self.interval
+    }
+
+    /// The client as a part of the graph, if there is one.
+    pub(crate) fn clients(&self) -> Clients {
+        Clients { count: u32::from(self.client.links > 0), links: self.client.links }
+    }
+
+    /// The default of `until`. Without intervals, a run comes to rest by itself.
+    pub(super) fn time_limit(&self) -> Tick {
+        let last_payment = self.client.from + Tick::from(self.client.count) * PAY_EVERY;
+        if self.service.is_periodic() {
+            last_payment + INTERVALS_MAX * self.interval
+        } else {
+            TICKS_MAX
+        }
     }
 }
 
@@ -117,14 +140,30 @@ choice! {
     }
 }
 
+/// Sets the limits of a run with payments, and what its receivers check. `time_limit` applies
+/// unless the scenario has the key `until`.
+pub(crate) fn adjust(scenario: &mut Scenario, validation: Validation, time_limit: Tick) {
+    scenario.until.get_or_insert(time_limit.min(TICKS_MAX));
+    scenario.network.validation = Some(validation);
+    scenario.message_limit = MESSAGES_MAX;
+}
+
+/// The tick before which a run with payments ends.
+pub(crate) fn until(scenario: &Scenario) -> Tick {
+    scenario.until.expect("`adjust` has set a limit")
+}
+
 /// Reads the parameters. In an ideal network the client pays at once, and each version of a payment
 /// begins at one node.
 pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
     let is_p2psimpy = reader.word("network") == P2PSIMPY;
     let kind = Client::named(reader.word("client"));
     let rejects = reader.settings.word("signatures") != Some("off");
+    let service = Service::named(reader.word("gossip"));
+    let has_limit = reader.settings.time("until").is_some();
     GossipConfig {
-        service: Service::named(reader.word("gossip")),
+        service,
+        ends_when_delivered: !has_limit && service.is_periodic(),
         fanout: reader.int("fanout") as u32,
         ttl: reader.int("ttl") as u32,
         interval: reader.settings.time("interval").expect("the table has a default"),
@@ -141,7 +180,7 @@ pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
             },
             from: if is_p2psimpy { 1_000_000 } else { 0 },
             count: if kind == Client::None { 0 } else { reader.int("payments") as u32 },
-            counts_skips: reader.settings.time("until").is_none(),
+            counts_skips: !has_limit,
             may_overdraw: is_p2psimpy,
         },
     }
@@ -161,10 +200,14 @@ pub(crate) const PAYMENTS: &[Param] = &[
     graph("complete").defaults_with(&[("network", P2PSIMPY, "random")]),
 ];
 
+/// The strategies of Byzantine nodes, by their names in links.
+pub(super) const STRATEGIES: [(&str, Strategy); 3] =
+    [("tamper", Strategy::Tamper), ("silent", Strategy::Silent), ("honest", Strategy::Honest)];
+
 /// The parameters of gossip without a lottery.
 #[rustfmt::skip]
 pub(crate) const PARAMS: &[Param] = &[
-    strategy(&["tamper", "silent", "honest"], "tamper"),
+    strategy(&names(&STRATEGIES), "tamper"),
     param("gossip", Algorithm, choice(Service::NAMES), Value("uniform_push"))
         .defaults_with(&[("network", P2PSIMPY, "pull")]).prominent(),
     param("fanout", Size, SOME, Value("3")).unit("nodes")

@@ -1,6 +1,6 @@
 //! The payments that a node keeps: the first version of each, in the order of arrival.
 
-use crate::gossip::ledger::{Payment, PaymentId, creator, number, sequence_of};
+use super::ledger::{Payment, PaymentId, creator, number, sequence_of};
 use bivouac_sim::{NodeId, Tick};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -40,6 +40,11 @@ pub(crate) struct Store {
 }
 
 impl Store {
+    /// The stored version of each payment, in the order of arrival.
+    pub(crate) fn payments(&self) -> impl Iterator<Item = Payment> {
+        self.ids().iter().filter_map(|&id| Some(self.get(id)?.payment))
+    }
+
     /// Keeps a payment, unless a version of it is kept already, and says whether it is new.
     pub(crate) fn add(&mut self, payment: Payment, now: Tick) -> bool {
         self.note_id(payment.id);

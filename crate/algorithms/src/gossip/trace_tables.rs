@@ -2,7 +2,6 @@
 //! of payments in messages. `www/algorithms/gossip/tables.js` describes them.
 
 use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
-use crate::lottery;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::encode::{Cells, NamedColumn, each};
 use bivouac_sim::engine::Engine;
@@ -13,7 +12,7 @@ use bivouac_sim::trace::Trace;
 const HASH_LENGTH: usize = 20;
 
 /// The columns of all these tables.
-pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
+pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
     let contents = trace.contents();
     let mut columns = vec![
@@ -22,7 +21,6 @@ pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
     ];
     columns.extend(payments(trace, scenario.seed));
     columns.extend(blocks(trace));
-    columns.extend(lottery::trace_tables::columns(engine));
     columns
 }
 

@@ -1,8 +1,8 @@
 //! The account of a client and the payments that it makes. A cheating client makes two versions of
 //! each payment (as in the conflicts notebook).
 
+use super::ledger::{A, B, NTH_MAX, PAYMENT_DRAWS, Payment, PaymentVersions, number};
 use super::params::{BALANCE, Client, ClientConfig};
-use crate::gossip::ledger::{A, B, NTH_MAX, PAYMENT_DRAWS, Payment, PaymentVersions, number};
 use bivouac_sim::rng::{Purpose, below};
 use bivouac_sim::{NodeId, Tick, Value};
 

@@ -1,6 +1,6 @@
-//! The blocks that a node has, and its chain: the longest valid one. Of equally long chains, the
-//! first one that it saw counts. A chain is valid if no payment is in it twice, in whichever
-//! version.
+//! The blocks that a miner has, and its chain: the longest valid one. A chain is valid if no payment
+//! is in it twice, in whichever version. A fork of equal length does not replace the chain, unless
+//! `ties.rs` says so.
 
 use crate::gossip::ledger::{Block, BlockId, GENESIS, Payment, PaymentId};
 use bivouac_sim::Value;
@@ -91,9 +91,12 @@ impl Chain {
         self.block(id).map_or(0, |block| block.height)
     }
 
-    /// Whether a version of a payment is in the chain that counts.
-    pub(crate) fn has(&self, payment: &Payment) -> bool {
-        self.included_payments.contains_key(&payment.id)
+    /// Whether a version of a payment is in the chain that ends in `last`.
+    pub(crate) fn has_up_to(&self, last: BlockId, payment: &Payment) -> bool {
+        if last == self.head() {
+            return self.included_payments.contains_key(&payment.id);
+        }
+        self.ancestors(last).flat_map(|block| &block.payments).any(|other| other.id == payment.id)
     }
 
     /// The payments of the chain that counts, each with its version and its block's height.
@@ -174,14 +177,7 @@ impl Chain {
         let payments = &block.payments;
         let twice = (1..payments.len())
             .any(|index| payments[..index].iter().any(|other| same(other, &payments[index])));
-        let before = |payment: &Payment| {
-            if block.parent == self.head() {
-                return self.has(payment);
-            }
-            let mut earlier = self.ancestors(block.parent).flat_map(|block| &block.payments);
-            earlier.any(|other| same(other, payment))
-        };
-        !twice && !payments.iter().any(before)
+        !twice && !payments.iter().any(|payment| self.has_up_to(block.parent, payment))
     }
 
     /// Appends a block to the chain that counts.

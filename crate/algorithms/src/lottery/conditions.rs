@@ -1,38 +1,48 @@
 //! The conditions under which a lottery is safe (Nakamoto 2008, section 11).
 
 use super::params::{LotteryConfig, Mining};
-use bivouac_protocol::Scenario;
-use bivouac_protocol::assumptions::{Assumption, RunFaults};
+use bivouac_protocol::assumptions::RunFaults;
 use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::{Extension, Scenario};
 use bivouac_sim::NodeId;
+use serde::Serialize;
 
 /// A block should take this many times as long as a message. Then about one height in ten has a
 /// fork.
 const SAFE_DELAYS_PER_BLOCK: u64 = 10;
 
+/// What the lottery assumes, beside a reliable network.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[serde(tag = "name", rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum LotteryAssumption {
+    /// The honest miners have more power than the attackers.
+    HonestMajority,
+    /// A block usually reaches all miners before the next one is mined.
+    RareForks,
+}
+
 /// The conditions of a lottery.
-pub(crate) fn conditions(scenario: &Scenario, lottery: &LotteryConfig) -> Vec<Condition> {
+pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
+    let lottery: &LotteryConfig = scenario.config();
     let attackers = lottery.attackers(&scenario.schedule);
     let is_attacker = |node| attackers.binary_search(&node).is_ok();
     vec![honest_majority(lottery, 0..scenario.n, is_attacker), block_gap(scenario, lottery)]
 }
 
 /// The assumptions that a run with these faults has broken. A crashed honest miner has no power.
-pub(crate) fn broken_assumptions(
-    scenario: &Scenario,
-    lottery: &LotteryConfig,
-    faults: &RunFaults,
-) -> Vec<Assumption> {
+pub(crate) fn broken_assumptions(scenario: &Scenario, faults: &RunFaults) -> Vec<Extension> {
+    let lottery = scenario.config();
     let is_attacker = |node: NodeId| faults.byzantine[node as usize];
     let miners =
         (0..scenario.n).filter(|&node| is_attacker(node) || !faults.crashed[node as usize]);
     let has_attacker = (0..scenario.n).any(is_attacker);
     faults.broken(&[
         (
-            Assumption::HonestMajority,
+            LotteryAssumption::HonestMajority,
             !has_attacker || honest_majority(lottery, miners, is_attacker).holds,
         ),
-        (Assumption::RareForks, block_gap(scenario, lottery).holds),
+        (LotteryAssumption::RareForks, block_gap(scenario, lottery).holds),
     ])
 }
 

@@ -5,11 +5,12 @@
 //! the last fault, that chain must also be `confirmations` blocks longer than any that the node
 //! could reach at that moment.
 
+use super::attacks::Policy;
 use super::chain::Chain;
-use super::miner::{Miner, PaymentNode, Policy};
+use super::miner::Miner;
 use super::params::LotteryConfig;
-use crate::gossip::Service;
 use crate::gossip::ledger::{self, creator};
+use crate::gossip::{GossipNode, Service};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::{Engine, Supervisor};
 use std::collections::BTreeMap;
@@ -47,7 +48,7 @@ impl Ending {
         let gets_blocks = miners.gets_blocks();
         let mut heights = BTreeMap::new();
         for group in miners.groups() {
-            let longest = miners.longest(&group).map_or(0, |miner| miner.chain().height());
+            let longest = miners.longest(&group).map_or(0, |miner| miner.chain.height());
             let after_faults = if has_faults { longest + self.confirmations } else { 0 };
             let awaited = miners.correct(&group).filter(|&node| gets_blocks[node as usize]);
             heights.extend(awaited.map(|node| (node, self.blocks.max(after_faults))));
@@ -72,7 +73,7 @@ impl Supervisor for Ending {
             if miner.is_exhausted() {
                 return engine.halt();
             }
-            if self.awaited.get(&node).is_some_and(|&height| miner.chain().height() >= height) {
+            if self.awaited.get(&node).is_some_and(|&height| miner.chain.height() >= height) {
                 self.awaited.remove(&node);
             }
         }
@@ -89,7 +90,7 @@ pub(super) struct Miners<'a> {
 }
 
 impl<'a> Miners<'a> {
-    fn nodes(self) -> &'a [PaymentNode] {
+    fn nodes(self) -> &'a [GossipNode] {
         self.engine.nodes()
     }
 
@@ -100,7 +101,7 @@ impl<'a> Miners<'a> {
 
     /// All miners, also the crashed and Byzantine ones.
     pub(super) fn all(self) -> impl Iterator<Item = &'a Miner> {
-        self.nodes().iter().filter_map(PaymentNode::miner)
+        self.nodes().iter().filter_map(GossipNode::miner)
     }
 
     fn correct(self, group: &[NodeId]) -> impl Iterator<Item = NodeId> {
@@ -110,13 +111,13 @@ impl<'a> Miners<'a> {
     /// The correct miner of `group` that has the longest chain.
     fn longest(self, group: &[NodeId]) -> Option<&'a Miner> {
         let miners = self.correct(group).filter_map(|node| self.get(node));
-        miners.max_by_key(|miner| miner.chain().height())
+        miners.max_by_key(|miner| miner.chain.height())
     }
 
     /// Whether `node` is a miner that runs and whose messages are sent.
     fn takes_part(self, node: NodeId) -> bool {
         !self.engine.faults().crashed(node)
-            && self.get(node).is_some_and(|miner| miner.policy() != Policy::Silent)
+            && self.get(node).is_some_and(|miner| miner.policy != Policy::Silent)
     }
 
     /// The nodes that take part, ascending.
@@ -126,7 +127,7 @@ impl<'a> Miners<'a> {
 
     /// The power with which `node` mines blocks that it publishes at once.
     fn public_power(self, node: NodeId) -> u64 {
-        self.get(node).filter(|miner| miner.policy() == Policy::Publish).map_or(0, Miner::power)
+        self.get(node).filter(|miner| miner.policy == Policy::Publish).map_or(0, Miner::power)
     }
 
     /// Breadth-first search from `sources`, over links that work in both directions. Returns the
@@ -200,18 +201,22 @@ impl<'a> Miners<'a> {
     /// is connected to.
     pub(super) fn races(self) -> Vec<Race<'a>> {
         let mut races = Vec::new();
-        if self.all().all(|miner| miner.private_height() == 0 && miner.double_spend().is_none()) {
+        if self
+            .all()
+            .all(|miner| miner.attack.private_height() == 0 && miner.attack.double_spend.is_none())
+        {
             return races;
         }
         for group in self.groups() {
-            let Some(public) = self.longest(&group).map(Miner::chain) else { continue };
+            let Some(public) = self.longest(&group).map(|miner| &miner.chain) else { continue };
             let is_contested = |block| {
                 let mut correct = self.correct(&group).filter_map(|node| self.get(node));
-                correct.any(|miner| !miner.chain().is_on_main_chain(block))
+                correct.any(|miner| !miner.chain.is_on_main_chain(block))
             };
             let public_power = self.effective_power(&group);
             let attackers = group.iter().filter_map(|&node| self.get(node)).filter(|miner| {
-                miner.private_height() > 0 || miner.double_spend().is_some_and(is_contested)
+                miner.attack.private_height() > 0
+                    || miner.attack.double_spend.as_deref().is_some_and(is_contested)
             });
             races.extend(attackers.map(|attacker| Race { attacker, public, public_power }));
         }
@@ -247,25 +252,26 @@ impl Race<'_> {
     /// Whether the attacker may still replace the payment. Its chance to get ahead is that of the
     /// gambler's ruin (Nakamoto 2008, section 11).
     pub(super) fn may_spend_twice(&self) -> bool {
-        if self.attacker.policy() != Policy::Private {
-            return self.attacker.double_spend().is_some();
+        if self.attacker.policy != Policy::Private {
+            return self.attacker.attack.double_spend.is_some();
         }
-        let needed = (self.public.height() + 1).saturating_sub(self.attacker.private_height());
+        let needed =
+            (self.public.height() + 1).saturating_sub(self.attacker.attack.private_height());
         let ratio = self.attacker.power() as f64 / self.public_power;
         libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX
     }
 
     /// Whether a selfish miner is ahead. It publishes its chain before the others catch up.
     fn is_led_by_selfish_miner(&self) -> bool {
-        self.attacker.policy() == Policy::Selfish
-            && self.attacker.private_height() > self.public.height()
+        self.attacker.policy == Policy::Selfish
+            && self.attacker.attack.private_height() > self.public.height()
     }
 
     /// Whether the attacker may still replace a block that is `confirmations` deep.
     pub(super) fn may_reverse(&self, confirmations: u32) -> bool {
         let confirmed = self.public.ancestors(self.public.head()).nth(confirmations as usize - 1);
         let lacks_confirmed =
-            confirmed.is_some_and(|block| !self.attacker.chain().is_on_main_chain(block));
+            confirmed.is_some_and(|block| !self.attacker.chain.is_on_main_chain(block));
         self.may_spend_twice() || (self.is_led_by_selfish_miner() && lacks_confirmed)
     }
 }
@@ -273,5 +279,5 @@ impl Race<'_> {
 /// The longest chain of a selfish miner that is ahead of the correct nodes, if there is one.
 pub(crate) fn leading_secret_chain(engine: &Engine) -> Option<&Chain> {
     let races = Miners { engine }.races().into_iter().filter(Race::is_led_by_selfish_miner);
-    races.map(|race| race.attacker.chain()).max_by_key(|chain| chain.height())
+    races.map(|race| &race.attacker.chain).max_by_key(|chain| chain.height())
 }

@@ -1,11 +1,10 @@
 //! What the papers expect of many runs of a lottery. A formula is given only for a scenario that
 //! meets its assumptions, so that it can stand beside the runs.
 
-use crate::gossip::config::PaymentsConfig;
-use crate::gossip::{Client, Service};
-use crate::lottery::{Leader, LotteryConfig, Mining};
+use super::attacks::Policy;
+use super::params::{Leader, LotteryConfig, Mining};
+use crate::gossip::{Client, Service, until};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::scenario::Strategy;
 use bivouac_sim::MILLION;
 use serde::Serialize;
 
@@ -38,9 +37,8 @@ pub struct Formula {
 /// The formula for the mean of a measure, if there is one and the scenario meets its assumptions:
 /// one attacker, and a complete network without faults and with short delays.
 pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
-    let config @ PaymentsConfig { gossip, lottery, .. } = scenario.config.get()?;
-    let until = config.until(&scenario.schedule);
-    let lottery = lottery.as_ref()?;
+    let lottery @ LotteryConfig { gossip, .. } = scenario.config.get()?;
+    let until = until(scenario);
     if scenario.faulty.is_empty() {
         return None;
     }
@@ -61,20 +59,20 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
         return None;
     }
     let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
-    let (name, mean) = match (measure, scenario.strategy) {
-        ("shipped_lost", Strategy::Private)
+    let (name, mean) = match (measure, lottery.strategy) {
+        ("shipped_lost", Policy::Private)
             if pays_once
                 && scenario.is_honest(lottery.merchant)
                 && cut_off(q, lottery) <= CUT_OFF_MAX =>
         {
             ("rosenfeld", double_spend(q, lottery.confirmations))
         }
-        ("faulty_blocks", Strategy::Selfish)
+        ("faulty_blocks", Policy::Selfish)
             if lottery.blocks >= SELFISH_BLOCKS_MIN && q <= SELFISH_POWER_MAX =>
         {
             ("eyal-sirer", blocks * selfish_share(q, lottery.gamma as f64 / MILLION as f64))
         }
-        ("faulty_blocks", Strategy::Honest) => ("power", blocks * q),
+        ("faulty_blocks", Policy::Publish) => ("power", blocks * q),
         _ => return None,
     };
     Some(Formula { name, mean_pm: libm::round(1e3 * mean) as u32 })
@@ -82,9 +80,9 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
 
 /// The fewest confirmations with which Rosenfeld's formula puts the chance of a double spend below
 /// 1 %, for the computing power of the faulty miners. The formula assumes an ideal network,
-/// whatever the scenario has. `None` if 96 are not enough, or if the scenario is no lottery.
-pub fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
-    let lottery = scenario.config::<PaymentsConfig>().lottery.as_ref()?;
+/// whatever the scenario has. `None` if 96 are not enough.
+pub(super) fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
+    let lottery = scenario.config();
     let q = attacker_share(scenario, lottery);
     (1..=CONFIRMATIONS_MAX).find(|&n| q < 0.5 && double_spend(q, n) < RISK_MAX)
 }

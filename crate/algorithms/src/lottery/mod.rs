@@ -1,55 +1,59 @@
-//! Agreement by lottery: from time to time a node wins the right to make a block of payments. It
-//! puts the block on top of the longest chain that it knows (Nakamoto, "Bitcoin", 2008). In the
-//! lottery of Blockchain Engineering (docs/origins.md) the waiting times are normally distributed.
-//! There are also slots with known winners.
+//! Agreement by lottery: Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System", 2008. Read
+//! `miner.rs` first, which has the honest miner.
 //!
-//! Payments and blocks are passed on by the nodes of [`crate::gossip`].
+//! From time to time a node wins the right to make a block of payments (`winners.rs`). It puts the
+//! block on top of the longest chain that it knows (`chain.rs`, and `ties.rs` for forks of equal
+//! length). The nodes of [`crate::gossip`] pass payments and blocks on. What Byzantine miners do is
+//! in `attacks/`.
 
 mod attacks;
 mod chain;
 mod conditions;
+mod cost;
 mod ending;
 pub mod formulas;
 mod merchant;
 mod miner;
 mod notices;
 mod params;
-pub(crate) mod properties;
-pub(super) mod trace_tables;
+mod properties;
+mod report;
+mod ties;
+mod trace_tables;
 mod winners;
 
-pub(super) use conditions::{broken_assumptions, conditions};
-pub(super) use ending::{Ending, leading_secret_chain};
-pub(super) use miner::{Miner, PaymentNode, SharedLottery};
-pub(super) use notices::notices;
-pub use params::{Leader, LotteryConfig, Mining};
+pub use conditions::LotteryAssumption;
 
-use crate::gossip::{MESSAGE_STEPS, PaymentProtocol, ledger, measures};
-use bivouac_protocol::{Algorithm, AlgorithmStep, Family, STEP, Speed};
-use bivouac_scenario::Alphabet;
+use crate::gossip::{self, PaymentTerms, PaymentsHeader};
+use bivouac_protocol::assumptions::RunFaults;
+use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::cost::Cost;
+use bivouac_protocol::monitor::PropertyInfo;
+use bivouac_protocol::{
+    Algorithm, AlgorithmStep, Clients, Config, EngineRun, Extension, Members, Protocol,
+    ProtocolRun, STEP, Scenario,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::params::groups::GRAPH_DETAILS;
+use bivouac_scenario::{Notice, ParamReader};
+use bivouac_sim::byzantine_strategies::Strategy;
+use bivouac_sim::engine::{Engine, Setup};
+use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use ending::Ending;
+use miner::{Miner, SharedLottery};
+use params::LotteryConfig;
+use serde::Serialize;
 
 /// Agreement by lottery: Nakamoto consensus.
-pub static LOTTERY: PaymentProtocol = PaymentProtocol {
-    algorithm: &ALGORITHM,
-    params: params::PARAMS,
-    configure: |reader, members| {
-        let lottery = params::configure(reader, members);
-        crate::gossip::config::configure(reader, Some(lottery))
-    },
-};
+pub struct Lottery;
 
 static ALGORITHM: Algorithm = Algorithm {
     name: "lottery",
-    alphabet: Alphabet::Letters,
-    family: Family::Payments,
-    has_program: false,
-    proposals: false,
-    tolerance: None,
-    speed: Speed::Slow,
+    // Miners carry out all other strategies themselves: see `attacks::STRATEGIES`.
+    strategies: &[("silent", Strategy::Silent)],
     steps: STEPS,
-    title: None,
-    event_kinds: ledger::EVENT_KINDS,
-    measures: &[measures::OF_PAYMENTS, measures::OF_CHAINS],
+    measures: &[gossip::measures::OF_PAYMENTS, report::OF_CHAINS],
+    ..gossip::ALGORITHM
 };
 
 const STEPS: &[AlgorithmStep] = &[
@@ -58,7 +62,103 @@ const STEPS: &[AlgorithmStep] = &[
     AlgorithmStep { name: "confirm", kinds: &["confirm", "ship", "reverse"], weight: 10, ..STEP },
     AlgorithmStep { name: "pay", kinds: &["produce", "store"], ..STEP },
     AlgorithmStep { name: "pay", messages: &["item"], ..STEP },
-    MESSAGE_STEPS[1],
-    MESSAGE_STEPS[2],
-    MESSAGE_STEPS[3],
+    gossip::ASK,
+    gossip::LINK,
+    gossip::SPREAD,
 ];
+
+impl Protocol for Lottery {
+    fn algorithm(&self) -> &'static Algorithm {
+        &ALGORITHM
+    }
+
+    fn params(&self) -> Vec<Param> {
+        [gossip::PAYMENTS, params::PARAMS, GRAPH_DETAILS].concat()
+    }
+
+    fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
+        Config::new(params::configure(reader, members))
+    }
+
+    fn properties(&self, _: &Scenario) -> Vec<PropertyInfo> {
+        properties::list()
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        gossip::cost::estimate(cost::messages(scenario))
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        let config: &LotteryConfig = scenario.config();
+        let lottery = SharedLottery::new(scenario, config, record);
+        let miner = |me| Some(Box::new(Miner::new(scenario, &lottery, me)) as _);
+        let setup =
+            Setup { supervisor: Some(Box::new(Ending::new(config))), ..scenario.setup(record) };
+        let mut engine = Engine::new(setup, gossip::nodes(scenario, &config.gossip, &miner));
+        engine.end_at_message_limit();
+        let columns = |scenario: &Scenario, engine: &Engine| {
+            let mut columns = gossip::trace_tables::columns(scenario, engine);
+            columns.extend(trace_tables::columns(engine));
+            columns
+        };
+        Box::new(EngineRun { engine, judge: properties::judge, report: report::report, columns })
+    }
+
+    fn clients(&self, config: &Config) -> Clients {
+        config.get().map(|it: &LotteryConfig| it.gossip.clients()).unwrap_or_default()
+    }
+
+    fn adjust(&self, scenario: &mut Scenario) {
+        let lottery: &LotteryConfig = scenario.config();
+        gossip::adjust(scenario, lottery.gossip.validation, lottery.time_limit(&scenario.schedule));
+    }
+
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        conditions::conditions(scenario)
+    }
+
+    fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
+        notices::notices(scenario)
+    }
+
+    fn broken_assumptions(
+        &self,
+        scenario: &Scenario,
+        _: &Trace,
+        faults: &RunFaults,
+    ) -> Vec<Extension> {
+        conditions::broken_assumptions(scenario, faults)
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        match key {
+            "blocks" => Some(scenario.config::<LotteryConfig>().blocks.to_string()),
+            _ => gossip::Gossip.derived(scenario, key),
+        }
+    }
+
+    fn rounds(&self, _: &Scenario, _: &Trace) -> Vec<RoundSpan> {
+        Vec::new()
+    }
+
+    fn preview_extension(&self, scenario: &Scenario) -> Extension {
+        Extension::new(LotteryPreview {
+            safe_confirmations: formulas::safe_confirmations(scenario),
+        })
+    }
+
+    fn header_extension(&self, scenario: &Scenario) -> Extension {
+        let &LotteryConfig { merchant, confirmations, .. } = scenario.config();
+        let payments =
+            PaymentTerms { balance: gossip::BALANCE, merchant: Some(merchant), confirmations };
+        Extension::new(PaymentsHeader { payments })
+    }
+}
+
+/// What the lottery adds to the preview of a scenario.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct LotteryPreview {
+    /// The fewest confirmations that make a double spend unlikely (Rosenfeld 2014), if any do.
+    pub safe_confirmations: Option<u32>,
+}

@@ -1,9 +1,9 @@
 //! Notices about settings of a lottery that will not do what the user probably expects.
 
+use super::attacks::Policy;
 use super::params::LotteryConfig;
 use crate::gossip::{GossipConfig, PAY_EVERY, Service};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::scenario::Strategy;
 use bivouac_scenario::Notice;
 use bivouac_sim::Tick;
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
@@ -12,12 +12,8 @@ use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
 const KEYS_ABOUT_FAULTY: [&str; 2] = ["leader", "gamma"];
 
 /// The notices about a valid scenario.
-pub(crate) fn notices(
-    scenario: &Scenario,
-    lottery: &LotteryConfig,
-    gossip: &GossipConfig,
-) -> Vec<Notice> {
-    let obstacle = attack_obstacle(scenario, lottery, gossip);
+pub(super) fn notices(scenario: &Scenario) -> Vec<Notice> {
+    let obstacle = attack_obstacle(scenario);
     unused_keys(scenario)
         .chain(obstacle.map(|obstacle| Notice::AttackObstacle { obstacle }))
         .collect()
@@ -36,20 +32,17 @@ fn unused_keys(scenario: &Scenario) -> impl Iterator<Item = Notice> {
 ///
 /// A double spend needs the payment in two places: an honest miner must put it into the public
 /// chain, and the attacker must put its other version into a chain that forks before that block.
-fn attack_obstacle(
-    scenario: &Scenario,
-    lottery: &LotteryConfig,
-    gossip: &GossipConfig,
-) -> Option<&'static str> {
+fn attack_obstacle(scenario: &Scenario) -> Option<&'static str> {
+    let lottery @ LotteryConfig { gossip, .. } = scenario.config();
     let attackers = lottery.attackers(&scenario.schedule);
-    let is_attack = matches!(scenario.strategy, Strategy::Private | Strategy::Selfish);
+    let is_attack = matches!(lottery.strategy, Policy::Private | Policy::Selfish);
     if !is_attack || attackers.is_empty() || scenario.schedule.iter().any(may_bypass_obstacles) {
         return None;
     }
     if attackers.iter().all(|&node| lottery.power[node as usize] == 0) {
         return Some("no_power");
     }
-    if scenario.strategy == Strategy::Selfish {
+    if lottery.strategy == Policy::Selfish {
         return None;
     }
     if scenario.correct_nodes().all(|node| lottery.power[node as usize] == 0) {

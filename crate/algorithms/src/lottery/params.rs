@@ -1,23 +1,31 @@
 //! The parameters of a lottery.
 
-use crate::gossip::{Client, Service};
+use super::attacks::{Policy, STRATEGIES};
+use crate::gossip::{self, Client, GossipConfig, Service};
 use bivouac_protocol::Members;
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Size};
 use bivouac_scenario::params::groups::{UNTIL, strategy};
-use bivouac_scenario::params::{DURATION, Param, SHARE, SOME, choice, param};
+use bivouac_scenario::params::{DURATION, Param, SHARE, SOME, choice, names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
-use bivouac_sim::schedule::{Action, ScheduleEntry};
+use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 use bivouac_sim::{MILLION, NodeId, Tick};
 
 /// The most payments in a block.
 pub(super) const PAYMENTS_PER_BLOCK_MAX: usize = 100;
 /// The most blocks of a chain.
 pub(super) const BLOCKS_MAX: u64 = 60_000;
+/// Without `until`, a lottery may go on after its last fault for this many times as long as its
+/// blocks should take.
+const SLOWNESS_MAX: Tick = 100;
 
 /// The parameters of a lottery.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LotteryConfig {
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct LotteryConfig {
+    /// How payments and blocks are passed on.
+    pub gossip: GossipConfig,
+    /// What Byzantine miners do.
+    pub strategy: Policy,
     /// How a winner is drawn.
     pub mining: Mining,
     /// The mean time until somebody wins; with normal times, until one node does.
@@ -43,6 +51,13 @@ pub struct LotteryConfig {
 }
 
 impl LotteryConfig {
+    /// The default of `until` for a run with this schedule.
+    pub(super) fn time_limit(&self, schedule: &[ScheduleEntry]) -> Tick {
+        (SLOWNESS_MAX * Tick::from(self.blocks))
+            .saturating_mul(self.block_time)
+            .saturating_add(schedule::last_tick(schedule))
+    }
+
     /// The miners that are Byzantine at the start, or that `schedule` corrupts. Ascending.
     pub(super) fn attackers(&self, schedule: &[ScheduleEntry]) -> Vec<NodeId> {
         let corrupted = schedule.iter().filter_map(|entry| match *entry {
@@ -89,8 +104,8 @@ const PUSHES: &[(&str, &[&str])] = &[(
 
 /// The parameters of a lottery beside those of payments.
 #[rustfmt::skip]
-pub(crate) const PARAMS: &[Param] = &[
-    strategy(&["withhold", "private", "selfish", "silent", "honest"], "withhold"),
+pub(super) const PARAMS: &[Param] = &[
+    strategy(&names(&STRATEGIES), "withhold"),
     param("power", Algorithm, ParamType::Weights, Nothing).guesses(&["hashrate", "alpha"])
         .needs(&[("draw", &["exponential", "slots"])]),
     param("blocks", Size, ParamType::Int { min: 1, max: BLOCKS_MAX }, Derived("confirmations + 14"))
@@ -112,10 +127,12 @@ pub(crate) const PARAMS: &[Param] = &[
 ];
 
 /// Reads the parameters.
-pub(crate) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryConfig {
+pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryConfig {
     let Members { n, faulty, .. } = *members;
     reader.at_most("winners", 1, n, "n");
-    let is_private = reader.word("strategy") == "private";
+    let strategy =
+        reader.settings.chosen("strategy", &STRATEGIES).expect("the table has a default");
+    let is_private = strategy == Policy::Private;
     // The attacker makes the second version of the payment himself.
     if is_private && reader.word("client") != "honest" {
         reader.refuse("client", Allowed::Either { one: "client", other: "strategy=private" });
@@ -128,7 +145,7 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         Some(blocks) => blocks,
         None if reader.settings.has("until") => BLOCKS_MAX,
         // The attacks need longer runs for the formulas of their papers to hold.
-        None if reader.word("strategy") == "selfish" => 100,
+        None if strategy == Policy::Selfish => 100,
         None => confirmations + if is_private { 34 } else { 14 },
     };
     let mining = Mining::named(reader.word("draw"));
@@ -138,7 +155,13 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         (_, Mining::Normal) => power.min(1),
         _ => power,
     };
+    let mut gossip = gossip::configure(reader);
+    gossip.restores_links = true;
+    gossip.client.counts_skips = true;
+    gossip.ends_when_delivered = false;
     LotteryConfig {
+        gossip,
+        strategy,
         mining,
         block_time: reader.settings.time("block_time").expect("the table has a default"),
         power: power(reader, members).into_iter().zip(0..).map(weight).collect(),

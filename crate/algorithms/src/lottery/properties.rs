@@ -5,11 +5,12 @@ use super::ending::{Miners, Race};
 use super::miner::Miner;
 use super::params::{BLOCKS_MAX, LotteryConfig};
 use crate::gossip::ledger::{self, Block, BlockId, PaymentId};
+use crate::gossip::properties::{Versions, changes, each_payment, name};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, Verdict, listed};
 use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
-use bivouac_protocol::violation::{Violation, ViolationReason};
+use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Value};
@@ -123,24 +124,33 @@ fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> 
     }
 }
 
-pub(crate) fn list() -> Vec<PropertyInfo> {
+/// About the versions that are confirmed in the chains. It is no property of the run, which may end
+/// with payments that are too new.
+fn of_confirmations() -> Vec<Property<Versions>> {
+    vec![Property::eventually("confirmation", "confirmation", |nodes: &Versions, is_over| {
+        match nodes.all_have_one(ViolationReason::Missing) {
+            Finding::Held => nodes.convergence(is_over, &name),
+            other => other,
+        }
+    })]
+}
+
+pub(super) fn list() -> Vec<PropertyInfo> {
     listed(properties(Tree::default(), 0, false))
 }
 
 /// The limit that has ended a run before its last block, if there is one.
-pub(crate) fn early_limit(scenario: &Scenario, engine: &Engine) -> Option<Limit> {
+fn early_limit(scenario: &Scenario, engine: &Engine) -> Option<Limit> {
     let is_exhausted = Miners { engine }.all().any(Miner::is_exhausted);
     Limit::of(scenario, engine).or(is_exhausted.then_some(Limit::Draws))
 }
 
 /// The judgement on a finished run.
-pub(crate) fn judge(
-    scenario: &Scenario,
-    lottery: &LotteryConfig,
-    engine: &Engine,
-    replay: &Replay,
-) -> Judgement {
+pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
+    let lottery: &LotteryConfig = scenario.config();
     let trace = engine.trace();
+    let early_limit = early_limit(scenario, engine);
+    let replay = &Replay::new(scenario, trace, early_limit.is_none().then_some(RunEnd::Stop));
     let miners = Miners { engine };
     let mut judgement = judge_chains(scenario, lottery, trace, replay, miners.can_agree());
     let races = miners.races();
@@ -151,12 +161,18 @@ pub(crate) fn judge(
     if races.iter().any(Race::may_spend_twice) {
         judgement.leave_open(NO_DOUBLE_SPEND, trace.ticks());
     }
-    let is_too_long = miners.all().any(|miner| miner.chain().height() >= BLOCKS_MAX as u32);
+    let is_too_long = miners.all().any(|miner| miner.chain.height() >= BLOCKS_MAX as u32);
     let is_cut_off = is_too_long || judgement.verdicts[SAME_CHAIN] == Verdict::Open;
-    judgement.limit = early_limit(scenario, engine)
-        .or(may_reverse.then_some(Limit::Race))
-        .or(is_cut_off.then_some(Limit::Blocks));
-    judgement
+    judgement.limit =
+        early_limit.or(may_reverse.then_some(Limit::Race)).or(is_cut_off.then_some(Limit::Blocks));
+    // Only the page asks about single payments. In a sweep that would be a sixth of the time.
+    let confirmed = trace.keeps_all().then(|| changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
+    judgement.with_subjects(each_payment(
+        scenario,
+        replay,
+        confirmed.unwrap_or_default(),
+        of_confirmations,
+    ))
 }
 
 /// The judgement on the chains that the nodes have had.

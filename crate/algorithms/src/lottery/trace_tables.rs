@@ -1,9 +1,10 @@
 //! What a lottery states about itself in an encoded trace: each miner's power and tip, the secret
 //! blocks, and the merchant's sales. `www/algorithms/gossip/tables.js` describes the columns.
 
+use super::attacks::Policy;
 use super::ending::Miners;
 use super::miner::Miner;
-use crate::gossip::ledger::{self, BlockId, PaymentId};
+use crate::gossip::ledger::{self, BlockId, GENESIS, PaymentId};
 use bivouac_protocol::encode::{Cells, NamedColumn, each};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{NONE, Outcome, Trace};
@@ -26,8 +27,31 @@ pub(super) struct Tip {
     pub(super) replaced: u32,
 }
 
+impl Miner {
+    /// Adds an entry to `tips` if the miner's chain, its tip or its role in a pool has changed.
+    pub(super) fn record_tip(&mut self, tick: Tick) {
+        if !self.lottery.is_recorded {
+            return;
+        }
+        let head = self.chain.head();
+        let old_head = self.tips.last().map_or(GENESIS, |last| last.head);
+        let replaced = self.chain.reorg_depth(old_head);
+        let new = Tip {
+            tick,
+            node: self.me,
+            head,
+            mines_on: self.tip(),
+            is_relay: self.policy == Policy::Relay,
+            replaced,
+        };
+        if self.tips.last().is_none_or(|last| new.differs_from(last)) {
+            self.tips.push(new);
+        }
+    }
+}
+
 impl Tip {
-    pub(super) fn differs_from(&self, old: &Self) -> bool {
+    fn differs_from(&self, old: &Self) -> bool {
         let state = |tip: &Self| (tip.head, tip.mines_on, tip.is_relay);
         state(self) != state(old)
     }
@@ -54,7 +78,7 @@ pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
     let powers = &lottery.pool.borrow().changes;
     let share = |power| libm::round(MILLION as f64 * power as f64 / lottery.total as f64) as u32;
     let tips: Vec<&Tip> = miners.iter().flat_map(|miner| &miner.tips).collect();
-    let sales = &miners[lottery.config.merchant as usize].merchant().sales;
+    let sales = &miners[lottery.config.merchant as usize].merchant.sales;
     let mut columns = vec![
         ("powers", "tick", Cells::of_ticks(powers.iter().map(|it| it.tick), trace)),
         ("powers", "node", Cells::Nodes(each(powers, |it| it.node))),
@@ -81,7 +105,7 @@ fn secrets(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 3] {
     let published = publications(trace);
     let message = |id: &BlockId| published.get(id).copied().unwrap_or(NONE);
     let is_invalid = |&id: &BlockId| {
-        let chain = miners[ledger::creator(id) as usize].chain();
+        let chain = &miners[ledger::creator(id) as usize].chain;
         u8::from(chain.has_seen(id) && chain.block(id).is_none())
     };
     [

@@ -1,8 +1,12 @@
-//! How long a lottery takes, and who wins it.
+//! Who wins the lottery, and when. Each miner draws the time of its next win and sets a timer.
 
-use super::params::LotteryConfig;
+use super::miner::Miner;
+use super::params::{LotteryConfig, Mining};
+use crate::gossip::ledger::{BlockId, NTH_MAX};
+use crate::gossip::{GossipMessage, WIN};
 use bivouac_sim::network::Normal;
 use bivouac_sim::network::latency::normal_ticks;
+use bivouac_sim::node::Context;
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::{Draws, below, draw};
 use bivouac_sim::{NodeId, Tick};
@@ -45,6 +49,77 @@ pub(super) fn winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<No
         winners.push(winner as NodeId);
     }
     winners
+}
+
+/// How many times all miners together may draw. A run ends when one has used up its equal share.
+const DRAWS_MAX: u64 = 4_000_000;
+
+/// A miner's current draw.
+#[derive(Debug)]
+pub(super) struct Ticket {
+    /// The head of the miner's chain when it drew. With `draw=normal` it builds on that block.
+    pub(super) parent: BlockId,
+    /// How many times the miner has drawn.
+    pub(super) drawn: u64,
+    /// When the miner's timer expires; `None` if the timer only makes it draw again.
+    pub(super) due: Option<Tick>,
+}
+
+impl Miner {
+    /// The miner's weight in the lottery.
+    pub(super) fn power(&self) -> u64 {
+        self.lottery.pool.borrow().power[self.me as usize]
+    }
+
+    /// Sets its timer for its next win, or for an earlier change of the pool.
+    pub(super) fn wait(&mut self, cx: &mut Context<GossipMessage>) {
+        let redraw = self.lottery.pool.borrow().next_redraw(cx.now, self.me);
+        self.ticket.due = self.draw(cx).filter(|&due| redraw.is_none_or(|redraw| due <= redraw));
+        if let Some(tick) = self.ticket.due.or(redraw) {
+            cx.wake_in(tick - cx.now, WIN);
+        }
+        self.record_tip(cx.now);
+    }
+
+    /// The tick of its next win, or of the next slot. `None` if it has no power.
+    fn draw(&mut self, cx: &Context<GossipMessage>) -> Option<Tick> {
+        let power = self.power();
+        if power == 0 {
+            return None;
+        }
+        let mut draws = cx.draws(LOTTERY_DRAWS, &[u64::from(self.me), self.ticket.drawn]);
+        self.ticket.drawn += 1;
+        self.ticket.parent = self.chain.head();
+        let waits = match self.lottery.config.mining {
+            Mining::Normal => normal(&self.lottery.config, power, &mut draws),
+            Mining::Slots => {
+                self.lottery.config.block_time - cx.now % self.lottery.config.block_time
+            }
+            Mining::Exponential => {
+                exponential(self.lottery.config.block_time, power, self.lottery.total, &mut draws)
+            }
+        };
+        Some(cx.now + waits)
+    }
+
+    /// Whether the run has to end, because it has drawn too often or has no id for a further block.
+    pub(super) fn is_exhausted(&self) -> bool {
+        self.ticket.drawn * self.lottery.config.power.len() as u64 > DRAWS_MAX
+            || self.made >= NTH_MAX
+    }
+
+    /// Whether it wins now. A timer that is late has expired while the node was crashed.
+    pub(super) fn wins(&self, cx: &Context<GossipMessage>) -> bool {
+        if self.ticket.due.is_none_or(|due| cx.now > due) {
+            return false;
+        }
+        self.lottery.config.mining != Mining::Slots || {
+            let slot = cx.now / self.lottery.config.block_time;
+            let seed = cx.draw(LOTTERY_DRAWS, &[]);
+            let pool = self.lottery.pool.borrow();
+            winners(seed, slot, &pool.power, self.lottery.config.winners).contains(&self.me)
+        }
+    }
 }
 
 #[cfg(test)]

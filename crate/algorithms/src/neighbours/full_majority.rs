@@ -4,7 +4,8 @@
 //! It is the vote of [`super`] in a complete graph, with two differences: all vote at
 //! the same time, and a node's own value counts as a vote.
 
-use super::{MEASURES, MajorityVote, NeighbourTie, STEPS, VoteRule};
+use super::strategies::STRATEGIES;
+use super::{MEASURES, MajorityVote, STEPS, Tie, VoteRule};
 use bivouac_protocol::{Algorithm, Family, Speed};
 use bivouac_scenario::Alphabet;
 use bivouac_scenario::params::Fallback::Value;
@@ -20,6 +21,7 @@ pub static MAJORITY: MajorityVote = MajorityVote {
         has_program: false,
         proposals: false,
         tolerance: None,
+        strategies: &STRATEGIES,
         speed: Speed::Fast,
         steps: STEPS,
         title: None,
@@ -33,6 +35,6 @@ pub static MAJORITY: MajorityVote = MajorityVote {
 #[rustfmt::skip]
 const PARAMS: &[Param] = &[
     param("rule", Role::Algorithm, choice(VoteRule::NAMES), Value("plurality")).prominent(),
-    param("tie", Role::Algorithm, choice(NeighbourTie::NAMES), Value("lowest"))
+    param("tie", Role::Algorithm, choice(Tie::NAMES), Value("lowest"))
         .needs(&[("rule", &["plurality"])]).prominent(),
 ];

@@ -1,9 +1,14 @@
-//! Majority among neighbours: in each round every node sends its value to its neighbours and takes
-//! the most common value that they sent (local majority rule; Goles and Olivos 1980 for two values
-//! at once). In the conflicts notebook, nodes vote one after another within a round.
+//! Majority among neighbours, the local majority rule: Goles and Olivos, "Periodic behaviour of
+//! generalized threshold functions", Discrete Mathematics 1980. Read `voter.rs` first, which has
+//! the honest node.
 //!
-//! The nodes must converge, and to a value that was among the most common ones at the start.
-//! A node without neighbours keeps its value.
+//! In each round every node sends its value to its neighbours and takes the most common value that
+//! they sent (`vote_counts.rs`, `ties.rs`). In the paper all nodes vote at once, and in the
+//! conflicts notebook one after another. A node without neighbours keeps its value. The nodes must
+//! converge, and to a value that was among the most common ones at the start.
+//!
+//! `strategies.rs` lists what liars can do. `full_majority.rs` is the case of a complete graph.
+//! Sweeps and large runs use `fast_evaluation.rs` in place of the engine.
 
 mod fast_evaluation;
 mod full_majority;
@@ -11,13 +16,16 @@ mod large_run;
 mod params;
 mod properties;
 mod report;
+mod strategies;
+mod ties;
 mod trace_tables;
 mod vote_counts;
 mod voter;
 
 pub use full_majority::MAJORITY;
-pub use params::{NeighbourTie, Stop, Update, VoteRule, VotingConfig};
+pub use params::{Stop, Update, VoteRule, VotingConfig};
 use report::MEASURES;
+pub use ties::Tie;
 pub use vote_counts::VoteCounts;
 pub use voter::{Vote, Voter, voters};
 
@@ -54,6 +62,7 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
         has_program: false,
         proposals: false,
         tolerance: None,
+        strategies: &strategies::STRATEGIES,
         speed: Speed::Fast,
         steps: STEPS,
         title: None,

@@ -1,11 +1,13 @@
 //! The parameters of votes.
 
 use super::large_run::SIMULATED_NODES_MAX;
+use super::strategies::STRATEGIES;
+use super::ties::Tie;
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Label};
 use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
-use bivouac_scenario::params::{Param, ROUNDS, choice, param};
+use bivouac_scenario::params::{Param, ROUNDS, choice, names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::Round;
 
@@ -15,7 +17,7 @@ pub struct VotingConfig {
     /// How many votes a value needs to be adopted.
     pub rule: VoteRule,
     /// Which value wins a tie.
-    pub tie: NeighbourTie,
+    pub tie: Tie,
     /// When nodes vote.
     pub update: Update,
     /// Whether a node's own value counts as a vote.
@@ -39,20 +41,6 @@ choice! {
         Plurality = "plurality",
         /// At least two thirds of the votes.
         TwoThirds = "two_thirds",
-    }
-}
-
-choice! {
-    /// Which value wins if several have the most votes.
-    NeighbourTie {
-        /// Among the tied values, the value whose sender has the lowest id.
-        First = "first",
-        /// The value the node holds.
-        Own = "own",
-        /// A random one of them.
-        Random = "random",
-        /// The first one in the alphabet.
-        Lowest = "lowest",
     }
 }
 
@@ -95,13 +83,6 @@ fn default_rounds(members: &Members) -> Round {
     if members.faulty.is_empty() { rounds } else { rounds / DIVISOR_WITH_LIARS }
 }
 
-/// What faulty voters may do.
-#[rustfmt::skip]
-const STRATEGIES: &[&str] = &[
-    "honest", "same", "random", "equivocate", "flip", "alternate", "split", "crash", "silent",
-    "stubborn",
-];
-
 /// The parameters of majority votes, among all or among neighbours.
 #[rustfmt::skip]
 pub(crate) const MAJORITY_VOTES: &[Param] = &[
@@ -110,14 +91,14 @@ pub(crate) const MAJORITY_VOTES: &[Param] = &[
     param("stop", Algorithm, choice(Stop::NAMES), Value("agreed")),
     param("stable", Algorithm, ParamType::Int { min: 0, max: 10_000 }, Value("0")).unit("rounds")
         .defaults_with(&[("stop", "decided", "3")]),
-    strategy(STRATEGIES, "random"),
+    strategy(&names(&STRATEGIES), "random"),
 ];
 
 /// The parameters of votes among neighbours alone.
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
     param("rule", Algorithm, choice(VoteRule::NAMES), Value("plurality")),
-    param("tie", Algorithm, choice(NeighbourTie::NAMES), Value("first"))
+    param("tie", Algorithm, choice(Tie::NAMES), Value("first"))
         .needs(&[("rule", &["plurality"])]).prominent(),
     param("update", Algorithm, choice(Update::NAMES), Value("in_place")).prominent(),
     graph("grid").prominent(),
@@ -142,7 +123,7 @@ pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool
     let rounds = reader.settings.int("rounds").map(|rounds| rounds as Round);
     Config::new(VotingConfig {
         rule: VoteRule::named(reader.word("rule")),
-        tie: NeighbourTie::named(reader.word("tie")),
+        tie: Tie::named(reader.word("tie")),
         update: if among_all { Update::Sync } else { Update::named(reader.word("update")) },
         own_vote: among_all,
         stop: Stop::named(reader.word("stop")),

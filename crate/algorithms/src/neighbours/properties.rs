@@ -2,15 +2,16 @@
 //! Agreement is about decisions, which there are only where nodes stop by themselves.
 
 use super::fast_evaluation::VoteEvaluation;
-use super::params::{NeighbourTie, Stop, VotingConfig};
+use super::params::{Stop, VotingConfig};
+use super::ties::Tie;
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, listed};
 use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
-use bivouac_protocol::scenario::Strategy;
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::{Engine, Observation};
 use bivouac_sim::trace::{EventKind, Trace};
 
@@ -70,7 +71,7 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
 /// Whether later rounds depend on random numbers. A liar that flips its value uses none.
 fn uses_chance(scenario: &Scenario) -> bool {
     let random = [Strategy::Random, Strategy::Equivocate, Strategy::Crash];
-    scenario.config::<VotingConfig>().tie == NeighbourTie::Random
+    scenario.config::<VotingConfig>().tie == Tie::Random
         || scenario.network.loss > 0
         || scenario.network.churn.is_some()
         || (random.contains(&scenario.strategy) && !scenario.faulty.is_empty())

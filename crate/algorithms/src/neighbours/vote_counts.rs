@@ -1,7 +1,6 @@
 //! Counts votes and finds the value that wins.
 
-use super::params::{NeighbourTie, VoteRule, VotingConfig};
-use bivouac_sim::rng::below;
+use super::params::{VoteRule, VotingConfig};
 use bivouac_sim::{VALUES_MAX, Value};
 
 /// Votes by value, and the order in which the values first came up.
@@ -56,19 +55,14 @@ impl VoteCounts {
     /// gives random bits, and is called only if they break a tie.
     #[inline]
     pub fn winner(&self, voting: &VotingConfig, draw: impl FnOnce() -> u64) -> Option<Value> {
-        let mut leaders = self.leading();
+        let leaders = self.leading();
         let first = leaders.clone().next()?;
         let tied = leaders.clone().count();
         match voting.rule {
             VoteRule::Strict => (2 * self.count(first) > self.total()).then_some(first),
             VoteRule::TwoThirds => (3 * self.count(first) >= 2 * self.total()).then_some(first),
             VoteRule::Plurality if tied == 1 => Some(first),
-            VoteRule::Plurality => match voting.tie {
-                NeighbourTie::First => Some(first),
-                NeighbourTie::Lowest => leaders.min(),
-                NeighbourTie::Own => None,
-                NeighbourTie::Random => leaders.nth(below(tied as u64, draw()) as usize),
-            },
+            VoteRule::Plurality => voting.tie.winner(leaders, draw),
         }
     }
 }

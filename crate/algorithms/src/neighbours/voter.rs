@@ -4,8 +4,8 @@ use super::params::{Stop, Update, VotingConfig};
 use super::trace_tables::{Count, Turn, TurnLog};
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::scenario::Strategy;
 use bivouac_scenario::Alphabet;
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::Observer;
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::{MessageKey, StepKey};
@@ -134,7 +134,7 @@ pub(super) fn turn_order(scenario: &Scenario) -> Vec<NodeId> {
 
 /// Whether faulty nodes send the same in every round.
 fn constant_lies(scenario: &Scenario) -> bool {
-    let unchanging = [Strategy::Same, Strategy::Stubborn, Strategy::Silent, Strategy::Split];
+    let unchanging = [Strategy::Same, Strategy::Stubborn, Strategy::Silent, Strategy::SPLIT];
     unchanging.contains(&scenario.strategy) && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
 }
 

@@ -11,8 +11,9 @@ use bivouac_scenario::model::{self, ProblemKind};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Code, Network};
 use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, SIZE_AND_LIMITS, graph, strategy};
-use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, param};
+use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, names, param};
 use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, ParamValue};
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::{NodeId, Round};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,9 +32,17 @@ pub const PROGRAM_MAX: usize = 32_768;
 const STORE_CLIENTS: u32 = 3;
 const COMMANDS: u32 = 5;
 
-/// What faulty nodes may do.
-const STRATEGIES: &[&str] =
-    &["honest", "same", "random", "equivocate", "flip", "split", "crash", "silent"];
+/// The strategies of Byzantine nodes, by their names in links.
+pub(crate) const STRATEGIES: [(&str, Strategy); 8] = [
+    ("honest", Strategy::Honest),
+    ("same", Strategy::Same),
+    ("random", Strategy::Random),
+    ("equivocate", Strategy::Equivocate),
+    ("flip", Strategy::Flip),
+    ("split", Strategy::SPLIT),
+    ("crash", Strategy::Crash),
+    ("silent", Strategy::Silent),
+];
 
 #[rustfmt::skip]
 const PARAMS: &[Param] = &[
@@ -42,7 +51,7 @@ const PARAMS: &[Param] = &[
     SHARES,
     param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty").prominent(),
     param("stop", Algorithm, choice(Stop::NAMES), Value("decided")),
-    strategy(STRATEGIES, "random"),
+    strategy(&names(&STRATEGIES), "random"),
     param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
         .needs(&[("problem", &["generals"])]),
     param("disk", Algorithm, ParamType::Text { max: 4_096 }, Nothing),

@@ -9,7 +9,7 @@ use serde::Serialize;
 /// What a program adds to a report.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct ProgramPart {
+pub struct ProgramExtension {
     /// What the program printed, and why it broke off.
     pub output: Output,
     /// The commands of the clients, in the order of their requests.
@@ -50,13 +50,13 @@ pub struct Printed {
 impl Output {
     /// The output in a report, if it is one of a program.
     pub fn of(report: &Report) -> Option<&Self> {
-        report.part.get::<ProgramPart>().map(|part| &part.output)
+        report.extension.get::<ProgramExtension>().map(|fields| &fields.output)
     }
 }
 
 impl Command {
     /// The history in a report, in the order of the requests; empty if the run has no clients.
     pub fn all_of(report: &Report) -> &[Self] {
-        report.part.get::<ProgramPart>().map_or(&[], |part| &part.history)
+        report.extension.get::<ProgramExtension>().map_or(&[], |fields| &fields.history)
     }
 }

@@ -5,7 +5,7 @@ pub(crate) mod member;
 
 use crate::clients::client::Client;
 use crate::config::{ProgramConfig, Stop};
-use crate::node::output::{Output, ProgramPart};
+use crate::node::output::{Output, ProgramExtension};
 use crate::node::program_nodes;
 use crate::node::shared::Shared;
 use crate::properties::judge::{Judge, JudgeHandle};
@@ -13,7 +13,7 @@ use crate::run::member::Member;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::run::LastHandler;
-use bivouac_protocol::{Part, ProtocolReport, ProtocolRun, Scenario, TracedRun};
+use bivouac_protocol::{Extension, ProtocolReport, ProtocolRun, Scenario, TracedRun};
 use bivouac_scenario::ValueName;
 use bivouac_sim::Tick;
 use bivouac_sim::engine::{Engine, Faults, Setup};
@@ -142,7 +142,7 @@ impl TracedRun for ProgramRun {
             limit: Limit::of(scenario, engine).or(self.judge.borrow().limit(engine)),
             error: output.error.clone(),
             measures: self.judge.borrow().measures.clone(),
-            part: Part::new(ProgramPart {
+            extension: Extension::new(ProgramExtension {
                 output,
                 history: self.shared.borrow().history.commands.clone(),
             }),

@@ -13,14 +13,15 @@
 mod bit_counters;
 mod receiver_masks;
 
-use super::params::{OmConfig, Rule, Tie};
+use super::params::{OmConfig, Rule};
+use super::ties::Tie;
 use super::{COMMANDER, messages};
 use bit_counters::BitCounters;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::message_key::{HOPS_MAX, Path};
 use bivouac_sim::{NodeId, Round, Value};
-use receiver_masks::{Lies, ReceiverMasks};
+use receiver_masks::{ReceiverMasks, StrategyMasks};
 
 /// The most messages that are counted.
 const MESSAGES_MAX: u128 = 1 << 32;
@@ -53,14 +54,15 @@ impl OmEvaluation {
 /// The result of a scenario's run; `None` if the scenario is not accepted.
 pub fn evaluate(scenario: &Scenario) -> Option<OmEvaluation> {
     let evaluator = Evaluator::new(scenario).filter(|it| it.messages() <= MESSAGES_MAX)?;
-    Some(evaluator.evaluate(&Lies::new(scenario)))
+    Some(evaluator.evaluate(&StrategyMasks::new(scenario)))
 }
 
 /// What the loyal lieutenants decide by OM(m); `None` for the others. `None` for all if the
 /// scenario is not accepted, or if its [`Evaluator::cost`] is above `cost_max`.
 pub fn decisions(scenario: &Scenario, cost_max: u128) -> Option<Vec<Option<Value>>> {
     let evaluator = Evaluator::new(scenario).filter(|it| it.cost() <= cost_max)?;
-    let attackers = Walk { evaluator, lies: &Lies::new(scenario), counter: &mut Pruned }.run();
+    let attackers =
+        Walk { evaluator, lies: &StrategyMasks::new(scenario), counter: &mut Pruned }.run();
     Some(evaluator.decisions(attackers, evaluator.loyal_lieutenants()))
 }
 
@@ -158,7 +160,7 @@ impl Evaluator {
     #[inline]
     fn sent(
         &self,
-        lies: &Lies,
+        lies: &StrategyMasks,
         before: Option<&Path>,
         sender: NodeId,
         attack: bool,
@@ -172,7 +174,7 @@ impl Evaluator {
     }
 
     /// Evaluates and counts all messages.
-    fn evaluate(&self, lies: &Lies) -> OmEvaluation {
+    fn evaluate(&self, lies: &StrategyMasks) -> OmEvaluation {
         let mut counts = ReportCounts::new();
         let attackers = Walk { evaluator: *self, lies, counter: &mut counts }.run();
         let rounds = 1..=self.m + 1;
@@ -191,7 +193,7 @@ impl Evaluator {
     }
 
     /// The generals that decide ATTACK if every report counts as a vote.
-    fn flat_attackers(&self, lies: &Lies, heard: &[[u64; 2]]) -> u64 {
+    fn flat_attackers(&self, lies: &StrategyMasks, heard: &[[u64; 2]]) -> u64 {
         let on_tie = match self.tie {
             Tie::First => self.sent(lies, None, COMMANDER, self.attack, self.lieutenants()).attack,
             Tie::Retreat => 0,
@@ -215,7 +217,7 @@ impl Evaluator {
 /// only for the generals in `wanted`.
 struct Walk<'a, C> {
     evaluator: Evaluator,
-    lies: &'a Lies,
+    lies: &'a StrategyMasks,
     counter: &'a mut C,
 }
 

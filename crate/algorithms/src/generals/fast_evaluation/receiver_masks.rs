@@ -1,10 +1,11 @@
-//! What a traitor sends to many receivers at once, as bit masks over the receivers' ids.
+//! An optimisation of the fast evaluation: what a traitor sends to all its receivers, as bit masks
+//! over their ids. The lies themselves are defined in `bivouac_sim::byzantine_strategies`.
 
 use super::bit_counters::set_bits;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::scenario::Strategy;
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::byzantine_strategies::Adversary;
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::message_key::{MessageKey, Path};
 use bivouac_sim::rng::{Counter, DrawState};
 use bivouac_sim::{NodeId, Value};
@@ -54,12 +55,12 @@ enum Choice {
 
 /// The strategy of a scenario of at most 64 generals.
 #[derive(Debug)]
-pub(super) struct Lies {
+pub(super) struct StrategyMasks {
     adversary: Adversary,
     choice: Choice,
 }
 
-impl Lies {
+impl StrategyMasks {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let adversary = scenario.adversary();
         let all = u64::MAX >> (64 - scenario.n);

@@ -1,9 +1,9 @@
 //! The power of each miner. Faulty miners with `private` or `selfish` are one pool, as in the papers:
 //! its first member mines with the power of all, and the others only pass blocks on.
 
+use super::Policy;
 use crate::lottery::params::LotteryConfig;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::scenario::Strategy;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
 
@@ -36,7 +36,7 @@ pub(crate) struct Pool {
 
 impl Pool {
     pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig) -> Self {
-        let exists = matches!(scenario.strategy, Strategy::Private | Strategy::Selfish);
+        let exists = matches!(config.strategy, Policy::Private | Policy::Selfish);
         let attackers = config.attackers(&scenario.schedule);
         let change_ticks = scenario.schedule.iter().filter_map(|entry| match *entry {
             ScheduleEntry::At(tick, Action::Corrupt(_) | Action::Restore(_)) => Some(tick),

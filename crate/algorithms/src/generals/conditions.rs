@@ -1,0 +1,63 @@
+//! When OM(m) is guaranteed to work (Lamport, Shostak, Pease 1982, Theorem 1), and which of its
+//! assumptions a run has broken.
+
+use super::params::{OmConfig, Rule};
+use bivouac_protocol::assumptions::RunFaults;
+use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::{Extension, Scenario};
+use bivouac_sim::trace::{EventKind, Trace};
+use serde::Serialize;
+
+/// What OM(m) assumes, beside a reliable network.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[serde(tag = "name", rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[expect(missing_docs, reason = "the description of each variant explains its fields")]
+pub enum GeneralsAssumption {
+    /// The generals decide by the recursive majorities of OM(m).
+    RecursiveRule,
+    /// OM(m) tolerates at most `m` traitors. With `has_crash`, crashed generals are among the
+    /// `traitors` of the run.
+    FewTraitors { m: u32, traitors: u32, has_crash: bool },
+    /// The `traitors` of the run need `needed` generals, whatever the algorithm.
+    GeneralsForTraitors { traitors: u32, needed: u32, has_crash: bool },
+    /// OM(`m`) needs `needed` generals.
+    GeneralsForDepth { m: u32, needed: u32 },
+    /// Each message arrives in time.
+    Timely,
+}
+
+/// The conditions of the theorem, which can be checked before a run.
+pub(super) fn conditions(scenario: &Scenario) -> Vec<Condition> {
+    let &OmConfig { m, rule, .. } = scenario.config();
+    match rule {
+        Rule::Recursive => vec![
+            Condition::at_least("n>=3m+1", scenario.n.into(), 3 * u64::from(m) + 1),
+            Condition::at_least("m>=traitors", m.into(), scenario.faulty.len() as u64),
+        ],
+        Rule::Flat => vec![Condition::at_least("rule=recursive", 0, 1)],
+    }
+}
+
+/// The assumptions that a finished run has broken. Crashed generals count as traitors.
+pub(super) fn broken_assumptions(
+    scenario: &Scenario,
+    trace: &Trace,
+    faults: &RunFaults,
+) -> Vec<Extension> {
+    let &OmConfig { m, rule, .. } = scenario.config();
+    let traitors = faults.count();
+    let has_crash = traitors as usize > faults.byzantine.iter().filter(|&&it| it).count();
+    let needed = 3 * m.max(traitors) + 1;
+    let enough_generals = if traitors >= m {
+        GeneralsAssumption::GeneralsForTraitors { traitors, needed, has_crash }
+    } else {
+        GeneralsAssumption::GeneralsForDepth { m, needed }
+    };
+    faults.broken(&[
+        (enough_generals, scenario.n >= needed),
+        (GeneralsAssumption::FewTraitors { m, traitors, has_crash }, traitors <= m),
+        (GeneralsAssumption::RecursiveRule, rule == Rule::Recursive),
+        (GeneralsAssumption::Timely, trace.events_of(&[EventKind::CUT]).next().is_none()),
+    ])
+}

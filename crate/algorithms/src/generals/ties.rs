@@ -1,0 +1,38 @@
+//! The majority of the generals' votes, and what a tie means. The engine and the forecast use this
+//! file. [`super::fast_evaluation`] repeats the rule with bit masks, so change it there as well.
+
+use bivouac_scenario::{ATTACK, RETREAT, choice};
+use bivouac_sim::Value;
+use std::cmp::Ordering;
+
+/// The result of a tie at any level of OM(m): the paper's default order.
+pub(super) const RECURSIVE_TIE: Value = RETREAT;
+
+choice! {
+    /// The values of the key `tie`: the decision if the count of `rule=flat` is a tie.
+    Tie {
+        /// The default order.
+        Retreat = "retreat",
+        /// The order as the commander sent it.
+        First = "first",
+    }
+}
+
+impl Tie {
+    /// The decision in a tie, for a lieutenant that has received `order` from the commander.
+    pub(super) fn decision(self, order: Value) -> Value {
+        match self {
+            Self::Retreat => RETREAT,
+            Self::First => order,
+        }
+    }
+}
+
+/// The order with more votes, or `tied` if both have the same number.
+pub(super) fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
+    match attack.cmp(&retreat) {
+        Ordering::Greater => ATTACK,
+        Ordering::Less => RETREAT,
+        Ordering::Equal => tied,
+    }
+}

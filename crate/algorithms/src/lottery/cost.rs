@@ -1,0 +1,64 @@
+//! An estimate of the messages of a lottery: those of gossip, and the copies of blocks.
+
+use super::attacks::Policy;
+use super::params::{LotteryConfig, Mining};
+use crate::gossip::cost::{passed_on, payment_messages};
+use crate::gossip::{self, GossipConfig, Service};
+use bivouac_protocol::Scenario;
+use bivouac_sim::schedule::{self, Action, ScheduleEntry};
+use bivouac_sim::{NodeId, Tick};
+
+/// About how many messages a run sends; saturates at `u128::MAX`.
+pub(super) fn messages(scenario: &Scenario) -> u128 {
+    let lottery: &LotteryConfig = scenario.config();
+    let duration = usual_duration(scenario, lottery).min(gossip::until(scenario));
+    let winners = match lottery.mining {
+        Mining::Normal => scenario.n,
+        Mining::Slots => lottery.winners,
+        Mining::Exponential => 1,
+    };
+    let blocks = u128::from(duration / lottery.block_time) * u128::from(winners);
+    let copies = blocks.saturating_mul(block_copies(scenario, &lottery.gossip));
+    payment_messages(scenario, &lottery.gossip, duration).saturating_add(copies)
+}
+
+/// About how long a lottery takes: until the slowest side of a partition that does not heal has
+/// mined its blocks, and at least until `confirmations` blocks after the last fault.
+fn usual_duration(scenario: &Scenario, lottery: &LotteryConfig) -> Tick {
+    let publishes =
+        |&node: &NodeId| scenario.is_honest(node) || lottery.strategy == Policy::Publish;
+    let power = |node: NodeId| lottery.power.get(node as usize).copied().unwrap_or(0);
+    let public: u64 = (0..scenario.n).filter(publishes).map(power).sum();
+    let mut slowest = public;
+    for entry in &scenario.schedule {
+        match entry {
+            ScheduleEntry::At(_, Action::Heal) => slowest = public,
+            ScheduleEntry::At(_, Action::Isolate(side)) => {
+                let inside: u64 = side.iter().copied().filter(publishes).map(power).sum();
+                let sides = [inside, public - inside].into_iter().filter(|&power| power > 0);
+                slowest = sides.fold(slowest, u64::min);
+            }
+            _ => {}
+        }
+    }
+    let total: u64 = lottery.power.iter().sum();
+    let block_time = lottery.block_time as f64 * total as f64 / slowest.max(1) as f64;
+    let time = |blocks: u32| (f64::from(blocks) * block_time) as Tick;
+    let after_faults = match schedule::last_tick(&scenario.schedule) {
+        0 => 0,
+        tick => tick.saturating_add(time(lottery.confirmations)),
+    };
+    if slowest == 0 { after_faults } else { time(lottery.blocks).max(after_faults) }
+}
+
+/// How many copies of a block are sent.
+fn block_copies(scenario: &Scenario, gossip: &GossipConfig) -> u128 {
+    let degree = scenario.degree();
+    let fanout = f64::from(gossip.fanout);
+    let others = (degree - 1.0).max(0.0);
+    (match gossip.service {
+        Service::Direct => degree,
+        Service::Flood => degree + f64::from(scenario.n) * others,
+        _ => passed_on(fanout.min(degree), fanout.min(others), gossip.ttl),
+    }) as u128
+}

@@ -1,0 +1,108 @@
+//! The report on a lottery: which version of each payment the chains have confirmed, and the
+//! measures of blocks and forks.
+
+use super::ending::leading_secret_chain;
+use super::miner::Miner;
+use super::params::LotteryConfig;
+use crate::gossip::ledger::{self, Block, BlockId, PaymentVersions, creator};
+use crate::gossip::report::{Outcome, common_version, report_with};
+use crate::gossip::{GossipNode, PaymentsExtension, Settlement};
+use bivouac_protocol::monitor::Judgement;
+use bivouac_protocol::report::{Measure, Measures, measure};
+use bivouac_protocol::{ProtocolReport, Scenario};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::{Round, Tick};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The measures of a lottery, beside those of payments.
+pub(super) const OF_CHAINS: &[Measure] = &[
+    measure("blocks", "blocks"),
+    measure("height", "blocks"),
+    measure("forks", "heights"),
+    measure("stale", "blocks"),
+    measure("heads", "blocks"),
+    measure("faulty_blocks", "blocks"),
+    measure("shipped", "payments"),
+    measure("shipped_lost", "payments"),
+    measure("settled_blocks", "blocks"),
+];
+
+/// The report on a finished run.
+pub(super) fn report(
+    scenario: &Scenario,
+    engine: &Engine,
+    judgement: &Judgement,
+) -> ProtocolReport {
+    let mined: Vec<Tick> = ledger::blocks(engine.trace()).iter().map(|&(tick, _)| tick).collect();
+    let mut report = report_with(scenario, engine, judgement, &|nodes, payment| {
+        outcome(scenario, nodes, payment, &mined)
+    });
+    let nodes = engine.nodes::<GossipNode>();
+    let measures = &mut report.measures;
+    chains(measures, scenario, nodes, engine);
+    if let Some(miner) =
+        nodes[scenario.config::<LotteryConfig>().merchant as usize].miner::<Miner>()
+    {
+        measures.insert("shipped".into(), miner.merchant.shipped() as u64);
+        measures.insert("shipped_lost".into(), miner.merchant.unpaid() as u64);
+    }
+    let payments =
+        report.extension.get::<PaymentsExtension>().into_iter().flat_map(|it| &it.payments);
+    if let Some(blocks) = payments.filter_map(|it| Some(it.settled?.blocks)).max() {
+        measures.insert("settled_blocks".into(), blocks.into());
+    }
+    report
+}
+
+/// Each node ends with the version that is confirmed in its chain. `mined` has the tick of each
+/// block, ascending.
+fn outcome(
+    scenario: &Scenario,
+    nodes: &[GossipNode],
+    payment: &PaymentVersions,
+    mined: &[Tick],
+) -> Outcome {
+    let id = payment.a.id;
+    let miners: Vec<&Miner> = nodes.iter().filter_map(GossipNode::miner).collect();
+    let confirmations = scenario.config::<LotteryConfig>().confirmations;
+    let confirmed = |miner: &&Miner| miner.chain.version(id, confirmations);
+    let decided: Vec<_> = miners.iter().map(confirmed).collect();
+    let heights = miners.iter().filter(|it| confirmed(it).is_some()).map(|it| it.chain.height());
+    let rounds = Round::try_from(heights.max().unwrap_or(0)).unwrap_or(Round::MAX);
+    let settled = common_version(scenario, &decided).and_then(|version| {
+        let correct = scenario.correct_nodes().map(|node| miners[node as usize]);
+        let tick = correct.filter_map(|miner| miner.merchant.kept_since(id)).max()?;
+        let mined_until = |end: Tick| mined.partition_point(|&tick| tick <= end) as u32;
+        let blocks = mined_until(tick) - mined_until(payment.tick);
+        Some(Settlement { tick, blocks, version: scenario.alphabet().name(version) })
+    });
+    Outcome { decided, rounds, settled, ..Outcome::default() }
+}
+
+/// Counts blocks and forks. The longest chain of an honest node is the main chain.
+fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], engine: &Engine) {
+    let honest = scenario.correct_nodes().filter_map(|id| nodes[id as usize].miner::<Miner>());
+    let chains: Vec<_> = honest.map(|miner| &miner.chain).collect();
+    let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
+    let all = ledger::blocks(engine.trace()).into_iter();
+    let blocks: BTreeMap<BlockId, &Block> = all.map(|(_, block)| (block.id, block)).collect();
+    // Another block may still win at the last height.
+    let settled = best.height().saturating_sub(1);
+    let mut at = vec![0_usize; settled as usize + 1];
+    for block in blocks.values().filter(|block| block.height <= settled) {
+        at[block.height as usize] += 1;
+    }
+    let forked = at.iter().filter(|&&count| count > 1).count();
+    let made: usize = at.iter().sum();
+    measures.insert("blocks".into(), blocks.len() as u64);
+    measures.insert("height".into(), u64::from(best.height()));
+    measures.insert("forks".into(), forked as u64);
+    measures.insert("stale".into(), (made - settled as usize) as u64);
+    let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
+    measures.insert("heads".into(), heads.len() as u64);
+    // Otherwise the end of the run would cost a selfish miner all blocks of its last race.
+    let winner = leading_secret_chain(engine).unwrap_or(best);
+    let main = winner.ancestors(winner.head()).filter(|block| block.height <= best.height());
+    let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));
+    measures.insert("faulty_blocks".into(), faulty.count() as u64);
+}

@@ -1,0 +1,24 @@
+//! Which chain a miner follows if a fork has two branches of the same length. As in Bitcoin, it
+//! stays with the branch that it saw first. The key `gamma` makes a share of the honest miners
+//! change to an attacker's branch instead (Eyal, Sirer, "Majority is not enough", 2014).
+
+use super::attacks::Policy;
+use super::miner::Miner;
+use super::winners::LOTTERY_DRAWS;
+use crate::gossip::GossipMessage;
+use crate::gossip::ledger::{Block, creator};
+use bivouac_sim::MILLION;
+use bivouac_sim::node::Context;
+use bivouac_sim::rng::below;
+
+impl Miner {
+    /// Whether `block` ties with the head of the miner's chain, and replaces it.
+    pub(super) fn wins_tie(&self, block: &Block, cx: &Context<GossipMessage>) -> bool {
+        let config = &self.lottery.config;
+        let chance = || cx.draw(LOTTERY_DRAWS, &[u64::from(self.me), u64::from(block.id), 1]);
+        block.height == self.chain.height()
+            && self.policy == Policy::Publish
+            && config.faulty.contains(&creator(block.id))
+            && below(MILLION, chance()) < config.gamma
+    }
+}

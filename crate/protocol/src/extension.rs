@@ -1,0 +1,43 @@
+//! Data that one algorithm adds to a report, a preview or the header of a trace. The shared types
+//! serialize it without knowing its type.
+
+use serde::{Serialize, Serializer};
+use std::any::Any;
+use std::fmt;
+use std::sync::Arc;
+
+/// A value of any type, or nothing by default. Reports, previews and headers flatten their
+/// extension, so that in JSON its fields appear among their own.
+#[derive(Clone, Default)]
+pub struct Extension(Option<Arc<dyn AnyExtension>>);
+
+trait AnyExtension: Any + Send + Sync + erased_serde::Serialize {}
+
+impl<T: Any + Send + Sync + Serialize> AnyExtension for T {}
+
+erased_serde::serialize_trait_object!(AnyExtension);
+
+impl Extension {
+    /// Erases the type of `fields`, which must serialize as an object.
+    pub fn new<T: Any + Send + Sync + Serialize>(fields: T) -> Self {
+        Self(Some(Arc::new(fields)))
+    }
+
+    /// The struct, if it has the type `T`.
+    pub fn get<T: Any>(&self) -> Option<&T> {
+        let fields: &dyn Any = self.0.as_deref()?;
+        fields.downcast_ref()
+    }
+}
+
+impl Serialize for Extension {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        self.0.as_deref().serialize(out)
+    }
+}
+
+impl fmt::Debug for Extension {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str(&serde_json::to_string(self).map_err(|_| fmt::Error)?)
+    }
+}
