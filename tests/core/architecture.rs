@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).expect("a folder");
@@ -47,6 +48,18 @@ fn an_algorithm_imports_only_the_algorithms_that_it_builds_on() {
             }
         }
     }
+}
+
+/// So the page's small core, which runs these algorithms, needs no Python.
+#[test]
+fn the_built_in_algorithms_do_not_depend_on_the_interpreter() {
+    let tree = Command::new(env!("CARGO"))
+        .args(["tree", "--offline", "--package", "bivouac-algorithms", "--edges", "normal,build"])
+        .output()
+        .expect("Cargo runs");
+    let crates = String::from_utf8_lossy(&tree.stdout);
+    assert!(crates.contains("bivouac-scenario"), "{tree:?}");
+    assert!(!crates.contains("bivouac-interpreter"), "{crates}");
 }
 
 /// The order is that of the table in `lib.rs`.

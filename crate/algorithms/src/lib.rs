@@ -10,7 +10,8 @@
 //! use bivouac_protocol::{Registry, run::Run};
 //! use std::sync::LazyLock;
 //!
-//! static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&OralMessages], &[]));
+//! static REGISTRY: LazyLock<Registry> =
+//!     LazyLock::new(|| Registry::new(&[&OralMessages], &[], None));
 //!
 //! let report = Run::begin(&REGISTRY, "alg=om&n=3&t=1").unwrap().finish().report();
 //! assert_eq!(report.verdict["validity"], Verdict::Violated);
@@ -28,5 +29,5 @@ pub mod neighbours;
 static REGISTRY: std::sync::LazyLock<bivouac_protocol::Registry> = std::sync::LazyLock::new(|| {
     let protocols: [&dyn bivouac_protocol::Protocol; _] =
         [&generals::OralMessages, &neighbours::NEIGHBOURS, &gossip::Gossip];
-    bivouac_protocol::Registry::new(&protocols, &[])
+    bivouac_protocol::Registry::new(&protocols, &[], None)
 });

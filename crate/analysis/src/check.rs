@@ -254,9 +254,10 @@ impl Checker {
             settings.put("strategy", ParamValue::Word(case.strategy));
             settings.put("faulty", ParamValue::Ids(case.byzantine.clone()));
         }
-        if let Some(domain) = &self.base.domain {
+        if self.base.literals.is_some() {
+            let table = bivouac_programs::value_table(&self.base);
             let list = |values: Vec<Value>| {
-                let items = values.into_iter().map(|value| domain.data(value)).collect();
+                let items = values.into_iter().map(|value| table.data(value)).collect();
                 ParamValue::Text(Data::List(items).to_string())
             };
             settings.put("values", list((0..self.base.values).map(Value).collect()));

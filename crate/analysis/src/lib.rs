@@ -9,7 +9,8 @@
 //! use bivouac_protocol::Registry;
 //! use std::sync::LazyLock;
 //!
-//! static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&OralMessages], &[]));
+//! static REGISTRY: LazyLock<Registry> =
+//!     LazyLock::new(|| Registry::new(&[&OralMessages], &[], None));
 //!
 //! let question = "smallest n where breaks in 100 tries is no";
 //! let found = answer(&REGISTRY, question, "v=2&alg=om&n=3&t=1&m=1").unwrap();
@@ -69,6 +70,6 @@ mod tests {
             &gossip::Gossip,
             &lottery::Lottery,
         ];
-        Registry::new(&protocols, &[])
+        Registry::new(&protocols, &[], Some(&bivouac_programs::Parser))
     });
 }

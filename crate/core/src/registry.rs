@@ -2,7 +2,7 @@
 //! folders.
 
 use bivouac_algorithms::{ben_or, generals, gossip, lottery, neighbours};
-use bivouac_programs::{LIBRARY, OWN_PROGRAM};
+use bivouac_programs::{LIBRARY, OWN_PROGRAM, Parser};
 use bivouac_protocol::{Protocol, Registry};
 use std::sync::LazyLock;
 
@@ -15,9 +15,9 @@ static PAYMENTS: &[&dyn Protocol] = &[&gossip::Gossip, &lottery::Lottery];
 /// All protocols of Bivouac. Whatever reads the text of a scenario takes it.
 pub static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {
     let library: Vec<_> = LIBRARY.iter().map(|program| program as &dyn Protocol).collect();
-    Registry::new(&[ONE_VALUE, &[&OWN_PROGRAM], PAYMENTS].concat(), &library)
+    Registry::new(&[ONE_VALUE, &[&OWN_PROGRAM], PAYMENTS].concat(), &library, Some(&Parser))
 });
 
-/// Only the algorithms in Rust, for the page's small core.
+/// Only the algorithms in Rust, for the page's small core. It refuses scenarios that contain Python.
 pub static REGISTRY_WITHOUT_PROGRAMS: LazyLock<Registry> =
-    LazyLock::new(|| Registry::new(&[ONE_VALUE, PAYMENTS].concat(), &[]));
+    LazyLock::new(|| Registry::new(&[ONE_VALUE, PAYMENTS].concat(), &[], None));

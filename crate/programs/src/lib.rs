@@ -8,6 +8,8 @@
 //!
 //! | module | what it holds |
 //! |---|---|
+//! | `value_table` | the values that programs agree on, by their index in the engine |
+//! | `parser` | the Python in the text of a scenario, and its errors |
 //! | `messages` | the messages of programs, and signatures |
 //! | `commands` | the history of commands, linearizability, and logs |
 //! | `optional_state` | the state that the exhaustive search leaves out until a program reads it |
@@ -22,12 +24,13 @@
 //! Each of two nodes prints its id, and decides its input:
 //!
 //! ```
-//! use bivouac_programs::{OWN_PROGRAM, Output};
+//! use bivouac_programs::{OWN_PROGRAM, Output, Parser};
 //! use bivouac_protocol::monitor::Verdict;
 //! use bivouac_protocol::{Registry, run::Run};
 //! use std::sync::LazyLock;
 //!
-//! static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&OWN_PROGRAM], &[]));
+//! static REGISTRY: LazyLock<Registry> =
+//!     LazyLock::new(|| Registry::new(&[&OWN_PROGRAM], &[], Some(&Parser)));
 //!
 //! let program = "def start(me):\n    print(me.id)\n    me.decide(me.input)\n";
 //! let text = format!("alg=program&n=2&inputs=a,b&py={}", bivouac_scenario::escape(program));
@@ -42,36 +45,42 @@ mod config;
 mod messages;
 mod node;
 mod optional_state;
+mod parser;
 mod properties;
 mod python_properties;
 mod run;
 pub mod steps;
+mod value_table;
 
 pub use clients::log_client::LOG_COMMANDS;
 pub use commands::encoding::COMMAND_CLASS;
 pub use commands::history::Command;
 pub use commands::{linearizability, store};
 pub use config::params::{CONSTANTS_KEY, PROGRAM_MAX};
-pub use config::{ProgramConfig, Stop};
+pub use config::{ProgramConfig, Stop, value_table};
 pub use messages::fault_text::write_fields;
 pub use messages::message::MessageContent;
 pub use node::output::{Output, Printed, ProgramExtension};
 pub use node::recorder::{HandlerCall, ProgramCall, Variable};
+pub use parser::{Parser, problem_of};
 pub use properties::judge::{GRACE_ROUNDS, USUAL_DELAYS, grace};
 pub use run::handler_calls::{CallHistory, history, last_call};
+pub use run::{LastHandler, last_handler};
 pub use steps::intern_table::InternTable;
+pub use value_table::{SHUFFLED, ValueTable};
 
 use bivouac_protocol::assumptions::{Assumption, RunFaults};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Clients, Config, Extension, Family, Members, OF_A_MESSAGE, Protocol,
+    Algorithm, AlgorithmStep, Clients, Config, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
-use bivouac_scenario::{Alphabet, ParamReader, escape};
+use bivouac_scenario::{Alphabet, Extension, ParamReader, ValueName, escape};
+use bivouac_sim::Value;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use config::params;
 use properties::problems::properties_of;
@@ -196,6 +205,11 @@ impl Protocol for InPython {
     fn clients(&self, config: &Config) -> Clients {
         let workload = config.get::<ProgramConfig>().and_then(|it| it.workload.as_ref());
         Clients { count: workload.map_or(0, |workload| workload.clients), links: 0 }
+    }
+
+    fn literals(&self, config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
+        let (table, inputs) = config.get::<ProgramConfig>()?.values.as_deref()?;
+        Some((table.names(), inputs.clone()))
     }
 
     fn adjust(&self, scenario: &mut Scenario) {

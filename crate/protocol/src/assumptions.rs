@@ -1,7 +1,8 @@
 //! The assumptions of an algorithm that a run does not meet. They explain why no theorem applies to a
 //! run with a violation. They do not say what has caused the violation.
 
-use crate::{Extension, Scenario};
+use crate::Scenario;
+use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 

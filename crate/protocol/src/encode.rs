@@ -8,8 +8,8 @@
 use crate::assumptions::RunFaults;
 use crate::monitor::{PropertyInfo, VerdictEvent};
 use crate::run::Run;
-use crate::{Extension, Family, Scenario};
-use bivouac_scenario::ValueName;
+use crate::{Family, Scenario};
+use bivouac_scenario::{Extension, ValueName};
 use bivouac_sim::fields::MessageKind;
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::{

@@ -32,7 +32,6 @@ pub mod assumptions;
 pub mod conditions;
 pub mod cost;
 pub mod encode;
-mod extension;
 pub mod limit;
 pub mod monitor;
 mod partitions;
@@ -47,7 +46,6 @@ pub mod scenario;
 pub mod violation;
 
 pub use algorithm::{Algorithm, AlgorithmStep, Family, OF_A_MESSAGE, STEP, Speed};
-pub use extension::Extension;
 pub use registry::Registry;
 pub use report::ProtocolReport;
 pub use run::{EngineRun, ProtocolRun, TracedRun};
@@ -59,10 +57,10 @@ use crate::cost::Cost;
 use crate::monitor::PropertyInfo;
 use crate::run_result::RunResult;
 use bivouac_scenario::params::Param;
-use bivouac_scenario::{Allowed, Notice, ParamReader};
-use bivouac_sim::NodeId;
+use bivouac_scenario::{Allowed, Extension, Notice, ParamReader, ValueName};
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::{NodeId, Value};
 use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
@@ -113,6 +111,11 @@ pub trait Protocol: Sync {
     /// The clients of a run; by default none.
     fn clients(&self, _config: &Config) -> Clients {
         Clients::default()
+    }
+
+    /// The names of the values and each node's input, if the values are not letters or orders.
+    fn literals(&self, _config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
+        None
     }
 
     /// Sets what its parameters imply for the rest of a scenario that has just been read, such as a

@@ -5,8 +5,8 @@ use crate::conditions::{Condition, conditions};
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::monitor::PropertyInfo;
 use crate::run::refusal;
-use crate::{Extension, Family, Registry, Scenario};
-use bivouac_scenario::{InputError, Notice, ParamValue, Source};
+use crate::{Family, Registry, Scenario};
+use bivouac_scenario::{Extension, InputError, Notice, ParamValue, Source};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -209,7 +209,7 @@ fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
             // The links of a client are always random.
             "graph_seed" if !is_random && scenario.client_links == 0 => "graph",
             "jitter" if !has_jitter => "network",
-            "values" if scenario.domain.is_some() && settings.int("values").is_some() => "inputs",
+            "values" if scenario.literals.is_some() && settings.int("values").is_some() => "inputs",
             _ => param.overridden_by.filter(|other| settings.has(other))?,
         };
         Some(Notice::Overridden { key: param.key, by })

@@ -3,6 +3,7 @@
 use crate::Protocol;
 use crate::report::{MISSED_ENTRIES, Measure};
 use bivouac_scenario::params::{Param, ParamTable};
+use bivouac_scenario::python::Python;
 use bivouac_sim::trace::EventKind;
 use std::fmt;
 
@@ -22,11 +23,16 @@ pub struct Registry {
 
 impl Registry {
     /// The registry of `main` and then `library`. An error about `alg` suggests only those of `main`.
+    /// Without `python`, scenarios that contain Python are refused.
     ///
     /// # Panics
     /// If two kinds of event have the same number, if a step names an unknown kind of event, or if
     /// a default is no value of its parameter's type.
-    pub fn new(main: &[&'static dyn Protocol], library: &[&'static dyn Protocol]) -> Self {
+    pub fn new(
+        main: &[&'static dyn Protocol],
+        library: &[&'static dyn Protocol],
+        python: Python,
+    ) -> Self {
         let protocols = [main, library].concat();
         let event_names = event_names(&protocols);
         for step in protocols.iter().flat_map(|protocol| protocol.algorithm().steps) {
@@ -35,7 +41,12 @@ impl Registry {
             }
         }
         Self {
-            params: ParamTable::new(params(&protocols), names(&protocols).leak(), names(main)),
+            params: ParamTable::new(
+                params(&protocols),
+                names(&protocols).leak(),
+                names(main),
+                python,
+            ),
             event_names,
             measures: measures(&protocols),
             protocols,

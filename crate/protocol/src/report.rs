@@ -3,8 +3,8 @@
 use crate::limit::Limit;
 use crate::monitor::{Name, Verdicts};
 use crate::violation::{Violation, ViolationReason};
-use crate::{Extension, Scenario, TracedRun};
-use bivouac_scenario::{Alphabet, InputError, ValueName, entry_text};
+use crate::{Scenario, TracedRun};
+use bivouac_scenario::{Alphabet, Extension, InputError, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{Missed, Tally, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value, milliseconds};

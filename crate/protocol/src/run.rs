@@ -7,13 +7,12 @@ use crate::limit::Limit;
 use crate::monitor::Judgement;
 use crate::report::{Report, report};
 use crate::{ProtocolReport, Registry, Scenario};
-use bivouac_interpreter::Gauge;
 use bivouac_scenario::{Allowed, InputError, Reason, ValueName};
-use bivouac_sim::NodeId;
 use bivouac_sim::Tick;
 use bivouac_sim::engine::{Engine, Faults};
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use serde::Serialize;
+use std::any::Any;
 use std::fmt;
 
 /// A run in progress. It advances in slices, so that it can be stopped.
@@ -173,7 +172,7 @@ pub trait TracedRun {
 }
 
 /// A run in progress in an engine.
-pub trait ProtocolRun: TracedRun {
+pub trait ProtocolRun: TracedRun + Any {
     /// The engine that runs now.
     fn engine(&self) -> &Engine;
     /// Whether it is known before the end that the run violates safety, or has an error.
@@ -201,21 +200,6 @@ pub trait ProtocolRun: TracedRun {
     fn property_steps(&self) -> u64 {
         0
     }
-    /// The last handler of a program. `None` if none has run since the last call.
-    fn last_handler(&self) -> Option<LastHandler> {
-        None
-    }
-}
-
-/// What a search learns from a handler of a program.
-#[derive(Debug)]
-pub struct LastHandler {
-    /// The node that has run it.
-    pub node: NodeId,
-    /// The lines that ran, ascending and each once. Only a run with a source of faults has them.
-    pub lines: Vec<u32>,
-    /// The variables of the node after the handler, as numbers.
-    pub gauges: Vec<Gauge>,
 }
 
 /// The run of a protocol that needs one engine and nothing else.

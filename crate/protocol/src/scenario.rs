@@ -8,11 +8,11 @@ use crate::cost::MESSAGES_MAX;
 use crate::monitor::Name;
 use crate::monitor::PropertyInfo;
 use crate::{Algorithm, Config, Family, Members, Protocol, Registry};
-use bivouac_interpreter::Problem;
+use bivouac_scenario::python::Python;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
-    Allowed, Alphabet, InputError, Notice, ParamReader, ParamValue, Settings, Source, TEXT_MAX,
-    ValueName, ValueTable, escaped_once, random_ids, repaired,
+    Alphabet, InputError, Notice, ParamReader, ParamValue, Settings, Source, TEXT_MAX, ValueName,
+    escaped_once, random_ids, repaired,
 };
 use bivouac_sim::byzantine_strategies::{Adversary, Strategy};
 use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
@@ -44,8 +44,8 @@ pub struct Scenario {
     pub config: Config,
     /// How many values there are to agree about.
     pub values: u8,
-    /// The values themselves, if they are literals of Python; `None` for letters and orders.
-    pub domain: Option<Arc<ValueTable>>,
+    /// The names of the values, if they are literals of Python; `None` for letters and orders.
+    pub literals: Option<Vec<ValueName>>,
     /// What each node holds at the start; empty where the protocol has no inputs.
     pub inputs: Vec<Value>,
     /// How messages travel.
@@ -122,13 +122,8 @@ impl Reading {
 
     /// Whether the only error is an invisible character in a program. That is a mistake of the
     /// program, and no damage to a link.
-    fn has_only_invisible_character(&self) -> bool {
-        let is_invisible = |error: &InputError| match &error.allowed {
-            Allowed::ProgramError { problem: Problem::Lookalike { like, .. }, .. } => {
-                like == "invisible"
-            }
-            _ => false,
-        };
+    fn has_only_invisible_character(&self, python: Python) -> bool {
+        let is_invisible = |error| python.is_some_and(|it| it.is_invisible_character(error));
         self.error_count() == 1 && self.errors.iter().any(is_invisible)
     }
 }
@@ -139,7 +134,8 @@ impl Scenario {
     pub fn read(registry: &'static Registry, text: &str, source: Source) -> Reading {
         let text = text.trim_ascii();
         let reading = Self::read_as_it_is(registry, text, source);
-        let is_undamaged = reading.error_count() == 0 || reading.has_only_invisible_character();
+        let is_undamaged = reading.error_count() == 0
+            || reading.has_only_invisible_character(registry.params.python);
         if is_undamaged || text.len() > TEXT_MAX {
             return reading;
         }
@@ -207,7 +203,7 @@ impl Scenario {
     pub fn with_number(&self, key: &'static str, number: u64) -> Option<Self> {
         let param = self.registry.params.find(key, self.settings.algorithm())?;
         let mut settings = self.settings.clone();
-        settings.put(key, param.kind.read(key, &number.to_string()).ok()?);
+        settings.put(key, param.kind.read(key, &number.to_string(), None).ok()?);
         Self::of(self.registry, settings).ok()
     }
 
@@ -261,8 +257,8 @@ impl Scenario {
 
     /// The names of its values in reports, by number.
     pub fn value_names(&self) -> Vec<ValueName> {
-        match &self.domain {
-            Some(domain) => domain.names(),
+        match &self.literals {
+            Some(names) => names.clone(),
             None => {
                 (0..self.values).map(|index| self.alphabet().name(Value(index)).into()).collect()
             }
@@ -351,10 +347,10 @@ pub fn scenario(
     let seed = reader.int("seed");
     let faulty = reader.faulty(n, seed);
     let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
-    let Algorithm { alphabet, has_program, proposals, strategies, .. } = *protocol.algorithm();
-    let (domain, inputs) = has_program.then(|| reader.program_values(n, seed)).flatten().unzip();
+    let Algorithm { alphabet, proposals, strategies, .. } = *protocol.algorithm();
+    let (literals, inputs) = protocol.literals(&config).unzip();
     let letters = reader.settings.int("values").unwrap_or(2) as u8;
-    let values = domain.as_ref().map_or(letters, ValueTable::count);
+    let values = literals.as_ref().map_or(letters, |names| names.len() as u8);
     let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
     let clients = protocol.clients(&config);
     let nodes = n + clients.count;
@@ -377,7 +373,7 @@ pub fn scenario(
         protocol,
         config,
         values,
-        domain: domain.map(Arc::new),
+        literals,
         inputs,
         network,
         until,

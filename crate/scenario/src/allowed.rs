@@ -1,5 +1,6 @@
 //! What would be allowed in place of something that is refused, as codes with parameters.
 
+use crate::Extension;
 use crate::param_types::ParamType;
 use serde::Serialize;
 
@@ -158,12 +159,14 @@ pub enum Allowed {
         line: u32,
         /// Its column, from 1.
         column: u32,
-        /// What is wrong.
-        problem: bivouac_interpreter::Problem,
+        /// What is wrong: a `Problem` of the interpreter.
+        #[cfg_attr(feature = "types", ts(type = "Problem"))]
+        problem: Extension,
         /// The name of the exception in Python, unless a limit or a rule of Bivouac is broken.
         exception: Option<String>,
         /// The calls that led to it, the most recent last.
-        traceback: Vec<bivouac_interpreter::TracebackEntry>,
+        #[cfg_attr(feature = "types", ts(type = "TracebackEntry[]"))]
+        traceback: Extension,
     },
     /// So many messages.
     Messages {

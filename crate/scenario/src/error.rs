@@ -92,21 +92,6 @@ impl InputError {
         Self::value(key, unescape(raw).as_deref().unwrap_or(raw), allowed)
     }
 
-    /// An error of the program in a key, with the line in which it is.
-    pub fn of_program(key: &str, text: &str, error: bivouac_interpreter::Error) -> Self {
-        let bivouac_interpreter::Error { location, problem, traceback, .. } = error;
-        let exception = problem.exception_name().map(String::from);
-        let line = text.lines().nth(location.line.saturating_sub(1) as usize).unwrap_or_default();
-        let allowed = Allowed::ProgramError {
-            line: location.line,
-            column: location.column,
-            problem,
-            exception,
-            traceback,
-        };
-        Self::new(Reason::ProgramError, key, line.trim(), allowed)
-    }
-
     /// A text that has too many bytes.
     pub fn too_long(key: &str, bytes: usize, max: usize) -> Self {
         Self::new(Reason::TooLong, key, &bytes.to_string(), Allowed::Bytes { max })

@@ -9,7 +9,7 @@ const MARKS_MAX: usize = 3;
 
 /// The composed text. `None` if it is longer than `max` characters, or has invisible characters or
 /// piles of marks.
-pub(super) fn checked(text: &str, max: usize) -> Option<String> {
+pub fn checked(text: &str, max: usize) -> Option<String> {
     // Composing makes a text at most three times shorter, so a longer text need not be composed.
     if text.chars().count() > max * 3 {
         return None;
@@ -34,7 +34,7 @@ fn invisible(c: char) -> bool {
 
 /// A part of the input as an error message repeats it: at most `max` characters, with a replacement
 /// character for each invisible one, and without piles of marks.
-pub(super) fn shown(input: &str, max: usize) -> String {
+pub fn shown(input: &str, max: usize) -> String {
     let mut marks = 0;
     let mut seen = input.chars().map(|c| if invisible(c) { '\u{fffd}' } else { c }).filter(|&c| {
         marks = if is_mark(c) { marks + 1 } else { 0 };

@@ -11,7 +11,7 @@
 //! use std::sync::LazyLock;
 //!
 //! static TABLE: LazyLock<ParamTable> =
-//!     LazyLock::new(|| ParamTable::new(vec![groups::N], &["echo"], vec!["echo"]));
+//!     LazyLock::new(|| ParamTable::new(vec![groups::N], &["echo"], vec!["echo"], None));
 //!
 //! let mut errors = Vec::new();
 //! let text = "seed=7&n=4&alg=echo&loss=lots";
@@ -23,7 +23,8 @@
 mod allowed;
 mod choices;
 mod error;
-mod labels;
+mod extension;
+pub mod labels;
 pub mod model;
 mod network;
 mod packed;
@@ -31,17 +32,18 @@ mod pairs;
 mod param_reader;
 mod param_types;
 pub mod params;
+pub mod python;
 pub mod schedule;
 mod settings;
 mod text;
 pub mod unicode;
 pub mod units;
-mod value_table;
 mod values;
 mod version_1;
 
 pub use allowed::{Allowed, nearest};
 pub use error::{InputError, Notice, Reason, SCENARIO};
+pub use extension::Extension;
 pub use network::{GraphKind, P2PSIMPY};
 pub use pairs::{PROPERTIES_KEY, Pairs};
 pub use param_reader::{ParamReader, random_ids};
@@ -49,5 +51,4 @@ pub use param_types::{ParamType, ParamValue};
 pub use schedule::text as entry_text;
 pub use settings::Settings;
 pub use text::{Source, TEXT_MAX, checksum, escape, escaped_once, repaired, unescape};
-pub use value_table::{SHUFFLED, ValueName, ValueTable};
-pub use values::{ATTACK, Alphabet, RETREAT};
+pub use values::{ATTACK, Alphabet, RETREAT, TABLE_MAX, ValueName};

@@ -2,21 +2,15 @@
 //! solve. The model only bounds the checker: it changes no event and no verdict of a run. The
 //! exception is `channels=fifo`, by which the network keeps messages in order.
 
-use crate::params::Fallback::{Derived, Nothing, Value};
-use crate::params::{DURATION, NODES_OR_NONE, Needs, Param, Role, SWITCH, choice, param};
+use crate::params::Fallback::{Nothing, Value};
+use crate::params::{NODES_OR_NONE, Param, Role, choice, param};
 use crate::{Allowed, ParamReader, ParamType, Settings};
-use bivouac_interpreter::MILLION_STEPS;
 use bivouac_sim::NodeId;
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
 use std::collections::BTreeSet;
 
 /// The value of `channels` for links that are reliable and keep their messages in order.
 pub const FIFO: &str = "fifo";
-/// The most clients, and the most commands of one. So a history has at most 128 commands.
-const CLIENTS_MAX: u64 = 8;
-const COMMANDS_MAX: u64 = 16;
-/// The problems that can have clients.
-const WITH_CLIENTS: Needs = &[("problem", &["store", "custom"])];
 
 /// The keys of every algorithm.
 pub(crate) const PARAMS: &[Param] = &[
@@ -25,24 +19,6 @@ pub(crate) const PARAMS: &[Param] = &[
     param("trusted", Role::Model, ParamType::Ids, Nothing),
     param("timing", Role::Model, choice(&["sync", "async"]), Nothing),
     param("channels", Role::Model, choice(&["reliable", "lossy", FIFO]), Value("reliable")),
-];
-
-/// The further keys of programs.
-pub const PROGRAM_PARAMS: &[Param] = &[
-    param("signatures", Role::Model, choice(SWITCH), Nothing),
-    param("problem", Role::Model, choice(ProblemKind::NAMES), Derived("consensus")).prominent(),
-    param("requests", Role::Model, choice(SWITCH), Derived("problem=log")),
-    param("clients", Role::Model, ParamType::Int { min: 1, max: CLIENTS_MAX }, Derived("3"))
-        .needs(WITH_CLIENTS),
-    param("commands", Role::Model, ParamType::Int { min: 1, max: COMMANDS_MAX }, Derived("5"))
-        .needs(WITH_CLIENTS),
-    param("operations", Role::Model, ParamType::Labels { max: 24 }, Derived("get,put,append"))
-        .needs(&[("problem", &["store"])]),
-    param("retry", Role::Model, choice(SWITCH), Derived("on")).needs(WITH_CLIENTS),
-    param("deadline", Role::Model, DURATION, Nothing),
-    param("steps_max", Role::Model, ParamType::Int { min: 1, max: MILLION_STEPS as u64 }, Nothing),
-    param("properties", Role::Code, ParamType::Program { max: 16_384 }, Nothing),
-    param("assignment", Role::Code, ParamType::Text { max: 100_000 }, Nothing),
 ];
 
 crate::choice! {

@@ -6,7 +6,6 @@ use crate::allowed::Allowed;
 use crate::error::InputError;
 use crate::param_types::{ParamType, ParamValue};
 use crate::settings::Settings;
-use crate::value_table::{letters_of, parse_list};
 use bivouac_sim::rng::{Purpose, Stream, below, draw};
 use bivouac_sim::{MILLION, NodeId, Value};
 
@@ -161,10 +160,12 @@ impl ParamReader<'_> {
         self.listed_inputs(n, values).unwrap_or_else(|| (0..n).map(drawn).collect())
     }
 
-    pub(crate) fn listed_inputs(&mut self, n: u32, values: u8) -> Option<Vec<Value>> {
+    /// The letters that the key `inputs` lists. Refuses them unless there is one of the first `values`
+    /// letters for each of `n` nodes.
+    pub fn listed_inputs(&mut self, n: u32, values: u8) -> Option<Vec<Value>> {
         let listed = match self.settings.get("inputs")? {
             ParamValue::Values(listed) => listed,
-            ParamValue::Text(text) => letters_of(&parse_list(&text)?)?,
+            ParamValue::Text(text) => self.settings.table.python?.letters(&text)?,
             _ => return None,
         };
         let fits = listed.len() == n as usize && listed.iter().all(|value| value.0 < values);

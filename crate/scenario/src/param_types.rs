@@ -3,11 +3,10 @@
 use crate::allowed::Allowed;
 use crate::error::GOT_MAX;
 use crate::error::{InputError, Reason};
+use crate::python::Python;
 use crate::text::{escape, escape_item, escape_schedule, unescape, with_safe_end};
 use crate::units::{millionths, millionths_text, time, time_text};
-use crate::value_table::{SHUFFLED, parse_list};
 use crate::{Alphabet, labels};
-use bivouac_interpreter::{Location, Problem};
 use bivouac_sim::{MILLION, NodeId, Tick, VALUES_MAX, Value};
 use serde::Serialize;
 use std::ops::RangeInclusive;
@@ -162,7 +161,7 @@ impl ParamType {
     ///
     /// # Errors
     /// If it is badly escaped, or no value of this type.
-    pub fn read(&self, key: &str, raw: &str) -> Result<ParamValue, InputError> {
+    pub fn read(&self, key: &str, raw: &str, python: Python) -> Result<ParamValue, InputError> {
         let pieces: Option<Vec<String>> = match self {
             Self::Labels { .. } => raw.split(',').map(unescape).collect(),
             // People do not escape the sign of a percentage.
@@ -173,17 +172,25 @@ impl ParamType {
         };
         let pieces =
             pieces.ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
-        self.typed(&pieces).ok_or_else(|| {
-            let got = pieces.join(",");
-            if let (Self::Program { .. }, Some(error)) = (self, control_character(&got)) {
-                return InputError::of_program(key, &got, error);
+        let value = match (*self, python) {
+            (Self::Program { max }, Some(python)) => {
+                let source = python.source(key, &pieces[0])?;
+                (source.chars().count() <= max).then_some(ParamValue::Text(source))
             }
-            InputError::value(key, self.wrong_entry(&got).unwrap_or(&got), self.allowed(&got))
+            _ => self.typed(&pieces, python),
+        };
+        value.ok_or_else(|| {
+            let got = pieces.join(",");
+            InputError::value(
+                key,
+                self.wrong_entry(&got, python).unwrap_or(&got),
+                self.allowed(&got),
+            )
         })
     }
 
     /// The first wrong entry of a list that is too long to be quoted in an error.
-    fn wrong_entry<'a>(&self, list: &'a str) -> Option<&'a str> {
+    fn wrong_entry<'a>(&self, list: &'a str, python: Python) -> Option<&'a str> {
         let has_entries = match self {
             Self::Ids
             | Self::IdsOrRandom
@@ -199,10 +206,10 @@ impl ParamType {
         if !has_entries || list.len() <= GOT_MAX {
             return None;
         }
-        list.split(',').find(|&entry| self.typed(&[entry.into()]).is_none())
+        list.split(',').find(|&entry| self.typed(&[entry.into()], python).is_none())
     }
 
-    fn typed(&self, pieces: &[String]) -> Option<ParamValue> {
+    fn typed(&self, pieces: &[String], python: Python) -> Option<ParamValue> {
         let whole = pieces.first()?.as_str();
         let share = |max: u64| millionths(whole).filter(|&share| share <= max);
         match *self {
@@ -239,7 +246,7 @@ impl ParamType {
                 number(whole.trim(), 2, VALUES_MAX.into()).map(ParamValue::Int)
             }
             Self::Literals | Self::CountOrLiterals => labels::checked(whole, LITERALS_MAX)
-                .filter(|text| ["", SHUFFLED].contains(&&**text) || parse_list(text).is_some())
+                .filter(|text| python.is_some_and(|python| python.is_list(text)))
                 .map(|text| if text.starts_with('[') { text } else { text.replace(' ', "") })
                 .map(ParamValue::Text),
             Self::Numbers { max } => {
@@ -247,7 +254,8 @@ impl ParamType {
                 list(whole, small).map(ParamValue::Numbers)
             }
             Self::Text { max } => labels::checked(whole, max).map(ParamValue::Text),
-            Self::Program { max } => program(whole, max),
+            // Only a parser of Python reads a program.
+            Self::Program { .. } => None,
             Self::Labels { max } => labels(pieces, max).map(ParamValue::Texts),
             Self::Checksum => hexadecimal(whole, 4..=4),
             Self::Digest => hexadecimal(whole, 8..=16),
@@ -344,24 +352,6 @@ fn edge(text: &str) -> Option<(NodeId, NodeId)> {
 
 fn value(text: &str) -> Option<Value> {
     Alphabet::Letters.value(text).filter(|value| value.0 < VALUES_MAX)
-}
-
-/// A program without a byte order mark, and with its line ends as Unix writes them.
-fn program(text: &str, max: usize) -> Option<ParamValue> {
-    let text = bivouac_interpreter::source_text(text);
-    let is_valid = text.chars().count() <= max && control_character(&text).is_none();
-    is_valid.then_some(ParamValue::Text(text))
-}
-
-/// The error at the first control character of a program, such as a form feed.
-fn control_character(program: &str) -> Option<bivouac_interpreter::Error> {
-    let text = bivouac_interpreter::source_text(program);
-    (1..).zip(text.lines()).find_map(|(line, text)| {
-        let (column, found) =
-            (1..).zip(text.chars()).find(|&(_, c)| c.is_control() && c != '\t')?;
-        let problem = Problem::Unexpected { found: format!("U+{:04X}", u32::from(found)) };
-        Some(bivouac_interpreter::Error::new(Location { line, column }, problem))
-    })
 }
 
 /// Valid labels, without the empty ones at the end.

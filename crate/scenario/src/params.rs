@@ -5,6 +5,7 @@
 pub mod groups;
 
 use crate::param_types::{ParamType, ParamValue};
+use crate::python::Python;
 use bivouac_sim::{MILLION, Tick};
 use serde::Serialize;
 use std::fmt;
@@ -183,8 +184,8 @@ impl Param {
     }
 
     /// The value of a text in the table.
-    pub(crate) fn value(&self, text: &str) -> ParamValue {
-        self.kind.read(self.key, text).expect("a default is a value of its own type")
+    pub(crate) fn value(&self, text: &str, python: Python) -> ParamValue {
+        self.kind.read(self.key, text, python).expect("a default is a value of its own type")
     }
 
     /// Whether scenarios of `algorithm` have this key.
@@ -206,6 +207,8 @@ pub struct ParamTable {
     sorted: Vec<(Param, Option<ParamValue>)>,
     /// The algorithms that errors name.
     suggested: Vec<&'static str>,
+    /// Reads the values that are written in Python.
+    pub python: Python,
 }
 
 impl ParamTable {
@@ -218,18 +221,19 @@ impl ParamTable {
         mut params: Vec<Param>,
         algorithms: &'static [&'static str],
         suggested: Vec<&'static str>,
+        python: Python,
     ) -> Self {
         params.splice(0..0, groups::SHARED.iter().chain(crate::model::PARAMS).copied());
         let algorithm = param("alg", Role::Algorithm, choice(algorithms), Fallback::Required);
         params.push(algorithm.guesses(&["algorithm", "protocol"]));
         params.sort_by_key(|it| (it.role != Role::Text, it.key != "alg", it.key != "n", it.role));
         let default = |param: &Param| match param.default {
-            Fallback::Value(text) => Some(param.value(text)),
+            Fallback::Value(text) => Some(param.value(text, python)),
             _ => None,
         };
         let mut sorted: Vec<_> = params.iter().map(|param| (*param, default(param))).collect();
         sorted.sort_by_key(|(param, _)| sort_key(param.key));
-        Self { params, sorted, suggested }
+        Self { params, sorted, suggested, python }
     }
 
     /// Every parameter, in the order of the canonical text.

@@ -4,9 +4,9 @@
 use crate::allowed::Allowed;
 use crate::param_types::{ParamValue, id, number};
 use crate::params::TICKS_MAX;
+use crate::python::{Arguments, Python};
 use crate::units::{time, time_text};
 use crate::{Alphabet, ParamReader, labels};
-use bivouac_interpreter::Arguments;
 use bivouac_sim::message_key::{HOPS_MAX, MessageKey, Path, StepKey};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
@@ -64,7 +64,8 @@ impl ParamReader<'_> {
         let alphabet = limits.alphabet;
         let mut all = Vec::new();
         for entry in entries(&whole, ',').map(str::trim) {
-            let one = read(entry, alphabet).ok_or_else(|| form_of(entry));
+            let one =
+                read(entry, alphabet, self.settings.table.python).ok_or_else(|| form_of(entry));
             let allowed = match one.and_then(|one| limits.error(&one).map_or(Ok(one), Err)) {
                 Ok(_) if all.len() == ENTRIES_MAX => Allowed::Entries { max: ENTRIES_MAX },
                 Ok(one) => {
@@ -173,12 +174,12 @@ fn path(hops: &[NodeId]) -> Option<Path> {
     Some(relays.iter().fold(Path::from_origin(origin), |path, &hop| path.then(hop)))
 }
 
-fn read(entry: &str, alphabet: Alphabet) -> Option<ScheduleEntry> {
+fn read(entry: &str, alphabet: Alphabet, python: Python) -> Option<ScheduleEntry> {
     let (head, arguments) = match entry.split_once('(') {
-        Some((head, rest)) => (head, Arguments::parse(rest.strip_suffix(')')?)?),
+        Some((head, rest)) => (head, python?.arguments(rest.strip_suffix(')')?)?),
         None => (entry, Arguments::default()),
     };
-    labels::checked(&arguments.to_string(), PAYLOAD_MAX)?;
+    labels::checked(&arguments.text, PAYLOAD_MAX)?;
     let all: Vec<&str> = head.split('-').collect();
     let verb = all[0];
     let words = &mut Words(&all[1..]);
@@ -199,7 +200,7 @@ fn action(
     words: &mut Words,
     arguments: &Arguments,
 ) -> Option<Action> {
-    Some(match (verb, node, arguments.values.len(), arguments.named.len()) {
+    Some(match (verb, node, arguments.positional, arguments.named) {
         ("crash", Some(node), 0, 0) => Action::Crash(node),
         ("restart", Some(node), 0, 0) => Action::Restart(node),
         ("corrupt", Some(node), 0, 0) => Action::Corrupt(node),
@@ -210,8 +211,8 @@ fn action(
             Action::Cut(one.min(two), one.max(two))
         }
         ("heal", None, 0, 0) => Action::Heal,
-        ("timeout", Some(node), ..=1, 0) => Action::Timeout(node, arguments.to_string()),
-        ("request", Some(node), ..=1, 0) => Action::Request(node, arguments.to_string()),
+        ("timeout", Some(node), ..=1, 0) => Action::Timeout(node, arguments.text.clone()),
+        ("request", Some(node), ..=1, 0) => Action::Request(node, arguments.text.clone()),
         _ => return None,
     })
 }
@@ -224,7 +225,7 @@ fn on_link(
     alphabet: Alphabet,
 ) -> Option<ScheduleEntry> {
     let says = words.after("says", |name| alphabet.value(name));
-    let fields = arguments.values.is_empty().then(|| arguments.to_string())?;
+    let fields = (arguments.positional == 0).then(|| arguments.text.clone())?;
     let mut by = || words.time("by").filter(|&ticks| ticks > 0);
     let fault = match (verb, says.is_some() || !fields.is_empty()) {
         ("inject", _) => {

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// The values that a text gives. Unknown keys are kept as they are.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    table: &'static ParamTable,
+    pub(crate) table: &'static ParamTable,
     algorithm: &'static str,
     given: BTreeMap<&'static str, ParamValue>,
     unknown: Vec<(String, String)>,
@@ -116,15 +116,16 @@ impl Settings {
         if key == "v" && index != 0 {
             return Err(InputError::escaped(key, raw, Allowed::First));
         }
-        let setting = param.kind.read(key, raw).map_err(|error| match param.kind {
-            _ if key == "v" && is_number(raw) => {
-                InputError::new(Reason::Newer, key, raw, param.kind.allowed(""))
-            }
-            ParamType::Choice { values: [_] } if param.role == Role::Graph => {
-                InputError::escaped(key, raw, Allowed::AllLinks)
-            }
-            _ => error,
-        })?;
+        let setting =
+            param.kind.read(key, raw, self.table.python).map_err(|error| match param.kind {
+                _ if key == "v" && is_number(raw) => {
+                    InputError::new(Reason::Newer, key, raw, param.kind.allowed(""))
+                }
+                ParamType::Choice { values: [_] } if param.role == Role::Graph => {
+                    InputError::escaped(key, raw, Allowed::AllLinks)
+                }
+                _ => error,
+            })?;
         if !setting.is_empty() {
             self.given.insert(param.key, setting);
         }
@@ -216,7 +217,7 @@ impl Settings {
             return None;
         }
         let other = param.defaults_with.iter().find(|(key, word, _)| self.word(key) == Some(word));
-        other.map(|(.., text)| param.value(text)).or_else(|| usual.clone())
+        other.map(|(.., text)| param.value(text, self.table.python)).or_else(|| usual.clone())
     }
 
     /// A whole number, given or by default.
@@ -317,7 +318,7 @@ fn algorithm(
 ) -> Option<&'static str> {
     let raw = pairs.iter().find(|(key, _)| *key == "alg").map_or("", |(_, raw)| raw);
     let param = table.find("alg", "").expect("every scenario has an algorithm");
-    match param.kind.read("alg", raw) {
+    match param.kind.read("alg", raw, None) {
         Ok(ParamValue::Word(name)) => Some(name),
         Ok(_) => None,
         Err(error) => {

@@ -1,8 +1,14 @@
 //! The names of values in a scenario's text.
 
-use crate::value_table::TABLE_MAX;
 use bivouac_sim::{NO_PROPOSAL, TAMPERED, VALUES_MAX, Value};
+use std::borrow::Cow;
 use std::sync::LazyLock;
+
+/// The most different values of a run. The engine reserves the greatest indices.
+pub const TABLE_MAX: usize = 250;
+
+/// The name of a value in reports: a letter, or a literal of Python such as `7` or `'yes'`.
+pub type ValueName = Cow<'static, str>;
 
 /// The default order, and what silence counts as.
 pub const RETREAT: Value = Value(0);

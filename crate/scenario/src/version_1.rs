@@ -459,7 +459,7 @@ impl<'a> Old<'a> {
         }
         let t = ["t", "t_pm"].into_iter().find_map(|key| Some(pair(key, self.get(key)?)));
         let t = t.and_then(|pair| {
-            ParamType::Count { max: u32::MAX }.read("t", &pair["t=".len()..]).ok()
+            ParamType::Count { max: u32::MAX }.read("t", &pair["t=".len()..], None).ok()
         });
         chosen_ids(
             self.n(),

@@ -25,11 +25,11 @@ use bivouac_protocol::properties::{Nodes, Replay, changes};
 use bivouac_protocol::report::measure;
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Extension, Family, Members, OF_A_MESSAGE,
-    Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
+    ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
-use bivouac_scenario::{Alphabet, ParamReader};
+use bivouac_scenario::{Alphabet, Extension, ParamReader};
 use bivouac_sim::Value;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::Engine;

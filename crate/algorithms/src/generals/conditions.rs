@@ -2,9 +2,10 @@
 //! assumptions a run has broken.
 
 use super::params::{OmConfig, Rule};
+use bivouac_protocol::Scenario;
 use bivouac_protocol::assumptions::RunFaults;
 use bivouac_protocol::conditions::Condition;
-use bivouac_protocol::{Extension, Scenario};
+use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 

@@ -38,12 +38,12 @@ use bivouac_protocol::monitor::{PropertyInfo, listed};
 use bivouac_protocol::report::measure;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Extension, Family, Members, OF_A_MESSAGE,
-    Protocol, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
+    ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
-use bivouac_scenario::{Allowed, Alphabet, ParamReader};
+use bivouac_scenario::{Allowed, Alphabet, Extension, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};

@@ -34,12 +34,12 @@ pub(crate) use store::{Store, StoredPayment};
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Clients, Config, EngineRun, Extension, Family, Members, Protocol,
-    ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Clients, Config, EngineRun, Family, Members, Protocol, ProtocolRun,
+    STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
-use bivouac_scenario::{Alphabet, ParamReader, units};
+use bivouac_scenario::{Alphabet, Extension, ParamReader, units};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};

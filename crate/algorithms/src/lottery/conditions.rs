@@ -1,9 +1,10 @@
 //! The conditions under which a lottery is safe (Nakamoto 2008, section 11).
 
 use super::params::{LotteryConfig, Mining};
+use bivouac_protocol::Scenario;
 use bivouac_protocol::assumptions::RunFaults;
 use bivouac_protocol::conditions::Condition;
-use bivouac_protocol::{Extension, Scenario};
+use bivouac_scenario::Extension;
 use bivouac_sim::NodeId;
 use serde::Serialize;
 

@@ -30,12 +30,12 @@ use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Clients, Config, EngineRun, Extension, Members, Protocol,
-    ProtocolRun, STEP, Scenario,
+    Algorithm, AlgorithmStep, Clients, Config, EngineRun, Members, Protocol, ProtocolRun, STEP,
+    Scenario,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
-use bivouac_scenario::{Notice, ParamReader};
+use bivouac_scenario::{Extension, Notice, ParamReader};
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::trace::{Record, RoundSpan, Trace};

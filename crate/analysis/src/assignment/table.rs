@@ -108,7 +108,7 @@ impl<'a> Entry<'a> {
     pub(super) fn label(&self) -> Result<String> {
         let text = self.string()?;
         let kind = ParamType::Text { max: LABEL_MAX };
-        kind.read(self.key, &escape(&text)).map_err(|_| self.wrong(Allowed::Type(kind)))?;
+        kind.read(self.key, &escape(&text), None).map_err(|_| self.wrong(Allowed::Type(kind)))?;
         Ok(text)
     }
 

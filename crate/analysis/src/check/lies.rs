@@ -9,7 +9,6 @@ use super::{Case, Checker};
 use bivouac_interpreter::Data;
 use bivouac_programs::{MessageContent, ProgramConfig, write_fields};
 use bivouac_protocol::Family;
-use bivouac_scenario::ValueTable;
 use bivouac_scenario::params::TICKS_MAX;
 use bivouac_scenario::schedule::PAYLOAD_MAX;
 use bivouac_sim::engine::{Outgoing, Twin};
@@ -661,8 +660,7 @@ impl Liars {
 /// The values of the scenario.
 fn values(checker: &Checker) -> Vec<Data> {
     let base = &checker.base;
-    let table = base.domain.as_deref().cloned();
-    let table = table.unwrap_or_else(|| ValueTable::letters(base.values));
+    let table = bivouac_programs::value_table(base);
     (0..base.values).map(|index| table.data(Value(index))).collect()
 }
 

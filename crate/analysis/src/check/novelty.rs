@@ -5,8 +5,8 @@
 use super::random::Random;
 use super::{Fork, Origin};
 use bivouac_interpreter::Gauge;
+use bivouac_programs::{LastHandler, last_handler};
 use bivouac_protocol::ProtocolRun;
-use bivouac_protocol::run::LastHandler;
 use bivouac_sim::rng::DrawState;
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
@@ -60,7 +60,7 @@ impl Sightings {
 
     /// Notes the last handler of `run`. After the last decision no step counts.
     pub(super) fn note(&mut self, run: &dyn ProtocolRun) {
-        let Some(LastHandler { node, lines, gauges }) = run.last_handler() else { return };
+        let Some(LastHandler { node, lines, gauges }) = last_handler(run) else { return };
         let engine = run.engine();
         let decisions = (0..).zip(&engine.trace().tally().decided);
         let honest = decisions.filter(|&(id, _)| !engine.faults().lies(id));

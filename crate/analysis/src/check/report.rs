@@ -6,12 +6,13 @@ use super::swarm::Swarm;
 use super::{Case, Checker, Origin, SERIES_WORK};
 use bivouac_interpreter::Problem;
 use bivouac_programs::grace;
+use bivouac_programs::{SHUFFLED, problem_of};
 use bivouac_protocol::monitor::Name;
 use bivouac_protocol::report::as_optional_milliseconds;
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::{Violation, ViolationReason};
+use bivouac_scenario::InputError;
 use bivouac_scenario::params::Role;
-use bivouac_scenario::{Allowed, InputError, SHUFFLED};
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
@@ -138,14 +139,12 @@ impl Checker {
         let violation = run.judgement().failure().cloned();
         let violation = violation.expect("a counterexample replays from its text");
         if let Some(error) = &violation.error
-            && let Allowed::ProgramError { problem: Problem::NeedsModel { .. }, .. } = error.allowed
+            && let Some(Problem::NeedsModel { .. }) = problem_of(error)
         {
             return Err(vec![error.clone()]);
         }
-        let changes_decision = matches!(
-            violation.error.as_ref().map(|error| &error.allowed),
-            Some(Allowed::ProgramError { problem: Problem::Decided { .. }, .. })
-        );
+        let changes_decision =
+            matches!(violation.error.as_ref().and_then(problem_of), Some(Problem::Decided { .. }));
         let heading = if changes_decision { "irrevocability" } else { &violation.property };
         let [story, folded] = story(&run, case, &violation);
         Ok(CheckReport {

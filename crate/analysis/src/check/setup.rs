@@ -3,6 +3,7 @@
 use super::unjudged::{EVENTS_MAX, is_out_of_budget};
 use super::vocabulary::Vocabulary;
 use super::{Case, Checker, lies, swarm};
+use bivouac_programs::SHUFFLED;
 use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
 use bivouac_protocol::run::refusal;
@@ -10,7 +11,7 @@ use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::Model;
 use bivouac_scenario::params::{Role, TICKS_MAX};
 use bivouac_scenario::{
-    Allowed, InputError, Pairs, ParamType, ParamValue, SHUFFLED, Settings, Source, escape, unescape,
+    Allowed, InputError, Pairs, ParamType, ParamValue, Settings, Source, escape, unescape,
 };
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
@@ -132,10 +133,10 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     if let Some(key) = given_faults(&settings).next().or((!is_count).then_some("t")) {
         return refuse(&settings, key, Allowed::Unchosen);
     }
-    let is_election = settings.word("problem") == Some("election") && given.domain.is_none();
+    let is_election = settings.word("problem") == Some("election") && given.literals.is_none();
     let usual = ["faults", "timing"].into_iter().filter_map(|key| {
         let param = given.settings.params().find(|param| param.key == key)?;
-        Some((key, param.kind.read(key, &given.derived(key)?).ok()?))
+        Some((key, param.kind.read(key, &given.derived(key)?, given.registry.params.python).ok()?))
     });
     let defaults = usual.chain([("order", ParamValue::Word("random"))]);
     let inputs = is_election.then(|| ("inputs", ParamValue::Text(SHUFFLED.into())));

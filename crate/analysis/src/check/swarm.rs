@@ -4,9 +4,9 @@
 use super::period::{Period, TimedCrash, is_unreliable};
 use super::random::{Random, Stream};
 use super::{Case, Checker, Origin};
+use bivouac_programs::SHUFFLED;
 use bivouac_protocol::Speed;
 use bivouac_protocol::scenario::SourceFactory;
-use bivouac_scenario::SHUFFLED;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};

@@ -3,9 +3,9 @@
 
 use super::Checker;
 use bivouac_interpreter::Problem;
+use bivouac_programs::problem_of;
 use bivouac_protocol::violation::Violation;
 use bivouac_protocol::{ProtocolRun, Scenario};
-use bivouac_scenario::Allowed;
 use bivouac_sim::Tick;
 use bivouac_sim::engine::Faults;
 use bivouac_sim::network::topology;
@@ -23,8 +23,7 @@ const STORM_STEPS_PER_EVENT: u64 = 20;
 
 /// Whether a run has used up its steps or its memory.
 pub(super) fn is_out_of_budget(violation: &Violation) -> bool {
-    violation.error.as_ref().is_some_and(|error| {
-        let Allowed::ProgramError { problem, .. } = &error.allowed else { return false };
+    violation.error.as_ref().and_then(problem_of).is_some_and(|problem| {
         matches!(
             problem,
             Problem::RunSteps { .. } | Problem::RunMemory { .. } | Problem::TooMuchMemory { .. }

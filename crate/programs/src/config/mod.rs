@@ -4,10 +4,12 @@ pub(crate) mod params;
 
 use crate::commands::store::OperationKind;
 use crate::python_properties::module::{PropertyModule, is_eventual};
+use crate::value_table::ValueTable;
 use bivouac_interpreter::{Data, Handler, Program};
+use bivouac_protocol::Scenario;
 use bivouac_scenario::choice;
 use bivouac_scenario::model::ProblemKind;
-use bivouac_sim::{NodeId, Round, Tick};
+use bivouac_sim::{NodeId, Round, Tick, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -59,6 +61,14 @@ pub struct ProgramConfig {
     pub(crate) steps_max: u32,
     /// Which calls of the program are recorded. This does not change the run.
     pub(crate) watched: Option<Watched>,
+    /// The values and each node's input, unless the values are letters.
+    pub(crate) values: Option<Arc<(ValueTable, Vec<Value>)>>,
+}
+
+/// The values with which a run of `scenario` starts, as a program sees them.
+pub fn value_table(scenario: &Scenario) -> ValueTable {
+    let given = scenario.config.get::<ProgramConfig>().and_then(|it| it.values.as_deref());
+    given.map_or_else(|| ValueTable::letters(scenario.values), |(table, _)| table.clone())
 }
 
 /// What was read follows from the text.

@@ -2,17 +2,21 @@
 
 use crate::commands::store::OperationKind;
 use crate::config::{HANDLERS, ProgramConfig, RARE_HANDLERS, Stop, Workload};
+use crate::parser::{Parser, program_error};
 use crate::python_properties::module::{PROGRAM_KEY, PropertyModule};
+use crate::value_table::program_values;
 use bivouac_interpreter::{Arguments, Data, MILLION_STEPS, Program};
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::PROPERTIES_KEY;
 use bivouac_scenario::Pairs;
 use bivouac_scenario::model::{self, ProblemKind};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
-use bivouac_scenario::params::Role::{Algorithm, Code, Network};
+use bivouac_scenario::params::Role::{Algorithm, Code, Model, Network};
 use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, SIZE_AND_LIMITS, graph, strategy};
-use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, names, param};
-use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, ParamValue};
+use bivouac_scenario::params::{
+    DURATION, NODES_OR_NONE, Needs, Param, SWITCH, choice, names, param,
+};
+use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue};
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::{NodeId, Round};
 use std::collections::BTreeMap;
@@ -60,9 +64,33 @@ const PARAMS: &[Param] = &[
     graph("complete"),
 ];
 
+/// The most clients, and the most commands of one. So a history has at most 128 commands.
+const CLIENTS_MAX: u64 = 8;
+const COMMANDS_MAX: u64 = 16;
+/// The problems that can have clients.
+const WITH_CLIENTS: Needs = &[("problem", &["store", "custom"])];
+
+/// The keys of the problem that a program must solve, and of its limits.
+const PROBLEM_PARAMS: &[Param] = &[
+    param("signatures", Model, choice(SWITCH), Nothing),
+    param("problem", Model, choice(ProblemKind::NAMES), Derived("consensus")).prominent(),
+    param("requests", Model, choice(SWITCH), Derived("problem=log")),
+    param("clients", Model, ParamType::Int { min: 1, max: CLIENTS_MAX }, Derived("3"))
+        .needs(WITH_CLIENTS),
+    param("commands", Model, ParamType::Int { min: 1, max: COMMANDS_MAX }, Derived("5"))
+        .needs(WITH_CLIENTS),
+    param("operations", Model, ParamType::Labels { max: 24 }, Derived("get,put,append"))
+        .needs(&[("problem", &["store"])]),
+    param("retry", Model, choice(SWITCH), Derived("on")).needs(WITH_CLIENTS),
+    param("deadline", Model, DURATION, Nothing),
+    param("steps_max", Model, ParamType::Int { min: 1, max: MILLION_STEPS as u64 }, Nothing),
+    param("properties", Code, ParamType::Program { max: 16_384 }, Nothing),
+    param("assignment", Code, ParamType::Text { max: 100_000 }, Nothing),
+];
+
 /// All parameters.
 pub(crate) fn params() -> Vec<Param> {
-    [PARAMS, SIZE_AND_LIMITS, GRAPH_DETAILS, model::PROGRAM_PARAMS].concat()
+    [PARAMS, SIZE_AND_LIMITS, GRAPH_DETAILS, PROBLEM_PARAMS].concat()
 }
 
 /// Reads the parameters, and the program, which is `text` unless the scenario has one.
@@ -119,6 +147,7 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         watched: None,
         program,
         text,
+        values: program_values(reader, n, members.seed).map(Arc::new),
     })
 }
 
@@ -138,7 +167,7 @@ fn stated(reader: &mut ParamReader, program: &str, key: &'static str) -> Option<
     }
     let text = in_first_line(reader, program, key)?;
     let param = reader.settings.params().find(|param| param.key == key)?;
-    match param.kind.read(key, &text) {
+    match param.kind.read(key, &text, Some(&Parser)) {
         Ok(value) => return Some(value),
         Err(error) if reader.errors.iter().all(|known| known.key != key) => {
             reader.refuse_with(key, error);
@@ -282,7 +311,7 @@ fn program(reader: &mut ParamReader, text: String) -> (String, Program) {
     match Program::with_handlers(&text, HANDLERS, RARE_HANDLERS) {
         Ok(program) => (text, program),
         Err(error) => {
-            reader.refuse_with(PROGRAM_KEY, InputError::of_program(PROGRAM_KEY, &text, error));
+            reader.refuse_with(PROGRAM_KEY, program_error(PROGRAM_KEY, &text, error));
             let first = Program::parse(DEFAULT_PROGRAM).expect("the first program is valid");
             (DEFAULT_PROGRAM.into(), first)
         }

@@ -3,8 +3,8 @@
 use crate::messages::fault_text::read_fields;
 use crate::messages::fields::{MessageFields, VALUE, take_field};
 use crate::messages::signatures::{Signatures, Signers};
+use crate::value_table::ValueTable;
 use bivouac_interpreter::{Data, Problem};
-use bivouac_scenario::ValueTable;
 use bivouac_sim::fields::{self};
 use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::node::{Message, MessageMeta};

@@ -2,8 +2,8 @@
 //! signature is genuine (assumption A4 of Lamport's paper). Faulty nodes sign for each other.
 
 use crate::messages::fields::{MessageFields, OWN_FIELDS, VALUE};
+use crate::value_table::ValueTable;
 use bivouac_interpreter::Data;
-use bivouac_scenario::ValueTable;
 use bivouac_sim::message_key::StepKey;
 use bivouac_sim::{NOTHING, NodeId, Value};
 use std::cell::RefCell;

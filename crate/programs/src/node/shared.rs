@@ -2,17 +2,18 @@
 
 use crate::commands::history::History;
 use crate::commands::log::{Commands, NodeLog};
-use crate::config::ProgramConfig;
+use crate::config::{ProgramConfig, value_table};
 use crate::node::output::{Output, Printed};
 use crate::node::recorder::Recorder;
 use crate::optional_state::OptionalStateReads;
+use crate::parser::program_error;
 use crate::python_properties::calls::PythonProperties;
 use crate::python_properties::copies::SharedMachine;
 use crate::python_properties::module::PROGRAM_KEY;
+use crate::value_table::ValueTable;
 use bivouac_interpreter::{Budget, Error, Location, MILLION_STEPS, Problem};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::report::RunError;
-use bivouac_scenario::{InputError, ValueTable};
 use bivouac_sim::{NodeId, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -50,8 +51,7 @@ pub(crate) struct Shared {
 
 impl Shared {
     pub(crate) fn of_run(scenario: &Scenario) -> Rc<RefCell<Self>> {
-        let letters = || ValueTable::letters(scenario.values);
-        let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
+        let values = value_table(scenario);
         let config: &ProgramConfig = scenario.config();
         let budget = Budget::new(config.steps_max);
         let mut shared = Self::new(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget);
@@ -129,7 +129,7 @@ impl Shared {
 
     /// Ends the run: no node does anything after that.
     pub(crate) fn fail(&mut self, node: NodeId, tick: Tick, error: Error) {
-        let error = InputError::of_program(PROGRAM_KEY, &self.config.text, error);
+        let error = program_error(PROGRAM_KEY, &self.config.text, error);
         self.output.error = Some(RunError { node, tick, error });
     }
 

@@ -3,9 +3,9 @@
 
 use crate::config::ProgramConfig;
 use crate::node::host::METHODS;
+use crate::parser::program_error;
 use crate::python_properties::module::PROGRAM_KEY;
 use bivouac_interpreter::{Arguments, Data, Host, Machine, Problem};
-use bivouac_scenario::InputError;
 use bivouac_sim::fields::Fields;
 use std::collections::BTreeMap;
 
@@ -35,7 +35,7 @@ pub(crate) fn shown_state(machine: &Machine, config: &ProgramConfig) -> Fields {
             Err(text) => state.with(name, BTreeMap::from([("repr", text)])),
         }),
         Err(error) => {
-            let error = InputError::of_program(PROGRAM_KEY, &config.text, error);
+            let error = program_error(PROGRAM_KEY, &config.text, error);
             state.with("show", BTreeMap::from([("error", error)]))
         }
     }

@@ -4,6 +4,7 @@
 
 use crate::commands::history::History;
 use crate::optional_state::{MESSAGE, OptionalState, OptionalStateReads};
+use crate::parser::program_error;
 use crate::python_properties::copies::{FieldRead, NodeCopies, SharedMachine};
 use crate::python_properties::module::{
     APPLY, LoadingHost, OPERATION, PropertyModule, is_eventual,
@@ -15,7 +16,6 @@ use bivouac_interpreter::{
 use bivouac_protocol::monitor::Finding;
 use bivouac_protocol::report::Measures;
 use bivouac_protocol::violation::{NodeFields, Violation, ViolationReason};
-use bivouac_scenario::InputError;
 use bivouac_sim::NodeId;
 use bivouac_sim::rng::Draws;
 use std::collections::BTreeSet;
@@ -320,7 +320,7 @@ impl PythonProperties {
         let is_violation =
             error.as_ref().is_none_or(|error| matches!(error.problem, Problem::Assertion { .. }));
         let violation = Violation {
-            error: error.map(|error| InputError::of_program(key, text, error)),
+            error: error.map(|error| program_error(key, text, error)),
             states,
             ..Violation::new(ViolationReason::False, Vec::new(), Vec::new())
         };
@@ -402,7 +402,7 @@ impl PythonProperties {
         };
         self.error.get_or_insert_with(|| Violation {
             property: name.to_owned().into(),
-            error: Some(InputError::of_program(key, text, error)),
+            error: Some(program_error(key, text, error)),
             ..Violation::new(ViolationReason::PropertyError, Vec::new(), Vec::new())
         });
         None

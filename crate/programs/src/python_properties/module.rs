@@ -1,6 +1,7 @@
 //! Finds the properties, the measures and the specification in a text of Python.
 
 use crate::commands::history::History;
+use crate::parser::program_error;
 use bivouac_interpreter::{Argument, Budget, HISTORY, Host, Problem, Program, PropertyMachine};
 use bivouac_scenario::PROPERTIES_KEY;
 use bivouac_scenario::{Allowed, InputError};
@@ -79,7 +80,7 @@ impl PropertyModule {
 
     /// The properties of a text that has nothing else, such as those of an assignment.
     pub(crate) fn given(text: &str, has_clients: bool) -> Result<Option<Self>, InputError> {
-        let refused = |error| InputError::of_program(PROPERTIES_KEY, text, error);
+        let refused = |error| program_error(PROPERTIES_KEY, text, error);
         let program = Arc::new(Program::parse(text).map_err(refused)?);
         let module = Self::new(PROPERTIES_KEY, text, program.clone(), has_clients)?;
         // A property with any other name would let every program pass.
@@ -98,7 +99,7 @@ impl PropertyModule {
         program: Arc<Program>,
         has_clients: bool,
     ) -> Result<Option<Self>, InputError> {
-        let refused = |error| InputError::of_program(key, text, error);
+        let refused = |error| program_error(key, text, error);
         let names = program.properties(&WORDS).map_err(refused)?;
         // A function of such a name that the program calls itself is a helper.
         let measures = program.unused_functions().filter(|name| name.starts_with(MEASURE));

@@ -10,14 +10,15 @@ use crate::node::program_nodes;
 use crate::node::shared::Shared;
 use crate::properties::judge::{Judge, JudgeHandle};
 use crate::run::member::Member;
+use bivouac_interpreter::Gauge;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::Judgement;
-use bivouac_protocol::run::LastHandler;
-use bivouac_protocol::{Extension, ProtocolReport, ProtocolRun, Scenario, TracedRun};
-use bivouac_scenario::ValueName;
-use bivouac_sim::Tick;
+use bivouac_protocol::{ProtocolReport, ProtocolRun, Scenario, TracedRun};
+use bivouac_scenario::{Extension, ValueName};
 use bivouac_sim::engine::{Engine, Faults, Setup};
 use bivouac_sim::trace::{Record, Trace};
+use bivouac_sim::{NodeId, Tick};
+use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -84,18 +85,6 @@ impl ProtocolRun for ProgramRun {
         let python = &self.shared.borrow().python;
         python.as_ref().map_or(0, |python| python.copies.budget.total_steps())
     }
-
-    fn last_handler(&self) -> Option<LastHandler> {
-        let node = self.shared.borrow_mut().last.take()?;
-        let machine = self.engine.nodes::<Member>()[node as usize].node()?.machine.as_ref()?;
-        let mut machine = machine.borrow_mut();
-        let mut lines = machine.lines.take().unwrap_or_default();
-        lines.sort_unstable();
-        lines.dedup();
-        let mut gauges = Vec::new();
-        machine.gauges(&mut gauges);
-        Some(LastHandler { node, lines, gauges })
-    }
 }
 
 impl TracedRun for ProgramRun {
@@ -149,4 +138,30 @@ impl TracedRun for ProgramRun {
             ..report
         }
     }
+}
+
+/// What a search learns from a handler of a program.
+#[derive(Debug)]
+pub struct LastHandler {
+    /// The node that has run it.
+    pub node: NodeId,
+    /// The lines that ran, ascending and each once. Only a run with a source of faults has them.
+    pub lines: Vec<u32>,
+    /// The variables of the node after the handler, as numbers.
+    pub gauges: Vec<Gauge>,
+}
+
+/// The last handler of a program's run. `None` if none has run since the last call, or if the
+/// algorithm is no program.
+pub fn last_handler(run: &dyn ProtocolRun) -> Option<LastHandler> {
+    let run: &ProgramRun = (run as &dyn Any).downcast_ref()?;
+    let node = run.shared.borrow_mut().last.take()?;
+    let machine = run.engine.nodes::<Member>()[node as usize].node()?.machine.as_ref()?;
+    let mut machine = machine.borrow_mut();
+    let mut lines = machine.lines.take().unwrap_or_default();
+    lines.sort_unstable();
+    lines.dedup();
+    let mut gauges = Vec::new();
+    machine.gauges(&mut gauges);
+    Some(LastHandler { node, lines, gauges })
 }

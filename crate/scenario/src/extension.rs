@@ -1,5 +1,5 @@
-//! Data that one algorithm adds to a report, a preview or the header of a trace. The shared types
-//! serialize it without knowing its type.
+//! Data that an algorithm adds to a report, a preview, an error or the header of a trace. The shared
+//! types serialize it without knowing its type.
 
 use serde::{Serialize, Serializer};
 use std::any::Any;
@@ -18,15 +18,15 @@ impl<T: Any + Send + Sync + Serialize> AnyExtension for T {}
 erased_serde::serialize_trait_object!(AnyExtension);
 
 impl Extension {
-    /// Erases the type of `fields`, which must serialize as an object.
-    pub fn new<T: Any + Send + Sync + Serialize>(fields: T) -> Self {
-        Self(Some(Arc::new(fields)))
+    /// Erases the type of `value`.
+    pub fn new<T: Any + Send + Sync + Serialize>(value: T) -> Self {
+        Self(Some(Arc::new(value)))
     }
 
-    /// The struct, if it has the type `T`.
+    /// The value, if it has the type `T`.
     pub fn get<T: Any>(&self) -> Option<&T> {
-        let fields: &dyn Any = self.0.as_deref()?;
-        fields.downcast_ref()
+        let value: &dyn Any = self.0.as_deref()?;
+        value.downcast_ref()
     }
 }
 
@@ -41,3 +41,12 @@ impl fmt::Debug for Extension {
         f.write_str(&serde_json::to_string(self).map_err(|_| fmt::Error)?)
     }
 }
+
+/// Two extensions are equal if their JSON is.
+impl PartialEq for Extension {
+    fn eq(&self, other: &Self) -> bool {
+        format!("{self:?}") == format!("{other:?}")
+    }
+}
+
+impl Eq for Extension {}

@@ -2,16 +2,15 @@
 //! scenario's values, and grows when the program holds, decides or signs a new one. Of the values
 //! of messages it takes only numbers and strings, and only while it has much room.
 
-use crate::{Allowed, Alphabet, ParamReader, ParamType, RETREAT, labels};
 use bivouac_interpreter::{Arguments, Data, Problem};
+use bivouac_scenario::{
+    Allowed, Alphabet, ParamReader, ParamType, RETREAT, TABLE_MAX, ValueName, labels,
+};
 use bivouac_sim::rng::{Purpose, Stream};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, VALUES_MAX, Value};
-use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-/// The most different values of a run. The engine reserves the greatest indices.
-pub(crate) const TABLE_MAX: usize = 250;
 /// With so many values the table takes no more from messages. The rest is for decisions.
 const SENT_MAX: usize = 125;
 /// The most characters of a value, as Python writes it.
@@ -19,20 +18,14 @@ const LENGTH_MAX: usize = 200;
 /// In place of a list: the numbers from 1 to n, in random order.
 pub const SHUFFLED: &str = "shuffled";
 
-/// The name of a value in reports: a letter, or a literal of Python such as `7` or `'yes'`.
-pub type ValueName = Cow<'static, str>;
-
 /// Different values by index. Values that are equal in Python, such as `1` and `1.0`, share one.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default)]
 pub struct ValueTable {
     values: Vec<Data>,
     by_key: BTreeMap<String, Value>,
     /// How many of them are the scenario's.
     given: usize,
 }
-
-/// No value contains NaN.
-impl Eq for ValueTable {}
 
 impl ValueTable {
     /// The first `count` letters.
@@ -303,39 +296,41 @@ fn table_of(mut domain: Vec<Data>, inputs: &[Data]) -> Option<(ValueTable, Vec<V
     Some((table, inputs))
 }
 
-impl ParamReader<'_> {
-    /// The values of a program and the inputs of its `n` nodes; `None` if the values are letters.
-    pub fn program_values(&mut self, n: u32, seed: u64) -> Option<(ValueTable, Vec<Value>)> {
-        let domain = self.literals("values", n, seed);
-        let inputs = self.literals("inputs", n, seed);
-        if domain.is_empty() && letters_of(&inputs).is_some() {
-            let letters = self.settings.int("values").filter(|_| !inputs.is_empty())?;
-            // If the letters are refused, a default may take their place.
-            let is_refused = self.listed_inputs(n, letters as u8).is_none();
-            return is_refused.then(|| self.program_values(n, seed))?;
-        }
-        if ![0, n as usize].contains(&inputs.len()) {
-            self.refuse("inputs", Allowed::OneValueEach { count: n });
-            return self.program_values(n, seed);
-        }
-        let Some((table, mut inputs)) = table_of(domain, &inputs) else {
-            let key = if self.settings.string("values").is_some() { "values" } else { "inputs" };
-            self.refuse(key, Allowed::Type(ParamType::Literals));
-            return self.program_values(n, seed);
-        };
-        if inputs.is_empty() {
-            inputs = self.inputs(n, table.count(), seed);
-        }
-        Some((table, inputs))
+/// The values of a program and the inputs of its `n` nodes; `None` if the values are letters.
+pub(crate) fn program_values(
+    reader: &mut ParamReader,
+    n: u32,
+    seed: u64,
+) -> Option<(ValueTable, Vec<Value>)> {
+    let domain = literals(reader, "values", n, seed);
+    let inputs = literals(reader, "inputs", n, seed);
+    if domain.is_empty() && letters_of(&inputs).is_some() {
+        let letters = reader.settings.int("values").filter(|_| !inputs.is_empty())?;
+        // If the letters are refused, a default may take their place.
+        let is_refused = reader.listed_inputs(n, letters as u8).is_none();
+        return is_refused.then(|| program_values(reader, n, seed))?;
     }
+    if ![0, n as usize].contains(&inputs.len()) {
+        reader.refuse("inputs", Allowed::OneValueEach { count: n });
+        return program_values(reader, n, seed);
+    }
+    let Some((table, mut inputs)) = table_of(domain, &inputs) else {
+        let key = if reader.settings.string("values").is_some() { "values" } else { "inputs" };
+        reader.refuse(key, Allowed::Type(ParamType::Literals));
+        return program_values(reader, n, seed);
+    };
+    if inputs.is_empty() {
+        inputs = reader.inputs(n, table.count(), seed);
+    }
+    Some((table, inputs))
+}
 
-    fn literals(&self, key: &str, n: u32, seed: u64) -> Vec<Data> {
-        let Some(text) = self.settings.string(key) else { return Vec::new() };
-        if text != SHUFFLED {
-            return parse_list(&text).expect("the table of parameters has checked it");
-        }
-        let mut numbers: Vec<u32> = (0..n).map(|index| 1 + index % TABLE_MAX as u32).collect();
-        Stream::new(seed, Purpose::INPUT).shuffle(&mut numbers);
-        numbers.into_iter().map(Data::from).collect()
+fn literals(reader: &ParamReader, key: &str, n: u32, seed: u64) -> Vec<Data> {
+    let Some(text) = reader.settings.string(key) else { return Vec::new() };
+    if text != SHUFFLED {
+        return parse_list(&text).expect("the table of parameters has checked it");
     }
+    let mut numbers: Vec<u32> = (0..n).map(|index| 1 + index % TABLE_MAX as u32).collect();
+    Stream::new(seed, Purpose::INPUT).shuffle(&mut numbers);
+    numbers.into_iter().map(Data::from).collect()
 }

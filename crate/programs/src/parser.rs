@@ -1,0 +1,69 @@
+//! Connects the interpreter to the text of scenarios: it parses their Python, and converts the
+//! interpreter's errors into theirs.
+
+use crate::value_table::{SHUFFLED, letters_of, parse_list};
+use bivouac_interpreter::{Arguments, Error, Location, Problem, source_text};
+use bivouac_scenario::python::{self, PythonParser};
+use bivouac_scenario::{Allowed, Extension, InputError, Reason};
+use bivouac_sim::Value;
+
+/// The parser for a [`Registry`](bivouac_protocol::Registry) whose scenarios may contain Python.
+#[derive(Debug)]
+pub struct Parser;
+
+impl PythonParser for Parser {
+    fn arguments(&self, text: &str) -> Option<python::Arguments> {
+        let all = Arguments::parse(text)?;
+        let text = all.to_string();
+        Some(python::Arguments { text, positional: all.values.len(), named: all.named.len() })
+    }
+
+    fn is_list(&self, text: &str) -> bool {
+        ["", SHUFFLED].contains(&text) || parse_list(text).is_some()
+    }
+
+    fn letters(&self, list: &str) -> Option<Vec<Value>> {
+        letters_of(&parse_list(list)?)
+    }
+
+    fn source(&self, key: &str, text: &str) -> Result<String, InputError> {
+        let source = source_text(text);
+        for (line, characters) in (1..).zip(source.lines().map(str::chars)) {
+            if let Some((column, found)) =
+                (1..).zip(characters).find(|&(_, c)| c.is_control() && c != '\t')
+            {
+                let problem = Problem::Unexpected { found: format!("U+{:04X}", u32::from(found)) };
+                return Err(program_error(
+                    key,
+                    text,
+                    Error::new(Location { line, column }, problem),
+                ));
+            }
+        }
+        Ok(source)
+    }
+
+    fn is_invisible_character(&self, error: &InputError) -> bool {
+        matches!(problem_of(error), Some(Problem::Lookalike { like, .. }) if like == "invisible")
+    }
+}
+
+/// An error of the program `text` as an error about `key`. It quotes the wrong line.
+pub(crate) fn program_error(key: &str, text: &str, error: Error) -> InputError {
+    let Error { location: Location { line, column }, problem, traceback, .. } = error;
+    let allowed = Allowed::ProgramError {
+        line,
+        column,
+        exception: problem.exception_name().map(String::from),
+        problem: Extension::new(problem),
+        traceback: Extension::new(traceback),
+    };
+    let quoted = text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
+    InputError::new(Reason::ProgramError, key, quoted.trim(), allowed)
+}
+
+/// What the interpreter has found, if `error` is an error of a program.
+pub fn problem_of(error: &InputError) -> Option<&Problem> {
+    let Allowed::ProgramError { problem, .. } = &error.allowed else { return None };
+    problem.get()
+}

@@ -1,0 +1,41 @@
+//! The parts of a scenario that are written in Python: programs, lists of values, and the arguments
+//! of schedule entries. This crate has no Python parser, so the caller passes one to
+//! [`ParamTable::new`](crate::params::ParamTable::new). Without one, all these parts are refused.
+
+use crate::InputError;
+use bivouac_sim::Value;
+
+/// The parser, if the caller has one.
+pub type Python = Option<&'static dyn PythonParser>;
+
+/// Reads the Python in a scenario. `bivouac_programs::Parser` is the implementation.
+pub trait PythonParser: Sync {
+    /// Parses the text between the parentheses of a call; `None` unless all arguments are literals.
+    fn arguments(&self, text: &str) -> Option<Arguments>;
+
+    /// Whether `text` is a valid value of [`ParamType::Literals`](crate::ParamType::Literals).
+    fn is_list(&self, text: &str) -> bool;
+
+    /// The values of a list such as `a,b` or `['a', 'b']`; `None` unless all are letters.
+    fn letters(&self, list: &str) -> Option<Vec<Value>>;
+
+    /// The text of a program, without a byte order mark and with Unix line ends.
+    ///
+    /// # Errors
+    /// An error about `key` at the first control character.
+    fn source(&self, key: &str, text: &str) -> Result<String, InputError>;
+
+    /// Whether `error` is about an invisible character in a program.
+    fn is_invisible_character(&self, error: &InputError) -> bool;
+}
+
+/// The arguments of a schedule entry, such as `kind='vote'`.
+#[derive(Debug, Default)]
+pub struct Arguments {
+    /// Their canonical text, without parentheses.
+    pub text: String,
+    /// How many have no name.
+    pub positional: usize,
+    /// How many have a name.
+    pub named: usize,
+}
