@@ -1,5 +1,6 @@
-//! The algorithms that are written in Rust, in one folder for each family of the page. The families
-//! do not import each other; `tests/core/architecture.rs` checks that.
+//! The algorithms that are written in Rust, one in each folder. The lottery uses the nodes of
+//! gossip, and Ben-Or the votes of neighbours. `tests/core/architecture.rs` allows no other import
+//! between folders.
 //!
 //! Three generals are too few for one traitor:
 //!
@@ -9,7 +10,8 @@
 //! use bivouac_protocol::{Registry, run::Run};
 //! use std::sync::LazyLock;
 //!
-//! static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&OralMessages], &[]));
+//! static REGISTRY: LazyLock<Registry> =
+//!     LazyLock::new(|| Registry::new(&[&OralMessages], &[], None));
 //!
 //! let report = Run::begin(&REGISTRY, "alg=om&n=3&t=1").unwrap().finish().report();
 //! assert_eq!(report.verdict["validity"], Verdict::Violated);
@@ -26,6 +28,6 @@ pub mod neighbours;
 #[cfg(test)]
 static REGISTRY: std::sync::LazyLock<bivouac_protocol::Registry> = std::sync::LazyLock::new(|| {
     let protocols: [&dyn bivouac_protocol::Protocol; _] =
-        [&generals::OralMessages, &neighbours::NEIGHBOURS, &gossip::GOSSIP];
-    bivouac_protocol::Registry::new(&protocols, &[])
+        [&generals::OralMessages, &neighbours::NEIGHBOURS, &gossip::Gossip];
+    bivouac_protocol::Registry::new(&protocols, &[], None)
 });

@@ -8,6 +8,8 @@
 //!
 //! | module | what it holds |
 //! |---|---|
+//! | `value_table` | the values that programs agree on, by their index in the engine |
+//! | `parser` | the Python in the text of a scenario, and its errors |
 //! | `messages` | the messages of programs, and signatures |
 //! | `commands` | the history of commands, linearizability, and logs |
 //! | `optional_state` | the state that the exhaustive search leaves out until a program reads it |
@@ -22,12 +24,13 @@
 //! Each of two nodes prints its id, and decides its input:
 //!
 //! ```
-//! use bivouac_programs::{OWN_PROGRAM, Output};
+//! use bivouac_programs::{OWN_PROGRAM, Output, Parser};
 //! use bivouac_protocol::monitor::Verdict;
 //! use bivouac_protocol::{Registry, run::Run};
 //! use std::sync::LazyLock;
 //!
-//! static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&OWN_PROGRAM], &[]));
+//! static REGISTRY: LazyLock<Registry> =
+//!     LazyLock::new(|| Registry::new(&[&OWN_PROGRAM], &[], Some(&Parser)));
 //!
 //! let program = "def start(me):\n    print(me.id)\n    me.decide(me.input)\n";
 //! let text = format!("alg=program&n=2&inputs=a,b&py={}", bivouac_scenario::escape(program));
@@ -42,36 +45,42 @@ mod config;
 mod messages;
 mod node;
 mod optional_state;
+mod parser;
 mod properties;
 mod python_properties;
 mod run;
 pub mod steps;
+mod value_table;
 
 pub use clients::log_client::LOG_COMMANDS;
 pub use commands::encoding::COMMAND_CLASS;
 pub use commands::history::Command;
 pub use commands::{linearizability, store};
 pub use config::params::{CONSTANTS_KEY, PROGRAM_MAX};
-pub use config::{ProgramConfig, Stop};
+pub use config::{ProgramConfig, Stop, value_table};
 pub use messages::fault_text::write_fields;
 pub use messages::message::MessageContent;
-pub use node::output::{Output, Printed, ProgramPart};
+pub use node::output::{Output, Printed, ProgramExtension};
 pub use node::recorder::{HandlerCall, ProgramCall, Variable};
+pub use parser::{Parser, problem_of};
 pub use properties::judge::{GRACE_ROUNDS, USUAL_DELAYS, grace};
 pub use run::handler_calls::{CallHistory, history, last_call};
+pub use run::{LastHandler, last_handler};
 pub use steps::intern_table::InternTable;
+pub use value_table::{SHUFFLED, ValueTable};
 
 use bivouac_protocol::assumptions::{Assumption, RunFaults};
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Clients, Config, Family, Members, OF_A_MESSAGE, Part, Protocol,
+    Algorithm, AlgorithmStep, Clients, Config, Family, Members, OF_A_MESSAGE, Protocol,
     ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
-use bivouac_scenario::{Alphabet, ParamReader, escape};
+use bivouac_scenario::{Alphabet, Extension, ParamReader, ValueName, escape};
+use bivouac_sim::Value;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use config::params;
 use properties::problems::properties_of;
@@ -115,6 +124,7 @@ const ALGORITHM: Algorithm = Algorithm {
     has_program: true,
     proposals: true,
     tolerance: Some("f"),
+    strategies: &params::STRATEGIES,
     speed: Speed::Medium,
     steps: STEPS,
     title: None,
@@ -197,6 +207,11 @@ impl Protocol for InPython {
         Clients { count: workload.map_or(0, |workload| workload.clients), links: 0 }
     }
 
+    fn literals(&self, config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
+        let (table, inputs) = config.get::<ProgramConfig>()?.values.as_deref()?;
+        Some((table.names(), inputs.clone()))
+    }
+
     fn adjust(&self, scenario: &mut Scenario) {
         let module = scenario.config::<ProgramConfig>().properties.iter();
         let measures = module.flat_map(|it| &it.measures);
@@ -223,15 +238,15 @@ impl Protocol for InPython {
         }
     }
 
-    fn preview_part(&self, scenario: &Scenario) -> Part {
-        Part::new(ProgramPreview { uncalled: scenario.config::<ProgramConfig>().uncalled() })
+    fn preview_extension(&self, scenario: &Scenario) -> Extension {
+        Extension::new(ProgramPreview { uncalled: scenario.config::<ProgramConfig>().uncalled() })
     }
 
-    fn header_part(&self, scenario: &Scenario) -> Part {
+    fn header_extension(&self, scenario: &Scenario) -> Extension {
         let program = &scenario.config::<ProgramConfig>().program;
         let handlers =
             Handlers { wake: program.defines("wake"), request: program.defines("request") };
-        Part::new(ProgramHeader { program: handlers })
+        Extension::new(ProgramHeader { program: handlers })
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
@@ -245,11 +260,13 @@ impl Protocol for InPython {
         scenario: &Scenario,
         _: &Trace,
         faults: &RunFaults,
-    ) -> Vec<Assumption> {
+    ) -> Vec<Extension> {
         let config: &ProgramConfig = scenario.config();
         let (f, count) = (config.f, faults.count());
         let is_broken = count > f && config.program.attributes().contains("f");
-        Vec::from_iter(is_broken.then_some(Assumption::FewFaulty { f, faulty: count }))
+        Vec::from_iter(
+            is_broken.then(|| Extension::new(Assumption::FewFaulty { f, faulty: count })),
+        )
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

@@ -6,7 +6,6 @@
 //! letters of two hashes for each payment.
 
 use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
-use crate::lottery;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::encode::{Cells, NamedColumn, each};
 use bivouac_sim::engine::Engine;
@@ -17,7 +16,7 @@ use bivouac_sim::trace::Trace;
 const HASH_LENGTH: usize = 20;
 
 /// The columns of all these tables.
-pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
+pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
     let contents = trace.contents();
     let mut columns = vec![
@@ -26,7 +25,6 @@ pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
     ];
     columns.extend(payments(trace, scenario.seed));
     columns.extend(blocks(trace));
-    columns.extend(lottery::trace_tables::columns(engine));
     columns
 }
 
