@@ -196,8 +196,8 @@ test('Stop gives the result so far, also if only a later series has a finding', 
     /** @type {Awaited<ReturnType<typeof visit>>} */
     const page = await visit(`v=2&alg=${alg}`, {
       // The first series never begins, and the second one never gets beyond 40 runs.
-      async run(/** @type {any[]} */ [request], /** @type {any} */ { signal, onProgress } = {}) {
-        if (!request.check_series) return [call(request)];
+      async request(/** @type {any} */ request, /** @type {any} */ { signal, onProgress } = {}) {
+        if (!request.check_series) return call(request);
         const { text, series } = request.check_series;
         if (series.runs.start === 5000) {
           const runs = { start: 5000, end: 5040 };

@@ -7,7 +7,7 @@ import { helpOf } from '../../www/i18n/core.js';
 import { t } from '../../www/i18n/index.js';
 import { withSettings } from '../../www/lessons/tasks.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/library.js';
-import { algorithmPage } from '../../www/views/how-it-works/view.js';
+import { howItWorks } from '../../www/programs/editor/tools.js';
 import { describe, run, sample } from './support/core.js';
 import { storeAt } from './support/store.js';
 import { markupOf } from './support/template.js';
@@ -28,7 +28,7 @@ for (const algorithm of LIBRARY) {
       assert.equal(run(scenarioOf(algorithm, key)).report.digest, digest, key);
     }
     const store = storeAt(scenarioOf(algorithm));
-    const page = markupOf(algorithmPage(store.state(), store, /** @type {any} */ ({})));
+    const page = markupOf(howItWorks(store, /** @type {any} */ ({})));
     for (const text of [t(`about-${name}.summary`).split('[')[0], sources[0]]) {
       assert.ok(page.includes(text), text);
     }

@@ -23,6 +23,17 @@ import { modelRow } from './model.js';
 /** @import { Editor } from './editor.js' */
 
 /**
+ * “How it works”, with the papers that the library names for the program.
+ * @param {Store} store
+ * @param {ViewServices} services
+ */
+export function howItWorks(store, services) {
+  const state = store.state();
+  const sources = libraryAlgorithm(state.preview?.valid?.algorithm)?.sources;
+  return algorithmPage(state, store, services, sources);
+}
+
+/**
  * A program without a task has “How it works” in its place.
  * @param {Store} store
  * @param {ViewServices} services
@@ -36,9 +47,8 @@ function task(store, services, programs) {
     return html`<details class="task" open><summary>${algorithmTitle('missing-line')}</summary>
       <p>${t('editor-exercise')}</p></details>`;
   }
-  const sources = libraryAlgorithm(state.preview?.valid?.algorithm)?.sources;
   return html`<details class="task"><summary>${t('algorithm-page')}</summary>
-    ${algorithmPage(state, store, services, sources)}</details>`;
+    ${howItWorks(store, services)}</details>`;
 }
 
 /**

@@ -1,5 +1,5 @@
 # bivouac: n=3 f=1 faults=restart timing=async channels=lossy problem=consensus
-# Paxos for one decision: Lamport, "The Extension-Time Parliament", 1998, and "Paxos Made Simple", 2001.
+# Paxos for one decision: Lamport, "The Part-Time Parliament", 1998, and "Paxos Made Simple", 2001.
 # Each node is proposer, acceptor and learner. This tolerates crashes and restarts, and lost and
 # late messages. It makes progress while a majority is up.
 # The scenario chooses who proposes: a request makes a node propose its command at once. A node that
