@@ -1,4 +1,4 @@
-//! Puts files into the command: the examples, and for a release the built page.
+//! Puts files into the CLI: the examples, the English translations, and for a release the built page.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ const SITE: &str = "BIVOUAC_SITE";
 
 fn main() {
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo names a folder"));
-    for (name, code) in [("examples.rs", examples()), ("site.rs", site())] {
+    for (name, code) in [("examples.rs", examples()), ("en.ftl", english()), ("site.rs", site())] {
         fs::write(out.join(name), code).expect("a new file");
     }
 }
@@ -26,9 +26,18 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     all
 }
 
+/// The English translations of the core: the shared ones, and those of each algorithm.
+fn english() -> String {
+    let paths = ["translations", "../algorithms/src"].map(Path::new).into_iter().flat_map(files);
+    paths.filter(|path| path.ends_with("en.ftl")).map(|path| read(&path)).collect()
+}
+
+fn read(path: &Path) -> String {
+    fs::read_to_string(path).expect("a text")
+}
+
 /// The name, the English title and the text of each example.
 fn examples() -> String {
-    let read = |path: &Path| fs::read_to_string(path).expect("a text");
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let mut sentences = String::new();
     let mut texts = BTreeMap::new();

@@ -1,9 +1,9 @@
 //! The exhaustive search against stateright, each on one thread, with the models of
-//! `tests/core/exhaustive.rs`. It prints a line of JSON for each model, which `peers.js` reads.
+//! `tests/core/checker/exhaustive.rs`. It prints a line of JSON for each model, which `peers.js` reads.
 
 #![allow(clippy::disallowed_types, reason = "a bench needs a clock")]
 
-#[path = "../core/exhaustive/models.rs"]
+#[path = "../core/checker/exhaustive/models.rs"]
 mod models;
 
 use bivouac::REGISTRY;

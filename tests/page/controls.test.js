@@ -94,7 +94,8 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
       assert.deepEqual([phase, errors], ['ready', []], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
       assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
-      assert.ok(page.controls().length <= 7, 'at most seven beside the seed');
+      const wide = page.controls().filter(({ form }) => form !== 'switch');
+      assert.ok(wide.length <= 7, 'at most seven beside switches and the seed');
     }
   });
 }

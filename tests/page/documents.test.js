@@ -1,6 +1,6 @@
 // Everything that the documents name exists: the files and headings that they link to, the
 // scenarios that they show, and the tests and commands that they tell people to run.
-// tests/core/docs.rs runs the commands.
+// tests/core/cli/documented_commands.rs runs the commands.
 
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';

@@ -171,9 +171,15 @@ test('every id is used', () => {
     [...catalog.values()].flatMap((sentence) => sentence.references),
   );
   // The build reads the first, and the command the others.
-  const elsewhere = ['language', 'core-sweep.*', 'core-measures.*', 'core-units.*'];
+  const elsewhere = [
+    'language',
+    'program-help.*',
+    'core-sweep.*',
+    'core-measures.*',
+    'core-units.*',
+  ];
   // These ids begin with the name of a family.
-  const ofFamilies = ['word.*', 'world.*', 'violation.*', 'node-name.first'];
+  const ofFamilies = ['help.*', 'word.*', 'world.*', 'violation.*', 'node-name.first'];
   const patterns = distinct([
     ...code.flatMap(patternsOf),
     ...inMarkup,

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { readdirSync } from 'node:fs';
 import { test } from 'node:test';
+import { builtInName } from '../../www/i18n/core.js';
 import { errorText, noticeText } from '../../www/i18n/core.js';
 import {
   formatNumber,
@@ -115,7 +116,7 @@ const plain = (codes) => [...new Set(codes)].filter(Boolean).map((code) => [code
 /** @type {import('../../www/pkg/types.js').Description} */
 const description = describe();
 
-/** @type {Record<string, [string, string[]][]>} each section of core.ftl: codes and parameters */
+/** @type {Record<string, [string, string[]][]>} each section of the core's translations: codes and parameters */
 const CODES = {
   errors: wordsOf('Reason', 'InputError'),
   notices: codesOf('Notice'),
@@ -129,16 +130,18 @@ const CODES = {
   measures: plain([...description.measures.map(({ name }) => name), 'duration_ms']),
 };
 
-/** A parameter's sentence stands under its key, or under that of an algorithm: om-n. */
-CODES.help = plain(
-  description.algorithms.flatMap(({ name }) =>
+test('every parameter has a help text, and every help text belongs to a parameter', () => {
+  const used = description.algorithms.flatMap(({ name }) =>
     description.params
       .filter(({ algorithms }) => algorithms.length === 0 || algorithms.includes(name))
-      .map(({ key }) => (has(`core-help.${name}-${key}`) ? `${name}-${key}` : key)),
-  ),
-);
+      .map(({ key }) => [`${builtInName(name)}-help.${key}`, `core-help.${key}`].find(has) ?? key),
+  );
+  const owners = ['core', ...suffixesOf('core-algorithms.')];
+  const defined = owners.flatMap((owner) => suffixesOf(`${owner}-help.`).map((key) => `${owner}-help.${key}`));
+  assert.deepEqual([...new Set(used)].sort(), defined.sort());
+});
 
-test('core.ftl has a sentence for every code of the core, which uses only its fields', () => {
+test('there is a translation for every code of the core, which uses only its fields', () => {
   const sentences = sentencesOf('en');
   for (const [section, codes] of Object.entries(CODES)) {
     const fields = new Map(codes);
@@ -152,7 +155,7 @@ test('core.ftl has a sentence for every code of the core, which uses only its fi
   }
 });
 
-test('core.ftl has a sentence for every reason of a violation, and for every end of a run', () => {
+test('the core's translations have a text for every reason of a violation, and for every end of a run', () => {
   const reasons = wordsOf('ViolationReason', 'Violation').map(([word]) => word);
   assert.deepEqual(suffixesOf('core-violation.'), [...reasons, 'state']);
   assert.deepEqual(

@@ -13,7 +13,7 @@ const ON_DEMAND = ['programs', 'lessons'];
  * `first` has only their values, which are titles and labels, and not their attributes.
  */
 const LATER =
-  /^(about-|question-|(core|om|neighbours|lottery|gossip|ben-or)-help$|core-(units|measures|sweep|check|exhaustive|unfinished|grade|story)$)/;
+  /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|exhaustive|unfinished|grade|story)$)/;
 
 /** The English part `first` is not among them, because the page always has it. */
 const loaders = Object.keys(LANGUAGES)

@@ -1,5 +1,5 @@
-// The sentence for each code that the core gives: an error, a notice, what a parameter means. They
-// are in core.ftl, and their variables are the fields that come with the code.
+// The text for each code that the core gives: an error, a notice, what a parameter means. The
+// translations are in crate/cli/translations, and their variables are the fields that come with the code.
 
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
@@ -110,7 +110,7 @@ export const builtInName = (algorithm) =>
  * @returns {string} what the parameter means
  */
 export function helpOf(algorithm, key) {
-  const own = `core-help.${builtInName(algorithm)}-${key}`;
+  const own = `${builtInName(algorithm)}-help.${key}`;
   return t(has(own) ? own : `core-help.${key}`);
 }
 

@@ -24,7 +24,7 @@
  * @typedef {object} AlgorithmUi
  * @property {string} name a prefix or suffix of the translation keys for lessons
  * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]}
- *   controls above the stage: seven at most beside the seed
+ *   controls above the stage: seven at most, beside switches and the seed
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
  * @property {(valid: import('../pkg/types.js').Valid) => string | false} [firstStrategy] that of the
  *   first node that the user makes faulty on the stage, if it is not the default

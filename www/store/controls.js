@@ -1,4 +1,4 @@
-// What a control above the stage is, and the controls that several families have. A control is
+// What a control above the stage is, and the controls that several algorithms have. A control is
 // plain data: views/controls.js draws it, and commands/controls.js applies its changes.
 
 import { formatNumber, formatPercent, t } from '../i18n/index.js';
@@ -12,7 +12,7 @@ import { MS, SECOND } from '../trace/time.js';
  * @typedef {object} Control
  * @property {string} name
  * @property {string} [key] the setting that it shows, if that is not its name
- * @property {'stepper' | 'select' | 'slider'} form
+ * @property {'stepper' | 'select' | 'slider' | 'switch'} form a switch has the positions `off` and `on`
  * @property {string} label
  * @property {string} value that of the scenario; a link may have one that is no position
  * @property {string[]} positions in order

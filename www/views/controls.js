@@ -1,4 +1,4 @@
-// The row above the stage: the controls of the run's family, another seed, the examples of its
+// The row above the stage: the controls of the run's algorithm, another seed, the examples of its
 // algorithm, and the way to all settings.
 
 import { html, nothing } from 'lit';
@@ -91,7 +91,12 @@ function slider({ name, value, positions, textOf = String }, move) {
     <b aria-hidden="true">${textOf(value)}</b></span>`;
 }
 
-const FORMS = { stepper, select, slider };
+/** @type {Form} */
+const toggle = ({ name, value }, move) => html`<input id="control-${name}" type="checkbox"
+  role="switch" .checked=${live(value === 'on')}
+  @change=${() => move(() => (value === 'on' ? 'off' : 'on'))}>`;
+
+const FORMS = { stepper, select, slider, switch: toggle };
 
 /**
  * @param {State} state

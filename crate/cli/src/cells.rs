@@ -1,7 +1,7 @@
 //! The table of a sweep's cells for people: the columns that matter most, with small bars.
 
-use crate::sentences::{filled, text};
 use crate::style::{BOLD, DIM, align, paint};
+use crate::texts::{filled, text};
 use bivouac::rounding::{decimal, scaled};
 use bivouac::sweep::{Columns, Row, Share, Summary};
 use serde_json::json;

@@ -4,8 +4,8 @@ use crate::error::{EXIT_INPUT, EXIT_VIOLATED, Result, is_closed_pipe};
 use crate::input::{self, InputArguments};
 use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::progress;
-use crate::sentences::{self, filled, visible};
 use crate::style::{BAD, BOLD, paint};
+use crate::texts::{self, filled, visible};
 use crate::threads::Threads;
 use bivouac::check::exhaustive::{ExhaustiveReport, Options};
 use bivouac::check::{
@@ -147,14 +147,14 @@ fn check_one(
     let matters =
         |notice: &&Notice| matches!(notice, Notice::Groups { .. } | Notice::Converted { .. });
     for notice in notices.iter().filter(matters) {
-        eprintln!("bivouac: {}", sentences::notice(notice));
+        eprintln!("bivouac: {}", texts::notice(notice));
     }
     notices.retain(input::is_error);
     if !notices.is_empty() {
-        return Err(notices.iter().map(sentences::notice_json).collect());
+        return Err(notices.iter().map(texts::notice_json).collect());
     }
     let report = Checker::new(&REGISTRY, &text).and_then(|checker| report(checker, arguments));
-    report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
+    report.map_err(|errors| errors.iter().map(texts::error_json).collect())
 }
 
 fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, Vec<InputError>> {
@@ -213,7 +213,7 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     given["unjudged"] = report.unjudged.into();
     given["judged"] = (report.runs - report.unjudged).into();
     given["system"] = filled("check", "system", &json!(report.model)).into();
-    given["property"] = report.heading.as_deref().map(sentences::property).into();
+    given["property"] = report.heading.as_deref().map(texts::property).into();
     let is_exhaustive = report.exhaustive.is_some() && report.result != CheckResult::NotFound;
     let section = if is_exhaustive { "exhaustive" } else { "check" };
     let result = json!(report.result);
@@ -240,7 +240,7 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
         head.push(filled("check", "folded", &Value::Null));
     }
     let story = steps.into_iter().map(|step| filled("story", step.code, &json!(step)));
-    let story = story.chain([sentences::violation(violation)]);
+    let story = story.chain([texts::violation(violation)]);
     let story = story.zip(1..).map(|(sentence, number)| format!("{number:>3}. {sentence}"));
     let states = violation.states.iter().map(|NodeFields { node, fields }| {
         let given = json!({ "node": node, "fields": fields.join(", ") });
@@ -252,13 +252,13 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
 /// The parameters of the sentences about an exhaustive search.
 fn parameters(report: &ExhaustiveReport) -> Value {
     let mut given = json!(report);
-    given["properties"] = report.properties.iter().map(|it| sentences::property(it)).collect();
+    given["properties"] = report.properties.iter().map(|it| texts::property(it)).collect();
     given
 }
 
 fn model(model: &ModelReport, verbose: bool) -> String {
     let mut given = json!(model);
-    given["properties"] = model.properties.iter().map(|it| sentences::property(it)).collect();
+    given["properties"] = model.properties.iter().map(|it| texts::property(it)).collect();
     given["deadline"] = model.deadline.map(milliseconds).into();
     given["grace"] = model.grace.map(milliseconds).into();
     let line = |codes: &[(&str, bool)]| {

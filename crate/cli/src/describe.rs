@@ -1,7 +1,7 @@
 //! `bivouac describe`: everything that a scenario can contain, and the columns of a sweep's tables.
 
 use crate::runs::{ColumnType, RunColumn, identity_columns, result_columns};
-use crate::{list, sentences};
+use crate::{list, texts};
 use bivouac::REGISTRY;
 use bivouac::sweep::{DISTRIBUTION, SHARE};
 use serde::Serialize;
@@ -64,10 +64,10 @@ pub(crate) fn describe() -> io::Result<u8> {
         json["algorithms"][index]["title"] = title.into();
     }
     for (index, param) in described.params.iter().enumerate() {
-        explain(&mut json["params"][index], sentences::help(param), param.unit);
+        explain(&mut json["params"][index], texts::help(param), param.unit);
     }
     for (index, measure) in described.measures.iter().enumerate() {
-        let help = sentences::text("measures", measure.name);
+        let help = texts::text("measures", measure.name);
         explain(&mut json["measures"][index], help, measure.unit);
     }
     json["columns"] = json!(tables());
@@ -76,7 +76,7 @@ pub(crate) fn describe() -> io::Result<u8> {
 
 fn explain(described: &mut Value, help: &str, unit: &str) {
     described["help"] = help.into();
-    described["unit"] = sentences::unit(unit).into();
+    described["unit"] = texts::unit(unit).into();
 }
 
 /// The columns of a measure that is a value, by the ends of their names. Each counts runs.
@@ -100,11 +100,11 @@ fn tables() -> Tables {
     cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The messages sent."));
     cell.extend(bivouac::sweep::measures(&REGISTRY).map(|of| {
-        let help = sentences::text("measures", of.name);
+        let help = texts::text("measures", of.name);
         if of.is_value() {
             ColumnGroup { name: of.name, ends: &LETTERS, unit: "runs", help }
         } else {
-            distribution(of.name, sentences::unit(of.unit), help)
+            distribution(of.name, texts::unit(of.unit), help)
         }
     }));
     let key = "A column for each key that varies, with numbers or words. It has the name of the \

@@ -1,6 +1,6 @@
 //! The errors that end the command, and its exit codes.
 
-use crate::sentences;
+use crate::texts;
 use bivouac::InputError;
 use std::io;
 
@@ -21,7 +21,7 @@ pub(crate) enum Error {
     /// An argument is wrong. The text says what is allowed.
     #[error("{0}")]
     Usage(String),
-    #[error("{}", sentences::error(.0))]
+    #[error("{}", texts::error(.0))]
     Scenario(#[from] InputError),
     #[error(transparent)]
     System(#[from] io::Error),

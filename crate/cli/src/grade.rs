@@ -6,7 +6,7 @@ use crate::error::{EXIT_VIOLATED, Error, Result, is_closed_pipe};
 use crate::input::{for_shell, read_text};
 use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::output::Output;
-use crate::sentences::{self, filled, one_line, visible};
+use crate::texts::{self, filled, one_line, visible};
 use crate::threads::Threads;
 use crate::{check, progress};
 use bivouac::REGISTRY;
@@ -76,7 +76,7 @@ struct GradedCase<'a> {
     number: usize,
     case: &'a AssignmentCase,
     grade: Grade,
-    /// The result in sentences, with the counterexample.
+    /// The result in texts, with the counterexample.
     feedback: String,
 }
 
@@ -148,7 +148,7 @@ fn read_assignment(name: &str) -> Result<Assignment> {
         Error::Usage(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
     })?;
     Assignment::read(&REGISTRY, &source).map_err(|wrong| {
-        let sentence = visible(&sentences::error(&wrong.error));
+        let sentence = visible(&texts::error(&wrong.error));
         Error::Usage(format!("{name}:{}: {sentence}", wrong.line))
     })
 }
@@ -200,7 +200,7 @@ fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<Graded
 
 fn feedback(case: &AssignmentCase, grade: &Grade) -> String {
     let report = grade.report.as_ref();
-    let property = report.and_then(|it| it.property.as_deref()).map(sentences::property);
+    let property = report.and_then(|it| it.property.as_deref()).map(texts::property);
     let given = json!({ "runs": grade.runs, "unjudged": grade.unjudged, "budget": case.budget, "property": property });
     let head = filled("grade", json!(grade.result).as_str().expect("a word"), &given);
     if let Some(text) = report.map(|report| visible(&check::text(report, false))) {
@@ -208,7 +208,7 @@ fn feedback(case: &AssignmentCase, grade: &Grade) -> String {
         let is_error = grade.result == GradeResult::PropertyError;
         return if is_error { format!("{head}\n{counterexample}") } else { text };
     }
-    grade.errors.iter().fold(head, |all, error| all + " " + &one_line(&sentences::error(error)))
+    grade.errors.iter().fold(head, |all, error| all + " " + &one_line(&texts::error(error)))
 }
 
 /// The English text, or else the first one.

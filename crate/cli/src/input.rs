@@ -3,7 +3,7 @@
 
 use crate::error::{Error, Result};
 use crate::output::file_error;
-use crate::{list, sentences};
+use crate::{list, texts};
 use bivouac::check::complete;
 use bivouac::scenario::params::{Param, Role};
 use bivouac::scenario::{Allowed, Pairs, ParamType, Reason, SCENARIO, escape, unescape};
@@ -183,7 +183,7 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     let plain = plain_text(&REGISTRY, text);
     if plain != text {
         let notices = lost_notices(text).filter(|notice| !is_error(notice));
-        notices.for_each(|notice| eprintln!("bivouac: {}", sentences::notice(&notice)));
+        notices.for_each(|notice| eprintln!("bivouac: {}", texts::notice(&notice)));
     }
     let is_hash = |param: &Param| matches!(param.kind, ParamType::Checksum | ParamType::Digest);
     let is_stale = |key: &str| REGISTRY.params.all().iter().any(|it| it.key == key && is_hash(it));
@@ -211,7 +211,7 @@ pub(crate) fn is_error(notice: &Notice) -> bool {
 /// Prints the notices about a scenario. Returns whether none of them is an error.
 pub(crate) fn check(preview: &Preview, label: &str) -> bool {
     for notice in preview.notices.iter().cloned().chain(without_faulty(preview)) {
-        eprintln!("bivouac: {label}{}", sentences::notice(&notice));
+        eprintln!("bivouac: {label}{}", texts::notice(&notice));
     }
     !preview.notices.iter().any(is_error)
 }

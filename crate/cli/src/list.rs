@@ -1,8 +1,8 @@
 //! `bivouac list`: the algorithms and the examples, or the keys or the program of one algorithm.
 
 use crate::error::{Error, Result};
-use crate::sentences;
 use crate::style::{self, BOLD, paint};
+use crate::texts;
 use bivouac::REGISTRY;
 use bivouac::programs::LIBRARY;
 use bivouac::scenario::nearest;
@@ -32,7 +32,7 @@ pub(crate) fn algorithms() -> Vec<(&'static str, &'static str)> {
     let described = bivouac::describe();
     let title = |name| described.library.get(name).copied();
     let names = described.algorithms.iter().map(|algorithm| algorithm.name);
-    names.map(|it| (it, title(it).unwrap_or_else(|| sentences::text("algorithms", it)))).collect()
+    names.map(|it| (it, title(it).unwrap_or_else(|| texts::text("algorithms", it)))).collect()
 }
 
 /// The names of all algorithms and examples.
@@ -81,7 +81,7 @@ fn print_keys(name: &str) -> io::Result<u8> {
             }
             _ => String::new(),
         };
-        writeln!(out, "{}{default}\n    {}", paint(BOLD, param.key), sentences::help(param))?;
+        writeln!(out, "{}{default}\n    {}", paint(BOLD, param.key), texts::help(param))?;
     }
     Ok(0)
 }

@@ -15,10 +15,10 @@ mod progress;
 mod report;
 mod run;
 mod runs;
-mod sentences;
 mod style;
 mod sweep;
 mod table;
+mod texts;
 mod threads;
 
 use crate::error::{Error, Result, is_closed_pipe};

@@ -4,7 +4,7 @@
 
 use crate::error::{EXIT_INPUT, Result};
 use crate::input::{self, InputArguments};
-use crate::sentences;
+use crate::texts;
 use bivouac::{REGISTRY, Source, preview};
 use std::borrow::Cow;
 use std::io::{self, Write};
@@ -86,7 +86,7 @@ fn scenario(text: &str) -> Option<String> {
     let is_accepted = input::check(&preview, "");
     // The page shows the decisions of a run that is too large, and a program's error in the editor.
     let errors = preview.errors.iter().filter(|it| !["E_COST", "E_PROGRAM"].contains(&it.code));
-    let errors: Vec<String> = errors.map(sentences::error).collect();
+    let errors: Vec<String> = errors.map(texts::error).collect();
     for error in &errors {
         eprintln!("bivouac: {error}");
     }

@@ -1,8 +1,8 @@
 //! Prints a run: its result as text for people, or its trace as CSV.
 
 use crate::input::for_shell;
-use crate::sentences::{self, visible};
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
+use crate::texts::{self, visible};
 use bivouac::Family;
 use bivouac::generals::{GeneralsPreview, OmReport, RuleOutcome};
 use bivouac::gossip::{PaymentReport, ledger};
@@ -46,8 +46,8 @@ pub(crate) fn text(
         answer("by a flat count", flat, out)?;
     }
     for violation in &report.violations {
-        let head = format!("Violated: {}.", sentences::property(&violation.property));
-        writeln!(out, "{} {}", paint(BAD, head), sentences::violation(violation))?;
+        let head = format!("Violated: {}.", texts::property(&violation.property));
+        writeln!(out, "{} {}", paint(BAD, head), texts::violation(violation))?;
     }
     let scenario = run.scenario().with_faulty(&run.faults().made_faulty());
     let conditions = scenario.protocol.conditions(&scenario);
@@ -57,7 +57,7 @@ pub(crate) fn text(
         writeln!(out, "{}", paint(OPEN, sentence))?;
     }
     if let Some(limit) = report.limit {
-        writeln!(out, "{}", paint(OPEN, sentences::limit(limit)))?;
+        writeln!(out, "{}", paint(OPEN, texts::limit(limit)))?;
     }
     writeln!(out, "{}", paint(DIM, totals(report, run)))
 }
@@ -88,10 +88,10 @@ fn history(report: &Report, out: &mut dyn Write) -> io::Result<()> {
         let result = command.answered.map(|_| command.result.to_string());
         vec![
             command.client.to_string(),
-            sentences::one_line(&command.operation.to_string()),
+            texts::one_line(&command.operation.to_string()),
             time(command.requested),
             command.answered.map(time).unwrap_or_default(),
-            sentences::one_line(&result.unwrap_or_default()),
+            texts::one_line(&result.unwrap_or_default()),
         ]
     };
     let rows: Vec<_> = Command::all_of(report).iter().map(row).collect();
@@ -225,7 +225,7 @@ fn last_states(run: &Run) -> impl Iterator<Item = String> {
         if let Some((end, _)) = value.char_indices().nth(VALUE_MAX) {
             value.replace_range(end.., "…");
         }
-        sentences::one_line(&format!("{name}={value}"))
+        texts::one_line(&format!("{name}={value}"))
     };
     states.into_iter().map(move |state| state.into_iter().map(field).collect::<Vec<_>>().join(", "))
 }

@@ -3,7 +3,7 @@
 use crate::error::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Error, Result};
 use crate::input::{self, InputArguments};
 use crate::output::Output;
-use crate::{report, sentences};
+use crate::{report, texts};
 use bivouac::{InputError, REGISTRY, Report, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, Write};
@@ -110,22 +110,22 @@ fn run_one(
         let report = run.report();
         write_run(&run, &report, arguments, out)?;
         out.flush()?;
-        let error = run.judgement().error.as_ref().map(sentences::violation);
+        let error = run.judgement().error.as_ref().map(texts::violation);
         let code = if error.is_some() { EXIT_PROGRAM } else { 0 };
         let missed = report.schedule.iter().filter(|it| it.missed.is_some());
-        let notes = digest_mismatch(&run, &report).into_iter().chain(missed.map(sentences::missed));
+        let notes = digest_mismatch(&run, &report).into_iter().chain(missed.map(texts::missed));
         for sentence in notes.chain(error) {
             eprintln!("bivouac: {label}{sentence}");
         }
         return Ok(code);
     }
     for error in &preview.errors {
-        eprintln!("bivouac: {label}{}", sentences::error(error));
+        eprintln!("bivouac: {label}{}", texts::error(error));
     }
     if line.is_some() && arguments.format == RunFormat::Json {
-        let errors = preview.errors.iter().map(sentences::error_json);
+        let errors = preview.errors.iter().map(texts::error_json);
         let notices = preview.notices.iter().filter(|notice| input::is_error(notice));
-        writeln!(out, "{}", errors_json(errors.chain(notices.map(sentences::notice_json))))?;
+        writeln!(out, "{}", errors_json(errors.chain(notices.map(texts::notice_json))))?;
     }
     let only_cost = preview.errors.iter().all(|error| error.code == "E_COST");
     if !only_cost || !is_accepted {
@@ -142,9 +142,9 @@ fn unreadable(
     format: RunFormat,
     out: &mut dyn Write,
 ) -> io::Result<u8> {
-    eprintln!("bivouac: line {number}: {}", sentences::error(error));
+    eprintln!("bivouac: line {number}: {}", texts::error(error));
     if format == RunFormat::Json {
-        writeln!(out, "{}", errors_json([sentences::error_json(error)]))?;
+        writeln!(out, "{}", errors_json([texts::error_json(error)]))?;
     }
     Ok(EXIT_INPUT)
 }

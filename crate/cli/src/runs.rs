@@ -1,7 +1,7 @@
 //! The table of runs: a row for each run, with its cell, its seed and its result. The columns
 //! follow from the grid alone, so all shards have the same ones.
 
-use crate::sentences;
+use crate::texts;
 use bivouac::sweep::{DURATION, Grid, RunResult, SeedBlock, measures, quoted};
 use bivouac::{Limit, Measure, REGISTRY};
 use serde::Serializer;
@@ -119,10 +119,10 @@ pub(crate) fn result_columns() -> Vec<(RunColumn, Field<'static>)> {
         (RunColumn::new("limit", ColumnType::Text(Limit::CODES), limit), Field::Limit),
     ];
     columns.extend(measures(&REGISTRY).map(|measure| {
-        let column = count(measure.name, sentences::text("measures", measure.name));
+        let column = count(measure.name, texts::text("measures", measure.name));
         let column = RunColumn {
             kind: if measure.is_value() { ColumnType::Text(&[]) } else { ColumnType::Int },
-            unit: sentences::unit(measure.unit),
+            unit: texts::unit(measure.unit),
             algorithms: measure.algorithms.to_vec(),
             ..column
         };

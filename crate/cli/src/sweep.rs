@@ -5,7 +5,7 @@ use crate::error::{EXIT_INPUT, Error, Result};
 use crate::input::{self, InputArguments};
 use crate::table::{Destination, Each, TableWriter};
 use crate::threads::Threads;
-use crate::{progress, sentences};
+use crate::{progress, texts};
 use bivouac::sweep::{Cell, Columns, DURATION, Grid, SeedBlock, Share, results, results_by_engine};
 use bivouac::{Notice, REGISTRY, Scenario, Source, plain_text, preview};
 use clap::builder::ArgPredicate;
@@ -83,10 +83,10 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
     let text = arguments.input.text()?;
     let is_duration = |name: &String| name == DURATION.name;
     if arguments.each == Each::Run && !arguments.measures.iter().all(is_duration) {
-        return Err(Error::Usage(sentences::text("sweep", "measures_of_runs").into()));
+        return Err(Error::Usage(texts::text("sweep", "measures_of_runs").into()));
     }
     if arguments.each == Each::Cell && arguments.shard.is_some() {
-        return Err(Error::Usage(sentences::text("sweep", "shard_of_cells").into()));
+        return Err(Error::Usage(texts::text("sweep", "shard_of_cells").into()));
     }
     let mut grid = Grid::new(&REGISTRY, &text, &arguments.vary, arguments.seeds)?;
     grid.needs_duration = arguments.measures.iter().any(is_duration);
@@ -96,7 +96,7 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
     if let Some(unknown) = arguments.measures.iter().find(|name| !Columns::has(&grid, name)) {
         let shares: Vec<_> = grid.properties().flat_map(Share::names).collect();
         let given = json!({ "got": unknown, "shares": shares });
-        return Err(Error::Usage(sentences::filled("sweep", "unknown_measure", &given)));
+        return Err(Error::Usage(texts::filled("sweep", "unknown_measure", &given)));
     }
     let shard = arguments.shard.unwrap_or(Shard::WHOLE);
     let inputs = arguments.input.files();
@@ -107,7 +107,7 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
     let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
     if !(table.has_runs() || (shard.of > 1 && grid.cells().iter().any(is_valid))) {
         for error in &preview(&REGISTRY, grid.cells()[0].text(), Source::File).errors {
-            eprintln!("bivouac: {}", sentences::error(error));
+            eprintln!("bivouac: {}", texts::error(error));
             if error.code == "E_VALUE" && (error.got.contains("..") || error.got.contains(',')) {
                 eprintln!("bivouac: for several values, write --vary {}={}", error.key, error.got);
             }

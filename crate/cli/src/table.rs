@@ -4,7 +4,7 @@ use crate::cells;
 use crate::error::{EXIT_PROGRAM, Error, Result};
 use crate::output::Output;
 use crate::runs::Schema;
-use crate::sentences::{self, text};
+use crate::texts::{self, text};
 use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, csv, rows};
 use bivouac::{REGISTRY, Run, Source, preview};
 use clap::ValueEnum;
@@ -158,7 +158,7 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
     let cell = &grid.cells()[index];
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let why =
-        preview(&REGISTRY, &grid.text(cell, 0), Source::File).errors.first().map(sentences::error);
+        preview(&REGISTRY, &grid.text(cell, 0), Source::File).errors.first().map(texts::error);
     let where_and_why: Vec<String> = values.chain(why).collect();
     let all = runs + refused;
     eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", where_and_why.join(", "));
@@ -171,7 +171,7 @@ fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
         grid.cells().iter().zip(cells).find_map(|(cell, sums)| Some((cell, sums.first_error?)));
     let Some((cell, run)) = first else { return };
     let again = Run::begin(&REGISTRY, &grid.text(cell, run)).ok().map(Run::finish);
-    let why = again.and_then(|run| run.judgement().error.as_ref().map(sentences::violation));
+    let why = again.and_then(|run| run.judgement().error.as_ref().map(texts::violation));
     let why = why.unwrap_or_default();
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let seed = format!("seed={}", grid.seed(cell, run));

@@ -320,51 +320,27 @@ core-help =
     .v = Die Version dieses Textformats. Sie steht am Anfang.
     .c = Eine Prüfsumme der anderen Einstellungen. Sie zeigt, ob ein Link abgeschnitten wurde.
     .alg = Der Algorithmus, der entscheidet.
-    .om-n = Wie viele Generäle es gibt, mit dem Befehlshaber und den Verrätern.
     .n = Wie viele Knoten es gibt, mit den fehlerhaften.
-    .om-faulty = Die Ids der Verräter. Der Befehlshaber hat die Id 0. Mit random sind t zufällige
-        Generäle Verräter.
     .faulty = Die Ids der fehlerhaften Knoten. Mit random sind t zufällige Knoten fehlerhaft.
-    .om-t = Wie viele Generäle Verräter sind: eine Zahl, ein Anteil wie 0.25 oder random. Ohne
-        weitere Angabe sind es die letzten.
     .t = Wie viele Knoten fehlerhaft sind: eine Zahl, ein Anteil wie 0.25 oder random. Ohne weitere
         Angabe sind es die letzten.
-    .m = Wie oft eine Nachricht weitergegeben wird. OM(m) wird mit m Verrätern fertig.
-    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder eins davon zufällig.
     .values = Wie viele Werte zur Wahl stehen: a, b, c und so weiter.
-    .program-values = Wie viele Buchstaben es als Werte gibt, oder eine Liste von Werten wie 0,1
-        oder ['ja', 'nein']. Zufällige Eingaben, Münzen und byzantinische Knoten wählen unter ihnen.
     .inputs = Der Wert jedes Knotens am Anfang, in der Reihenfolge der Ids. Ohne Angabe sind die Werte
         zufällig.
     .shares = Wie wahrscheinlich jeder Wert am Anfang ist, a zuerst, etwa 70,30. Ohne Angabe sind
         alle gleich wahrscheinlich.
-    .variant = Welche Version des Algorithmus läuft: byzantine wird mit Lügen fertig, crash mit
-        Ausfällen. course ist wie byzantine, übernimmt einen Wert aber bei mehr als 5 Vorschlägen
-        und entscheidet bei mehr als 15.
     .f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertigwerden soll. Jeder Knoten wartet auf
         n - f Nachrichten.
-    .coin = Ob jeder Knoten seine eigene Münze wirft oder alle Knoten dieselbe Münze sehen.
-    .om-rule = Wie Generäle entscheiden: nach OM(m), oder indem sie jede Nachricht als Stimme
-        zählen.
     .rule = Wie viele Stimmen ein Wert zum Sieg braucht: mehr als die Hälfte, mehr als jeder andere
         Wert oder zwei Drittel.
-    .om-tie = Was Generäle bei Gleichstand tun, wenn jede Nachricht zählt: Rückzug, oder was der
-        Befehlshaber ihnen gesagt hat.
     .tie = Welcher Wert bei Gleichstand gewinnt: der des Nachbarn mit der kleinsten Nummer (first),
         der eigene, ein zufälliger oder der früheste Buchstabe (lowest).
-    .update = Ob Knoten ihre Werte nacheinander oder alle gleichzeitig ändern.
     .stop = Wer die Abstimmung beendet: ein Beobachter, der sieht, dass alle Knoten einig sind
         (agreed), oder jeder Knoten für sich (decided).
     .stable = Mit stop=decided: wie viele Runden der Wert eines Knotens gleich bleiben muss, bevor
         er aufhört. Mit stop=agreed: wie viele Runden der Lauf weitergeht, nachdem alle korrekten
         Knoten einig sind.
     .rounds = Nach dieser Runde endet der Lauf, auch ohne Entscheidung.
-    .neighbours-rounds = Nach dieser Runde endet der Lauf, auch ohne Einigung. Ohne Angabe sind es
-        1.000 Runden, bei mehr als 256 Knoten 10.000, und mit fehlerhaften Knoten ein Zehntel davon.
-    .om-strategy = Was Verräter den anderen sagen.
-    .gossip-strategy = Was fehlerhafte Knoten mit Nachrichten tun, die sie weitergeben sollen.
-    .lottery-strategy = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen. Mit private oder
-        selfish sind sie ein Pool, in dem der erste für alle schürft.
     .strategy = Was fehlerhafte Knoten den anderen sagen.
     .graph = Wer eine Verbindung zu wem hat.
     .p = Wie wahrscheinlich je zwei Knoten eine Verbindung haben.
@@ -373,14 +349,9 @@ core-help =
     .graph_seed = Der Seed der zufälligen Verbindungen.
     .messengers = Ob jeder General einen Boten hat, der erst zurückkommen muss, oder für jede
         Nachricht einen neuen.
-    .om-delay = Wie lange ein Bote zum General auf der anderen Seite braucht.
     .delay = Wie lange eine Nachricht braucht.
     .jitter = Um welchen Anteil eine einzelne Nachricht schneller oder langsamer sein kann.
     .loss = Wie wahrscheinlich eine Nachricht verloren geht, etwa 0.05 oder 5%.
-    .miss = Wie viele der n Nachrichten jeder Phase einen Knoten nicht erreichen. Sie werden zufällig
-        gewählt.
-    .om-until = Zu dieser Zeit warten die Generäle nicht länger. Nachrichten, die noch unterwegs
-        sind, gehen verloren.
     .gossip = Wie Knoten Neues verbreiten. Mit push geben sie jede Kopie weiter. Mit pull und ranged
         vergleichen zwei Knoten Listen und senden, was dem anderen fehlt. push_pull ist push und pull. Mit
         flood sagen sie es allen Nachbarn, mit direct tut das nur der erste Sender. Mit uniform_push,
@@ -391,27 +362,9 @@ core-help =
     .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.
     .interval = Wie oft ein Knoten nach dem fragt, was er nicht hat. Bei den Diensten des Lehrbuchs:
         wie lange eine Runde dauert.
-    .gossip-signatures = Ob Zahlungen signiert sind. Knoten bemerken, wenn eine signierte Zahlung
-        gefälscht wurde.
     .client = Ob ein Client zahlt, und ob er ehrlich ist oder jeder Zahlung zwei Versionen gibt
         (conflicting). Er hat die Id n.
     .payments = Wie oft der Client höchstens zahlt: alle 200 ms einmal.
-    .draw = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, nach normalverteilten Zeiten
-        oder in festen Zeitfenstern.
-    .block_time = Wie lange es dauert, bis ein Knoten den nächsten Block schürft, im Durchschnitt.
-        Mit normal ist das die Zeit jedes einzelnen Knotens.
-    .power = Die Rechenleistung jedes Knotens, etwa 35,35,30, oder der Anteil der fehlerhaften
-        Knoten zusammen, etwa 0.3. Ohne Angabe haben alle Knoten dieselbe.
-    .winners = Wie viele Knoten in jedem Zeitfenster einen Block schürfen.
-    .leader = Wer Blöcke schürfen kann: alle Knoten oder nur die ehrlichen.
-    .confirmations = Wie viele Blöcke eine Zahlung zur Bestätigung braucht, ihr eigener Block
-        mitgezählt. Dann liefert der Händler, der erste ehrliche Knoten, die Ware.
-    .gamma = Der Anteil der ehrlichen Miner, die mit einem Block der fehlerhaften Knoten
-        weitermachen, wenn zwei Ketten gleich lang sind.
-    .blocks = Der Lauf endet, wenn die Kette jedes korrekten Knotens, der Blöcke bekommen kann, so
-        viele hat, aber frühestens confirmations Blöcke nach dem letzten Fehler. Ohne Angabe gilt
-        confirmations + 34 mit strategy=private, 100 mit strategy=selfish, und 60.000, wenn until
-        angegeben ist.
     .network = ideal hat überall dieselbe Laufzeit. p2psimpy hat gemessene Laufzeiten zwischen Ohio,
         Irland und Tokio. Damit grüßen die Knoten von Gossip und Blockchain einander auch, pingen
         und brauchen Zeit, um Zahlungen zu prüfen.
@@ -420,8 +373,6 @@ core-help =
     .regions = Die Region jedes Knotens, in der Reihenfolge der Ids, etwa 0,0,1. Ohne Angabe sind
         die Regionen zufällig.
     .churn = Der Anteil der Zeit, in dem ein Knoten offline ist, zu zufälligen Zeitpunkten.
-    .gossip-until = Wann der Lauf endet. Ohne Angabe endet er, wenn alle korrekten Knoten alle
-        Zahlungen haben oder nichts mehr zu tun ist.
     .seed = Der Seed aller Zufallszahlen. Derselbe Seed ergibt denselben Lauf.
     .disk = Was am Anfang in me.disk steht: ein Dictionary von Python, nach Nummern. Diese Knoten
         beginnen mit recover.
@@ -429,9 +380,7 @@ core-help =
         verliert die dritte Nachricht von Knoten 0 an Knoten 1.
     .at = Der Zeitpunkt, den die Seite zuerst zeigt. Links können ihn benennen: at=last-decision.
     .title = Der Titel dieses Szenarios.
-    .om-names = Die Namen der Generäle, in der Reihenfolge der Ids.
     .names = Die Namen der Knoten und Clients, in der Reihenfolge der Ids.
-    .positions = Wo die Seite die Knoten zeichnet: nacheinander x und y jedes Knotens, von links oben.
     .d = Der Digest, den der Lauf haben soll.
     .py = Das Programm in Python, das jeder Knoten ausführt.
     .faults = Wie Knoten bei einer Prüfung ausfallen dürfen: Sie stürzen ab, sie stürzen ab und
@@ -462,18 +411,19 @@ core-help =
     .properties = Funktionen invariant_NAME und eventually_NAME in Python. Sie gelten anstelle derer
         des Programms, und seine erste Zeile wird ignoriert.
     .assignment = Die Aufgabe, die die Seite neben dem Programm zeigt. Sie ändert den Lauf nicht.
-    .program-stop = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn
-        nichts mehr zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben me.value
-        halten.
-    .program-messengers = Ob Boten die Nachrichten tragen wie bei den Generälen: Dann dauert der Weg
-        zu fernen Knoten länger. Der einzige Bote eines Knotens muss erst zurückkommen.
     .until = Zu dieser Zeit endet der Lauf spätestens. Eine Eigenschaft, die irgendwann gelten muss
         und noch nicht gilt, bleibt offen.
-    .program-f = Mit wie vielen fehlerhaften Knoten das Programm fertigwerden soll. Es liest die Zahl
+
+program-help =
+    .values = Wie viele Buchstaben es als Werte gibt, oder eine Liste von Werten wie 0,1
+        oder ['ja', 'nein']. Zufällige Eingaben, Münzen und byzantinische Knoten wählen unter ihnen.
+    .stop = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn
+        nichts mehr zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben me.value
+        halten.
+    .messengers = Ob Boten die Nachrichten tragen wie bei den Generälen: Dann dauert der Weg
+        zu fernen Knoten länger. Der einzige Bote eines Knotens muss erst zurückkommen.
+    .f = Mit wie vielen fehlerhaften Knoten das Programm fertigwerden soll. Es liest die Zahl
         als me.f.
-    .lottery-fanout = An wie viele Knoten ein Block oder eine Zahlung weitergegeben wird, oder wie
-        viele Knoten auf einmal gefragt werden.
-    .lottery-ttl = Wie oft ein Block oder eine Zahlung nach dem ersten Hop weitergegeben wird.
 
 core-units =
     .generals = Generäle

@@ -292,49 +292,26 @@ core-help =
     .v = The version of this text format. It stands first.
     .c = A checksum of the other settings. It shows whether a link was cut off.
     .alg = The algorithm that decides.
-    .om-n = How many generals there are, the commander and the traitors included.
     .n = How many nodes there are, the faulty ones included.
-    .om-faulty = The ids of the traitors. The commander has the id 0. With random, t random generals
-        are traitors.
     .faulty = The ids of the faulty nodes. With random, t random nodes are faulty.
-    .om-t = How many generals are traitors: a number, a share such as 0.25, or random. By default
-        they are the last ones.
     .t = How many nodes are faulty: a number, a share such as 0.25, or random. By default they are
         the last ones.
-    .m = How many times a message is passed on. OM(m) tolerates m traitors.
-    .order = What the commander orders: attack, retreat, or one of them at random.
     .values = How many values there are to choose from: a, b, c and so on.
-    .program-values = How many letters there are as values, or a list of values such as 0,1
-        or ['yes', 'no']. Random inputs, coins and Byzantine nodes choose among them.
     .inputs = The value of each node at the start, in the order of the ids. Without them, the values
         are random.
     .shares = How likely each value is at the start, beginning with a, such as 70,30. Without them,
         all are equally likely.
-    .variant = Which version of the algorithm runs: byzantine tolerates lies, and crash tolerates
-        crashes. course is like byzantine, but adopts a value with more than 5 proposals and decides
-        it with more than 15.
     .f = How many faulty nodes the algorithm is built to tolerate. Each node waits for n - f
         messages.
-    .coin = Whether each node tosses its own coin, or all nodes see the same coin.
-    .om-rule = How generals decide: by OM(m), or by counting every message as a vote.
     .rule = How many votes a value needs to win: more than half, more than any other value, or two
         thirds.
-    .om-tie = What generals do after a tie if every message counts: retreat, or obey what the
-        commander told them.
     .tie = Which value wins a tie: that of the neighbour with the lowest id (first), the node's own, a
         random one, or the earliest letter (lowest).
-    .update = Whether nodes change their values one after another, or all at the same time.
     .stop = Who ends the vote: an observer who sees that all nodes agree (agreed), or each node for
         itself (decided).
     .stable = With stop=decided: how many rounds the value of a node must stay the same before it
         stops. With stop=agreed: how many rounds the run goes on after all correct nodes agree.
     .rounds = After this round the run ends, even without a decision.
-    .neighbours-rounds = After this round the run ends, even without agreement. By default these are
-        1,000 rounds, or 10,000 with more than 256 nodes, and a tenth of that with faulty nodes.
-    .om-strategy = What traitors tell the others.
-    .gossip-strategy = What faulty nodes do with messages that they should pass on.
-    .lottery-strategy = What faulty nodes do when they mine a block. With private or selfish they
-        are one pool, in which the first mines for all.
     .strategy = What faulty nodes tell the others.
     .graph = Who has a connection to whom.
     .p = How likely each two nodes have a connection.
@@ -343,13 +320,9 @@ core-help =
     .graph_seed = The seed of the random connections.
     .messengers = Whether each general has one messenger, who must return first, or a new messenger
         for each message.
-    .om-delay = How long a messenger needs to the general on the opposite side.
     .delay = How long a message needs.
     .jitter = By which share a single message can be faster or slower.
     .loss = How likely a message is lost, such as 0.05 or 5%.
-    .miss = How many of the n messages of each phase do not reach a node. They are chosen at random.
-    .om-until = At this time all generals stop waiting. Messages that are still on their way are
-        lost.
     .gossip = How nodes spread news. With push they pass on every copy. With pull and ranged two nodes
         compare lists, and send what the other lacks. push_pull is push and pull. With flood they tell all
         neighbours, and with direct only the first sender does. With uniform_push, uniform_pull and
@@ -358,25 +331,9 @@ core-help =
     .ttl = How many times a payment is passed on after its first hop.
     .interval = How often a node asks for what it does not have. With uniform services: how long a
         round is.
-    .gossip-signatures = Whether payments are signed. Nodes notice when a signed payment was forged.
     .client = Whether a client makes payments, and whether it is honest or gives each payment two
         versions (conflicting). It has the id n.
     .payments = How many payments the client makes at most: one every 200 ms.
-    .draw = When nodes mine blocks: at random moments, after normally distributed times, or in fixed
-        slots.
-    .block_time = How long it takes until a node mines the next block, on average. With normal, this
-        is the time of each single node.
-    .power = The mining power of each node, such as 35,35,30, or the share of the faulty nodes
-        together, such as 0.3. Without it, all nodes have the same.
-    .winners = How many nodes mine a block in each slot.
-    .leader = Who can mine blocks: all nodes, or only the honest ones.
-    .confirmations = How many blocks a payment needs to be confirmed, its own block included. Then
-        the merchant, who is the first honest node, ships the goods.
-    .gamma = The share of the honest miners that go on with a block of the faulty nodes when two
-        chains are equally long.
-    .blocks = The run ends when the chain of every correct node that can get blocks has this many,
-        but not before confirmations blocks after the last fault. The default is confirmations + 34
-        with strategy=private, 100 with strategy=selfish, and 60,000 if until is given.
     .network = ideal has the same delay everywhere. p2psimpy has measured delays between Ohio,
         Ireland and Tokyo. With it, the nodes of gossip and of a blockchain also greet each other,
         ping, and need time to check payments.
@@ -385,8 +342,6 @@ core-help =
     .regions = The region of each node, in the order of the ids, such as 0,0,1. Without them, the
         regions are random.
     .churn = The share of the time for which a node is offline, at random moments.
-    .gossip-until = When the run ends. Without it, the run ends when all correct nodes have all
-        payments, or when nothing is left to do.
     .seed = The seed of all random numbers. The same seed gives the same run.
     .disk = What me.disk is at the start: a dictionary of Python, by id. These nodes begin with
         recover.
@@ -394,9 +349,7 @@ core-help =
         loses the third message from node 0 to node 1.
     .at = The moment that the page shows first. Links may name it, as in at=last-decision.
     .title = The title of this scenario.
-    .om-names = The names of the generals, in the order of the ids.
     .names = The names of the nodes and clients, in the order of the ids.
-    .positions = Where the page draws the nodes: x and y of each in turn, from the top left.
     .d = The digest that the run should have.
     .py = The program that each node runs, in Python.
     .faults = How nodes may fail in a check: they crash, they crash and may restart, or they are
@@ -425,16 +378,17 @@ core-help =
     .properties = Functions invariant_NAME and eventually_NAME in Python. They count in place of
         those of the program, and its first line is ignored.
     .assignment = The assignment that the page shows beside the program. It does not change the run.
-    .program-stop = When the run ends: when all honest nodes have decided, when nothing is left to
-        do, or when all honest nodes hold the same me.value after a round.
-    .program-messengers = Whether messengers carry the messages. They need more time to reach
-        distant nodes. A node with one messenger waits for its return before it sends again.
     .until = At this time the run ends at the latest. A property that must hold eventually and does
         not hold yet stays open.
-    .program-f = How many faulty nodes the program should tolerate. The program reads it as me.f.
-    .lottery-fanout = How many nodes a block or a payment is passed on to, or how many nodes are
-        asked at a time.
-    .lottery-ttl = How many times a block or a payment is passed on after its first hop.
+
+program-help =
+    .values = How many letters there are as values, or a list of values such as 0,1
+        or ['yes', 'no']. Random inputs, coins and Byzantine nodes choose among them.
+    .stop = When the run ends: when all honest nodes have decided, when nothing is left to
+        do, or when all honest nodes hold the same me.value after a round.
+    .messengers = Whether messengers carry the messages. They need more time to reach
+        distant nodes. A node with one messenger waits for its return before it sends again.
+    .f = How many faulty nodes the program should tolerate. The program reads it as me.f.
 
 core-units =
     .generals = generals

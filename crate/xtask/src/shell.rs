@@ -76,7 +76,7 @@ fn cannot_start(command: &Command) -> String {
     format!("cannot start {}: is it installed?", command.get_program().display())
 }
 
-/// The scripts of a folder with this ending, as sorted paths from the root. They are listed here
+/// The entries of a folder with this ending, as sorted paths from the root. They are listed here
 /// because versions of Node find different files.
 pub(crate) fn scripts(folder: &str, ending: &str) -> Result<Vec<String>> {
     let entries = root().join(folder).read_dir();

@@ -105,7 +105,12 @@ fn under_node(long: bool) -> Result<Counts> {
     // By itself, Node leaves one core unused.
     let cores = std::thread::available_parallelism()?;
     command.arg(format!("--test-concurrency={cores}"));
-    tally::printed(command.args(shell::scripts("tests/page", ".test.js")?), tally::node)
+    for folder in shell::scripts("tests/page", "")?.into_iter().chain(["tests/page".into()]) {
+        if shell::root().join(&folder).is_dir() {
+            command.args(shell::scripts(&folder, ".test.js")?);
+        }
+    }
+    tally::printed(&mut command, tally::node)
 }
 
 /// Runs some projects of Playwright, which need this browser.

@@ -112,7 +112,7 @@ The tools do not work in the same way:
   this measures mostly the reductions: a model that is reduced by hand would be faster in stateright.
 
 The times of the search are wall time. The others are the processor time of a process, divided by its runs. The other
-tools' code is in \`tests/bench/peers\` and \`tests/core/exhaustive/models.rs\`.
+tools' code is in \`tests/bench/peers\` and \`tests/core/checker/exhaustive/models.rs\`.
 
 ## How time and memory grow
 

@@ -1,0 +1,9 @@
+### What the settings of this algorithm mean, for the CLI and the page. Settings that several
+### algorithms share are in `core-help`.
+
+gossip-help =
+    .strategy = Was fehlerhafte Knoten mit Nachrichten tun, die sie weitergeben sollen.
+    .signatures = Ob Zahlungen signiert sind. Knoten bemerken, wenn eine signierte Zahlung
+        gefälscht wurde.
+    .until = Wann der Lauf endet. Ohne Angabe endet er, wenn alle korrekten Knoten alle
+        Zahlungen haben oder nichts mehr zu tun ist.

@@ -1,0 +1,8 @@
+### What the settings of this algorithm mean, for the CLI and the page. Settings that several
+### algorithms share are in `core-help`.
+
+neighbours-help =
+    .update = Whether nodes change their values one after another, or all at the same time.
+    .rounds = After this round the run ends, even without agreement. By default these are
+        1,000 rounds, or 10,000 with more than 256 nodes, and a tenth of that with faulty nodes.
+    .positions = Where the page draws the nodes: x and y of each in turn, from the top left.

@@ -1,0 +1,195 @@
+// The table of peers and items: it follows the moment shown, its sums agree with the rows, two
+// stores are side by side, and the miners of a lottery confirm the same versions.
+
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { expect, test } from '../support/test.js';
+import { decode } from '../../../www/trace/decode.js';
+import { run } from '../../page/support/core.js';
+import { openView } from '../support/panel.js';
+import { queriesOf } from '../../../www/algorithms/gossip/queries.js';
+
+const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
+const GOSSIP =
+  'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy' + `&churn=0.2&names=${NAMES}`;
+const LOTTERY = 'v=2&alg=lottery&n=7&client=conflicting&payments=3';
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
+const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+/**
+ * @param {Page} page
+ * @param {string} text
+ * @param {string} tab
+ */
+async function open(page, text, tab) {
+  await page.goto(`./#${text}`);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute(
+    'data-digest',
+    run(text.split('&at=')[0]).report.digest,
+  );
+  await openView(page, tab);
+}
+
+/**
+ * @param {Page} page
+ * @param {number} share of the time, by a click on the track
+ */
+async function seek(page, share) {
+  const slider = page.getByRole('slider', { name: 'Time', exact: true });
+  const now = async () => Number(await slider.getAttribute('aria-valuenow'));
+  const before = await now();
+  const { width = 0 } = (await page.locator('.track').boundingBox()) ?? {};
+  await page.locator('.track').click({ position: { x: width * share, y: 8 } });
+  await expect.poll(now).not.toBe(before);
+  return now();
+}
+
+/**
+ * @param {Page} page
+ * @returns {Promise<number[]>} False of each peer, as the table sums them
+ */
+const summed = (page) =>
+  page
+    .locator('tr[data-row-of] [data-falses]')
+    .evaluateAll((cells) => cells.map((cell) => Number(cell.textContent)));
+
+/**
+ * The same counted from the rows.
+ * @param {string} text
+ * @param {number} tick
+ */
+function counted(text, tick) {
+  const trace = decode(run(text).buffer);
+  const { events, header } = trace;
+  const { payment } = queriesOf({ trace }).payments;
+  const falses = new Array(header.n - header.clients).fill(0);
+  for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
+    if (header.kinds[events.kind[event]] !== 'store') continue;
+    const made = payment(events.about[event]);
+    if (made && events.value[event] !== made.record) falses[events.node[event]]++;
+  }
+  return falses;
+}
+
+test('the table follows the moment, and its sums are those of the rows', async ({ page }) => {
+  await open(page, GOSSIP, 'diagram');
+  await expect.poll(() => summed(page)).toEqual(counted(GOSSIP, 0));
+  for (const share of [0.45, 0.8]) {
+    const tick = await seek(page, share);
+    const falses = counted(GOSSIP, tick);
+    expect(Math.max(...falses)).toBeGreaterThan(0);
+    await expect.poll(() => summed(page)).toEqual(falses);
+  }
+  const cells = page.locator('tr[data-row-of="0"] td[data-truth]');
+  await expect(cells).toHaveCount(21);
+  const falses = page.locator('tr[data-row-of="0"] td[data-truth="false"]');
+  await expect(falses).toHaveCount((await summed(page))[0]);
+  await expect(falses.first()).toHaveText(/^A\s+False$/);
+});
+
+test('a cell shows what a node holds, and a click on a node’s header selects it', async ({
+  page,
+}) => {
+  await open(page, GOSSIP, 'diagram');
+  await page.locator('.track[aria-disabled=false]').press('End');
+  await page.locator('tr[data-row-of="4"] td[data-truth="true"]').first().click();
+  await expect(page.locator('[data-detail]')).toContainText(
+    /Node 5 received version B of payment \d+/,
+  );
+  await expect(page.locator('[data-detail] li')).toHaveCount(2);
+  await page.locator('tr[data-row-of="6"] th button').click();
+  await expect(page.locator('tr[data-row-of="6"] th button')).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
+  await openView(page, 'details');
+  await expect(page.locator('.node-choice')).toHaveValue('6');
+});
+
+test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
+  await open(page, GOSSIP, 'diagram');
+  await page.locator('.track[aria-disabled=false]').press('End');
+  await page.locator('[data-choice="stores"]').click();
+  const trace = decode(run(GOSSIP).buffer);
+  const items = queriesOf({ trace }).payments;
+  const stores = [2, 16].map((node) =>
+    Array.from(items.arrivals(trace.header.ticks, node), (row) =>
+      String(items.positionAt(row) + 1),
+    ),
+  );
+  await expect(page.locator('tr[data-rank]')).toHaveCount(
+    Math.max(...stores.map(({ length }) => length)),
+  );
+  for (const [i, line] of (await page.locator('tr[data-rank]').all()).slice(0, 8).entries()) {
+    expect(await line.getByRole('button').allTextContents()).toEqual(
+      stores.map((store) => store[i]),
+    );
+  }
+  const differ = await page.locator('td[data-differs="version"]').count();
+  expect(differ).toBeGreaterThan(0);
+  await expect(page.locator('[data-stores]')).toContainText(`${differ / 2} in different versions`);
+});
+
+test('the miners of a lottery receive different versions, and confirm the same', async ({
+  page,
+}) => {
+  await open(page, LOTTERY, 'diagram');
+  await page.locator('.track[aria-disabled=false]').press('End');
+  await expect.poll(() => summed(page)).toEqual(counted(LOTTERY, Infinity));
+  await page.locator('[data-choice="after"]').click();
+  await expect.poll(async () => new Set(await summed(page)).size).toBe(1);
+});
+
+test('one click lets an algorithm decide a contested payment, and there is a way back', async ({
+  page,
+}) => {
+  const experiment = 'v=2&alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting';
+  await open(page, experiment, 'story');
+  const offer = page.getByRole('group', { name: /^Decide this payment/ });
+  await expect(offer).toHaveCount(0);
+  await page.locator('.track[aria-disabled=false]').press('End');
+  await expect(offer).toBeInViewport();
+  await expect(offer.getByRole('button')).toHaveCount(5);
+  const { report } = run(experiment);
+  const { subject, decide = {} } = report.payments?.filter((one) => one.decide.om)[2] ?? {};
+  const number = await page.locator(`[data-follow] [value="${subject}"]`).textContent();
+  const digest = page.locator('[data-digest]').first();
+  for (const name of ['om', 'majority', 'neighbours', 'ben-or', 'program']) {
+    await page.locator('[data-follow]').selectOption(String(subject));
+    await expect(offer).toContainText(`(no. ${number})`);
+    await offer.locator(`[data-decide=${name}]`).click();
+    await expect(digest).toHaveAttribute('data-digest', run(decide[name]).report.digest);
+    await expect(page).toHaveURL(new RegExp(`alg=${name}&n=25`));
+    if (name === 'om') await page.goBack();
+    else await page.locator('[data-action=undo]').click();
+    await expect(digest).toHaveAttribute('data-digest', report.digest);
+    if (name === 'program') await page.locator('#tab-story').click();
+    await expect(offer).toBeVisible();
+  }
+});
+
+test('the table scrolls in itself alone, and axe finds nothing', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, 'v=2&alg=gossip&n=7&client=conflicting&payments=3', 'diagram');
+  await seek(page, 0.9);
+  const wide = () =>
+    page.evaluate(
+      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+    );
+  for (const show of ['versions', 'balances', 'stores']) {
+    await page.locator(`[data-choice="${show}"]`).click();
+    expect(await wide(), show).toBe(0);
+    await page.evaluate(AXE);
+    const { violations } = await page.evaluate(
+      (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
+      TAGS,
+    );
+    expect(
+      violations.flatMap((/** @type {any} */ { id, nodes }) =>
+        nodes.map((/** @type {any} */ { target }) => `${show} ${id} ${target}`),
+      ),
+    ).toEqual([]);
+  }
+});

@@ -1,0 +1,89 @@
+// Lessons on small screens: the question can be seen, nothing lies over the text, and each picture
+// is large enough. LONG_TESTS=1 measures the pictures of every step.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { LONG } from '../../page/support/long.js';
+import { expect, test } from '../support/test.js';
+
+const LESSONS = new URL('../../../www/lessons/content/en/', import.meta.url);
+const PHONES = [
+  { width: 390, height: 844 },
+  { width: 740, height: 330 },
+];
+/** A run with an inbox, three worlds, and a run with a toolbar. */
+const SAMPLE = ['oral-messages.3', 'three-generals.3', 'neighbours.2'];
+
+/**
+ * @param {string} file
+ * @returns {string[]} the addresses of a lesson's steps
+ */
+function stepsOf(file) {
+  const name = file.replace('.md', '');
+  const headings = readFileSync(new URL(file, LESSONS), 'utf8').match(/^## /gm) ?? [];
+  return headings.map((_, index) => `${name}.${index + 1}`);
+}
+
+for (const [width, height] of [
+  [1024, 768],
+  [390, 844],
+]) {
+  test(`at ${width} x ${height} the first screen has the question and its answers`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto('./#lesson=three-generals');
+    await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
+    await expect(page.locator('#lesson-question')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('#lesson .answer').last()).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.stage-canvas')).toBeInViewport({ ratio: 1 });
+  });
+}
+
+test('on a phone that is held sideways, the run stands beside the lesson', async ({ page }) => {
+  await page.setViewportSize({ width: 740, height: 330 });
+  await page.goto('./#lesson=three-generals.2');
+  // A click fails if another element lies over its target.
+  await page.locator('#lesson-heading').click();
+  await page.locator('[data-answer=yes]').click();
+  await page.locator('[data-action=to-end]').click();
+  await page.locator('#lesson .outcome').click();
+  await expect(page.locator('#stage')).toBeInViewport({ ratio: 1 });
+  await page.locator('[data-action=lesson-next]').click();
+  await expect(page).toHaveURL(/three-generals\.3$/);
+});
+
+for (const screen of PHONES) {
+  test(`at ${screen.width} x ${screen.height} a lesson shows one large picture at a time, with its timeline`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(screen);
+    const sideMin = (2 / 3) * Math.min(screen.width, screen.height);
+    const picture = page.locator(
+      '#stage :is(canvas:not(.legend), .inbox, .step-body:has(.replicated-logs)):visible',
+    );
+    for (const step of LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
+      await page.goto('about:blank');
+      await page.goto(`./#lesson=${step}`);
+      await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
+      await expect(picture, step).toHaveCount(1);
+      const choices = await page.locator('[name=picture]').all();
+      for (const choice of choices.length > 0 ? choices : [null]) {
+        await choice?.check();
+        await expect(picture, step).toHaveCount(1);
+        await expect(picture, step).toBeInViewport({ ratio: 0.99 });
+        const { width = 0, height = 0 } = (await picture.boundingBox()) ?? {};
+        expect(Math.min(width, height), step).toBeGreaterThanOrEqual(sideMin);
+      }
+      const isAsking = (await page.locator('[data-lesson=asking]').count()) > 0;
+      if (!isAsking) await expect(page.locator('.track'), step).toBeInViewport({ ratio: 1 });
+    }
+  });
+}
+
+test('in forced colours, the steps that are done differ from the others', async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active' });
+  await page.goto('./#lesson=three-generals.2');
+  const marks = page.locator('.lesson-mark');
+  const later = await marks.last().evaluate((el) => getComputedStyle(el).backgroundColor);
+  await expect(marks.first()).not.toHaveCSS('background-color', later);
+});

@@ -1,0 +1,134 @@
+// A step shows worlds, an inbox or another view. They follow the playhead, and work by keyboard.
+
+import { expect, test } from '../support/test.js';
+import { pack } from '../../../www/platform/packed-text.js';
+
+// Otherwise a step without a task would play.
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
+
+test('the reader tries all four rules by keyboard, and each fails in some world', async ({
+  page,
+}) => {
+  await page.goto('./#lesson=three-generals.3');
+  await expect(page.locator('.world')).toHaveCount(3);
+  await expect(page.locator('.same-inboxes li')).toHaveCount(0);
+  const failures = {
+    'Always retreat': ['fails', 'works', 'works'],
+    'Always attack': ['works', 'works', 'fails'],
+    'Believe the other general': ['fails', 'fails', 'fails'],
+    'Obey the commander': ['works', 'fails', 'works'],
+  };
+  for (const [name, results] of Object.entries(failures)) {
+    await expect(page.getByText('You have tried them all')).toBeHidden();
+    await page.getByRole('button', { name }).press('Enter');
+    // On a slow machine the run may have played to its end already, and then the button is gone.
+    const cells = page.getByRole('row', { name }).getByRole('cell');
+    await expect(
+      page.locator('[data-action=to-end]').or(cells.getByText('fails')).first(),
+    ).toBeVisible();
+    await page.locator('#timeline [role=slider]').press('End');
+    await expect(cells).toHaveText(results);
+  }
+  await expect(page.getByText('You have tried them all')).toBeVisible();
+  await expect(page.locator('.world[data-broken]')).toContainText('The commander lies');
+  await expect(page.locator('.same-inboxes li')).toContainText([
+    'General 1 cannot tell worlds 1 and 2 apart',
+    'General 2 cannot tell worlds 2 and 3 apart',
+  ]);
+  await page.locator('#timeline [role=slider]').press('Home');
+  await expect(page.locator('.world[data-broken], .same-inboxes li')).toHaveCount(0);
+});
+
+test('the inbox is that of the selected general, and closes with the lesson', async ({ page }) => {
+  const text = `# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=7&t=2&at=last-decision"}\n\n::show{follow="1"}`;
+  await page.goto(`./#lesson-text=${pack(text)}.1`);
+  const inbox = page.locator('#step-view .inbox');
+  await expect(inbox).toContainText('so it attacks');
+  for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
+  await expect(inbox).toContainText('Inbox of General 2');
+  await page.locator('#timeline [role=slider]').press('Home');
+  await expect(inbox).not.toContainText('so it');
+  await page.locator('[data-action=close-lesson]').click();
+  await expect(inbox).toBeHidden();
+});
+
+test('the remark appears after the answer, and follows the playhead', async ({ page }) => {
+  await page.goto('./#lesson=ben-or.5');
+  await page.getByRole('button', { name: '5', exact: true }).click();
+  await expect(page.locator('#narration')).toContainText('the longest of the 500 runs');
+  await page.locator('#timeline [role=slider]').press('Home');
+  await expect(page.locator('#narration')).not.toContainText('the longest of the 500 runs');
+});
+
+test('the picture shows one of the 100 runs only after the reader has picked it', async ({
+  page,
+}) => {
+  await page.goto('./#lesson=ben-or.2');
+  await page.getByRole('button', { name: 'In all' }).click();
+  await expect(page.locator('.lesson-runs')).toContainText('100 of 100');
+  await expect(page.locator('.run-set')).toContainText('Choose one to watch it');
+  await page.getByRole('radio', { name: 'Run 2:' }).click();
+  await expect(page.locator('.run-set')).toContainText('one of these 100 runs');
+});
+
+test('a step shows its view in place of the animation, and hides the program', async ({ page }) => {
+  const text = `# T\n\n## Log\n\n::run{scenario="v=2&alg=missing-line&n=4"}\n\n::show{view="events"}
+\n## Stage\n\n::show{parts="program"}`;
+  await page.goto(`./#lesson-text=${pack(text)}.1`);
+  await expect(page.locator('#step-view .panel-events > *').first()).toBeVisible();
+  await expect(page.locator('.stage-canvas')).toBeHidden();
+  await expect(page.locator('.lesson-program')).toHaveCount(0);
+  await page.locator('[data-action=lesson-next]').click();
+  await expect(page.locator('.stage-canvas')).toBeVisible();
+  await expect(page.locator('.lesson-program')).toBeVisible();
+});
+
+test('in a frame and on a phone, the worlds and the inbox need no scrolling', async ({ page }) => {
+  for (const [address, width, height] of /** @type {const} */ ([
+    ['embed.html?controls=basic', 720, 600],
+    ['?lang=de', 390, 844],
+  ])) {
+    await page.setViewportSize({ width, height });
+    for (const [step, part] of [
+      ['three-generals.3', '.world > canvas'],
+      ['three-generals.4', '#step-view .inbox'],
+      ['oral-messages.3', '#step-view .inbox'],
+    ]) {
+      await page.goto(`./${address}#lesson=${step}`);
+      await page.locator(part).last().waitFor({ state: 'attached' });
+      // A narrow stage shows one picture at a time.
+      await page.locator('.pictures label').last().click();
+      await expect(page.locator(part).last()).toBeInViewport({ ratio: 0.99 });
+    }
+  }
+});
+
+test('where a step invites it, the reader crashes a node, and the lesson stays', async ({
+  page,
+}) => {
+  const stage = page.locator('.stage-canvas');
+  const [node, sentence] = [stage.locator('[aria-selected=true]'), page.locator('.narration-text')];
+  await page.goto('./#lesson=raft-election.1');
+  await expect(stage.locator('[role=option]')).toHaveCount(5);
+  await stage.press('ArrowRight');
+  await expect(node).toContainText('follower');
+  await expect(page.locator('.action-row')).toHaveCount(0);
+
+  await page.goto('./?again#lesson=raft-election.4');
+  await expect(sentence).toContainText('as long as its heartbeats arrive');
+  // The run waits for the crash, even if the reader presses Play.
+  await page.locator('.tool-play').click();
+  await expect(page.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
+  await expect(page.locator('[data-waiting]')).toBeVisible();
+  for (let i = 0; i < 3; i++) await stage.press('ArrowRight');
+  await page.getByRole('button', { name: 'Crash' }).click();
+  await expect(node).toContainText('crashed');
+  await expect(sentence).not.toContainText('as long as its heartbeats arrive');
+  await expect(page).toHaveURL(/#lesson=raft-election\.4$/);
+  await page.locator('#timeline [role=slider]').press('End');
+  await page.locator('[data-action=lesson-again]').click();
+  await expect(page.locator('.action-row')).toHaveCount(0);
+  await expect(stage.locator('[role=option]')).toHaveCount(5);
+  for (let i = 0; i < 3; i++) await stage.press('ArrowRight');
+  await expect(node).toContainText('Node 2, leader');
+});

@@ -1,0 +1,120 @@
+// The room of the picture on the usual screens and in frames. tests/page/stage-size.test.js measures the
+// drawings themselves.
+
+import { expect, test } from './support/test.js';
+
+/** The last number is the least share of the height that the stage has with its legend. */
+const WINDOWS = {
+  full: [
+    [1440, 900, 0.65],
+    [1366, 768, 0.65],
+    [1024, 768, 0.65],
+    [390, 844, 0.55],
+    [740, 330, 0.75],
+  ],
+  basic: [
+    [720, 480, 0.75],
+    [360, 480, 0.75],
+  ],
+};
+/** A long last sentence, and a switch beside the legend. */
+const RUNS = ['om&n=6&t=2&strategy=equivocate&seed=4', 'raft&n=5'];
+
+/** Runs in the page. */
+const smallTexts = () =>
+  [...document.querySelectorAll('body *')]
+    .filter((el) => el.textContent.trim() && el.checkVisibility())
+    .filter((el) => parseFloat(getComputedStyle(el).fontSize) < 12)
+    .map((el) => el.textContent);
+
+for (const [controls, windows] of Object.entries(WINDOWS)) {
+  test(`with controls=${controls}, sentence, picture and bar fit the first screen`, async ({
+    page,
+  }) => {
+    for (const run of RUNS) {
+      await page.goto('about:blank');
+      await page.goto(`./?controls=${controls}#v=2&alg=${run}&at=100s`);
+      await page.locator('[data-fonts] [data-digest]').waitFor();
+      for (const [width, height, share] of windows) {
+        const where = `${run} at ${width} x ${height}`;
+        await page.setViewportSize({ width, height });
+        for (const part of ['#stage', '.tool-play', '#verdicts'])
+          await expect(page.locator(part), where).toBeInViewport({ ratio: 0.999 });
+        const stage = await page.locator('#stage').boundingBox();
+        expect(stage?.height, where).toBeGreaterThanOrEqual(share * height);
+        const overflow = () =>
+          page.locator('#narration').evaluate((el) => el.scrollHeight - el.clientHeight);
+        await expect.poll(overflow, where).toBe(0);
+        if (run === RUNS[0]) await expect(page.locator('#narration .wrong'), where).toBeVisible();
+        expect(await page.evaluate(smallTexts), where).toEqual([]);
+        if (controls === 'basic') await expect(page.locator('#header')).toBeHidden();
+        else
+          await expect(
+            page.locator('.more-controls:visible, [data-action=examples]').first(),
+            where,
+          ).toBeInViewport({ ratio: 0.99 });
+      }
+    }
+  });
+}
+
+test('at 1366 x 768 no menu of Neighbours is cut off', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('./#v=2&alg=neighbours&n=25&t=5&values=4&graph=random');
+  await page.locator('[data-fonts] [data-digest]').waitFor();
+  await expect(page.locator('[data-action=another-run]')).toBeInViewport({ ratio: 1 });
+  const lacking = await page.locator('.control select').evaluateAll((all) =>
+    all.map((menu) => {
+      const { clientWidth } = menu;
+      menu.style.setProperty('min-inline-size', 'max-content');
+      return menu.clientWidth - clientWidth;
+    }),
+  );
+  expect(lacking).toEqual([0, 0, 0, 0]);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  for (const lang of ['en', 'de']) {
+    test(`no control or action needs scrolling, and the tabs are in sight: ${lang}`, async ({
+      page,
+    }) => {
+      for (const run of [
+        'om&n=4&t=1',
+        'neighbours&n=9&faulty=0',
+        'lottery&n=4&t=1&strategy=private',
+        'raft&n=5',
+      ]) {
+        await page.goto('about:blank');
+        await page.goto(`./?lang=${lang}#v=2&alg=${run}`);
+        await page.locator('[data-fonts] [data-digest]').waitFor();
+        await page.locator('.stage-canvas').press('ArrowRight');
+        await page.locator('.action-row').waitFor();
+        await expect(page.locator('#tab-details'), run).toBeInViewport({ ratio: 0.7 });
+        for (const button of await page.locator('#actions button').all())
+          await expect(button, run).toBeInViewport({ ratio: 0.99 });
+        await page.locator('.more-controls').tap();
+        for (const control of await page
+          .locator('#controls :is(.control, .control-links > button)')
+          .all())
+          await expect(control, run).toBeInViewport({ ratio: 0.99 });
+      }
+    });
+  }
+});
+
+test('at 1366 x 768, Details shows the decision and the root of the tree without scrolling', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  for (const run of ['n=7&t=2', 'n=10&t=3']) {
+    await page.goto('about:blank');
+    await page.goto(`./?view=details#v=2&alg=om&${run}&at=100s`);
+    await expect(page.locator('.reason'), run).toContainText('decides');
+    await expect(page.locator('.reason'), run).toBeInViewport({ ratio: 1 });
+    // The root has the votes of the decision above it.
+    const root = page.locator('svg.tree text').filter({ hasText: ':' }).first();
+    await expect(root, run).toBeInViewport({ ratio: 1 });
+  }
+});

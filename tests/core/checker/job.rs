@@ -1,0 +1,142 @@
+//! The job of a check: all its callers get the same result, and can stop it and go on.
+
+use crate::support::repository;
+use bivouac::check::{self, CheckProgress, CheckResult, Checker, Job, Origin, SERIES_RUNS, Series};
+use bivouac::scenario::escape;
+use bivouac::{REGISTRY, questions};
+use serde_json::{Value, json};
+use std::fs;
+use std::process::Stdio;
+
+use crate::support::command::call;
+use crate::support::long;
+
+const STORED: &str = "tests/data/checks/results.json";
+const MODEL: &str = "# bivouac: n=2 f=0 faults=crash timing=sync";
+
+fn checker(program: &str) -> Checker {
+    Checker::new(&REGISTRY, &format!("alg=program&py={}", escape(program))).unwrap()
+}
+
+fn report_of(arguments: &[&str]) -> Value {
+    serde_json::from_str(&call(&[&["check", "--format=json"], arguments].concat(), "").out).unwrap()
+}
+
+/// The random search finds the bug of the first program, and only the exhaustive one that of the third.
+/// tests/page/programs/check.test.js compares the page with the same file. `BLESS=1` writes it.
+#[test]
+fn the_command_and_a_lesson_give_the_stored_results() {
+    let mut stored: Value = serde_json::from_str(&repository::read(STORED)).unwrap();
+    let programs = [("random", "no"), ("right", "yes"), ("rare", "no"), ("clock", "unknown")];
+    let count = if long::is_on() { programs.len() } else { 2 };
+    for &(name, answer) in &programs[..count] {
+        let path = format!("tests/data/checks/{name}.py");
+        let report = report_of(&[&path, "--threads=3"]);
+        let text = format!("alg=program&py={}", escape(&repository::read(&path)));
+        // The run of a lesson has as many faulty nodes as its check.
+        let run = format!("{}&t={}", check::complete(&REGISTRY, &text), report["model"]["t"]);
+        let found = questions::answer(&REGISTRY, "holds in every run", &run).unwrap();
+        assert_eq!(found.answer, answer, "{name}");
+        let schedule = report["scenario"].as_str().and_then(|it| it.split_once("&schedule="));
+        assert!(schedule.is_none_or(|it| found.scenario.unwrap().contains(it.1)), "{name}");
+        let is_exhaustive = report["exhaustive"].is_object();
+        assert_eq!(is_exhaustive, name != "random");
+        for key in ["result", "property", "runs", "schedule", "next_run"] {
+            if std::env::var_os("BLESS").is_some() {
+                stored[name][key] = report[key].clone();
+                fs::write(repository::path(STORED), format!("{stored:#}\n")).unwrap();
+            }
+            assert_eq!(report[key], stored[name][key], "{name}");
+        }
+    }
+}
+
+#[test]
+fn series_that_were_searched_before_the_job_give_the_same_report() {
+    let checker = checker(&repository::read("tests/data/checks/random.py"));
+    let series = || [0..2, 2..1_000, 1_000..2_000].map(Series::new);
+    let mut searched = series();
+    for series in searched.iter_mut().rev() {
+        series.advance(&checker, u32::MAX);
+    }
+    assert!(searched[0].finding.is_none() && searched[2].finding.is_some());
+    let [one, two] = [series(), searched]
+        .map(|series| json!(Job::new(checker.clone(), series.into(), None).finish().unwrap()));
+    assert_eq!(one, two);
+}
+
+/// A run is slow, and fails only if many of its messages are lost.
+#[test]
+fn a_job_that_is_stopped_while_it_shrinks_ends_with_what_it_has() {
+    let program = format!(
+        "\
+{MODEL} channels=lossy problem=custom rounds=1
+def start(me):
+ me.count = 0
+ for i in range(200): me.send(1 - me.id, number=i)
+def receive(me, message):
+ me.count += 1
+ sum(i for i in range(1000))
+def end_round(me, round):
+ assert me.count > 150"
+    );
+    let checker = checker(&program);
+    checker.case(&Origin::fresh(0));
+    let of_one_run = checker.steps();
+    let mut job =
+        Job::new(checker.clone(), (0..100).map(|it| Series::new(it..it + 1)).collect(), None);
+    while !matches!(job.progress(), CheckProgress::Shrinking) {
+        assert!(!job.advance(1));
+    }
+    job.stop();
+    let before = checker.steps();
+    let report = job.finish().unwrap();
+    assert_eq!((report.result, report.early_end), (CheckResult::Violated, Some("stopped")));
+    // To show that each of 50 losses is needed would take 50 runs.
+    assert!(checker.steps() - before < 10 * of_one_run, "{}", checker.steps() - before);
+}
+
+#[test]
+fn a_job_that_is_stopped_in_the_exhaustive_search_claims_nothing() {
+    let checker = Checker::new(&REGISTRY, "alg=floodset").unwrap();
+    let mut job = Job::new(checker, Series::all(0..5), Some(check::EXHAUSTIVE));
+    while !matches!(job.progress(), CheckProgress::Exhaustive { states: 1.. }) {
+        assert!(!job.advance(1));
+    }
+    job.stop();
+    assert!(job.advance(2));
+    let report = job.finish().unwrap();
+    assert_eq!((report.result, report.runs), (CheckResult::NotFound, 5));
+    assert!(report.exhaustive.is_none() && report.early_end == Some("stopped"));
+}
+
+#[test]
+fn the_command_offers_to_go_on_with_other_runs() {
+    let file = "tests/data/checks/random.py";
+    let first = call(&["check", file, "--runs=2"], "").out;
+    assert!(first.ends_with(&format!("add --from {SERIES_RUNS}\n")), "{first}");
+    let [early, late] =
+        ["--from=0", "--from=5000"].map(|from| report_of(&[file, "--runs=300", from]));
+    assert!(late["result"] == "violated" && late["scenario"] != early["scenario"]);
+    assert!(late["runs"].as_u64() <= Some(300) && late["next_run"].is_null());
+}
+
+#[test]
+fn a_violation_sets_the_exit_code_also_if_nobody_reads_the_output() {
+    let files =
+        ["right", "right", "random", "right"].map(|it| format!("tests/data/checks/{it}.py"));
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    let mut command = crate::support::command::bivouac();
+    command.args(["check", "--runs=300"]).args(files).stdout(writer).stderr(Stdio::null());
+    assert_eq!(command.status().unwrap().code(), Some(1));
+}
+
+#[test]
+fn a_result_speaks_of_bounds_only_if_it_names_one() {
+    for (scenario, is_bounded) in [("tests/data/checks/right.py", false), ("floodset", true)] {
+        let out = call(&["check", scenario, "--exhaustive", "--runs=2"], "").out;
+        let said = [out.contains("within the bounds"), out.contains("\nBound")];
+        assert!(out.contains("Holds") && said == [is_bounded; 2], "{out}");
+    }
+}

@@ -1,0 +1,4 @@
+//! The tests of OM(m).
+
+mod fast_evaluation;
+mod reference_results;

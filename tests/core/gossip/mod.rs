@@ -1,0 +1,3 @@
+//! The tests of gossip.
+
+mod reference_results;

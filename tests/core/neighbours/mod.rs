@@ -1,0 +1,5 @@
+//! The tests of the majority among neighbours, and of the other votes.
+
+mod fast_evaluation;
+mod large_graphs;
+mod reference_results;

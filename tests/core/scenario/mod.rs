@@ -1,0 +1,8 @@
+//! The tests of the text of a scenario, and of links.
+
+mod hostile_links;
+mod round_trips;
+mod stored_links;
+mod syntax;
+mod unused_keys;
+mod version_1_links;

@@ -1,0 +1,79 @@
+// The story of a network: its last entry agrees with the run, and each phase has its verdicts.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { countPayments, shareHeld } from '../../../www/algorithms/gossip/counts.js';
+import { has, suffixesOf, t } from '../../../www/i18n/index.js';
+import { badges } from '../../../www/views/verdicts.js';
+import { endingOf } from '../support/store.js';
+import { realIndex } from '../support/network-run.js';
+
+/** @import { Run } from '../../../www/trace/run.js' */
+
+const CRASHES = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
+const IDEAL = 'v=2&alg=gossip&n=9&payments=3';
+
+/**
+ * The verdicts of the badges, by name.
+ * @param {Run} run
+ * @param {number} tick
+ */
+const rowAt = (run, tick) =>
+  Object.fromEntries(badges(run, tick).map(({ name, verdict }) => [name, verdict]));
+
+test('the sentence about the end has the numbers of the run', () => {
+  const crashes = realIndex(CRASHES);
+  const cells = crashes.net.list.reduce(
+    (sum, { id }) => sum + (crashes.net.wave(id)?.order.length ?? 0),
+    0,
+  );
+  const all = 25 * crashes.net.list.length;
+  const unanimous = countPayments(crashes, crashes.trace.header.ticks, 'convergence');
+  assert.ok(cells < all && unanimous < crashes.net.list.length);
+  const share = ((100 * cells) / all).toFixed(1);
+  assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
+  assert.match(endingOf(realIndex(IDEAL)), /They agreed on 3 of 3 payments\./);
+});
+
+test('coverage never falls, and delivery is violated only at the end', () => {
+  const run = realIndex(CRASHES);
+  const shares = [1_500_000, 2_500_000, 5_200_000].map(
+    (tick) => shareHeld(run, tick) * run.net.madeBy(tick),
+  );
+  assert.deepEqual(
+    [2_500_000, Infinity].map((tick) => rowAt(run, tick).delivery),
+    ['open', 'violated'],
+  );
+  assert.deepEqual(
+    [...shares].sort((a, b) => a - b),
+    shares,
+  );
+});
+
+test('every type and every outcome of a message has a sentence', () => {
+  const { trace } = realIndex(CRASHES);
+  for (const type of [
+    'hello',
+    'ping',
+    'pong',
+    'bye',
+    'item',
+    'known',
+    'news',
+    'request',
+    'response',
+    'block',
+    'block_request',
+    ...trace.header.message_kinds.map(({ name }) => name),
+  ]) {
+    assert.ok(has(`details-type-${type}`) && has(`payments-event-message.${type}`), type);
+  }
+  for (const outcome of trace.header.outcomes) {
+    assert.ok(has(`details-outcome.${outcome}`), outcome);
+  }
+});
+
+test('the steps of the lottery begin with mining, and say when there are pings', () => {
+  assert.equal(suffixesOf('about-lottery.step-')[0], 'mine');
+  assert.match(t('about-lottery.step-link'), /^Only with network=p2psimpy/);
+});

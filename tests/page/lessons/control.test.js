@@ -1,0 +1,199 @@
+// When the run of a step plays. A late answer of the engine does not change a lesson that the reader
+// has left.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { reduce } from '../../../www/store/reducer.js';
+import { INITIAL_STATE } from '../../../www/store/state.js';
+import { createStore } from '../../../www/store/store.js';
+import { createControl, createOpener } from '../../../www/lessons/control.js';
+import { parseLesson } from '../../../www/lessons/parse.js';
+import { createProgress } from '../../../www/lessons/progress.js';
+import { lessonPage } from '../support/lesson-page.js';
+import { lessonOf, lessonText } from '../support/lessons.js';
+import { createDocuments } from '../../../www/platform/documents.js';
+
+/**
+ * An open lesson, whose engine answers when the test says so.
+ * @param {(notify: () => void) => void} [schedule]
+ */
+function openLesson(schedule = () => {}) {
+  const store = createStore(reduce, INITIAL_STATE, schedule);
+  /** @type {(found: { answer: string, scenario: string | null }) => void} */
+  let reply = () => {};
+  const answered = new Promise((resolve) => {
+    reply = resolve;
+  });
+  /** @type {string[]} */
+  const opened = [];
+  const lesson = lessonOf('three-generals');
+  const go = (/** @type {number} */ step) =>
+    store.dispatch({
+      type: 'lesson',
+      change: {
+        name: 'a',
+        step,
+        phase: 'asking',
+        guess: null,
+        answer: null,
+        problems: [],
+        settings: {},
+      },
+    });
+  const control = createControl(store, {
+    commands: /** @type {any} */ ({
+      ask: async () => ({ runs: [], ...(await answered) }),
+      openRun: async (/** @type {string} */ text) => opened.push(text) > 0,
+    }),
+    progress: createProgress(createDocuments(null)),
+    opener: /** @type {any} */ ({
+      lesson: () => lesson,
+      go,
+      solution: () => answered.then(() => ({ n: '4' })),
+    }),
+    names: ['a'],
+    firstRun: '',
+  });
+  go(0);
+  return { store, control, go, opened, reply };
+}
+
+test('a lesson that was closed before the answer came stays closed', async () => {
+  const { store, control, opened, reply } = openLesson();
+  const guessed = control.answer('attack');
+  control.close();
+  reply({ answer: 'retreat', scenario: 'v=2&alg=om&n=4' });
+  await guessed;
+  assert.equal(store.state().lesson, null);
+  assert.deepEqual(opened, []);
+});
+
+test('a late answer is not shown in the next step', async () => {
+  const { store, control, go, reply } = openLesson();
+  const guessed = control.answer('attack');
+  go(1);
+  reply({ answer: 'retreat', scenario: null });
+  await guessed;
+  assert.deepEqual([store.state().lesson?.step, store.state().lesson?.answer], [1, null]);
+});
+
+test('a run that arrives after the reader’s answer is still played', async () => {
+  const { control, opened, reply } = openLesson();
+  const guessed = control.answer('attack');
+  const scenario = control.lesson()?.steps[0].scenario ?? '';
+  reply({ answer: 'retreat', scenario });
+  await guessed;
+  assert.deepEqual(opened, [scenario]);
+});
+
+test('the step of a goal is done when the run that shows it has ended', async () => {
+  const { store, control, go, reply } = openLesson((notify) => notify());
+  go(3);
+  store.dispatch({ type: 'ready', ticks: 9, n: 4, at: 0 });
+  reply({ answer: 'yes', scenario: 'v=2&alg=om&n=4' });
+  await control.change({ n: '4' });
+  assert.equal(store.state().lesson?.phase, 'playing');
+  store.dispatch({ type: 'seek', now: 9 });
+  assert.equal(store.state().lesson?.phase, 'done');
+});
+
+test('a late solution changes nothing after the lesson was closed', async () => {
+  const { control, go, opened, reply } = openLesson();
+  go(3);
+  const shown = control.showSolution();
+  control.close();
+  reply({ answer: 'yes', scenario: null });
+  await shown;
+  assert.deepEqual(opened, []);
+});
+
+test('a reader who goes to the end before the answer came stays there', async () => {
+  const { store, control, reply } = openLesson((notify) => notify());
+  store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
+  const guessed = control.answer('attack');
+  store.dispatch({ type: 'seek', now: 9 });
+  reply({ answer: 'retreat', scenario: control.lesson()?.steps[0].scenario ?? '' });
+  await guessed;
+  assert.deepEqual([store.state().now, store.state().lesson?.phase], [9, 'done']);
+});
+
+test('only a step without a task plays by itself, and not if the reader wants less motion', async () => {
+  const text = lessonText('lottery');
+  /**
+   * @param {number} step
+   * @param {boolean} reducesMotion
+   */
+  async function plays(step, reducesMotion) {
+    let isPlaying = false;
+    const openRun = (/** @type {string} */ _, { play = false }) => (isPlaying = play);
+    await createOpener(
+      createStore(reduce, INITIAL_STATE, () => {}),
+      {
+        commands: /** @type {any} */ ({ openRun, closeRun() {} }),
+        progress: createProgress(createDocuments(null)),
+        loadLesson: async () => parseLesson(text),
+        reducesMotion: () => reducesMotion,
+      },
+    ).open('lottery', step);
+    return isPlaying;
+  }
+  assert.deepEqual(
+    [await plays(0, false), await plays(0, true), await plays(3, false)],
+    [true, false, false],
+  );
+});
+
+test('a step never has the run of the step before', async () => {
+  const { store, control } = lessonPage({ reducesMotion: true });
+  await control.open('oral-messages', 0);
+  const going = control.go(1);
+  assert.deepEqual([store.state().lesson?.step, store.run()], [1, null]);
+  await going;
+  assert.ok(store.run());
+});
+
+test('a goal is neither missed nor reached while the core searches', async () => {
+  const { control, phase } = lessonPage({ reducesMotion: true });
+  await control.open('three-generals', 3);
+  const changing = control.change({ n: '4' });
+  assert.equal(phase(), 'checking');
+  await changing;
+  assert.equal(phase(), 'playing');
+});
+
+test('the worlds of a trial do not play before the first choice', async () => {
+  const { store, control } = lessonPage({ reducesMotion: true });
+  await control.open('three-generals', 2);
+  store.dispatch({ type: 'play', on: true });
+  assert.equal(store.state().playing, false);
+  await control.showSolution();
+  assert.equal(store.state().playing, true);
+});
+
+for (const { name, step, wrong, right } of [
+  {
+    name: 'neighbours',
+    step: 1,
+    wrong: { inputs: 'b,b,b,a,a,a' },
+    right: { inputs: 'b,b,b,b,b,a' },
+  },
+  {
+    name: 'raft-election',
+    step: 3,
+    wrong: { schedule: 'crash-0-at-300ms' },
+    right: { schedule: 'crash-2-at-300ms' },
+  },
+]) {
+  test(`in ${name}, the right action at a node finishes the task`, async () => {
+    const { store, control, act, settle, phase } = lessonPage({ reducesMotion: true });
+    await control.open(name, step);
+    /** @param {import('../../../www/trace/scenario.js').Changes} changes */
+    async function phaseAfter(changes) {
+      await act(changes);
+      store.dispatch({ type: 'seek', now: Infinity });
+      await settle();
+      return phase();
+    }
+    assert.deepEqual([await phaseAfter(wrong), await phaseAfter(right)], ['trying', 'done']);
+  });
+}

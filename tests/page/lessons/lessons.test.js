@@ -1,0 +1,463 @@
+// The lessons of every language: the core answers each question with one of its choices, each goal
+// is reached by its solution and not before, and all languages have the same steps.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { toString } from 'mdast-util-to-string';
+import { sentencesOf } from '../support/fluent.js';
+import { withoutMoment } from '../../../www/trace/scenario.js';
+import { normalAddress } from '../../../www/platform/browser.js';
+import { pack, unpack } from '../../../www/platform/packed-text.js';
+import { reduce } from '../../../www/store/reducer.js';
+import { SHOW_ALL } from '../../../www/store/lesson-state.js';
+import { INITIAL_STATE } from '../../../www/store/state.js';
+import { noticesOfParameters } from '../../../www/app/frame.js';
+import { lessonAddress, lessonIn } from '../../../www/store/link.js';
+import { problemsOfAnswers, problemsOfRuns } from '../../../www/lessons/check.js';
+import { typeset } from '../../../www/markdown/parse.js';
+import { readSource } from '../../../www/markdown/source.js';
+import { LessonError, parseLesson } from '../../../www/lessons/parse.js';
+import { answerTo, isAnswer } from '../../../www/lessons/tasks.js';
+import { createProgress } from '../../../www/lessons/progress.js';
+import { currentLesson } from '../../../www/app/lessons.js';
+import { createDocuments } from '../../../www/platform/documents.js';
+import { LANGUAGES } from '../../../www/i18n/catalogs.js';
+import { ask as askCore, parse } from '../support/core.js';
+import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { createStorage, tabWith } from '../support/storage.js';
+
+/** @import { Lesson, Step } from '../../../www/lessons/parse.js' */
+/** @import { Action } from '../../../www/store/state.js' */
+/** @import { LessonState } from '../../../www/store/lesson-state.js' */
+
+/** The most words of a step before its answer, and of the explanation that follows. */
+const WORDS_MAX = { step: 60, explanation: 45 };
+const STEPS_MAX = 66;
+
+const ALL = Object.keys(LANGUAGES).flatMap((language) =>
+  lessonNames(language).map((name) => ({ language, name, lesson: lessonOf(name, language) })),
+);
+
+/** @type {Map<string, import('../../../www/pkg/types.js').QuestionAnswer>} */
+const answers = new Map();
+
+/**
+ * Asks the core once: all languages have the same questions.
+ * @param {string} question
+ * @param {string} text
+ */
+function ask(question, text) {
+  const key = `${question} ${text}`;
+  const answer = answers.get(key) ?? askCore(question, text);
+  answers.set(key, answer);
+  return answer;
+}
+
+const core = { preview: parse, ask };
+
+for (const { language, name, lesson } of ALL) {
+  test(`${language}/${name}: it runs, has its answers, and its goals can be reached`, async () => {
+    assert.deepEqual(await typeset(lesson), []);
+    assert.deepEqual(await problemsOfRuns(lesson, core), []);
+    assert.deepEqual(await problemsOfAnswers(lesson, core), []);
+  });
+
+  test(`${language}/${name}: its steps are short, and no goal has only one way left`, () => {
+    for (const step of lesson.steps) {
+      const words = wordsOf(step);
+      assert.ok(words.step <= WORDS_MAX.step, `${step.heading}: ${words.step} words`);
+      assert.ok(words.explanation <= WORDS_MAX.explanation, `${step.heading}: the explanation`);
+      for (const { range, choices } of step.goal?.settings ?? [])
+        assert.notEqual((range ?? choices).length, 2, step.heading);
+    }
+  });
+}
+
+/** @param {Step} step */
+function wordsOf({ heading, text, question, goal, trial }) {
+  const count = (/** @type {unknown[][]} */ ...texts) =>
+    texts.flatMap((nodes) => toString(nodes).match(/\S+/g) ?? []).length;
+  const paragraphs = (/** @type {unknown[]} */ nodes = []) => nodes.map((node) => [node]);
+  const settings = goal?.settings.flatMap(({ choices, label }) =>
+    choices.length > 0 ? choices : [{ label }],
+  );
+  const labels = (question?.answers ?? trial?.choices ?? settings ?? []).map(({ label }) => label);
+  const task = question ?? goal ?? trial;
+  return {
+    step:
+      heading.split(' ').length + count(...paragraphs(text), ...paragraphs(task?.text), ...labels),
+    explanation: count(...paragraphs(question?.explanation ?? (goal ?? trial)?.reached)),
+  };
+}
+
+test(`all lessons together have at most ${STEPS_MAX} steps`, () => {
+  const steps = lessonNames('en').flatMap((name) => lessonOf(name).steps);
+  assert.ok(steps.length <= STEPS_MAX, `${steps.length} steps`);
+});
+
+/**
+ * What must not depend on the language.
+ * @param {Lesson} lesson
+ */
+const shapeOf = ({ steps }) =>
+  steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
+    scenario,
+    remarks: remarks.map(({ node, changes, from, until }) => [node, changes, from, until]),
+    show: [
+      show.view,
+      show.follow,
+      show.phases,
+      show.parts,
+      show.worlds.map((one) => [one.changes, one.groupSize]),
+    ],
+    tried: trial?.choices.map(({ value }) => value),
+    ask: question?.ask,
+    answers: question?.answers.map(({ value }) => value),
+    want: goal?.want,
+    solution: goal?.solution,
+    lies: [goal?.until, goal?.tries],
+    settings: goal?.settings.map(({ key, range, choices }) => ({
+      key,
+      range,
+      choices: choices.map(({ value }) => value),
+    })),
+  }));
+
+test('every language has the same lessons with the same steps, runs and questions', () => {
+  for (const language of Object.keys(LANGUAGES)) {
+    assert.deepEqual(lessonNames(language), lessonNames('en'));
+    for (const name of lessonNames(language)) {
+      assert.deepEqual(shapeOf(lessonOf(name, language)), shapeOf(lessonOf(name)), name);
+    }
+  }
+});
+
+/**
+ * @param {string} text
+ * @returns {number[]} the lines that are wrong
+ */
+function wrongLines(text) {
+  try {
+    parseLesson(text);
+  } catch (error) {
+    assert.ok(error instanceof LessonError);
+    return [...new Set(error.problems.map(({ line }) => line))];
+  }
+  return [];
+}
+
+test('mistakes in a lesson are reported with their lines', () => {
+  const begin = ['# Title', '', 'Hook', '', '## Step', ''];
+  const wrong = [
+    ...begin,
+    '::film{name="x"}',
+    '',
+    ':::question{ask="agreement"}',
+    'Really?',
+    '',
+    '- Yes',
+    ':::',
+  ].join('\n');
+  assert.deepEqual(wrongLines(wrong), [7, 12, 9, 5]);
+  assert.deepEqual(wrongLines('nothing'), [1]);
+  assert.deepEqual(wrongLines([...begin, ':::question{ask="agreement"}', ''].join('\n')), [7]);
+  assert.deepEqual(wrongLines(`# T\n${'x'.repeat(1e6)}`), [1]);
+  // Such a text would keep the parser busy for minutes.
+  assert.deepEqual(wrongLines(':::a\n'.repeat(3)), [1, 2, 3]);
+});
+
+const BEGIN = '# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=4"}\n\n';
+
+/**
+ * Each has a text, and the start of the error.
+ * @type {Record<string, [string, RegExp]>}
+ */
+const SLOW = {
+  'empty lines in a deep list': [`${'- '.repeat(2400)}a${'\n'.repeat(27_000)}b`, /^1: .* lines/],
+  'a deep list': [`${'1. '.repeat(90)}a`, /^7: .* too deeply/],
+  'a list that is deep by its indentation': [
+    Array.from({ length: 90 }, (_, depth) => `${'\t'.repeat(depth)}- a`).join('\n'),
+    /^10: /,
+  ],
+  'a deep quote': [`${'>'.repeat(90)} a`, /^7: .* too deeply/],
+  'formulas that are not closed': ['\\$$'.repeat(1400), /^7: .* 2,800 of/],
+  'a part in a quote': ['> :::question\n> Why?', /^7: .* a quote/],
+  'many list items': ['- - - - - a\n\n'.repeat(900), /^1: .* 4,500 list items/],
+  'lazy lines in a list': [`- a\r${'b\r'.repeat(1900)}`, /^7: .* 1,901 lines/],
+  'nested emphasis': [`${'*a **a '.repeat(300)}${'a** a* '.repeat(300)}`, /^7: .* 1,800 of/],
+  'emphasis that is not closed': ['*a_ '.repeat(1200), /^7: .* 2,400 of/],
+  'code that is not closed': ['\\``'.repeat(1400), /^7: .* 2,800 of/],
+  'attributes that are not closed': [':a{#'.repeat(1200), /^7: .* 1,200 of/],
+  'parts with ends that are too short': ['::::goal\n:::\n\n'.repeat(200), /^7: .* Write :::: /],
+  'parts with names that are not ASCII': [':::é\n\n'.repeat(200), /^7: .* not closed/],
+  'a part in a list': ['- :::question\n  Why?', /^7: .* inside a list/],
+};
+
+for (const [name, [text, message]] of Object.entries(SLOW)) {
+  test(`a lesson is refused before it is parsed if it has ${name}`, () => {
+    assert.throws(() => parseLesson(BEGIN + text), { message });
+  });
+}
+
+test('a lesson and a paragraph may reach each limit of the guide, but not exceed it', () => {
+  /** @type {[string, string, number][]} what is limited, one of its units, and the limit */
+  const limits = [
+    ['text', 'a', 32_768],
+    ['text', '\na', 2000],
+    ['text', '- a\n', 1000],
+    ['text', '*', 3000],
+    ['paragraph', 'a', 5000],
+    ['paragraph', '\na', 100],
+    ['paragraph', '- ', 100],
+    ['paragraph', '*', 200],
+  ];
+  for (const [what, unit, most] of limits) {
+    const error = RegExp(`${what} has .* at\\smost\\s${most.toLocaleString('en')}\\.`);
+    const isRefused = (/** @type {number} */ count) =>
+      readSource(unit.repeat(count).trim()).problems.some(({ problem }) => error.test(problem));
+    assert.deepEqual([most, most + 1].map(isRefused), [false, true], `${what}: ${most}`);
+  }
+});
+
+test('a lesson may have 99 steps, and 750,000 characters with its pictures', () => {
+  const withSteps = (/** @type {number} */ count) => BEGIN + '## S\n\n'.repeat(count - 1);
+  assert.deepEqual([99, 100].map(withSteps).map(wrongLines), [[], [1]]);
+  const withPicture = (/** @type {number} */ length) =>
+    `${BEGIN}[a]: data:image/png;base64,`.padEnd(length, 'A');
+  assert.deepEqual([750_000, 750_001].map(withPicture).map(wrongLines), [[], [1]]);
+});
+
+test('a part may have a space before its name', () => {
+  const [step] = parseLesson(
+    `${BEGIN}::: lies{against="agreement" solution="schedule=alter-0-to-1-round-1-says-r"}\nLie.\n:::`,
+  ).steps;
+  assert.equal(step.goal?.against, 'agreement');
+});
+
+test('a refused run and an unreachable goal are reported with their lines', async () => {
+  const lesson = parseLesson(`# T
+
+## One
+
+::run{scenario="v=2&alg=om&n=2000"}
+
+## Two
+
+::run{scenario="v=2&alg=om&n=3&t=1"}
+
+:::goal{want="breaks in 100 tries is no" solution="n=5"}
+Change it.
+
+- \`n=3..4\` Generals
+
+---
+
+Done.
+:::
+
+## Three
+
+:::question{ask="decision of 1"}
+What?
+
+- \`a\` Attack
+
+  Why.
+
+- \`u\` Nothing
+
+  Why.
+:::
+`);
+  assert.deepEqual(
+    (await problemsOfRuns(lesson, core)).map(({ line }) => line),
+    [5],
+  );
+  assert.deepEqual(
+    (await problemsOfAnswers(lesson, core)).map(({ line }) => line),
+    [11, 23],
+  );
+});
+
+test('a computed number may differ from a choice, or from what is typed, by the tolerance', async () => {
+  // OM(1) with four generals sends 3 + 6 messages.
+  const asked = (/** @type {number} */ tolerance, choices = '- `2` Two\n- `7` Seven\n- `10` Ten') =>
+    parseLesson(
+      `${BEGIN}:::question{ask="greatest messages in 3 runs with m=1" tolerance="${tolerance}"}\n` +
+        `How many?\n\n${choices}\n\n---\n\nNine.\n:::`,
+    );
+  assert.equal((await problemsOfAnswers(asked(0.5), core)).length, 1);
+  for (const [lesson, right, wrong] of /** @type {const} */ ([
+    [asked(2), '10', '7'],
+    [asked(2, ''), '11', '12'],
+  ])) {
+    const [{ question, scenario }] = lesson.steps;
+    assert.ok(question);
+    assert.deepEqual(await problemsOfAnswers(lesson, core), []);
+    const { answer } = await answerTo(question, scenario, core);
+    assert.ok(isAnswer(question, right, answer) && !isAnswer(question, wrong, answer));
+  }
+});
+
+test('HTML in a lesson stays plain text', () => {
+  const text = '<img src=x onerror=alert(1)> <script>alert(1)</script>';
+  const {
+    steps: [step],
+  } = parseLesson(BEGIN + text);
+  assert.equal(toString(step.text), text);
+  const [paragraph] = step.text;
+  assert.ok(paragraph.type === 'paragraph');
+  assert.deepEqual(
+    paragraph.children.map(({ type }) => type),
+    ['text'],
+  );
+});
+
+/**
+ * A step that is done.
+ * @param {string} name
+ * @param {number} step
+ * @returns {LessonState}
+ */
+const lessonAt = (name, step) => ({
+  name,
+  packed: '',
+  problems: [],
+  step,
+  phase: 'done',
+  guess: null,
+  answer: null,
+  runSets: [],
+  settings: {},
+  problem: '',
+  show: SHOW_ALL,
+  remarks: [],
+  solutionTicks: [],
+  runs: [],
+  attempts: [],
+});
+
+test('before the reader has guessed, the page shows no more of the run', () => {
+  const asking = reduce(
+    { ...INITIAL_STATE, phase: 'ready', ticks: 9 },
+    { type: 'lesson', change: { name: 'x', phase: 'asking' } },
+  );
+  const playing = reduce(asking, { type: 'lesson', change: { phase: 'playing' } });
+  const closed = reduce(asking, { type: 'lesson', change: null });
+  /** @type {Action[]} */
+  const telling = [
+    { type: 'seek', now: 9 },
+    { type: 'play', on: true },
+  ];
+  for (const action of telling) {
+    assert.equal(reduce(asking, action), asking, action.type);
+    assert.notEqual(reduce(playing, action), playing, action.type);
+    assert.notEqual(reduce(closed, action), closed, action.type);
+  }
+  assert.equal(reduce(asking, { type: 'dialog', dialog: 'settings' }).dialog, null);
+  assert.equal(reduce(closed, { type: 'dialog', dialog: 'settings' }).dialog, 'settings');
+});
+
+test('another run on the page closes the lesson', () => {
+  const open = reduce(INITIAL_STATE, { type: 'lesson', change: { name: 'x' } });
+  const text = 'v=2&alg=om&n=4';
+  assert.notEqual(reduce(open, { type: 'open', text, from: 'lesson' }).lesson, null);
+  assert.equal(reduce(open, { type: 'open', text, from: 'example' }).lesson, null);
+});
+
+test('an address names a lesson and a step, and the address of a run names none', () => {
+  const lesson = lessonAt('three-generals', 2);
+  assert.equal(lessonAddress(lesson), 'lesson=three-generals.3');
+  const { name, packed } = lesson;
+  assert.deepEqual(lessonIn(lessonAddress(lesson)), { name, packed, step: 2 });
+  assert.deepEqual(lessonIn('lesson=three-generals'), { name, packed, step: 0 });
+  assert.equal(lessonIn('v=2&alg=om&n=4'), null);
+});
+
+test('an address can hold a whole lesson; a damaged or too long one is refused', async () => {
+  const text = lessonText('three-generals', 'de');
+  const packed = pack(text);
+  const address = lessonAddress({ ...lessonAt('text-1a2b', 1), packed });
+  assert.deepEqual(lessonIn(address), { name: '', packed, step: 1 });
+  assert.equal(await unpack(packed, 12_000), text);
+  assert.equal(await unpack(packed.slice(0, -9), 12_000), null);
+  assert.equal(await unpack(pack('x'.repeat(9001)), 9000), null);
+});
+
+test('progress is kept for the next visit if the browser can store it', () => {
+  const tab = tabWith(createStorage());
+  const last = lessonAt('oral-messages', 2);
+  for (const scope of [tab, null]) {
+    const documents = createDocuments(scope);
+    const progress = createProgress(documents);
+    assert.equal(currentLesson(documents), 'three-generals');
+    progress.save(last, 3);
+    assert.deepEqual(progress.of('oral-messages'), { step: 2, finished: true, lines: {} });
+    assert.equal(currentLesson(documents), 'oral-messages');
+    progress.leave();
+    assert.equal(currentLesson(documents), null);
+  }
+  assert.deepEqual(createProgress(createDocuments(tab)).of('oral-messages'), {
+    step: 2,
+    finished: true,
+    lines: {},
+  });
+});
+
+test('closing a lesson in an older tab keeps the line that was typed in another tab', () => {
+  const storage = createStorage();
+  const [older, newer] = [1, 2].map(() => createProgress(createDocuments(tabWith(storage))));
+  newer.saveLine('own-rule', 1, 'me.send(');
+  older.save(lessonAt('own-rule', 0), 5);
+  older.leave();
+  assert.deepEqual(newer.of('own-rule').lines, { 1: 'me.send(' });
+});
+
+const GUIDE = ['lessons', 'embedding']
+  .map((name) => readFileSync(new URL(`../../../docs/${name}.md`, import.meta.url), 'utf8'))
+  .join('\n');
+
+/**
+ * @param {string} language
+ * @returns {string[]} the blocks of the guide in this language
+ */
+const blocksOf = (language) =>
+  GUIDE.split('```')
+    .filter((_, place) => place % 2 === 1)
+    .filter((block) => block.startsWith(`${language}\n`))
+    .map((block) => block.slice(language.length + 1));
+
+test('the lesson and every question in the guide for lecturers work', async () => {
+  const lessons = blocksOf('markdown').map(parseLesson);
+  for (const one of lessons) {
+    assert.deepEqual(await typeset(one), []);
+    assert.deepEqual(await problemsOfRuns(one, core), []);
+    assert.deepEqual(await problemsOfAnswers(one, core), []);
+  }
+  const [lesson] = lessons;
+  const [, table] = GUIDE.split('| `ask` or `want` | answers |');
+  const questions = Array.from(
+    table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),
+    ([, one]) => one,
+  );
+  assert.equal(questions.length, 9);
+  for (const question of questions) assert.ok(ask(question, lesson.steps[0].scenario).answer);
+});
+
+test('every frame and every button that the guide for lecturers names is there', () => {
+  const [, frames] = blocksOf('html');
+  const addresses = [...frames.matchAll(/src="([^"]+)"/g)].map(([, address]) => address);
+  assert.equal(addresses.length, 2);
+  for (const address of addresses) {
+    const { searchParams, hash } = new URL(normalAddress(address));
+    assert.deepEqual(noticesOfParameters(searchParams), []);
+    const place = lessonIn(hash.slice(1));
+    if (place) assert.ok(lessonOf(place.name).steps[place.step]);
+    else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);
+  }
+  const sentences = JSON.stringify([...sentencesOf('en').values()]);
+  for (const [, name] of GUIDE.matchAll(/\*\*([^*]+)\*\*/g)) {
+    assert.ok(sentences.includes(`"${name.replaceAll('\n', ' ')}"`), name);
+  }
+});

@@ -1,0 +1,119 @@
+// The predicates of the remarks in the lessons on neighbours and on Ben-Or.
+
+import { execFileSync } from 'node:child_process';
+import { built } from '../../../browser/support/site.js';
+import { count, tally } from './moment.js';
+
+/** @import { Moment, Predicates } from './moment.js' */
+
+/**
+ * The values of a large grid, and its changes between two ticks.
+ * @param {Moment} moment
+ * @param {number} [since]
+ */
+function gridOf({ record, tick }, since = Infinity) {
+  const side = Math.sqrt(record.nodes.length);
+  /** @type {number[][]} */
+  const links = record.nodes.map(() => []);
+  for (const [a, b] of record.edges ?? []) {
+    links[a].push(b);
+    links[b].push(a);
+  }
+  const values = [...record.inputs];
+  /** @type {(node: number) => number} */
+  const opponents = (node) => links[node].filter((other) => values[other] !== values[node]).length;
+  const borderLength = () => record.nodes.reduce((sum, node) => sum + opponents(node), 0);
+  const changesAtBorder = [];
+  for (const { tick: at, node, value } of record.upTo(tick, 'hold')) {
+    if (at > since) changesAtBorder.push(opponents(node) > 0);
+    values[node] = value;
+  }
+  return { side, links, values, opponents, borderLength, changesAtBorder };
+}
+
+/** @type {(moment: Moment, round: number) => string} */
+const coins = ({ record, tick }, round) =>
+  tally(record.upTo(tick, 'toss').filter((toss) => toss.round === round));
+
+/** @type {Record<string, Predicates>} */
+export const VOTES = {
+  neighbours: {
+    'Each node tells its three neighbours its value.': ({ now }) =>
+      now.record.inputs.every(
+        (value, from) => tally(now.sent({ from, round: 1 })) === value.repeat(3),
+      ),
+    'Nodes 0 and 1 heard mostly A, and node 2 mostly B. All three change.': ({ now }) =>
+      [0, 1, 2].map((to) => tally(now.heard({ to, round: 1 }))).join() === 'aab,aab,abb' &&
+      now.record.inputs.join('').startsWith('bba') &&
+      now.values('hold').startsWith('aab'),
+    'After two rounds, all nodes hold A.': ({ now }) =>
+      now.values('hold') === 'aaaaaa' && now.record.report.rounds === 2,
+    'Two of six nodes start with B. That is not enough.': ({ now, end }) =>
+      count(now.record.inputs, 'b') === 2 && end.values('hold') === 'aaaaaa',
+    'Each node hears the other value twice.': ({ then }) =>
+      then.record.inputs.every(
+        (value, to) => tally(then.heard({ to, round: 1 })) === (value === 'a' ? 'bb' : 'aa'),
+      ),
+    'All six change in every round.': ({ now }) =>
+      now.record.nodes.every(
+        (node) =>
+          now.field(node, 'round') > 0 &&
+          now.eventsAt(node, 'hold').length === 1 + now.field(node, 'round'),
+      ),
+    'Each node has most of its neighbours in its own group.': ({ now }) =>
+      [...now.values('hold')].every((value, node, values) => {
+        const around = now.neighbours(node).map((other) => values[other]);
+        return 2 * count(around, value) > around.length;
+      }),
+    'Each square is a node. They start with random values.': ({ now: { record } }) =>
+      record.nodes.length > 1000 && !record.settings.inputs && new Set(record.inputs).size === 2,
+    'Regions form, and grow. Only nodes at their borders still change.': ({ now, then }) => {
+      const start = gridOf({ ...now, tick: 0 });
+      return (
+        gridOf(now).borderLength() < start.borderLength() / 2 &&
+        gridOf(then, now.tick).changesAtBorder.every(Boolean)
+      );
+    },
+    'This run has frozen in stripes. At a straight border, each node hears mostly its own value.':
+      ({ now }) => {
+        const { side, links, values, opponents } = gridOf(now);
+        const hasRows = values.every((value, node) => value === values[node - (node % side)]);
+        const hasColumns = values.every((value, node) => value === values[node % side]);
+        return (
+          new Set(values).size === 2 &&
+          (hasRows || hasColumns) &&
+          links.every((around, node) => 2 * opponents(node) < around.length)
+        );
+      },
+    'The nodes with masks are the liars.': ({ now }) => now.record.faultyAtStart.length > 1,
+  },
+  'ben-or': {
+    'Nodes 3 and 4 have crashed. The others tell each other their values.': ({ now }) =>
+      now.crashed() === '34' &&
+      [0, 1, 2].every(
+        (from) => tally(now.sent({ from, kind: 'report' })) === now.record.inputs[from].repeat(4),
+      ),
+    'Their three values differ. They say so, with a question mark.': ({ now }) =>
+      new Set(now.record.inputs.slice(0, 3)).size > 1 &&
+      tally(now.sent({ kind: 'proposal', round: 1 })) === 'u'.repeat(3 * 4),
+    'So they toss coins: the circles in the table.': ({ now }) => coins(now, 1).length === 3,
+    'They have tossed again. This time all three coins are the same.': ({ now }) =>
+      coins(now, 1) === 'abb' && coins(now, 2) === 'bbb',
+    'All three have decided that value.': ({ now }) =>
+      now.values('decide') === `${coins(now, 2)}--`,
+    'The node with the mask is the liar.': ({ now }) => now.liars().length === 1,
+    'This is the longest of the 500 runs.': ({ now: { record } }) => {
+      const sweep = ['sweep', record.scenario, 'seed=26', '--seeds', '500', '--each', 'run'];
+      const runs = String(execFileSync(built('debug/bivouac'), [...sweep, '--format', 'csv']));
+      const [names, ...lines] = runs
+        .trim()
+        .split('\n')
+        .map((line) => line.split(','));
+      const rounds = lines.map((cells) => Number(cells[names.indexOf('rounds')]));
+      return (
+        lines.some((cells) => cells[names.indexOf('seed')] === record.settings.seed) &&
+        Math.max(...rounds) === record.report.rounds
+      );
+    },
+  },
+};

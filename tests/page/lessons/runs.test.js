@@ -1,0 +1,221 @@
+// The runs behind the questions of lessons, the formulas beside them, and what the lessons state
+// about their runs. lessons.test.js checks the answers that the core computes, and
+// lesson-remarks.test.js the remarks.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LANGUAGES } from '../../../www/i18n/catalogs.js';
+import { changedLesson } from '../../../www/store/lesson-state.js';
+import { paramsOf, sameRun, withoutMoment, withParams } from '../../../www/trace/scenario.js';
+import { parseTime } from '../../../www/trace/time.js';
+import { LIGHT } from '../../../www/draw/palette.js';
+import { treePicture } from '../../../www/algorithms/generals/tree.js';
+import { svgOf } from '../support/pictures.js';
+import { ask, reportTree, run } from '../support/core.js';
+import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { load } from '../support/store.js';
+import { draw, sceneAt } from '../support/stage.js';
+import { cardOf } from '../../../www/programs/cards/content.js';
+import { chainOf } from '../../../www/algorithms/lottery/chain.js';
+
+/**
+ * @param {string} name
+ * @param {number} step from 0
+ */
+const scenarioOf = (name, step) => lessonOf(name).steps[step].scenario;
+/** @param {string | null} text */
+const measuresOf = (text) => run(text ?? '').report.measures;
+
+/**
+ * @param {string} name of a lesson
+ * @param {number[]} numbers that it has in every language
+ */
+function assertStates(name, ...numbers) {
+  for (const language of Object.keys(LANGUAGES)) {
+    const prose = lessonText(name, language).replace(/^::.*$|`.*?`/gm, '');
+    const found = prose.replace(/(\d)[,.](\d{3})/g, '$1$2').match(/\d+/g) ?? [];
+    for (const number of numbers)
+      assert.ok(found.map(Number).includes(number), `${language}/${name} lacks ${number}`);
+  }
+}
+
+const LOSSES = 'percent of 100 runs where shipped_lost=1';
+const BLOCKS = 'mean faulty_blocks in 100 runs';
+const MERCHANT = withParams(scenarioOf('attacks', 1), { seed: null });
+const SELFISH = withParams(scenarioOf('attacks', 4), { power: '0.3' });
+
+/**
+ * @param {string} question
+ * @param {string} text
+ * @param {Record<string, string>} changes
+ */
+const formulaOf = (question, text, changes) =>
+  ask(question.replace('100 runs', '1 runs'), withParams(text, changes)).runs[0].formula?.mean_pm;
+
+test('each square opens the run that it stands for', () => {
+  const { answer, runs } = ask(LOSSES, MERCHANT);
+  const [{ scenario, seeds, values }] = runs;
+  const again = seeds.map((seed) => measuresOf(withParams(scenario, { seed })).shipped_lost);
+  assert.deepEqual(again.map(String), values);
+  assert.equal(again.filter(Boolean).length, Number(answer));
+});
+
+test('the formulas give the numbers of their papers', () => {
+  // Rosenfeld, table 1.
+  assert.equal(formulaOf(LOSSES, MERCHANT, {}), 156);
+  assert.equal(formulaOf(LOSSES, MERCHANT, { power: '0.1', confirmations: '1' }), 200);
+  assert.equal(formulaOf(LOSSES, MERCHANT, { power: '0.1', confirmations: '2' }), 56);
+  // Eyal and Sirer, observation 1: at these thresholds the shares of blocks and power are equal.
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '1,1,1' }), 33_333);
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '3,3,2', gamma: '0.5' }), 25_000);
+});
+
+test('there is no formula for runs that do not meet its assumptions', () => {
+  const others = { blocks: '12', power: '0.42', delay: '100ms', loss: '0.1' };
+  const more = { graph: 'ring', payments: '2', draw: 'slots', gossip: 'push' };
+  for (const [key, value] of Object.entries({ ...others, ...more }))
+    assert.equal(formulaOf(LOSSES, MERCHANT, { [key]: value }), undefined, key);
+  assert.equal(formulaOf(LOSSES, MERCHANT, { blocks: '40', until: '20s' }), undefined);
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '1,1,2' }), undefined);
+  assert.equal(formulaOf(LOSSES.replace('=1', '=0'), MERCHANT, {}), undefined);
+});
+
+test('the merchant needs three confirmations, by the runs and by the formula', () => {
+  const { goal, scenario } = lessonOf('attacks').steps[2];
+  for (const confirmations of [2, 3]) {
+    const found = ask(goal?.want ?? '', withParams(scenario, { confirmations }));
+    assert.equal(found.answer, confirmations === 3 ? 'yes' : 'no');
+    assert.equal((found.runs[0].formula?.mean_pm ?? NaN) <= 30, confirmations === 3);
+    assert.equal(
+      measuresOf(found.scenario).shipped_lost,
+      confirmations === 3 ? 0 : 1,
+      'the run shown',
+    );
+  }
+});
+
+test('selfish mining pays from a third of the power on, by the runs and by the formula', () => {
+  const shares = [0.25, 0.3, 0.35, 0.4].map((power) => {
+    const { answer, runs } = ask(BLOCKS, withParams(SELFISH, { power }));
+    assert.ok(Math.abs(Number(answer) - (runs[0].formula?.mean_pm ?? NaN) / 1000) < 1.5);
+    return Number(answer) > 100 * power;
+  });
+  assert.deepEqual(shares, [false, false, true, true]);
+});
+
+/**
+ * @param {string} name
+ * @param {number} step from 0
+ */
+const runOf = (name, step) => load(withoutMoment(scenarioOf(name, step)).plain);
+
+/**
+ * The ticks at which the remarks of a step begin.
+ * @param {string} name
+ * @param {number} step
+ */
+function momentsOf(name, step) {
+  const { ticks } = runOf(name, step).trace.header;
+  return lessonOf(name).steps[step].remarks.map(({ from }) => from ?? ticks);
+}
+
+test('the miners that a cheat invents share its three dice', () => {
+  /** @param {number} step */
+  const dice = (step) =>
+    Array.from(
+      draw(sceneAt(runOf('lottery', step))).text.matchAll(/data-dice="(\d)"/g),
+      ([, count]) => count,
+    ).join();
+  assert.deepEqual([0, 1].map(dice), ['4,3,3', '4,3,1,1,1']);
+});
+
+test('every split of the four miners forks the chain, and healing leaves two stale blocks', () => {
+  for (const group of ['0', '1', '2', '3', '0-1', '0-2', '0-3']) {
+    const text = withParams(scenarioOf('lottery', 2), { schedule: `isolate-${group}-at-1s` });
+    assert.ok(measuresOf(text).forks > 0, text);
+  }
+  const { scenario, goal } = lessonOf('lottery').steps[3];
+  const healed = load(withParams(scenario, paramsOf(goal?.solution ?? '')));
+  const moves = chainOf(healed).reorganisations.map(({ node, depth }) => [node, depth]);
+  assert.deepEqual(moves?.map(String).sort(), ['0,2', '1,2']);
+});
+
+test('OM(2) repairs the very run that OM(1) has lost', () => {
+  const [lost, ...repaired] = [0, 1, 2].map((step) => scenarioOf('oral-messages', step));
+  for (const text of repaired) assert.ok(sameRun(text, withParams(lost, { m: 2 })), text);
+  assert.equal(
+    ask('decision of 2', withParams(scenarioOf('oral-messages', 3), { rule: null })).answer,
+    'a',
+  );
+});
+
+test('even a low tree shows the reports that the remark counts', () => {
+  for (const [step, traced, votes] of /** @type {const} */ ([
+    [1, 6, '3 : 2'],
+    [4, 1, '2 : 2'],
+    [4, 3, '2 : 2'],
+  ])) {
+    const scene = { ...sceneAt(runOf('oral-messages', step)), followedNode: 2, remarked: traced };
+    run(scenarioOf('oral-messages', step));
+    const tree = reportTree(scene.trace.header.ticks, 2);
+    const svg = svgOf(treePicture(scene, tree, { width: 300, height: 160 }), LIGHT);
+    assert.ok(
+      svg.includes(`>${votes}<`) && svg.includes(`>from ${traced} via 4<`),
+      `step ${step + 1}`,
+    );
+  }
+});
+
+test('while a remark is read, the block tree already shows what it tells', () => {
+  const run = runOf('attacks', 0);
+  const { remarks, show } = lessonOf('attacks').steps[0];
+  const lesson = changedLesson(null, { remarks, show, phase: 'done' });
+  const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
+  const shown = momentsOf('attacks', 0).map(
+    (now) =>
+      draw(sceneAt(run, { ...state, now })).text.match(/merchant (waits|has shipped|loses)/)?.[1],
+  );
+  assert.deepEqual(shown.slice(2), ['waits', 'has shipped', 'loses']);
+});
+
+test('the tasks among neighbours can be solved as their texts say', () => {
+  const moreB = withParams(scenarioOf('neighbours', 1), { inputs: 'b,b,b,b,a,a' });
+  assert.equal(ask('decision of 5', moreB).answer, 'b');
+  const groups = scenarioOf('neighbours', 3);
+  const joined = withParams(groups, { edges: `${paramsOf(groups).edges},0-3,1-3` });
+  assert.equal(ask('convergence', joined).answer, 'held');
+});
+
+test('seven liars are the fewest that keep 25 neighbours apart in half of the runs', () => {
+  const { goal, scenario } = lessonOf('neighbours').steps[5];
+  const reached = [3, 4, 5, 6, 7].map((t) => ask(goal?.want ?? '', withParams(scenario, { t })));
+  assert.equal(reached.map(({ answer }) => answer).join(), 'no,no,no,no,yes');
+});
+
+test('the lesson on Ben-Or states the longest run with local coins', () => {
+  const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local', seed: 26 });
+  assertStates('ben-or', Number(ask('greatest rounds in 500 runs', ownCoins).answer));
+});
+
+test('two of four nodes of Raft never elect a leader, and three of five do', () => {
+  const { plain } = withoutMoment(scenarioOf('raft-election', 2));
+  /** @param {number} n */
+  function hasLeader(n) {
+    const known = load(withParams(plain, { n }));
+    const scene = sceneAt(known, { now: known.trace.header.ticks });
+    return [...Array(n).keys()].some((node) => cardOf(scene, node).isLeader);
+  }
+  assert.deepEqual([4, 5].map(hasLeader), [false, true]);
+});
+
+test('no remark claims the time before the moment at which its step opens', () => {
+  for (const language of Object.keys(LANGUAGES)) {
+    for (const name of lessonNames()) {
+      for (const step of lessonText(name, language).split('\n## ')) {
+        const opens = parseTime(step.match(/^::run.*&at=(\d+m?s)/m)?.[1] ?? '0ms');
+        for (const [remark, from] of step.matchAll(/^::remark.*from="(.*?)"/gm))
+          assert.ok(Number(parseTime(from)) >= Number(opens), `${language}/${name}: ${remark}`);
+      }
+    }
+  }
+});

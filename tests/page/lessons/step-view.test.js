@@ -1,0 +1,298 @@
+// What a step shows: its worlds, the followed general, arrows and armies. The expected values are
+// those of Lamport, Shostak and Pease (1982, sections 2 and 3), and the numbers in the lessons'
+// texts.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LIGHT } from '../../../www/draw/palette.js';
+import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { treePicture } from '../../../www/algorithms/generals/tree.js';
+import { readLesson } from '../../../www/lessons/check.js';
+import { worldScenario } from '../../../www/lessons/show.js';
+import { storyOf } from '../../../www/views/story/shown.js';
+import { changedLesson, SHOW_ALL } from '../../../www/store/lesson-state.js';
+import { paramsOf, withoutMoment, withParams } from '../../../www/trace/scenario.js';
+import { UNSURE } from '../../../www/trace/votes.js';
+import { resultLine } from '../../../www/algorithms/generals/inbox.js';
+import { arrowsOf } from '../../../www/algorithms/generals/stage/arrows.js';
+import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';
+import { violationIn } from '../../../www/views/worlds.js';
+import { ask, parse, reportTree } from '../support/core.js';
+import { lessonPage } from '../support/lesson-page.js';
+import { lessonOf } from '../support/lessons.js';
+import { draw, sceneAt } from '../support/stage.js';
+import { load, sentenceAt } from '../support/store.js';
+import { markupOf } from '../support/template.js';
+
+/** @param {string} name */
+const stepsOf = (name) => lessonOf(name).steps;
+
+const [, , RULES] = stepsOf('three-generals');
+const [, SEVEN, , FLAT, SIX, PAIRS] = stepsOf('oral-messages');
+const OM = 'v=2&alg=om&messengers=each';
+
+/** @param {string} choice */
+const worldsWith = (choice) =>
+  RULES.show.worlds.map((world) => load(worldScenario(RULES.scenario, world, paramsOf(choice))));
+
+/**
+ * @param {object} change
+ * @returns {object} a state with a step that shows this
+ */
+const showing = (change) => ({ lesson: changedLesson(null, { show: { ...SHOW_ALL, ...change } }) });
+
+test('each of the four rules for three generals fails in some world', () => {
+  const broken = RULES.trial?.choices.map(({ value }) =>
+    worldsWith(value).map((run) => violationIn(run, Infinity)),
+  );
+  assert.deepEqual(broken, [
+    ['validity', null, null],
+    [null, null, 'validity'],
+    [null, 'agreement', null],
+    ['validity', 'agreement', 'validity'],
+  ]);
+});
+
+test('two inboxes are the same only for a loyal general, and once they are complete', () => {
+  const [one, two, three] = worldsWith('line=return order');
+  const { ticks } = one.trace.header;
+  const same = (/** @type {typeof one} */ other, tick = ticks) =>
+    [1, 2].filter((node) => hasSameInbox(two, other, node, tick));
+  assert.deepEqual([same(one), same(three), same(one, ticks / 2)], [[1], [2], []]);
+  assert.ok(!hasSameInbox(one, load(RULES.scenario.replace('flip', 'honest')), 1, ticks));
+});
+
+/**
+ * The votes of General 2 about each other general, and its result.
+ * @param {string} scenario
+ */
+function inboxOf(scenario, share = 1) {
+  const run = load(withoutMoment(scenario).plain);
+  const tick = Math.round(share * run.trace.header.ticks);
+  const { attack, retreat } = reportTree(tick, 2).levels[1];
+  return attack.map((count, i) => `${count} : ${retreat[i]}`) + wordsOf(resultLine(run, tick, 2));
+}
+
+/** @param {unknown} template */
+const wordsOf = (template) =>
+  markupOf(template)
+    .replace(/<[^>]*>/g, '')
+    .replace(/\s+/g, ' ');
+
+test('the inbox has the counts that the lessons name, and no result before it is known', () => {
+  const six = inboxOf(SIX.scenario);
+  assert.equal(six.match(/2 : 2/g)?.length, 2);
+  assert.match(six, /1 × attack, 4 × retreat.*so it retreats/);
+  assert.doesNotMatch(inboxOf(SIX.scenario, 0.5), /2 : 2|so it/);
+  const seven = inboxOf(SEVEN.scenario);
+  assert.match(seven, /^0 : 5,5 : 0,5 : 0,5 : 0,3 : 2/);
+  assert.match(seven, /4 × attack, 2 × retreat.*so it attacks/);
+  assert.match(inboxOf(FLAT.scenario), /10 × attack, 16 × retreat/);
+});
+
+test('a loyal pair gets the same messages in two worlds, as a general among three does', () => {
+  const [one, two, three] = PAIRS.show.worlds.map((world) =>
+    load(worldScenario(PAIRS.scenario, world)),
+  );
+  const same = (/** @type {typeof one} */ other) =>
+    [0, 1, 2, 3, 4, 5].filter((node) => hasSameInbox(two, other, node, Infinity));
+  assert.deepEqual(
+    [same(one), same(three)],
+    [
+      [2, 3],
+      [4, 5],
+    ],
+  );
+  assert.deepEqual(
+    [one, two, three].map((run) => violationIn(run, Infinity)),
+    ['validity', null, null],
+  );
+});
+
+test('the arrows follow the report of the general that a remark is about', () => {
+  const run = load(SIX.scenario);
+  const { ticks } = run.trace.header;
+  const lesson = changedLesson(null, {
+    show: SIX.show,
+    remarks: SIX.remarks.slice(1, 2),
+    phase: 'done',
+  });
+  const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
+  const layout = { route: (/** @type {number[]} */ ...ends) => ends.join('→') };
+  const arrows = arrowsOf(/** @type {any} */ ({ ...scene, layout }));
+  assert.equal(
+    arrows
+      .map(({ route, values }) => `${route} ${values}`)
+      .sort()
+      .join(', '),
+    '1→2 a, 1→3 a, 1→4 a, 1→5 a, 3→2 a, 4→2 r, 5→2 r',
+  );
+});
+
+test('a node proposes a value exactly if it has counted as many as the lessons name', () => {
+  const NEEDED = { 'n=7&t=2&variant=crash&strategy=crash': 4, 'n=11&t=2&strategy=split': 7 };
+  for (const [settings, needed] of Object.entries(NEEDED)) {
+    for (let seed = 1; seed <= 5; seed++) {
+      const { trace, index } = load(`v=2&alg=ben-or&${settings}&seed=${seed}`);
+      const { header, messages, events } = trace;
+      for (const node of index.votes.correct ?? []) {
+        const heard = Array.from(index.arrivals(Infinity, node), (event) => events.message[event])
+          .filter((id) => messages.round[id] === 1 && messages.phase[id] === 1)
+          .map((id) => messages.value[id]);
+        // The trace does not record the message of a node to itself, which comes first.
+        const counted = [header.inputs[node], ...heard].slice(0, header.n - 2);
+        const winner = [0, 1].find((one) => counted.filter((v) => v === one).length >= needed);
+        assert.equal(index.votes.proposal(1, node), winner ?? UNSURE, `${settings}, ${seed}`);
+      }
+    }
+  }
+});
+
+test('the tree opens only the branch that a remark is about', () => {
+  const run = load(withoutMoment(SEVEN.scenario).plain);
+  const { ticks } = run.trace.header;
+  const size = { width: 400, height: 800 };
+  const reports = [SEVEN.remarks, []].map((remarks) => {
+    const lesson = changedLesson(null, { show: SEVEN.show, remarks, phase: 'done' });
+    const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
+    const { pen, tree } = svgPen(size, LIGHT);
+    treePicture(scene, reportTree(ticks, 2), size).draw(pen);
+    return new Set(serialize(tree).match(/data-message="\d+"/g)).size;
+  });
+  // The order, and five reports in each open branch.
+  assert.deepEqual(reports, [1 + 5, 1 + 5 * 5]);
+});
+
+test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {
+  const found = [1, 2, 3].map((m) => {
+    const [enough, fewer] = [3 * m + 1, 3 * m].map((n) => `${OM}&n=${n}&t=${m}&m=${m}`);
+    return [
+      ask('breaks in 100 tries is no', enough),
+      ask('validity', fewer),
+      ask('messages', enough),
+    ];
+  });
+  assert.deepEqual(
+    found.map((answers) => answers.map(({ answer }) => answer).join()),
+    ['yes,violated,9', 'yes,violated,156', 'yes,violated,3609'],
+  );
+});
+
+test('only the messages to the followed node are drawn, whatever the algorithm', () => {
+  for (const scenario of [SIX.scenario, 'v=2&alg=majority&n=7']) {
+    const run = load(scenario);
+    const tick = run.trace.messages.departed[run.trace.messages.length - 1];
+    const receivers = (/** @type {object} */ state) =>
+      new Set(
+        draw(sceneAt(run, { now: tick, ...state })).drawn.map((id) => run.trace.messages.to[id]),
+      );
+    assert.ok(receivers({}).size > 1);
+    assert.deepEqual([...receivers(showing({ follow: 2 }))], [2]);
+  }
+});
+
+test('a step hides ids unless it names them', () => {
+  const run = load('v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&until=1s');
+  const has = (/** @type {string[]} */ parts) => {
+    const { text } = draw(sceneAt(run, showing({ parts })));
+    return text.includes('>24<');
+  };
+  assert.deepEqual([has([]), has(['ids'])], [false, true]);
+});
+
+test('at the end the arrows stay, only loyal armies march, and the traitor has no flag', () => {
+  const run = load(`${OM}&n=3&t=1`);
+  const words = (/** @type {object} */ state) => {
+    const { text } = draw(sceneAt(run, state));
+    // A text with a halo is drawn twice.
+    return text
+      .replace(/<text[^>]* stroke=[^<]*/g, '')
+      .match(/(?<=>)(attacks?|retreats?|A|R)(?=<)/g)
+      ?.sort()
+      .join(' ');
+  };
+  const tick = run.trace.header.ticks;
+  assert.equal(
+    words({ now: tick }),
+    'A A R R attack attack attack attack attacks retreat retreat retreats',
+  );
+});
+
+test('if the receipts stop early, the story says that both generals retreat', () => {
+  const run = load('v=2&alg=two-generals&n=2&rounds=5&schedule=drop-0-to-1-msg-2');
+  assert.match(sentenceAt(run, run.trace.header.ticks), /^The loyal generals decide to retreat\.$/);
+});
+
+/** @param {string[]} lines after a run of four generals */
+const read = (...lines) =>
+  readLesson(`# T\n\n## S\n\n::run{scenario="${OM}&n=4"}\n\n${lines.join('\n\n')}`, {
+    preview: parse,
+    ask,
+  });
+
+test('what a step shows holds until the next run', async () => {
+  const { lesson } = await read(
+    '::show{view="diagram"}',
+    '## B',
+    '## C',
+    `::run{scenario="${OM}&n=5"}`,
+  );
+  assert.deepEqual(
+    lesson?.steps.map(({ show }) => show.view),
+    ['diagram', 'diagram', 'stage'],
+  );
+});
+
+test('one remark at a time is shown: from its time on, and only in its run', async () => {
+  const { lesson } = await read(
+    '::remark[Early]{node="1" from="5us"}',
+    '::remark[Gone]{node="3" from="0ms" until="0.004ms"}',
+    '::remark[Late]{node="2"}',
+    '::remark[Five]{node="4" with="n=5"}',
+    '## B',
+  );
+  const { store, control } = lessonPage({ load: () => /** @type {any} */ (lesson) });
+  const shown = () =>
+    storyOf(store.state(), store.run()).flatMap(({ text, isRemark }) => (isRemark ? text : []));
+  await control.open('a', 0);
+  assert.deepEqual(shown(), ['Gone', 'Early', 'Late']);
+  await control.watch(withParams(store.state().scenario, { n: 5 }));
+  assert.deepEqual(shown(), ['Five']);
+  await control.go(1);
+  assert.deepEqual(shown(), []);
+});
+
+test('mistakes in what a step shows are named', async () => {
+  /** @type {[string, RegExp][]} */
+  const wrong = [
+    ['::show{view="film"}', /“film”. Allowed: stage, /],
+    ['::show{follow="4"}', /“4”. Allowed: 0 … 3/],
+    ['::show{hide="ids"}', /“hide”. Allowed: view, follow, parts/],
+    ['::show{parts="ids all"}', /“all”. Allowed: ids, /],
+    ['::world[A]{with="n=2000"}', /2000/],
+    ['::remark{node="1"}', /0 characters. Allowed: 1 to 200/],
+    [`::remark[${'a'.repeat(201)}]`, /201 characters. Allowed: 1 to 200/],
+    ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],
+    ['::remark[A]{with="rule=dice"}', /dice/],
+    ['::remark[A]{from="5"}', /“5”. Allowed: 0ms/],
+    ['::remark[A]{rows="2"}', /“rows”. Allowed: node, with, from, until/],
+    ['::world[A]{groups-of="2"}', /Groups of 2/],
+    ['::world[A]\n'.repeat(4), /at most 3 worlds/],
+    [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],
+    ['::world[A]\n\n:::try\nTry.\n\n- `rule=dice` No\n:::', /dice/],
+  ];
+  for (const [text, problem] of wrong) {
+    assert.match((await read(text)).problems[0]?.problem ?? '', problem, text);
+  }
+});
+
+test('General 1 camps at the left, as it stands in the worlds', () => {
+  const [, one, two] = draw(sceneAt(load(`${OM}&n=3&t=1`))).layout.nodes;
+  assert.ok(one.x < two.x);
+});
+
+test('a sentence about payments has neither their ids nor the letter of a forgery', () => {
+  const run = load(stepsOf('gossip')[1].scenario);
+  const sentence = sentenceAt(run, run.trace.header.ticks - 1);
+  assert.match(sentence, /^Payment 1 had reached .*forged ×\d/);
+});

@@ -1,0 +1,139 @@
+// The layout of a lottery's stage. The oracles in `claims/` check what it says about a run.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { textWidth } from '../../../www/draw/pen.js';
+import { boxAround, overlap } from '../../../www/draw/text-layout.js';
+import { minersOf } from '../../../www/algorithms/lottery/miners.js';
+import { placeTree } from '../../../www/algorithms/lottery/stage/layout.js';
+import { drawFrame, hitTest } from '../../../www/views/stage/frame.js';
+import { marksOf } from '../claims/observe.js';
+import { scenarios } from '../support/scenarios.js';
+import { draw, sceneAt } from '../support/stage.js';
+import { load } from '../support/store.js';
+import { chainOf } from '../../../www/algorithms/lottery/chain.js';
+
+const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
+const SELFISH =
+  `${ALL}&n=3&faulty=2&strategy=selfish&gamma=0.5&client=none&blocks=40&power=35,35,30` + '&seed=2';
+const PRIVATE = `${ALL}&n=3&faulty=2&strategy=private&client=honest&payments=1&blocks=30`;
+const DOUBLE_SPEND = scenarios().get('double-spend') ?? '';
+const RUNS = {
+  'a selfish miner': SELFISH,
+  'a double spend': DOUBLE_SPEND,
+  'an attacker that is far behind': `${PRIVATE.replace('blocks=30', 'blocks=90')}&power=45,45,10`,
+  'an attacker with a share of the power': `${PRIVATE}&power=0.2`,
+  'a miner that withholds': `${ALL}&n=4&faulty=3&client=none&blocks=15`,
+  'honest forks': scenarios().get('lottery-forks') ?? '',
+};
+const SIZES = [
+  { width: 940, height: 600 },
+  { width: 720, height: 204 },
+  { width: 320, height: 280 },
+];
+
+for (const [name, text] of Object.entries(RUNS)) {
+  const run = load(text);
+  const { ticks } = run.trace.header;
+  const blocks = chainOf(run).blocks;
+
+  test(`${name}: blocks and miners stand apart, inside the picture, and can be clicked`, () => {
+    for (let i = 0; i <= 12; i++) {
+      const tick = Math.round((ticks * i) / 12);
+      const size = SIZES[i % SIZES.length];
+      const frame = draw(sceneAt(run, { now: tick }), size);
+      const { blocks: shown, teams, grid } = placeTree(/** @type {any} */ (frame));
+      assert.doesNotMatch(frame.text, /NaN|undefined/);
+      assert.ok(Math.abs(teams.reduce((sum, { share }) => sum + share, -1)) < 1e-9);
+      const boxes = [...shown.values()].map((at) =>
+        boxAround(at, grid.block.width / 2, grid.block.height / 2),
+      );
+      for (const box of boxes) {
+        assert.equal(boxes.filter((other) => overlap(box, other)).length, 1, `at ${tick}`);
+        assert.ok(box.x + box.width <= size.width && box.y + box.height <= size.height);
+      }
+      for (const node of minersOf(run).ids) {
+        const { x, y } = frame.layout.nodes[node];
+        assert.ok(x + frame.layout.outline.rx <= size.width);
+        assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: node });
+      }
+      for (const [position, { x, y }] of [...shown].filter(([one]) => one >= 0))
+        assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: blocks[position].miner });
+    }
+  });
+}
+
+/** Each text is there twice: as its halo, and on it. */
+const SHARES = /"true">(\d+)\s% build on it/g;
+const FOUR = 'v=2&alg=lottery&n=4&power=40,30,20,10';
+/** Miner 1 wins at 4,393 ms, miner 3 at 4,424 ms, and miner 0 on the branch of miner 3. */
+const FORK = `${FOUR}&blocks=4&delay=400ms&seed=206`;
+
+/**
+ * @param {string} text of a scenario
+ * @param {number} ms
+ * @param {RegExp} pattern
+ */
+const drawnAt = (text, ms, pattern, size = SIZES[0]) =>
+  Array.from(
+    draw(sceneAt(load(text), { now: 1000 * ms }), size).text.matchAll(pattern),
+    (hit) => hit[1],
+  );
+
+test('a new block travels to each other miner', () => {
+  const travelling = drawnAt(
+    FORK,
+    4530,
+    /data-message="\d+">(?:<path[^>]*><.path>)*<text[^>]*>(\w+)/g,
+  );
+  assert.deepEqual(travelling, ['3a', '3a', '3a', '3b', '3b', '3b']);
+});
+
+test('the shares at the tips add up to 100 %, also with three tips in two lanes', () => {
+  assert.deepEqual(drawnAt(FORK, 4500, SHARES), ['30', '10', '60']);
+  const shares = drawnAt(FORK, 4900, SHARES).map(Number);
+  assert.equal(shares.length, 3);
+  assert.equal(shares[0] + shares[1] + shares[2], 100);
+});
+
+test('the share of a selfish miner is the one that the core measures', () => {
+  const run = load(SELFISH);
+  const { faulty_blocks: own, height } = run.report.measures;
+  const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
+  assert.ok(own > 0 && text.includes(`Attackers mined ${own} of ${height} blocks`));
+});
+
+test('beyond eight miners they are dots, with one colour for each branch', () => {
+  const split = 'v=2&alg=lottery&n=10&schedule=isolate-0-1-2-3-4-at-0ms';
+  const fills = drawnAt(split, 15_000, /data-node="\d"><path d="[^"]*" fill="(#\w+)"/g);
+  assert.deepEqual(fills, [...Array(5).fill(fills[0]), ...Array(5).fill(fills[5])]);
+  assert.notEqual(fills[0], fills[5]);
+});
+
+test('a double spend stays in the picture, up to the block that has reversed the payment', () => {
+  const run = load(DOUBLE_SPEND);
+  const frame = draw(sceneAt(run, { now: run.trace.header.ticks }));
+  const { blocks, chain } = placeTree(/** @type {any} */ (frame));
+  const names = [...blocks.keys()].map(chain.nameOf);
+  assert.deepEqual(names.slice(0, 6).sort(), ['0', '1a', '1b', '2a', '2b', '3']);
+  assert.match(frame.text, /same coin/);
+});
+
+test('no share crosses the link to the attacker’s first block', () => {
+  const scene = sceneAt(load(DOUBLE_SPEND), { now: 0 });
+  for (let height = 240; height < 700; height += 20) {
+    const frame = draw(scene, { width: 940, height });
+    const [from, to] = placeTree(/** @type {any} */ (frame)).blocks.values();
+    const link = boxAround(
+      { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 },
+      1,
+      (to.y - from.y) / 2,
+    );
+    const shares = marksOf((pen) => drawFrame(pen, frame)).filter(
+      ({ style }) => style === 'remark',
+    );
+    assert.equal(shares.length, 2, `at a height of ${height}`);
+    for (const { text = '', x, y } of shares)
+      assert.ok(!overlap(link, { x, y: y - 11, width: textWidth(text, 13), height: 12 }), text);
+  }
+});

@@ -1,0 +1,272 @@
+// Check on the page, with the real core: what is checked, and what the result says.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { exhaustiveTexts, modelText } from '../../../www/programs/checker/view.js';
+import { storyText, violationText } from '../../../www/i18n/core.js';
+import { setLanguage } from '../../../www/i18n/index.js';
+import { LIBRARY, scenarioOf } from '../../../www/programs/library.js';
+import { showsCounterexample } from '../../../www/store/counterexample.js';
+import { checkText, isChecked } from '../../../www/programs/checker/fault-model.js';
+import { EXAMPLES } from '../../../www/store/examples.js';
+import { sameRun, withParams } from '../../../www/trace/scenario.js';
+import { buttonText, result } from '../../../www/programs/checker/view.js';
+import { shownEntry, storyOf } from '../../../www/views/story/shown.js';
+import { runCheck } from '../../../www/programs/checker/job.js';
+import { pageWithPrograms } from '../support/commands.js';
+import { ask, call, memoryBytes, parse } from '../support/core.js';
+import { markupOf } from '../support/template.js';
+
+const RUN =
+  'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
+/** @type {Pick<import('../../../www/worker/pool.js').Pool, 'request'>} */
+const pool = { request: async (request) => call(request) };
+
+/** @param {number} runs */
+const seriesOf = (runs) =>
+  call({ check_plan: { from: 0 } })
+    .slice(0, 1)
+    .map((series) => ({ ...series, runs: { start: 0, end: runs } }));
+
+/**
+ * @param {string} text
+ * @param {number} runs
+ */
+const reportOf = (text, runs) =>
+  runCheck(pool, text, seriesOf(runs), new AbortController().signal, () => {});
+
+/**
+ * @param {string} text
+ * @param {number} runs
+ */
+const searched = (text, runs) => call({ check_series: { text, series: seriesOf(runs)[0] } });
+
+/**
+ * @param {string} name of a wrong program
+ * @param {string} scenario the run on the page
+ */
+function textOf(name, scenario) {
+  const text = readFileSync(new URL(`../../data/corpus/wrong-${name}.py`, import.meta.url), 'utf8');
+  const state = { scenario, preview: parse(scenario), program: { text }, check: {} };
+  return checkText(/** @type {any} */ (state));
+}
+
+test('tasks find the same run as one search, and its link is checked in the same model', async () => {
+  const text = textOf('paxos-own-value', RUN);
+  const { runs, scenario } = await reportOf(text, 500);
+  const found = searched(text, 500).finding;
+  assert.equal(runs - 1, found?.forks.at(-1)?.run ?? found?.first);
+  assert.ok(sameRun(textOf('paxos-own-value', scenario ?? ''), text));
+});
+
+test('a program can be checked from each algorithm of the library, in its graph', () => {
+  const graphOf = (/** @type {string} */ text) => parse(text).valid?.values.topo;
+  for (const scenario of LIBRARY.map((algorithm) => scenarioOf(algorithm))) {
+    const text = textOf('always-a', withParams(scenario, { inputs: null }));
+    assert.doesNotThrow(() => searched(text, 2), scenario);
+    assert.equal(graphOf(text), graphOf(scenario));
+  }
+});
+
+test('counterexamples of different properties are told in sentences', async () => {
+  const expected = {
+    'always-a': /has decided a, but all honest nodes have started with b/,
+    'order-in-a-field': /is Byzantine/,
+    'student-endless-retry': /have not (decided|committed)/,
+    'student-logs-differ': /“logs agree” does not hold/,
+  };
+  for (const [name, pattern] of Object.entries(expected)) {
+    const { model, story, violation } = await reportOf(textOf(name, RUN), 200);
+    assert.ok(violation, name);
+    assert.match(
+      [modelText(model), ...story.map(storyText), violationText(violation)].join(' '),
+      pattern,
+    );
+  }
+});
+
+/**
+ * @param {string} scenario
+ * @param {object} [check]
+ * @returns {any}
+ */
+const stateOf = (scenario, check = {}) => ({
+  scenario,
+  preview: parse(scenario),
+  program: { text: '# bivouac: n=9 faults=crash' },
+  check,
+});
+
+test('each example of a built-in algorithm can be checked', () => {
+  for (const { text } of EXAMPLES) {
+    const state = stateOf(text);
+    if (!state.preview.ok || state.preview.valid.has_program) continue;
+    if (state.preview.valid.cost.band !== 'draw') continue;
+    assert.doesNotThrow(() => searched(checkText(state), 0), text);
+  }
+});
+
+/**
+ * A page with a run, and its commands.
+ * @param {string} scenario
+ * @param {any} [workers]
+ */
+async function visit(scenario, workers = pool) {
+  const page = await pageWithPrograms(scenario, { pool: workers });
+  return { ...page.store, ...page };
+}
+
+/** @param {import('../../../www/pkg/types.js').Series} series */
+const withoutFinding = ({ runs: { start, end }, ...series }) => ({
+  ...series,
+  runs: { start: end, end },
+  tried: series.tried + end - start,
+});
+
+/**
+ * Workers whose random runs find nothing at once. The exhaustive search ends only if it is stopped.
+ * @param {() => void} onExhaustive
+ */
+const endlessPool = (onExhaustive) => ({
+  /**
+   * @param {any} request
+   * @param {any} options
+   */
+  async request(request, { signal } = {}) {
+    if (request.check_series) return withoutFinding(request.check_series.series);
+    if (!request.check || request.check.is_stopped) return call(request);
+    return new Promise((_, reject) => {
+      signal.addEventListener('abort', () => reject({ code: 'STOPPED' }));
+      onExhaustive();
+    });
+  },
+});
+
+test('OM(1) fails among three, and its counterexample leaves the model as it was', async () => {
+  const base = 'v=2&alg=om&n=3&faulty=0&order=retreat&strategy=honest';
+  const page = await visit(base);
+  await page.check();
+  assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
+  assert.ok(showsCounterexample(page.state()) && isChecked(page.state()));
+  assert.match(shownEntry(page.state(), page.run())?.wrong ?? '', /^Validity is violated\./);
+  const story = storyOf(page.state(), page.run()).map(({ text }) => text);
+  assert.match(story.join(), /General \d is a traitor/);
+  assert.doesNotMatch(story.join(), /Node|relay|Byzantine/);
+  await page.openRun(base);
+  assert.ok(!showsCounterexample(page.state()));
+});
+
+test('after a counterexample, Run returns to the run that the reader had set up', async () => {
+  const base = 'v=2&alg=missing-line&n=4&faulty=3&strategy=equivocate';
+  const page = await visit(base);
+  await page.check();
+  assert.match(page.state().scenario, /schedule=/);
+  await page.runProgram();
+  assert.equal(page.state().scenario, base);
+});
+
+test('a counterexample does not open while the reader writes again', async () => {
+  const page = await visit('v=2&alg=missing-line&n=4', {
+    request(/** @type {any} */ request) {
+      page.typeProgram('# I have an idea');
+      return pool.request(request);
+    },
+  });
+  await page.check();
+  assert.ok(page.state().check.report?.violation && !showsCounterexample(page.state()));
+  assert.equal(page.state().program.text, '# I have an idea');
+});
+
+test('Stop and another run end the exhaustive search, and the first result stays', async () => {
+  for (const isLeft of [false, true]) {
+    const stop = () => (isLeft ? page.openRun('v=2&alg=om&n=4') : page.stopCheck());
+    /** @type {Awaited<ReturnType<typeof visit>>} */
+    const page = await visit('v=2&alg=floodset&n=4', endlessPool(stop));
+    await page.check();
+    assert.match(markupOf(result(page.state().check)), /No violation.*no proof.*was stopped/s);
+  }
+});
+
+test('Stop gives the result so far, also if only a later series has a finding', async () => {
+  for (const [alg, expected] of /** @type {const} */ ([
+    ['floodset&n=4', /No violation was found. Runs: 40\..*was stopped/s],
+    ['om&n=3&t=1', /Violated: /],
+  ])) {
+    /** @type {Awaited<ReturnType<typeof visit>>} */
+    const page = await visit(`v=2&alg=${alg}`, {
+      // The first series never begins, and the second one never gets beyond 40 runs.
+      async request(/** @type {any} */ request, /** @type {any} */ { signal, onProgress } = {}) {
+        if (!request.check_series) return call(request);
+        const { text, series } = request.check_series;
+        if (series.runs.start === 5000) {
+          const runs = { start: 5000, end: 5040 };
+          onProgress(call({ check_series: { text, series: { ...series, runs } } }));
+          queueMicrotask(page.stopCheck);
+        }
+        return new Promise((_, reject) => signal.addEventListener('abort', reject));
+      },
+    });
+    await page.check();
+    assert.match(markupOf(result(page.state().check)), expected);
+  }
+});
+
+test('the exhaustive search stays within the memory of a worker, and says why it ends', () => {
+  const text = 'alg=floodset&n=8&f=4';
+  const { result, exhaustive } = call({ check: { text, series: [], is_stopped: false } });
+  assert.ok(result === 'not_found' && exhaustive);
+  assert.match(exhaustiveTexts(exhaustive).join(' '), /used up its 150 MB\. .* is me\.\w+\./);
+  assert.ok(memoryBytes() < 200e6, `${memoryBytes()}`);
+});
+
+test('after a check without a result, Check goes on with further runs', async () => {
+  /** @type {Awaited<ReturnType<typeof visit>>} */
+  const page = await visit(
+    'v=2&alg=floodset&n=4',
+    endlessPool(() => page.stopCheck()),
+  );
+  for (const runs of [20_000, 40_000]) {
+    await page.check();
+    assert.equal(page.state().check.report?.runs, runs);
+    assert.equal(buttonText(page.state(), 'check-start'), 'Check further');
+  }
+  await page.openRun('v=2&alg=om&n=4');
+  assert.equal(buttonText(page.state(), 'check-start'), 'Check');
+});
+
+// tests/core/checker/job.rs compares the command and a lesson with the same file.
+test('the page gives the stored results, and a lesson shows the same counterexample', async () => {
+  const read = (/** @type {string} */ file) =>
+    readFileSync(new URL(`../../data/checks/${file}`, import.meta.url), 'utf8');
+  const stored = JSON.parse(read('results.json'));
+  for (const name of process.env.LONG_TESTS ? Object.keys(stored) : ['random', 'right']) {
+    const page = await visit('v=2&alg=program&n=4');
+    page.typeProgram(read(`${name}.py`));
+    await page.check();
+    const { text, report } = page.state().check;
+    assert.deepEqual({ ...report, ...stored[name] }, report, name);
+    if (report?.scenario)
+      assert.equal(ask('holds in every run with t=1', text).scenario, report.scenario);
+  }
+});
+
+test('a counterexample names both rounds of a late lie, and a changed decision in its heading', async (context) => {
+  const late = readFileSync(
+    new URL('../../data/fairness/claimed-round.py', import.meta.url),
+    'utf8',
+  );
+  const { story } = await reportOf(`alg=program&rounds=2&py=${encodeURIComponent(late)}`, 500);
+  assert.match(story.map(storyText).join('\n'), /, round=1\) from node \d in round 2\./);
+
+  const model = 'n=2&f=0&faults=crash&timing=sync&problem=custom';
+  const fickle = encodeURIComponent("def start(me): me.decide('a'); me.decide('b')");
+  const report = await reportOf(`alg=program&${model}&py=${fickle}`, 1);
+  const heading = markupOf(result(/** @type {any} */ ({ report })));
+  assert.match(heading, /Violated: irrevocability of decisions\./);
+
+  context.after(() => setLanguage('en'));
+  await setLanguage('de');
+  assert.match(story.map(storyText).join('\n'), /, round=1\) von Knoten \d in Runde 2\./);
+  assert.match(markupOf(result(/** @type {any} */ ({ report }))), /Verletzt: Unwiderruflichkeit/);
+});
