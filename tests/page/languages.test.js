@@ -137,7 +137,9 @@ test('every parameter has a help text, and every help text belongs to a paramete
       .map(({ key }) => [`${builtInName(name)}-help.${key}`, `core-help.${key}`].find(has) ?? key),
   );
   const owners = ['core', ...suffixesOf('core-algorithms.')];
-  const defined = owners.flatMap((owner) => suffixesOf(`${owner}-help.`).map((key) => `${owner}-help.${key}`));
+  const defined = owners.flatMap((owner) =>
+    suffixesOf(`${owner}-help.`).map((key) => `${owner}-help.${key}`),
+  );
   assert.deepEqual([...new Set(used)].sort(), defined.sort());
 });
 
@@ -155,7 +157,7 @@ test('there is a translation for every code of the core, which uses only its fie
   }
 });
 
-test('the core's translations have a text for every reason of a violation, and for every end of a run', () => {
+test('there is a translation for every reason of a violation, and for every end of a run', () => {
   const reasons = wordsOf('ViolationReason', 'Violation').map(([word]) => word);
   assert.deepEqual(suffixesOf('core-violation.'), [...reasons, 'state']);
   assert.deepEqual(
