@@ -62,7 +62,9 @@ fn any_vote(seed: u64) -> String {
     }
     let graph = pick.one_of(&["random", "random", "ring", "grid", "complete"]);
     let (update, p) = (pick.one_of(&["sync", "in_place"]), pick.between(0, 100));
-    format!("alg=neighbours&{shared}{network}&graph={graph}&p={p}%&update={update}")
+    let own_vote = pick.one_of(&["off", "on"]);
+    let settings = format!("graph={graph}&p={p}%&update={update}&own_vote={own_vote}");
+    format!("alg=neighbours&{shared}{network}&{settings}")
 }
 
 /// Compares verdicts, rounds, messages and every measure.

@@ -2,4 +2,5 @@
 
 mod fast_evaluation;
 mod large_graphs;
+mod own_vote;
 mod reference_results;

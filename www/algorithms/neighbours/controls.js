@@ -92,6 +92,7 @@ function controlsAmongNeighbours(valid) {
       label: t('control-tie'),
     },
     choiceControl(valid, 'update', ['in_place', 'sync']),
+    { ...choiceControl(valid, 'own_vote', ['off', 'on']), form: /** @type {const} */ ('switch') },
     {
       ...liars,
       label: t('control-liars'),

@@ -214,6 +214,9 @@ param-positions = Positionen der Knoten
 param-update = Knoten stimmen ab
     .in_place = nacheinander
     .sync = gleichzeitig
+param-own_vote = Eigene Stimme
+    .on = zählt
+    .off = zählt nicht
 param-stable = Runden ohne Änderung
 
 ## How it works. A word in brackets links to the glossary.

@@ -217,6 +217,9 @@ param-positions = Positions of the nodes
 param-update = Nodes vote
     .in_place = one by one
     .sync = at the same time
+param-own_vote = Own vote
+    .on = counts
+    .off = does not count
 param-stable = Rounds without a change
 
 ## How it works. A word in brackets links to the glossary.

@@ -38,7 +38,6 @@ function countedText(run, node, turn) {
     votes.length > 0 &&
       silent.length > 0 &&
       t('reason-vote.silent', { who: nodesText(header, silent) }),
-    turn.total > votes.length && t('reason-vote.own', { value: valueText(header, turn.before) }),
   );
 }
 

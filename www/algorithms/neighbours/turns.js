@@ -9,6 +9,7 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
 import { nodesText } from '../../ui/names.js';
+import { valueText } from '../../ui/values.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -82,7 +83,7 @@ export function flawOf({ trace: { messages }, index }, turn, id) {
 }
 
 /**
- * What was unusual about a turn: a tie, too few votes, senders that were down, and each kind of flaw
+ * What was unusual about a turn: the node's own vote, a tie, too few votes, senders that were down, and each kind of flaw
  * among the votes, such as "Late vote from node 2."
  * @param {Run} run
  * @param {Turn} turn
@@ -101,6 +102,9 @@ export function notesOn(run, turn) {
     .map((id) => messages.from[id])
     .filter((node) => run.index.faults.offline(before, node));
   return [
+    header.has_messages &&
+      turn.total > turn.heard.length &&
+      t('reason-vote.own', { value: valueText(header, turn.before) }),
     ...flaws,
     down.length > 0 && t('neighbours-down', { who: nodesText(header, down), count: down.length }),
     turn.outcome === 'tie' && t(`neighbours-tie.${tie}`),

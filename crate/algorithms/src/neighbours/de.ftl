@@ -6,3 +6,6 @@ neighbours-help =
     .rounds = Nach dieser Runde endet der Lauf, auch ohne Einigung. Ohne Angabe sind es
         1.000 Runden, bei mehr als 256 Knoten 10.000, und mit fehlerhaften Knoten ein Zehntel davon.
     .positions = Wo die Seite die Knoten zeichnet: nacheinander x und y jedes Knotens, von links oben.
+    .own_vote =
+        Ob ein Knoten seinen eigenen Wert als eine Stimme zählt, neben denen seiner Nachbarn. Viele
+        Arbeiten definieren die Mehrheit so.

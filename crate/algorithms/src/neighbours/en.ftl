@@ -6,3 +6,6 @@ neighbours-help =
     .rounds = After this round the run ends, even without agreement. By default these are
         1,000 rounds, or 10,000 with more than 256 nodes, and a tenth of that with faulty nodes.
     .positions = Where the page draws the nodes: x and y of each in turn, from the top left.
+    .own_vote =
+        Whether a node counts its own value as one vote, beside those of its neighbours. Many papers
+        define the majority in this way.

@@ -7,7 +7,7 @@ use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Label};
 use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
-use bivouac_scenario::params::{Param, ROUNDS, choice, names, param};
+use bivouac_scenario::params::{Param, ROUNDS, SWITCH, choice, names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::Round;
 
@@ -101,6 +101,7 @@ pub(super) const PARAMS: &[Param] = &[
     param("tie", Algorithm, choice(Tie::NAMES), Value("first"))
         .needs(&[("rule", &["plurality"])]).prominent(),
     param("update", Algorithm, choice(Update::NAMES), Value("in_place")).prominent(),
+    param("own_vote", Algorithm, choice(SWITCH), Value("off")).prominent(),
     graph("grid").prominent(),
     param("positions", Label, ParamType::Numbers { max: POSITION_MAX }, Nothing),
 ];
@@ -125,7 +126,7 @@ pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool
         rule: VoteRule::named(reader.word("rule")),
         tie: Tie::named(reader.word("tie")),
         update: if among_all { Update::Sync } else { Update::named(reader.word("update")) },
-        own_vote: among_all,
+        own_vote: among_all || reader.word("own_vote") == "on",
         stop: Stop::named(reader.word("stop")),
         stable: reader.int("stable") as Round,
         rounds: rounds.unwrap_or_else(|| default_rounds(members)),

@@ -19,7 +19,7 @@ import { flawOf, lastSaid, lastTurn, MIXED, notesOn } from '../turns.js';
 import { runningHonest, valueName } from '../../../trace/votes.js';
 import { sentences } from '../../../ui/events.js';
 import { nodeName } from '../../../ui/names.js';
-import { countValues } from '../../../ui/values.js';
+import { countValues, plainText } from '../../../ui/values.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { entry } from '../../../views/stage/legend.js';
@@ -174,7 +174,7 @@ function textsOf(scene, { node, turn }) {
     heading: t('neighbours-hears', { round, name: nodeName(scene.names, node) }),
     votes: list.join(', ') || t('neighbours-nothing'),
     result: t(before === after ? 'neighbours-keeps' : 'neighbours-changes', { was, is }),
-    notes: notesOn(scene.run, turn),
+    notes: notesOn(scene.run, turn).map(plainText),
   };
 }
 

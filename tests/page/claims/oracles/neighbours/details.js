@@ -4,6 +4,7 @@
 import { areCounts, areNodes, countOf, fact, labels, sentence } from '../oracle.js';
 import {
   countsIn,
+  countsOwnVote,
   decisionAt,
   ENOUGH,
   flawOf,
@@ -74,7 +75,7 @@ const reasons = [
     return areNodes(nodes, silent);
   }),
   aboutTurn('Its own {value} is a vote, too.', ({ before }, { run }, value) => {
-    return run.algorithm === 'majority' && before === value;
+    return countsOwnVote(run) && before === value;
   }),
   aboutTurn(
     `{value} has ${ENOUGH}: {number} of {number}.`,
@@ -103,13 +104,14 @@ const reasons = [
     (turn, { run }, nodes) => areNodes(nodes, downSenders(run, turn)),
   ),
   fact(
-    'Details name each vote that is a lie, altered, late or from a node that is down',
+    'Details name an own vote, and each vote that is a lie, altered, late or from a node that is down',
     (moment, run, expect) => {
       if (isWithoutMessages(run)) return;
       for (const { view, node, text } of moment.passages) {
         const turn = view === 'details' && node !== undefined && lastTurn(run, moment.tick, node);
         if (!turn) continue;
         const flaws = turn.votes.map((vote) => flawOf(run, turn, vote));
+        expect(/ is a vote, too/.test(text), countsOwnVote(run), text);
         expect(/ down, so/.test(text), downSenders(run, turn).length > 0, text);
         for (const flaw of FLAWS)
           expect(new RegExp(`${flaw}s? from`, 'i').test(text), flaws.includes(flaw), text);
@@ -138,8 +140,9 @@ const explanations = [
     const isAboutNode = (nodeOf(context) ?? node) === node;
     return isAboutNode && context.turn && isInRound(context.turn, context, round);
   }),
-  aboutTurn('{nothing|…|\\d+ × [a-h](?:, \\d+ × [a-h])*}:', ({ values }, _, list) => {
-    return list === '…' || areCounts(countsIn(list), values);
+  aboutTurn('{nothing|…|\\d+ × [a-h](?:, \\d+ × [a-h])*}:', ({ votes }, _, list) => {
+    const heard = votes.map(({ value }) => value);
+    return list === '…' || areCounts(countsIn(list), heard);
   }),
   ...Object.entries({
     first: 'the neighbour with the lowest number wins',

@@ -48,7 +48,7 @@ export function randomScenario(pick) {
   return [
     `v=2&alg=${isAmongAll ? 'majority' : 'neighbours'}&n=${n}${graph}`,
     `&values=${values.length}&rounds=${rounds}`,
-    isAmongAll ? '' : `&update=${isSync ? 'sync' : 'in_place'}`,
+    isAmongAll ? '' : `&update=${isSync ? 'sync' : 'in_place'}${pick('', '', '&own_vote=on')}`,
     pick('&rule=strict', '&rule=two_thirds', '', '&tie=own', '&tie=random', '&tie=lowest'),
     pick('', '', '', '&stable=3', '&stable=3', `&stop=decided&stable=${pick(0, 1, 2)}`),
     t > 0 ? `&t=${t}${pick('', '&faulty=random')}` : '',

@@ -92,7 +92,7 @@ const arrows = fact('arrows and bubble have the votes of a turn', (moment, run, 
   const inside = take(stage, /^(decided|disc-letter|flag-lie)/, ({ data }) => 'explains' in data);
   const values = inside.filter(({ style }) => style.startsWith('decided')).map(colourOf);
   if (values.length === 0) return;
-  expect(values.toSorted(), turn.values.toSorted(), 'the bubble');
+  expect(values.toSorted(), turn.votes.map(({ value }) => value).sort(), 'the bubble');
   expect(ringsIn(inside), flawed.length, 'the marks in the bubble');
 });
 

@@ -32,6 +32,10 @@ function cached(derive) {
 export const isSync = ({ settings }) => settings.update !== 'in_place';
 
 /** @param {RunRecord} run */
+export const countsOwnVote = ({ algorithm, settings }) =>
+  algorithm === 'majority' || settings.own_vote === 'on';
+
+/** @param {RunRecord} run */
 export const isWithoutMessages = (run) => run.nodes.length > 256 && run.changes.length === 0;
 
 /**
@@ -165,7 +169,7 @@ export function turnsOf(record, node) {
       .flatMap((from) => recent.findLast(({ peer }) => peer === from) ?? [])
       .map(({ message }) => run.messages[message]);
     const before = turns.at(-1)?.after ?? run.inputs[node];
-    const own = run.algorithm === 'majority' ? [before] : [];
+    const own = countsOwnVote(run) ? [before] : [];
     turns.push({
       tick,
       node,
