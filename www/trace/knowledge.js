@@ -58,7 +58,10 @@ export function knowledge(trace, kinds) {
       return past.subarray(upperBoundBy(past, events.time, from - 0.5));
     },
     decision,
-    decidedAt: (node) => events.time[decisions.get(node) ?? -1] ?? null,
+    decidedAt: (node) => {
+      const event = decisions.get(node);
+      return event === undefined ? null : events.time[event];
+    },
     mostHeard: nodes.reduce((most, node) => Math.max(most, ...heard(header.ticks, node)), 0),
   };
 }

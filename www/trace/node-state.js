@@ -69,21 +69,22 @@ export const hasStates = (trace, tick) =>
  */
 export function stateAt(trace, tick, node) {
   if (!hasStates(trace, tick)) return null;
-  const { byNode, last } = indexOf(trace);
+  const { all, byNode, last } = indexOf(trace);
   const end = lastUpTo(byNode, node, trace.changes.time, until(trace, tick));
   if (end === undefined) return null;
   const known = last.get(node);
   if (known?.end === end) return known.state;
-  const state = stateAfter(changesOf(trace, until(trace, tick), node));
+  const state = stateAfter(all, itemsUpTo(byNode, node, trace.changes.time, until(trace, tick)));
   last.set(node, { end, state });
   return state;
 }
 
 /**
- * @param {Change[]} past the changes of one node
+ * @param {Change[]} all
+ * @param {Uint32Array} past the positions of one node's changes; copying them would slow seeking
  * @returns {NodeState}
  */
-function stateAfter(past) {
+function stateAfter(all, past) {
   /** @type {Map<string, string>} */
   const fields = new Map();
   /**
@@ -91,7 +92,8 @@ function stateAfter(past) {
    * @type {Map<string, NodeState['timers']>}
    */
   const timers = new Map();
-  for (const { tick, kind, name, json } of past) {
+  for (const at of past) {
+    const { tick, kind, name, json } = all[at];
     if (kind === 'field') fields.set(name, json);
     else if (kind === 'timer_set') {
       const set = timers.get(name) ?? [];
