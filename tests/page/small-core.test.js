@@ -36,6 +36,13 @@ test('a text with another algorithm or key, or a damaged one, needs the whole co
     assert.ok(!(await fits(text)), text);
 });
 
+test('a schedule with Python arguments needs the whole core, however they are escaped', async () => {
+  const fits = fitsSmallCore.bind(null, { algorithms: ['om'], keys: ['v', 'schedule'] });
+  assert.ok(await fits('v=2&schedule=crash-1-at-5ms%2Cheal-at-9ms'));
+  for (const tail of ["('x')", '%28%27x%27%29', '%2528%2527x%2527%2529'])
+    assert.ok(!(await fits(`v=2&schedule=request-1-at-5ms${tail}`)), tail);
+});
+
 test('no sentence that is loaded first refers to one that is loaded later', async () => {
   for (const language of Object.keys(LANGUAGES)) {
     const first = JSON.stringify(messagesOf(language, 'first'));

@@ -56,6 +56,7 @@ pub(crate) fn sabotaged() -> Result<()> {
 pub(crate) fn compile(profile: Profile, features: &[&str]) -> Result<PathBuf> {
     let profile = match profile {
         Profile::Preview => "preview",
+        Profile::Full if features.contains(&"small") => "wasm-small",
         Profile::Full => "wasm",
     };
     let flags = [remaps(), vec![format!("-Clink-arg=--max-memory={MEMORY_MAX}")]].concat();
