@@ -43,9 +43,9 @@ test('clicks on the stage remove an edge, and undo brings it back', async ({ pag
 test('keys change a value and add an edge, and the link opens the same run', async ({ page }) => {
   await open(page, GROUPS);
   await stageOf(page).press('ArrowRight');
-  await page.locator('[data-input=b]').press('Enter');
+  await page.locator('[data-choice=b]').press('Enter');
   await expect(page).toHaveURL(/inputs=b,a,a,b,b,b/);
-  await expect(page.locator('[data-input=b]')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('[data-choice=b]')).toHaveAttribute('aria-pressed', 'true');
   await page.locator('[data-action=edges]').press('Enter');
   await expect(stageOf(page)).toBeFocused();
   await page.keyboard.press('ArrowLeft');

@@ -70,8 +70,8 @@ const INPUTS = [
   [[MORE], (model) => stepControl(model, 'n', 1)],
   [['[data-control=n] [data-step=less]'], (model) => stepControl(model, 'n', -1)],
   [['[data-action=another-run]'], (model) => model.changeControl(nextSeed)],
-  [['[data-input=a]'], startWith('a')],
-  [['[data-input=b]'], startWith('b')],
+  [['[data-choice=a]'], startWith('a')],
+  [['[data-choice=b]'], startWith('b')],
   [['Control+z'], (model) => model.undo()],
   [['Control+y'], (model) => model.redo()],
   [
@@ -118,7 +118,7 @@ test('a value and an edge can be changed by keys within one frame', async ({ pag
   await open(page, RING);
   await page.locator('.stage-canvas').focus();
   const edge = ['[data-action=edges]', 'ArrowRight', 'ArrowRight', 'Enter', '[data-action=picked]'];
-  await sendAtOnce(page, ['ArrowRight', '[data-input=b]', ...edge]);
+  await sendAtOnce(page, ['ArrowRight', '[data-choice=b]', ...edge]);
   await expect(page).toHaveURL(/inputs=b,a,a,b,b,b.*edges=.*0-2/);
 });
 

@@ -22,7 +22,8 @@ const RUNS = {
 };
 
 /** Changes to the set-up take effect at the start. All other buttons are interventions. */
-const SET_UP = '[data-fault=turn], [data-input], [data-action=edges], [data-lie]';
+const SET_UP =
+  '[data-fault=turn], #actions [data-choice], .brush [data-choice], [data-action=edges], [data-lie]';
 const ACTIONS = [
   '#actions button:not([data-action=deselect], [aria-pressed=true])',
   '.faults button:is([data-fault], [data-lie=all])',

@@ -173,7 +173,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       const reader = await firstScene(page, 'neighbours');
       await reader.choose(1);
       await reader.press(page.getByRole('button', { name: 'Make it a liar', exact: true }));
-      await reader.press(page.locator('#actions [data-input=b]'));
+      await reader.press(page.locator('#actions [data-choice=b]'));
       await addressHas(page, 'faulty=1&strategy=stubborn');
       await expect(page.locator('[data-lie=all]').first()).toHaveText('To all B');
     });
@@ -221,7 +221,7 @@ test.describe('on a phone', () => {
 
   test('a vertical stroke paints', async ({ page }) => {
     await page.goto('./#v=2&alg=neighbours&n=100&shares=1,0');
-    await page.locator('.brush [data-input=b]').tap();
+    await page.locator('.brush [data-choice=b]').tap();
     await drag(page, 'tap', [52, 42, 32, 22]);
     await expect(page.locator('#narration')).toHaveText('4 painted nodes start with B.');
   });

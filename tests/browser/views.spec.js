@@ -142,8 +142,8 @@ test('the reader of a program puts space-time on the stage, and so does a link',
   page,
 }) => {
   await page.goto('./#v=2&alg=pbft&n=4');
-  await page.locator('[data-layout="spacetime"]').click();
-  await expect(page.locator('[data-layout="nodes"]')).toHaveAttribute('aria-pressed', 'false');
+  await page.locator('[data-choice="spacetime"]').click();
+  await expect(page.locator('[data-choice="nodes"]')).toHaveAttribute('aria-pressed', 'false');
   await page.goto('./?layout=spacetime#v=2&alg=pbft&n=4');
-  await expect(page.locator('[data-layout="spacetime"]')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('[data-choice="spacetime"]')).toHaveAttribute('aria-pressed', 'true');
 });

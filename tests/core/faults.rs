@@ -445,8 +445,9 @@ def start(me):
             "Decided",
         ),
     ] {
-        let fault = report(&format!("{}&{again}", program(text))).error;
-        assert!(format!("{fault:?}").contains(problem), "{fault:?}");
+        let found =
+            crate::support::program::problem(&report(&format!("{}&{again}", program(text))));
+        assert!(found.contains(problem), "{found}");
     }
 }
 

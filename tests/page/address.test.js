@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isLocal, LINK_MAX, linkText, linkTo, readLink } from '../../www/store/link.js';
+import { isLocal, LINK_MAX, linkText, linkTo, readLink } from '../../www/store/address.js';
 import { encodeValue, listOf, paramsOf, sameRun, withParams } from '../../www/trace/scenario.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { syncHistory } from '../../www/app/browser-history.js';
-import { LINK_MAX } from '../../www/store/link.js';
+import { LINK_MAX } from '../../www/store/address.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { setInputs, toggleCrashed, toggleFaulty } from '../../www/store/fault-schedule.js';
-import { linkText, withComparison } from '../../www/store/link.js';
+import { linkText, withComparison } from '../../www/store/address.js';
 import { worldRuns } from '../../www/store/state.js';
 import { sideOf } from '../../www/views/comparison.js';
 import { pageWith, quickClient, stepControl } from './support/commands.js';

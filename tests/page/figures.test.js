@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressOf, readViewOptions, viewOptionsOf } from '../../www/store/link.js';
+import { addressOf, readViewOptions, viewOptionsOf } from '../../www/store/address.js';
 import { figuresOf } from '../../www/views/figures.js';
 import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isolateName } from '../../www/i18n/given-name.js';
 import { plainText } from '../../www/ui/values.js';
-import { addressOf, viewOptionsOf, readViewOptions } from '../../www/store/link.js';
+import { addressOf, viewOptionsOf, readViewOptions } from '../../www/store/address.js';
 import { reportOf } from '../../www/views/notices.js';
 import { qrPath } from '../../www/ui/qr-code.js';
 import { reduce } from '../../www/store/reducer.js';

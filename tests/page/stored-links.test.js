@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { programIn } from '../../www/programs/library.js';
 import { deflateRawSync } from 'node:zlib';
-import { LINK_MAX } from '../../www/store/link.js';
+import { LINK_MAX } from '../../www/store/address.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { shareText } from '../../www/store/share-link.js';
 import { parse, run } from './support/core.js';

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readViewOptions, viewOptionsOf } from '../../www/store/link.js';
+import { readViewOptions, viewOptionsOf } from '../../www/store/address.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../../www/views/index.js';
 import { describe } from './support/core.js';

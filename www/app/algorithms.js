@@ -27,10 +27,3 @@ export const UIS = {
 /** @type {import('../store/commands/open-run.js').LoadUi} */
 export const loadUi = async ({ algorithm, family }) =>
   (await withRetry(UIS[algorithm] ?? UIS[family])).default;
-
-/**
- * In a world of a lesson, a program for the problem of the generals is drawn as generals.
- * @param {import('../pkg/types.js').Header} header
- */
-export const uiOfWorld = ({ algorithm, family, settings, n }) =>
-  loadUi({ algorithm, family: settings.problem === 'generals' && n === 3 ? 'generals' : family });

@@ -1,7 +1,7 @@
 // Keeps the browser's address and history in step with the page: a reload shows the same run, and
 // Back goes to the scenario that was open before.
 
-import { lessonIn, addressOf, linkText, readLink } from '../store/link.js';
+import { lessonIn, addressOf, linkText, readLink } from '../store/address.js';
 import { SOURCES } from '../store/sources.js';
 
 /** @import { Store } from '../store/store.js' */

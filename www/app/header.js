@@ -5,7 +5,7 @@ import { algorithmTitle } from '../i18n/core.js';
 import { t } from '../i18n/index.js';
 import { hasAddress, isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
-import { linkTo } from '../store/link.js';
+import { linkTo } from '../store/address.js';
 import { groupBy } from '../trace/binary-search.js';
 import { options } from '../ui/fields.js';
 import { guideLink } from '../ui/guide-link.js';

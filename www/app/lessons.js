@@ -4,7 +4,7 @@ import { loadTranslations } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
 
 /** @import { Store } from '../store/store.js' */
-/** @import { LessonAddress } from '../store/link.js' */
+/** @import { LessonAddress } from '../store/address.js' */
 
 /** @typedef {ReturnType<typeof createLessons>} Lessons */
 

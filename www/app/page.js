@@ -8,7 +8,7 @@ import * as keys from './keyboard.js';
 import * as panel from './panel.js';
 import * as dialogs from './dialogs/index.js';
 import { createLessons } from './lessons.js';
-import { uiOfWorld, loadUi } from './algorithms.js';
+import { loadUi } from './algorithms.js';
 import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
@@ -148,7 +148,6 @@ export function createPage(options) {
     pool: new Pool({ ...whole, loadCore }, workerCountFor(navigator)),
     loadPrograms: (parts) => loadPrograms(parts, documents),
     loadUi,
-    uiOfWorld,
     reducesMotion,
     openLesson: (text) => lessons.openFile(text),
   });

@@ -12,7 +12,7 @@ import {
   lessonIn,
   viewOptionsOf,
   readViewOptions,
-} from '../store/link.js';
+} from '../store/address.js';
 import { loadFonts } from './fonts.js';
 import { followParameters, withoutFrameParameters } from './frame.js';
 import { isSupported, createPage } from './page.js';

@@ -57,7 +57,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
   }
 
   return {
-    /** @param {Partial<import('../store/link.js').LessonAddress>} address */
+    /** @param {Partial<import('../store/address.js').LessonAddress>} address */
     async openAddress({ name, packed = '', step }) {
       if (name) return open(name, step);
       const text = await unpack(packed, TEXT_BYTES_MAX);

@@ -11,7 +11,7 @@ import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
 import { invitesActions, nextActionTick, stepShows } from '../store/lesson-state.js';
 import { lessonTimers } from '../ui/fault-menus.js';
-import { defineView } from '../ui/view.js';
+import { onSubmit, defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { entriesSoFar, entryIndex, storyList } from '../views/story/list.js';
 import { createLies } from './lies.js';
@@ -52,11 +52,7 @@ function programPart({ scenario, goal }, lesson, control) {
   const line = settings[MISSING_LINE] ?? control.progress.of(name).lines[step] ?? '';
   const typed = (/** @type {Event} */ { target }) =>
     control.progress.saveLine(name, step, /** @type {HTMLInputElement} */ (target).value);
-  const submit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    control.change({ [MISSING_LINE]: String(form.get(MISSING_LINE)) });
-  };
+  const submit = onSubmit(MISSING_LINE, (text) => control.change({ [MISSING_LINE]: text }));
   return keyed(
     `${name} ${step}`,
     html`<form class="lesson-program" @submit=${submit}>${code(before)}
@@ -112,11 +108,7 @@ function guessButton({ value, label }, { guess, phase, answer }, control) {
  * @param {LessonControl} control
  */
 function numberField({ name, step, guess, phase }, control) {
-  const submit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    control.answer(String(form.get('number')).trim());
-  };
+  const submit = onSubmit('number', (text) => control.answer(text.trim()));
   return keyed(
     `${name} ${step}`,
     html`<form class="number-answer" @submit=${submit}>

@@ -24,13 +24,6 @@ export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */
 export const libraryAlgorithm = (name) => LIBRARY.find((algorithm) => algorithm.name === name);
 
 /**
- * @param {LibraryAlgorithm} algorithm
- * @param {string} [key] of a scenario; else the first one
- */
-export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0]) =>
-  `v=2&alg=${name}&${scenarios[key].settings}`;
-
-/**
  * @param {string} scenario
  * @returns {string} the program that it contains or names, or nothing
  */

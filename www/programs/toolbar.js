@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
+import { choiceButtons } from '../ui/fields.js';
 import { defineView } from '../ui/view.js';
 
 /** @type {import('../store/algorithm-ui.js').View} */
@@ -18,11 +19,8 @@ export const mount = defineView(({ store }) => ({
         type: 'stage',
         options: { ...stage, layout: name === usual ? undefined : name },
       });
-    const buttons = [usual, other].map(
-      (name) => html`<button class="layout-choice" data-layout=${name}
-        aria-pressed=${name === chosen} title=${t(`stage-layout-${name}.title`)}
-        @click=${() => choose(name)}>${t(`stage-layout-${name}`)}</button>`,
-    );
-    return html`<div class="layouts" role="group" aria-label=${t('stage-layout')}>${buttons}</div>`;
+    const nameOf = (/** @type {string} */ name) =>
+      html`<span title=${t(`stage-layout-${name}.title`)}>${t(`stage-layout-${name}`)}</span>`;
+    return choiceButtons(t('stage-layout'), [usual, other], chosen, nameOf, choose);
   },
 }));

@@ -4,6 +4,7 @@
 
 import { inEnglish, suffixesOf, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
+import { memoizeLast } from '../trace/memoize.js';
 import { sameRun, withParams } from '../trace/scenario.js';
 
 /**
@@ -26,19 +27,7 @@ export const EXAMPLES = suffixesOf('example-').flatMap((name) =>
   })),
 );
 
-/**
- * The last result of `exampleOf`, which is called at every tick.
- * @type {{ scenario: string, example?: Example }}
- */
-let known = { scenario: '' };
-
-/**
- * @param {string} scenario
- * @returns {Example | undefined} the example that has the same run
- */
-export function exampleOf(scenario) {
-  if (known.scenario !== scenario) {
-    known = { scenario, example: EXAMPLES.find(({ text }) => sameRun(text, scenario)) };
-  }
-  return known.example;
-}
+/** @type {(scenario: string) => Example | undefined} the example that has the same run */
+export const exampleOf = memoizeLast((scenario) =>
+  EXAMPLES.find(({ text }) => sameRun(text, scenario)),
+);

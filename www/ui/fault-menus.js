@@ -22,7 +22,7 @@ import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { nodeNamesOf, nodesText } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
-import { defineView } from './view.js';
+import { defineView, onSubmit } from './view.js';
 import { MS, tickOf } from '../trace/time.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -100,11 +100,7 @@ export const faultButton = (menu, fault) => actionButton(fault.kind, () => apply
  * @param {(value: string) => Fault} faultWith
  */
 function faultForm(menu, kind, field, faultWith) {
-  const submit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const value = new FormData(/** @type {HTMLFormElement} */ (event.target)).get('value');
-    applyFault(menu, faultWith(String(value)));
-  };
+  const submit = onSubmit('value', (value) => applyFault(menu, faultWith(value)));
   return html`<form class="fault-form" @submit=${submit}>
     ${field}<button data-fault=${kind}>${t(`fault-add.${kind}`)}</button></form>`;
 }

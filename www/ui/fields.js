@@ -57,3 +57,18 @@ export const choiceControl = (valid, key, positions) =>
     positions,
     textOf: (option) => optionName(valid, key, option),
   });
+
+/**
+ * A row of buttons, of which one is pressed.
+ * @template {string} T
+ * @param {string} label of the row, for screen readers
+ * @param {readonly T[]} values
+ * @param {string} chosen
+ * @param {(value: T) => unknown} contentOf
+ * @param {(value: T) => void} choose
+ */
+export const choiceButtons = (label, values, chosen, contentOf, choose) =>
+  html`<div class="choices" role="group" aria-label=${label}>${values.map(
+    (value) => html`<button data-choice=${value} aria-pressed=${value === chosen}
+      @click=${() => choose(value)}>${contentOf(value)}</button>`,
+  )}</div>`;

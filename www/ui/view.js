@@ -338,3 +338,14 @@ function watchAppearance(el, changed) {
     for (const query of queries) query?.removeEventListener('change', changed);
   };
 }
+
+/**
+ * Makes the handler of a form's `submit` event.
+ * @param {string} name of a field of the form
+ * @param {(value: string) => void} use gets the text of that field
+ * @returns {(event: SubmitEvent) => void}
+ */
+export const onSubmit = (name, use) => (event) => {
+  event.preventDefault();
+  use(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get(name)));
+};

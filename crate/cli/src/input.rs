@@ -267,7 +267,7 @@ fn in_address(text: &str) -> Cow<'_, str> {
     query.and_then(|(_, query)| of_query(query)).unwrap_or(text.into())
 }
 
-/// The keys of a query that set up the page, as `PAGE_KEYS` in `www/store/link.js`.
+/// The keys of a query that set up the page, as `PAGE_KEYS` in `www/store/address.js`.
 const PAGE_KEYS: [&str; 6] = ["theme", "lang", "view", "layout", "follow", "node"];
 
 /// The value of `s`. It may be escaped as a whole; if not, the pairs after it belong to the

@@ -1,29 +1,61 @@
 //! TypeScript declarations of the data that the page gets, generated from the types in Rust.
 
-use bivouac_algorithms::generals;
-use bivouac_algorithms::{gossip, lottery};
+use crate::{assignment, check};
+use bivouac_algorithms::{generals, gossip, lottery};
 use bivouac_programs as programs;
 use bivouac_protocol::{self as protocol, encode, preview};
 use bivouac_sim::trace::{CHANGE_NAMES, NO_VALUE, OUTCOME_NAMES};
 use bivouac_sim::{NO_PROPOSAL, TAMPERED};
-use ts_rs::{Config, TS};
+use std::collections::BTreeSet;
+use ts_rs::{Config, TS, TypeVisitor};
 
-/// Adds the declarations of some types to a text.
-macro_rules! declare {
-    ($text:ident, $($type:ty),+ $(,)?) => {
-        $( $text.push(format!("export {}", <$type>::decl(&Config::default().with_large_int("number")))); )+
-    };
+/// Collects the declaration of each type that it visits, and those of all types that it contains.
+struct Declarations(BTreeSet<String>);
+
+impl TypeVisitor for Declarations {
+    fn visit<T: TS + 'static + ?Sized>(&mut self) {
+        let config = Config::default().with_large_int("number");
+        // Primitive types and containers have no path, and need no declaration.
+        if T::output_path().is_some() && self.0.insert(format!("export {}", T::decl(&config))) {
+            T::visit_dependencies(self);
+        }
+    }
 }
+
+/// The types that the page sends or gets as a whole. Their parts are found by themselves.
+type Roots = (
+    (crate::Request, crate::describe::Description, preview::Preview, encode::Header),
+    (protocol::report::Report, protocol::run::Progress, programs::ProgramCall),
+    (generals::OmReport, generals::ReportTree, check::CheckProgress, check::CheckReport),
+    (assignment::Assignment, assignment::AssignmentError, assignment::Grade),
+    (bivouac_analysis::questions::QuestionAnswer, bivouac_interpreter::Problem),
+    (bivouac_interpreter::TracebackEntry, protocol::assumptions::Assumption),
+    (preview::Valid, check::exhaustive::Progress),
+    Extensions,
+);
+
+/// The extensions that algorithms add to the shared types. `EXTENDED` says where each one goes.
+type Extensions = (
+    (generals::GeneralsPreview, lottery::LotteryPreview, programs::ProgramPreview),
+    (gossip::PaymentsExtension, programs::ProgramExtension),
+    (gossip::PaymentsHeader, programs::ProgramHeader),
+    (generals::GeneralsAssumption, lottery::LotteryAssumption),
+);
+
+const EXTENDED: [&str; 4] = [
+    "export type Valid = SharedValid & Partial<GeneralsPreview & LotteryPreview & ProgramPreview>;",
+    "export type Report = SharedReport & Partial<PaymentsExtension & ProgramExtension>;",
+    "export type Header = SharedHeader & Partial<PaymentsHeader & ProgramHeader>;",
+    "export type Assumption = SharedAssumption | GeneralsAssumption | LotteryAssumption;",
+];
 
 /// The declarations of all types that the page gets.
 pub fn declarations() -> String {
-    let mut text = Vec::new();
-    scenarios(&mut text);
-    results(&mut text);
-    checks(&mut text);
-    assignments(&mut text);
-    extensions(&mut text);
+    let mut found = Declarations(BTreeSet::new());
+    Roots::visit_generics(&mut found);
+    let mut text = Vec::from_iter(found.0);
     codes(&mut text);
+    text.extend(EXTENDED.map(String::from));
     text.join("\n\n") + "\n"
 }
 
@@ -38,115 +70,4 @@ fn codes(text: &mut Vec<String>) {
         format!("export type NoProposal = {};", NO_PROPOSAL.0),
         format!("export type Tampered = {};", TAMPERED.0),
     ]);
-}
-
-/// The extensions of the shared types, and these types with all extensions that the page may find
-/// in them. The page asks for [`generals::OmReport`] by itself.
-fn extensions(text: &mut Vec<String>) {
-    declare!(text, generals::GeneralsPreview, generals::ResultWithoutRun);
-    declare!(text, gossip::PaymentsExtension, gossip::PaymentsHeader, lottery::LotteryPreview);
-    declare!(text, programs::ProgramExtension, programs::ProgramHeader, programs::ProgramPreview);
-    declare!(text, generals::GeneralsAssumption, lottery::LotteryAssumption);
-    text.extend([
-        "export type Assumption = SharedAssumption | GeneralsAssumption | LotteryAssumption;".into(),
-        "export type Valid = SharedValid & Partial<GeneralsPreview & LotteryPreview & ProgramPreview>;".into(),
-        "export type Report = SharedReport & Partial<PaymentsExtension & ProgramExtension>;".into(),
-        "export type Header = SharedHeader & Partial<PaymentsHeader & ProgramHeader>;".into(),
-    ]);
-}
-
-/// What is known before a run.
-fn scenarios(text: &mut Vec<String>) {
-    declare!(
-        text,
-        bivouac_scenario::InputError,
-        bivouac_scenario::Reason,
-        bivouac_scenario::Allowed,
-        bivouac_scenario::Notice,
-        bivouac_scenario::ParamType,
-        bivouac_scenario::params::Param,
-        bivouac_scenario::params::Fallback,
-        bivouac_scenario::params::Role,
-        protocol::cost::Band,
-        protocol::Algorithm,
-        protocol::AlgorithmStep,
-        protocol::Family,
-        programs::Handlers,
-        protocol::Speed,
-        crate::describe::Description,
-        crate::Request,
-        preview::Preview,
-        preview::Valid,
-        preview::CostPreview,
-        preview::Nearest,
-        protocol::conditions::Condition,
-        generals::Forecast,
-        generals::HeardCounts,
-        generals::LoyalDecisions,
-    );
-}
-
-/// The results of the checker.
-fn checks(text: &mut Vec<String>) {
-    use crate::check::exhaustive::{ExhaustiveReport, Progress, Reason};
-    use crate::check::{
-        CheckProgress, CheckReport, CheckResult, ModelReport, Origin, Series, StoryStep,
-    };
-    declare!(text, ExhaustiveReport, Progress, Reason);
-    declare!(text, CheckProgress, CheckReport, CheckResult, ModelReport, Origin, Series, StoryStep);
-}
-
-/// Assignments and their grades.
-fn assignments(text: &mut Vec<String>) {
-    use crate::assignment::{Assignment, AssignmentCase, AssignmentError, Grade, GradeResult};
-    declare!(text, Assignment, AssignmentCase, AssignmentError, Grade, GradeResult);
-}
-
-/// The types of results.
-fn results(text: &mut Vec<String>) {
-    declare!(
-        text,
-        protocol::report::Report,
-        protocol::violation::Violation,
-        protocol::violation::NodeFields,
-        protocol::violation::ViolationReason,
-        protocol::violation::RunEnd,
-        protocol::limit::Limit,
-        protocol::assumptions::Assumption,
-        protocol::monitor::PropertyKind,
-        protocol::monitor::PropertyInfo,
-        protocol::monitor::Verdict,
-        protocol::monitor::VerdictEvent,
-        protocol::report::MessageCounts,
-        protocol::report::NodeReport,
-        generals::OmReport,
-        gossip::PaymentReport,
-        gossip::Settlement,
-        protocol::report::FaultReport,
-        bivouac_sim::trace::FaultDetail,
-        bivouac_sim::trace::Missed,
-        bivouac_sim::trace::RoundSpan,
-        protocol::report::Measure,
-        generals::RuleOutcome,
-        programs::Output,
-        programs::Command,
-        programs::Printed,
-        protocol::report::RunError,
-        protocol::run::Progress,
-        bivouac_interpreter::Problem,
-        bivouac_interpreter::TracebackEntry,
-        programs::ProgramCall,
-        programs::Variable,
-        generals::ReportTree,
-        generals::Level,
-        bivouac_analysis::questions::QuestionAnswer,
-        bivouac_analysis::sweep::RunSet,
-        lottery::formulas::Formula,
-        bivouac_analysis::sweep::Share,
-        crate::MessageKind,
-        encode::Header,
-        encode::Table,
-        encode::Column,
-        gossip::PaymentTerms,
-    );
 }

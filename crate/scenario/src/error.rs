@@ -1,5 +1,5 @@
 //! What is wrong with a scenario's text, as codes with parameters. The sentences for them are in
-//! `www/i18n`, and in the command in English.
+//! `crate/cli/translations`, and in the command in English.
 
 use crate::allowed::Allowed;
 use crate::{labels, unescape};

@@ -121,8 +121,8 @@ test('the reader changes the value of a neighbour, and the lesson stays', async 
   await page.goto('./#lesson=neighbours.2');
   await expect(page.locator('#narration')).toContainText('Two of six nodes start with B');
   for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
-  await page.locator('[data-input=b]').click();
-  await expect(page.locator('[data-input=b]')).toHaveAttribute('aria-pressed', 'true');
+  await page.locator('[data-choice=b]').click();
+  await expect(page.locator('[data-choice=b]')).toHaveAttribute('aria-pressed', 'true');
   await expect(page.locator('#narration')).not.toContainText('Two of six');
   await expect(page).toHaveURL(/#lesson=neighbours\.2$/);
 });

@@ -74,7 +74,7 @@ test('dragging paints starting values, and the link keeps them @firefox', async 
   const shown = page.locator('[data-digest]').first();
   await page.goto(`./#${field}`);
   await expect(shown).toHaveAttribute('data-digest', run(field).report.digest);
-  await page.locator('.brush [data-input=b]').click();
+  await page.locator('.brush [data-choice=b]').click();
   const canvas = await page.locator('.stage-canvas').boundingBox();
   const nodes = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes'));
   if (!canvas) throw new Error('there is no stage');
@@ -89,7 +89,7 @@ test('dragging paints starting values, and the link keeps them @firefox', async 
   await expect(page.locator('.action-row')).toHaveCount(0);
 
   await page.locator('.stage-canvas').press('ArrowRight');
-  await page.locator('#actions [data-input=b]').press('Enter');
+  await page.locator('#actions [data-choice=b]').press('Enter');
   await addressHas(page, `inputs=${inputs.with(0, 'b')}`);
 });
 

@@ -212,7 +212,11 @@ fn no_command_has_to_be_answered_if_all_nodes_have_crashed() {
 #[test]
 fn a_request_of_the_schedule_cannot_be_answered() {
     let report = report(&scenario(ANSWERS, &format!("{PUTS}&schedule=request-0-at-1ms('x')")));
-    assert!(format!("{:?}", report.error).contains("NotACommand"), "{:?}", report.error);
+    assert!(
+        crate::support::program::problem(&report).contains("NotACommand"),
+        "{:?}",
+        report.error
+    );
 }
 
 /// By default three clients have five commands each.

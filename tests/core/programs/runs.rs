@@ -214,7 +214,8 @@ fn errors_of_programs_name_their_line() {
         ("while True: pass", "TooManySteps"),
     ] {
         let fault = of_start(lines, "n=4").error.expect(lines);
-        let allowed = format!("{:?}", fault.error.allowed);
+        let problem = bivouac::programs::problem_of(&fault.error);
+        let allowed = format!("{:?} {problem:?}", fault.error.allowed);
         assert!(allowed.contains(wanted) && allowed.contains("line: 2"), "{lines}: {allowed}");
     }
 }

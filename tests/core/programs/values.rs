@@ -130,7 +130,7 @@ fn values_have_limits_and_visible_names() {
         ("me.decide('x' * 199)", "ValueType"),
         ("me.decide([me.sign(1)])", "ValueType"),
     ] {
-        assert!(format!("{:?}", report(line, "n=2").error).contains(problem), "{line}");
+        assert!(crate::support::program::problem(&report(line, "n=2")).contains(problem), "{line}");
     }
     assert_eq!(decisions(&report(r"me.decide('x\u202e\n')", "n=2"))[0], r"'x\u202e\n'");
 }

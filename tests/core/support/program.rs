@@ -10,3 +10,8 @@ pub(crate) fn scenario(program: &str, settings: &str) -> String {
     });
     format!("v=2&alg=program&{settings}&py={escaped}")
 }
+
+/// The interpreter's problem that has ended a run, as `Debug` prints it.
+pub(crate) fn problem(report: &bivouac::Report) -> String {
+    format!("{:?}", report.error.as_ref().and_then(|it| bivouac::programs::problem_of(&it.error)))
+}

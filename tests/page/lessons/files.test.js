@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { linkTo } from '../../../www/store/link.js';
+import { linkTo } from '../../../www/store/address.js';
 import { pack } from '../../../www/platform/packed-text.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { reduce } from '../../../www/store/reducer.js';

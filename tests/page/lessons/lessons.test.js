@@ -13,7 +13,7 @@ import { reduce } from '../../../www/store/reducer.js';
 import { SHOW_ALL } from '../../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { noticesOfParameters } from '../../../www/app/frame.js';
-import { lessonAddress, lessonIn } from '../../../www/store/link.js';
+import { lessonAddress, lessonIn } from '../../../www/store/address.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../../www/lessons/check.js';
 import { typeset } from '../../../www/markdown/parse.js';
 import { readSource } from '../../../www/markdown/source.js';

@@ -1,6 +1,6 @@
 // The page's store and commands with the real core, without a document.
 
-import { uiOfWorld, loadUi } from '../../../www/app/algorithms.js';
+import { loadUi } from '../../../www/app/algorithms.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { createDrafts } from '../../../www/programs/drafts/storage.js';
 import { createPrograms } from '../../../www/programs/services.js';
@@ -46,7 +46,6 @@ export function emptyPage(parts = {}) {
     openLesson() {},
     loadPrograms: async (base) => createPrograms(base, draftsIn(null)),
     loadUi,
-    uiOfWorld,
     wait: never,
     ...parts,
   });

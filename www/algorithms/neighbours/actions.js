@@ -7,6 +7,7 @@ import { setInputs } from '../../store/fault-schedule.js';
 import { edgesOf } from '../../trace/run.js';
 import { keysOf, withoutParams, withParams } from '../../trace/scenario.js';
 import { valueNames } from '../../trace/votes.js';
+import { choiceButtons } from '../../ui/fields.js';
 import { letterLabel } from '../../ui/values.js';
 import { positionsOf } from '../../views/stage/dots/arrangements.js';
 import { hasRoundTable } from './stage-choice.js';
@@ -47,12 +48,9 @@ const EDGES = { name: 'edges', edit: toggleEdges };
  * @param {(value: number) => void} choose
  */
 export function valueChoice({ trace }, label, chosen, choose) {
-  const buttons = valueNames(trace.header).map(
-    (name, value) => html`<button class="layout-choice" data-input=${name}
-      aria-pressed=${value === chosen} @click=${() => choose(value)}
-      >${letterLabel(name)}</button>`,
-  );
-  return html`<span>${label}</span><div class="layouts" role="group" aria-label=${label}>${buttons}</div>`;
+  const names = valueNames(trace.header);
+  const pick = (/** @type {string} */ name) => choose(names.indexOf(name));
+  return html`<span>${label}</span>${choiceButtons(label, names, names[chosen], letterLabel, pick)}`;
 }
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi['actions']} */

@@ -7,7 +7,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { errorText, helpOf, noticeText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { newestScenario, withoutStaleLabels } from '../../store/history.js';
-import { LINK_MAX } from '../../store/link.js';
+import { LINK_MAX } from '../../store/address.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { decodeValue, isEditable, paramsOf, sameRun, withParams } from '../../trace/scenario.js';
 import { costCard } from '../../ui/cost.js';

@@ -11,7 +11,7 @@ import {
   linkText,
   viewOptionsOf,
   withComparison,
-} from '../../store/link.js';
+} from '../../store/address.js';
 import { scenarioToShare, shareText, withDigest } from '../../store/share-link.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
 import { embedPart } from './embed.js';

@@ -3,6 +3,7 @@
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
+import { sum } from '../../views/stage/scene.js';
 import { tickOf } from '../../trace/time.js';
 import { runCheck } from './job.js';
 import { assignmentOf, within } from '../assignments/address.js';
@@ -23,9 +24,6 @@ import { latest } from '../../store/commands/task.js';
  * @property {AbortSignal} signal
  * @property {(change: Partial<Check>) => void} update
  */
-
-/** @param {number[]} all */
-const sum = (all) => all.reduce((total, one) => total + one);
 
 /**
  * @param {Work} work

@@ -6,7 +6,7 @@ import { baseScenario } from '../../store/counterexample.js';
 import { firstLineOf } from '../checker/fault-model.js';
 import { newestScenario } from '../../store/history.js';
 import { stepShows } from '../../store/lesson-state.js';
-import { LINK_MAX } from '../../store/link.js';
+import { LINK_MAX } from '../../store/address.js';
 import { programOf } from '../../store/state.js';
 import { paramsOf, withoutSize, withParams } from '../../trace/scenario.js';
 import { EXAMPLES } from '../../store/examples.js';

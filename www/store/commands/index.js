@@ -33,7 +33,6 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {(text: string) => unknown} parts.openLesson
  * @param {(parts: ProgramParts) => Promise<Programs>} parts.loadPrograms
  * @param {import('./open-run.js').LoadUi} parts.loadUi
- * @param {import('./worlds.js').UiOfWorld} parts.uiOfWorld
  * @param {(ms: number) => Promise<unknown>} [parts.wait] decides which runs are slow
  * @param {() => boolean} [parts.reducesMotion]
  */
@@ -64,7 +63,7 @@ export function createCommands(parts) {
     changeControl: createChangeControl(store, client, queue),
     ...createEdits(store, client, queue),
     ...createQueries(store, client, sleep),
-    computeRuns: createComputeRuns(otherClient, parts.uiOfWorld),
+    computeRuns: createComputeRuns(otherClient, loadUi),
     sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
     /**

@@ -9,7 +9,7 @@ import { decode } from '../../trace/decode.js';
 import { mayBeOld, mayHaveChanged } from '../changed-runs.js';
 import { readComparison, withFirstRun } from './comparison.js';
 import { EXAMPLES } from '../examples.js';
-import { splitComparison } from '../link.js';
+import { splitComparison } from '../address.js';
 import { SOURCES } from '../sources.js';
 import { showNotice } from '../state.js';
 import { unlessAborted } from './task.js';

@@ -7,7 +7,7 @@
 //! (`eig_tree.rs`, `ties.rs`). Silence counts as RETREAT. With `rule=flat` the same messages are
 //! sent, and every report counts as a vote.
 //!
-//! A decision is valid if the lieutenants obey a loyal commander. `strategies.rs` lists what
+//! A decision is valid if the lieutenants obey a loyal commander. `params.rs` lists what
 //! traitors can do. Sweeps and huge runs use [`fast_evaluation`] in place of the engine.
 
 mod conditions;
@@ -19,7 +19,6 @@ mod params;
 mod properties;
 mod report;
 mod report_tree;
-mod strategies;
 mod ties;
 mod trace_tables;
 
@@ -75,7 +74,7 @@ static ALGORITHM: Algorithm = Algorithm {
     has_program: false,
     proposals: false,
     tolerance: Some("m"),
-    strategies: &strategies::STRATEGIES,
+    strategies: &params::STRATEGIES,
     speed: Speed::Fast,
     steps: STEPS,
     title: None,

@@ -1,6 +1,5 @@
 //! The parameters of oral messages, and which paths its messages have.
 
-use super::strategies::STRATEGIES;
 use super::ties::Tie;
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Value};
@@ -9,8 +8,23 @@ use bivouac_scenario::params::groups::{N, UNTIL, strategy};
 use bivouac_scenario::params::{Param, choice, names, param};
 use bivouac_scenario::{ATTACK, Allowed, ParamReader, ParamType, RETREAT, choice};
 use bivouac_sim::NodeId;
+use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::draw;
+
+/// The strategies that traitors can follow, by their names in links. What each one sends is defined in
+/// `crate/sim/src/byzantine_strategies.rs`.
+pub(super) const STRATEGIES: [(&str, Strategy); 9] = [
+    ("honest", Strategy::Honest),
+    ("retreat", Strategy::Constant(RETREAT)),
+    ("attack", Strategy::Constant(ATTACK)),
+    ("flip", Strategy::Flip),
+    ("alternate", Strategy::Alternate),
+    ("split", Strategy::Split(ATTACK, RETREAT)),
+    ("equivocate", Strategy::Equivocate),
+    ("silent", Strategy::Silent),
+    ("random", Strategy::Random),
+];
 
 /// The RNG stream for the commander's order (`order=random`).
 const COMMANDER_ORDER_DRAWS: Purpose = Purpose(2);

@@ -4,30 +4,15 @@
 //! It is the vote of [`super`] in a complete graph, with two differences: all vote at
 //! the same time, and a node's own value counts as a vote.
 
-use super::strategies::STRATEGIES;
-use super::{MEASURES, MajorityVote, STEPS, Tie, VoteRule};
-use bivouac_protocol::{Algorithm, Family, Speed};
-use bivouac_scenario::Alphabet;
+use super::{MajorityVote, NEIGHBOURS, Tie, VoteRule};
+use bivouac_protocol::Algorithm;
 use bivouac_scenario::params::Fallback::Value;
 use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS};
 use bivouac_scenario::params::{Param, Role, choice, param};
 
 /// Majority among all.
 pub static MAJORITY: MajorityVote = MajorityVote {
-    algorithm: &Algorithm {
-        name: "majority",
-        alphabet: Alphabet::Letters,
-        family: Family::Votes,
-        has_program: false,
-        proposals: false,
-        tolerance: None,
-        strategies: &STRATEGIES,
-        speed: Speed::Fast,
-        steps: STEPS,
-        title: None,
-        event_kinds: &[],
-        measures: &[MEASURES],
-    },
+    algorithm: &Algorithm { name: "majority", ..*NEIGHBOURS.algorithm },
     params: &[SIZE_AND_LIMITS, INPUTS, PARAMS, COMPLETE_GRAPH],
     among_all: true,
 };

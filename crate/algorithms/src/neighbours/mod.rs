@@ -7,7 +7,7 @@
 //! conflicts notebook one after another. A node without neighbours keeps its value. The nodes must
 //! converge, and to a value that was among the most common ones at the start.
 //!
-//! `strategies.rs` lists what liars can do. `full_majority.rs` is the case of a complete graph.
+//! `params.rs` lists what liars can do. `full_majority.rs` is the case of a complete graph.
 //! Sweeps and large runs use `fast_evaluation.rs` in place of the engine.
 
 mod fast_evaluation;
@@ -16,7 +16,6 @@ mod large_run;
 mod params;
 mod properties;
 mod report;
-mod strategies;
 mod ties;
 mod trace_tables;
 mod vote_counts;
@@ -62,7 +61,7 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
         has_program: false,
         proposals: false,
         tolerance: None,
-        strategies: &strategies::STRATEGIES,
+        strategies: &params::STRATEGIES,
         speed: Speed::Fast,
         steps: STEPS,
         title: None,

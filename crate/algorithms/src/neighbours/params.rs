@@ -1,7 +1,6 @@
 //! The parameters of votes.
 
 use super::large_run::SIMULATED_NODES_MAX;
-use super::strategies::STRATEGIES;
 use super::ties::Tie;
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
@@ -10,6 +9,22 @@ use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
 use bivouac_scenario::params::{Param, ROUNDS, SWITCH, choice, names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::Round;
+use bivouac_sim::byzantine_strategies::Strategy;
+
+/// The strategies that liars can follow, by their names in links. What each one sends is defined in
+/// `crate/sim/src/byzantine_strategies.rs`.
+pub(super) const STRATEGIES: [(&str, Strategy); 10] = [
+    ("honest", Strategy::Honest),
+    ("same", Strategy::Same),
+    ("random", Strategy::Random),
+    ("equivocate", Strategy::Equivocate),
+    ("flip", Strategy::Flip),
+    ("alternate", Strategy::Alternate),
+    ("split", Strategy::SPLIT),
+    ("crash", Strategy::Crash),
+    ("silent", Strategy::Silent),
+    ("stubborn", Strategy::Stubborn),
+];
 
 /// The parameters of a majority vote, among all or among neighbours.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -49,27 +49,19 @@ fn of_end(
     held: &[Option<Value>],
     decided: &[Option<(Value, Round)>],
 ) -> ProtocolReport {
-    let decisions = decisions(scenario, observation, held, decided);
+    // If only an observer knows when the vote is over, a node's decision is the value that it held
+    // when all honest nodes held the same one.
+    let decisions = if scenario.config::<VotingConfig>().stop == Stop::Decided {
+        decided.iter().map(|decided| decided.map(|(value, _)| value)).collect()
+    } else {
+        held.iter().map(|held| held.filter(|_| observation.reached.is_some())).collect()
+    };
     let rounds = observation.reached.unwrap_or(observation.rounds);
     ProtocolReport {
         limit: observation.is_out_of_rounds.then_some(Limit::Rounds { rounds: observation.rounds }),
         measures: measures(scenario, observation, held, decided),
         ..ProtocolReport::of_decisions(decisions, rounds)
     }
-}
-
-/// What each node decided. If only an observer knows when the vote is over, this is what each node
-/// held when all honest ones held the same.
-fn decisions(
-    scenario: &Scenario,
-    observation: &Observation,
-    held: &[Option<Value>],
-    decided: &[Option<(Value, Round)>],
-) -> Vec<Option<Value>> {
-    if scenario.config::<VotingConfig>().stop == Stop::Decided {
-        return decided.iter().map(|decided| decided.map(|(value, _)| value)).collect();
-    }
-    held.iter().map(|held| held.filter(|_| observation.reached.is_some())).collect()
 }
 
 fn measures(

@@ -11,6 +11,7 @@ import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup }
 import { queriesOf } from '../queries.js';
 import { namesIn, nodeName, nodeNamesOf, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
+import { choiceButtons } from '../../../ui/fields.js';
 import * as icons from '../../../ui/icons.js';
 import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
 import {
@@ -35,29 +36,14 @@ import {
  *   change: (settings: Partial<TableSettings>) => void }} State with that of the table
  */
 
-const SHOWS = /** @type {TableSettings['show'][]} */ (['versions', 'balances', 'stores']);
-
-/**
- * A row of buttons; the chosen one is pressed.
- * @template {string} T
- * @param {'show' | 'stage'} setting
- * @param {T[]} choices
- * @param {T} chosen
- * @param {(choice: T) => void} choose
- */
-function choice(setting, choices, chosen, choose) {
-  return html`<div class="choices" role="group" aria-label=${t(`table-${setting}-legend`)}>${choices.map(
-    (one) => html`
-    <button data-choice=${one} aria-pressed=${one === chosen}
-      @click=${() => choose(one)}>${t(`table-${setting}.${one}`)}</button>`,
-  )}</div>`;
-}
-
 /** @param {State} state */
 function controls({ table, change, confirms }) {
-  if (confirms)
-    return choice('stage', ['before', 'after'], table.stage, (stage) => change({ stage }));
-  return choice('show', SHOWS, table.show, (show) => change({ show }));
+  const key = confirms ? 'stage' : 'show';
+  const values = confirms ? ['before', 'after'] : ['versions', 'balances', 'stores'];
+  const nameOf = (/** @type {string} */ value) => t(`table-${key}.${value}`);
+  return choiceButtons(t(`table-${key}-legend`), values, table[key], nameOf, (value) =>
+    change({ [key]: value }),
+  );
 }
 
 /**
