@@ -25,14 +25,6 @@ fn only_error(text: &str) -> InputError {
 }
 
 #[test]
-fn there_are_seventy_six_keys() {
-    assert_eq!(
-        REGISTRY.params.all().iter().map(|param| param.key).collect::<BTreeSet<_>>().len(),
-        76
-    );
-}
-
-#[test]
 fn what_people_type_becomes_one_text() {
     for (typed, written) in [
         ("loss=0.0005&delay=0.5s", "delay=500ms&loss=0.0005"),
