@@ -63,6 +63,20 @@ fn the_built_in_algorithms_do_not_depend_on_the_interpreter() {
     assert!(!crates.contains("bivouac-interpreter"), "{crates}");
 }
 
+/// The page's build reads the crates, never the reverse. The CLI embeds only a built site, whose
+/// folder it gets from the variable `BIVOUAC_SITE`. `xtask` is the build driver, not a product.
+#[test]
+fn no_crate_reads_the_sources_of_the_page() {
+    let crates = entries(&repository::path("crate"));
+    let files = crates.iter().filter(|path| !path.ends_with("xtask")).flat_map(|c| files_below(c));
+    for file in files.filter(|file| file.extension().is_some_and(|it| it == "rs" || it == "toml")) {
+        let source = fs::read_to_string(&file).expect("a source file");
+        for code in source.lines().filter(|line| !line.trim_start().starts_with(['/', '#'])) {
+            assert!(!code.contains("www"), "{}: {code}", file.display());
+        }
+    }
+}
+
 /// The order is that of the table in `lib.rs`.
 #[test]
 fn a_module_of_programs_imports_only_earlier_ones() {

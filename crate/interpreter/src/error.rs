@@ -1,5 +1,5 @@
-//! What can be wrong with a program, as codes with parameters. The sentences for them are in
-//! `www/i18n`.
+//! What can be wrong with a program, as codes with parameters. Their translations are in
+//! `crate/cli/translations`.
 
 use crate::value::Value;
 use serde::Serialize;

@@ -1,5 +1,5 @@
-//! What is wrong with a scenario's text, as codes with parameters. The sentences for them are in
-//! `crate/cli/translations`, and in the command in English.
+//! What is wrong with a scenario's text, as codes with parameters. Their translations are in
+//! `crate/cli/translations`.
 
 use crate::allowed::Allowed;
 use crate::{labels, unescape};
