@@ -1,5 +1,6 @@
-// Where the page begins, whether it has many files or, as embed.html, one. While the engine starts,
-// it loads the sentences of the reader's language, and then the page, whose modules need them.
+// The entry point of the page, for both the site and the single-file embed.html. It starts the
+// worker, and meanwhile loads the user's translations and then the rest of the page, whose modules
+// need the translations when they are imported.
 
 import { startEngine } from './worker/index.js';
 import { addressOfPage } from './platform/browser.js';

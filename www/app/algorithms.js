@@ -1,5 +1,5 @@
-// The list of the algorithms' UIs. Each is loaded when a scenario needs it, and no other file of the
-// shell imports one.
+// The registry of the algorithms' UIs. Each UI is loaded lazily when a scenario needs it. No other
+// module outside algorithms/ and programs/ imports one.
 
 import { loadTranslations } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
@@ -9,8 +9,9 @@ import { withRetry } from '../platform/loading.js';
 const neighbours = () => import('../algorithms/neighbours/index.js');
 
 /**
- * By the name of an algorithm in links. An algorithm that is not listed has the UI of its family:
- * OM(m) and the two generals have that of `generals`, and Python programs that of `programs`.
+ * The loader of each UI, by algorithm name. An algorithm that is not listed is looked up by the
+ * `family` that the core reports: `generals` for OM(m) and the two generals, and `programs` for
+ * Python programs.
  * @type {Record<string, () => Promise<{ default: AlgorithmUi }>>}
  */
 export const UIS = {

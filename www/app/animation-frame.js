@@ -1,5 +1,5 @@
-// The page's only animation frame. It first runs the tasks that change the state, and then those
-// that draw, so that a change is visible in the same frame.
+// Schedules all work of the page in one shared animation frame. Tasks that change the state run
+// before tasks that draw, so a change is visible in the same frame.
 
 /**
  * @typedef {object} Scheduler

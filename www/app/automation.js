@@ -1,6 +1,6 @@
-// What the package for Python calls in the page to make figures and animations
-// (crate/python/bivouac/_browser.py). A function that cannot do its work throws an error whose
-// message is meant for the user.
+// The API that the Python package calls in a browser to make figures and animations
+// (crate/python/bivouac/_browser.py). On failure, the functions throw an error whose message is
+// meant for the user.
 
 import { t } from '../i18n/index.js';
 import { withParams } from '../trace/scenario.js';
@@ -55,7 +55,10 @@ export function automation(store, commands) {
      */
     png: async (svg) => (await asPng(svg))?.toDataURL(),
 
-    /** @param {{ scenario: string, start: string, end: string | null }} request */
+    /**
+     * Opens a run at the start of an animation, and returns the ticks of `start` and `end`.
+     * @param {{ scenario: string, start: string, end: string | null }} request
+     */
     async prepare({ scenario, start, end }) {
       await open(scenario, end);
       const { now } = store.state();

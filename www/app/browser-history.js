@@ -8,10 +8,10 @@ import { SOURCES } from '../store/sources.js';
 /** @import { State } from '../store/state.js' */
 
 /**
- * @typedef {object} Entry of the browser's history
+ * @typedef {object} Entry an entry of the browser's history
  * @property {string} href
- * @property {string | null} text the scenario, where it is too long for an address
- * @property {boolean} isNew it comes after the current entry, and does not replace it
+ * @property {string | null} text the scenario, if it is too long for the URL
+ * @property {boolean} isNew true to push a new entry, false to replace the current one
  */
 /**
  * @typedef {object} Browser
@@ -20,16 +20,17 @@ import { SOURCES } from '../store/sources.js';
  * @property {(task: () => void, ms: number) => unknown} setTimer
  */
 
-/** Browsers limit how often an address is written. */
+/** The delay before the URL is updated. Browsers limit how often a page may do that. */
 const WRITE_MS = 500;
 /**
- * A new address costs a browser more time than a new picture. So the page waits until the playhead
- * stands still, but not longer than three seconds.
+ * Updating the URL costs more than drawing a frame, so it is postponed while the playhead moves,
+ * but at most this many times (three seconds in all).
  */
 const WAITS_MAX = 5;
 
 /**
- * What an entry is about: a lesson of the page, or a text, however often somebody changes it.
+ * Identifies the lesson of a history entry. All custom lessons share the key `text`, so that
+ * editing a lesson's text adds no entries.
  * @param {{ name: string, packed: string } | null} lesson
  */
 const keyOf = (lesson) => lesson && (lesson.packed ? 'text' : lesson.name);
@@ -39,13 +40,13 @@ const lessonOf = (href) => keyOf(lessonIn(readLink(href).text));
 /**
  * @param {State} state
  * @param {string} href
- * @returns {boolean} whether the address does not name the lesson that is open
+ * @returns {boolean} whether a lesson is open that the URL does not name
  */
 const isElsewhere = ({ lesson }, href) => lesson !== null && keyOf(lesson) !== lessonOf(href);
 
 /**
- * Whether the reader opened a lesson, went on in it or closed it. Opening a run closes a lesson
- * too, and writes the address once the run is read.
+ * Whether the user opened a lesson, changed its step or closed it. A lesson that is closed by
+ * opening a run does not count, because the URL is then updated after the run is parsed.
  * @param {State} state
  * @param {State} before
  */
@@ -54,23 +55,25 @@ const isLessonStep = ({ lesson, opened }, before) =>
   (lesson?.name !== before.lesson?.name || lesson?.step !== before.lesson?.step);
 
 /**
- * The playhead goes to the moment of a link only when its run is ready.
+ * Whether a link's run is still being computed. The playhead is not yet at the link's moment then,
+ * so the URL must not be overwritten.
  * @param {State} state
  */
 const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from === 'link';
 
 /**
+ * Subscribes to the store, and keeps the URL and the browser's history up to date.
  * @param {Store} store
  * @param {Browser} browser
- * @returns {() => void} writes the address now
+ * @returns {() => void} updates the URL immediately
  */
 export function syncHistory(store, { href, write, setTimer }) {
   let waiting = false;
-  /** What was opened when the scenario on the page was read. */
+  /** The value of `state.opened` when the displayed scenario was parsed. */
   let { opened } = store.state();
   /** The scenario that the address names. */
   let written = '';
-  /** Several changes in a row share one entry. */
+  /** Whether the current history entry came from an edit. Consecutive edits share one entry. */
   let isChanged = false;
 
   /**
@@ -89,15 +92,16 @@ export function syncHistory(store, { href, write, setTimer }) {
     }
   }
 
-  /** Writes the address, unless another scenario is being read. */
+  /** Updates the URL, unless another scenario is being opened. */
   function update() {
     const state = store.state();
     if (state.scenario && state.opened === opened && !isOpeningLink(state)) writeEntry(state);
   }
 
   /**
+   * Updates the URL after a delay, and waits again if the playhead has moved meanwhile.
    * @param {number} tick where the playhead is
-   * @param {number} waits that are left
+   * @param {number} waits how many more times the update may be postponed
    */
   function wait(tick, waits) {
     waiting = true;
@@ -111,7 +115,8 @@ export function syncHistory(store, { href, write, setTimer }) {
   }
 
   /**
-   * A lesson gets an entry, unless its address opened it. Its steps share the entry.
+   * Pushes a history entry when a lesson is opened, unless it was opened by its URL. All steps of a
+   * lesson share that entry.
    * @param {State} state
    * @param {State} before
    */
@@ -132,7 +137,7 @@ export function syncHistory(store, { href, write, setTimer }) {
     ({ opened } = state);
     isChanged = changes;
     if (!isNew) return;
-    // The entry of a lesson stays: Back opens it again.
+    // Do not overwrite a lesson's entry, so that Back reopens the lesson.
     if (!lessonOf(href())) writeEntry(before);
     writeEntry(state, true);
   }

@@ -1,4 +1,4 @@
-// Lets the reader drop a file anywhere on the page. While a file is dragged over it, the
+// Lets the user drop a file anywhere on the page. While a file is dragged over it, the
 // page shows and announces this. Then it opens the file, or says why it cannot.
 
 import { nothing, render } from 'lit';

@@ -83,7 +83,7 @@ export function withoutFrameParameters(href) {
 
 /**
  * Starts when half of an element is visible, pauses when it is not, and continues when it is again.
- * If the reader stopped the run, or if it is over, it does not start again.
+ * If the user stopped the run, or if it is over, it does not start again.
  * @param {Store} store
  * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>} watcher
  * calls `seen` whenever half of the element becomes visible or invisible
@@ -154,7 +154,7 @@ function followSlide(store, lessons, holds) {
 
 /**
  * A click moves the focus into the frame, and the slides around it would no longer get the keys of
- * a clicker. So the focus goes back, unless the reader needs it here.
+ * a clicker. So the focus goes back, unless the user needs it here.
  * @param {Store} store
  */
 function returnFocusAfterClicks(store) {

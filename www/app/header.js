@@ -1,4 +1,4 @@
-// The header: the algorithms, the lessons, the reader's own program, a menu of the rest, and Share.
+// The header: the algorithms, the lessons, the user's own program, a menu of the rest, and Share.
 
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../i18n/core.js';
@@ -70,7 +70,7 @@ const groupOf = ({ algorithm }) =>
 function algorithms(current, { openRun }) {
   const isMain = (/** @type {Example} */ { algorithm }) => MAIN.includes(algorithm);
   /**
-   * The button of the open algorithm keeps what the reader has changed.
+   * The button of the open algorithm keeps what the user has changed.
    * @param {Example} example
    */
   const button = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}

@@ -175,7 +175,7 @@ export function listen(store, commands, lessons) {
 
 /**
  * @param {string} chord
- * @returns {string} as the reader's keyboard labels it
+ * @returns {string} as the user's keyboard labels it
  */
 const labelOf = (chord) =>
   chord

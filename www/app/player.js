@@ -98,7 +98,7 @@ export function startPlayer(store, scheduler, reducedMotion) {
 
   return store.subscribe((state, before) => {
     if (!state.playing || before.playing) return;
-    // The reader has had time for the entry that stood there while the run was paused.
+    // The user has had time for the entry that stood there while the run was paused.
     const isRead = before.scenario === state.scenario && before.lesson === state.lesson;
     reading = { index: isRead ? currentEntry(before, storyOf(before, store.run())) : -1, left: 0 };
     scheduler.update(update);

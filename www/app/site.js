@@ -46,7 +46,7 @@ const showTask = () => void setTimer(scrollToPanel, 0);
 
 /**
  * Opens the scenario or the lesson of the browser's current history entry. If it names none, the
- * visit begins with a lesson, until the reader has closed the lessons.
+ * visit begins with a lesson, until the user has closed the lessons.
  * @param {Commands} commands
  * @param {Lessons} lessons
  */

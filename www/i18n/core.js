@@ -7,7 +7,7 @@ import { has, inEnglish, suffixesOf, t } from './index.js';
 /** @import { StoryStep, Violation } from '../pkg/types.js' */
 
 /**
- * Numbers stay as a scenario writes them, because the reader may have to type them.
+ * Numbers stay as a scenario writes them, because the user may have to type them.
  * @param {any} value
  * @returns {string | null} null if no sentence can show it
  */
@@ -98,7 +98,7 @@ export const withEnd = (text, { end, ms }) =>
 export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
 
 /**
- * The library shares the help texts and steps of a reader's program.
+ * The library shares the help texts and steps of a user's program.
  * @param {string} algorithm
  */
 export const builtInName = (algorithm) =>
@@ -116,7 +116,7 @@ export function helpOf(algorithm, key) {
 
 /**
  * @param {string} name of an algorithm in links
- * @returns {string} its name for readers
+ * @returns {string} its name for users
  */
 export const algorithmTitle = (name) => t(`about-${name}`);
 

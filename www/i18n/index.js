@@ -60,7 +60,7 @@ let englishIds = idsOf(ENGLISH);
 let own = [];
 /** Where a translation is looked for, in this order. */
 const bundles = () => [...own, english];
-/** The tag of the reader's language, such as `de`. */
+/** The tag of the user's language, such as `de`. */
 export let language = 'en';
 
 /**

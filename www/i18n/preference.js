@@ -1,4 +1,4 @@
-// Chooses the language of the page: from the address (?lang=), else as the reader chose before,
+// Chooses the language of the page: from the address (?lang=), else as the user chose before,
 // else from the browser's settings.
 
 import { LANGUAGES } from './catalogs.js';

@@ -20,7 +20,7 @@ import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from '.
  * @property {(question: string, text: string) => QuestionAnswer | Promise<QuestionAnswer>} ask
  */
 
-/** Runs that the page computes without asking the reader first. */
+/** Runs that the page computes without asking the user first. */
 const QUICK = ['draw', 'run'];
 
 /** A link opens in spite of these notices, but a lesson would teach from another run than meant. */
@@ -183,7 +183,7 @@ export async function readLesson(text, core) {
 
 /**
  * @param {unknown} cause an error of the core
- * @returns {string} its message for the reader
+ * @returns {string} its message for the user
  */
 export function reasonOf(cause) {
   const { errors, message } = /** @type {{ errors?: InputError[], message: string }} */ (cause);

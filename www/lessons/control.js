@@ -1,4 +1,4 @@
-// What a reader can do with a lesson: open it, go to a step, answer a question, change a setting.
+// What a user can do with a lesson: open it, go to a step, answer a question, change a setting.
 // This opens the run of each step, and asks the core for the answers.
 
 import { listOf, paramsOf, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
@@ -181,7 +181,7 @@ const isShown = ({ lesson, phase, now, ticks }) =>
   lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || now >= ticks);
 
 /**
- * Whether the reader went to the end of the run.
+ * Whether the user went to the end of the run.
  * @param {State} state
  * @param {number} from
  */
@@ -222,7 +222,7 @@ async function attempt(store, commands, step, { value }) {
 }
 
 /**
- * Counts a try of a goal, unless the reader has had these lies before.
+ * Counts a try of a goal, unless the user has had these lies before.
  * @param {LessonState['attempts']} attempts
  * @param {Record<string, string>} settings
  */
@@ -274,7 +274,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
    */
   const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
   /**
-   * One run among many is only an example, so the reader need not wait for its end.
+   * One run among many is only an example, so the user need not wait for its end.
    * @param {string} scenario
    * @param {LessonState['runSets']} runSets
    */
@@ -287,7 +287,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
    * @param {LessonState} before
    */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
-  /** @type {Commands['ask']} A long check is stopped when the reader moves on. */
+  /** @type {Commands['ask']} A long check is stopped when the user moves on. */
   function ask(question, text) {
     const before = state();
     const asked = new AbortController();
@@ -309,10 +309,10 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const found = await answerTo(question, scenario, { ask }).catch(reasonOf);
     if (hasMovedOn(asked)) return;
     if (typeof found === 'string') return update({ phase: 'asking', problem: found });
-    // If the reader answers before the run is ready, it is opened again.
+    // If the user answers before the run is ready, it is opened again.
     const isComputed = state().runs.length === step().show.worlds.length;
     const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
-    // After a question about many runs, the step's run stays until the reader picks one of them.
+    // After a question about many runs, the step's run stays until the user picks one of them.
     if (found.runs.length > 0) await showAnswer(scenario, found.runs);
     else if (!isOpen && found.scenario !== null) await showAnswer(found.scenario, found.runs);
     else if (isOpen && !hasSkipped(store.state(), now)) replay(store, step());
@@ -335,7 +335,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const found = await ask(goal.want, changed).catch(reasonOf);
     const isReached = typeof found !== 'string' && found.answer === 'yes';
     if (hasMovedOn(tried)) return;
-    // The line of the reader may have errors.
+    // The line of the user may have errors.
     if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
     await showAnswer(found.scenario ?? changed, found.runs);
     if (hasMovedOn(tried)) return;
@@ -346,7 +346,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
   }
 
   /**
-   * Finds out whether what the reader did at the nodes reaches the goal. Its run plays meanwhile.
+   * Finds out whether what the user did at the nodes reaches the goal. Its run plays meanwhile.
    * @param {string} scenario
    */
   async function judgeActions(scenario) {
@@ -388,7 +388,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
      * @param {string} scenario
      */
     watch: (scenario) => showRun(scenario, true),
-    /** Plays the step's run again, without the faults that the reader has added. */
+    /** Plays the step's run again, without the faults that the user has added. */
     playAgain: () => (store.state().edit ? showRun(step().scenario, true) : replay(store, step())),
     attempt: (/** @type {Choice} */ choice) => attempt(store, commands, step(), choice),
     showSolution,

@@ -52,7 +52,7 @@ export const SUCCESSORS = new Map([
 ]);
 
 /**
- * Loads a lesson in the reader's language, or else in English.
+ * Loads a lesson in the user's language, or else in English.
  * @param {string} name
  * @returns {Promise<Lesson>}
  */

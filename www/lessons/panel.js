@@ -262,7 +262,7 @@ function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tr
  */
 function goalPart(goal, store, lesson, control, tools) {
   const { preview, opened } = store.state();
-  // While its run plays, the reader may still act at the nodes.
+  // While its run plays, the user may still act at the nodes.
   const hasActed = opened?.from === 'faults' && hasEnded(store.state());
   const tried = Object.keys(lesson.settings).length > 0 || hasActed;
   const valueOf = (/** @type {string} */ key) =>

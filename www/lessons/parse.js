@@ -44,12 +44,12 @@ import { numberIn, stepsOf } from './tasks.js';
  * @property {number} tolerance by how much a number may differ from the correct one
  * @property {number} line
  * @property {RootContent[]} text
- * @property {Choice[]} answers none if the reader types a number
+ * @property {Choice[]} answers none if the user types a number
  * @property {RootContent[]} explanation shown after any answer
  */
 /** @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[] }} Choice */
 /**
- * The reader changes settings, or acts at the nodes, until the core answers a question with yes.
+ * The user changes settings, or acts at the nodes, until the core answers a question with yes.
  * @typedef {object} Goal
  * @property {string} want the question, in the core's grammar
  * @property {number} line
@@ -57,17 +57,17 @@ import { numberIn, stepsOf } from './tasks.js';
  * @property {RootContent[]} text the task
  * @property {Setting[]} settings
  * @property {RootContent[]} reached shown when the goal is reached
- * @property {string} against the verdict that the reader breaks by choosing the traitors' lies;
+ * @property {string} against the verdict that the user breaks by choosing the traitors' lies;
  *   empty where settings are changed
- * @property {number} [until] the last tick whose messages the reader can make lies
+ * @property {number} [until] the last tick whose messages the user can make lies
  * @property {number} [tries] the goal cannot be reached, and the step ends after so many tries
  */
 /**
- * The reader tries every choice in all worlds of the step.
+ * The user tries every choice in all worlds of the step.
  * @typedef {{ text: RootContent[], choices: Choice[], reached: RootContent[] }} Trial
  */
 /**
- * A setting that the reader changes: a number in a range, one of several choices, or the line that
+ * A setting that the user changes: a number in a range, one of several choices, or the line that
  * is missing in the run's program, which has neither.
  * @typedef {object} Setting
  * @property {string} key
@@ -141,7 +141,7 @@ const emptyStep = (node, before) => ({
   trial: null,
 });
 
-/** Parts that give the reader something to do. */
+/** Parts that give the user something to do. */
 const TASKS = ['question', 'goal', 'lies', 'try'];
 
 /**

@@ -1,11 +1,11 @@
-// How far the reader came in each lesson, and which one is open, for the next visit.
+// How far the user came in each lesson, and which one is open, for the next visit.
 
 /** @import { Documents } from '../platform/documents.js' */
 /** @import { LessonState } from '../store/lesson-state.js' */
 
 /**
  * @typedef {{ step: number, finished: boolean, lines: Record<number, string> }} LessonProgress
- *   `lines`: what the reader has typed as the missing line of a program, by step
+ *   `lines`: what the user has typed as the missing line of a program, by step
  */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
 

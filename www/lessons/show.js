@@ -118,7 +118,7 @@ export function withDirective(step, node, report) {
  * An empty value removes a setting.
  * @param {string} scenario of the step
  * @param {Pick<World, 'changes'>} world
- * @param {Record<string, string>} [settings] those that the reader has changed
+ * @param {Record<string, string>} [settings] those that the user has changed
  */
 export function worldScenario(scenario, { changes }, settings = {}) {
   const entries = Object.entries(paramsOf(changes)).map(([key, value]) => [key, value || null]);

@@ -81,7 +81,7 @@ export const choice = defineView(({ el, store }) => ({
     if (options.length === 0) return nothing;
     const group = html`<fieldset class="segmented">
       <legend class="unseen">${t('lesson-picture')}</legend>${options}</fieldset>`;
-    // The reader's own choice stays until the step or its main picture changes.
+    // The user's own choice stays until the step or its main picture changes.
     return keyed(`${state.lesson?.name} ${state.lesson?.step} ${main}`, group);
   },
 }));

@@ -71,7 +71,7 @@ export function stepsOf(text) {
 }
 
 /**
- * Whether the reader can set every value of the solution.
+ * Whether the user can set every value of the solution.
  * @param {Pick<Goal, 'solution' | 'settings'>} goal
  */
 export function isWithinReach({ solution, settings }) {

@@ -73,7 +73,7 @@ export async function copyText(text) {
 const REVOKE_MS = 60_000;
 
 /**
- * Saves a file on the reader's device.
+ * Saves a file on the user's device.
  * @param {string} name
  * @param {Blob} blob
  */
@@ -100,5 +100,5 @@ export function fileName(title) {
   return plain.replace(/^-+|-+$/g, '').slice(0, 48) || 'run';
 }
 
-/** Whether the reader wants less motion. */
+/** Whether the user wants less motion. */
 export const reducesMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;

@@ -1,4 +1,4 @@
-// Downloads that the reader waits for. The element #loading of index.html shows their progress. A
+// Downloads that the user waits for. The element #loading of index.html shows their progress. A
 // download that fails waits to be tried again, so its callers need no error handling and keep
 // their state.
 

@@ -13,7 +13,7 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 
-/** How every scenario with a reader's program starts. */
+/** How every scenario with a user's program starts. */
 export const PROGRAM = 'v=2&alg=program';
 /** The scenario of a program that has none of its own. */
 export const DEFAULT_SCENARIO = `${PROGRAM}&n=4`;

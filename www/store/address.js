@@ -1,6 +1,8 @@
-// Reads what an address names, and writes it: a scenario (`#v=2&alg=om`), a comparison
-// (`#v=2&alg=om&compare=v%3D2%26alg%3Dom…`), a step of a lesson (`#lesson=three-generals.2`), or
-// the compressed text of any other lesson (`#lesson-text=7Vdt….2`).
+// Parses and builds the page's URLs. The fragment of a URL holds one of:
+// - a scenario: `#v=2&alg=om`
+// - a comparison of two scenarios: `#v=2&alg=om&compare=v%3D2%26alg%3Dom…`
+// - a step of a built-in lesson: `#lesson=three-generals.2`
+// - the compressed text of a custom lesson, and its step: `#lesson-text=7Vdt….2`
 
 import { atTick, decodeValue, paramsOf, withoutParams, withParams } from '../trace/scenario.js';
 import { INITIAL_STATE } from './state.js';
@@ -8,7 +10,7 @@ import { INITIAL_STATE } from './state.js';
 /** @import { State } from './state.js' */
 /** @import { LessonState } from './lesson-state.js' */
 
-/** The longest fragment of a link. It is the longest text that the core reads. */
+/** The maximum length of a link's fragment, in characters. The core accepts no longer text. */
 export const LINK_MAX = 1024 * 1024;
 
 /** @typedef {{ text: string, tooLong: boolean }} LinkText */
@@ -24,8 +26,10 @@ export function readLink(href) {
   return text.length <= LINK_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
 }
 
-/** How the page shows a run: the open view, the options of the stage, and the selected node.
- * They are in the query, and do not change the run. */
+/**
+ * Query parameters that say how the page displays a run: the open tab, the options of the stage,
+ * and the selected node. They do not affect the run itself.
+ */
 const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow', 'node']);
 /** Keys of the query that do not belong to a scenario. */
 const PAGE_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
@@ -56,8 +60,9 @@ export function linkText(state) {
 }
 
 /**
+ * Adds the parameter `compare` to a scenario, which makes the page show two runs side by side.
  * @param {string} text a scenario
- * @param {string} [compare] the scenario of the earlier run beside it
+ * @param {string} [compare] the scenario of the earlier run; undefined removes the parameter
  */
 export const withComparison = (text, compare) => withParams(text, { compare });
 
@@ -72,19 +77,21 @@ export function splitComparison(text) {
 }
 
 /**
+ * The URL that reproduces the current run and playhead, or the current step of a lesson.
  * @param {string} href
  * @param {State} state
- * @returns {string | null} null if it is too long for a link
+ * @returns {string | null} null if the scenario is too long for a link
  */
 export function linkTo(href, state) {
   return addressOf(href, linkText(state));
 }
 
 /**
+ * Builds a link to the page with `text` as its fragment.
  * @param {string} href the page's own address
  * @param {string} text
  * @param {ViewOptions} [options] view options, if the link should contain them
- * @returns {string | null} null if no link can hold it
+ * @returns {string | null} null if `text` is longer than `LINK_MAX`
  */
 export function addressOf(href, text, options = {}) {
   const address = new URL(href);
@@ -107,12 +114,14 @@ export function isLocal(link) {
 }
 
 /**
- * @typedef {{ name: string, packed: string, step: number }} LessonAddress one of `name` and
- *   `packed` is empty
+ * @typedef {{ name: string, packed: string, step: number }} LessonAddress a built-in lesson
+ *   (`name`) or the compressed text of a custom one (`packed`); the other field is empty. `step`
+ *   counts from 0
  */
 
 /**
- * Chat tools leave out punctuation at the end of a link, so a packed text is never at the end.
+ * The URL fragment for a step of a lesson. A compressed text is always followed by the step number,
+ * because it may end in punctuation, which chat tools strip from the end of a link.
  * @param {Pick<LessonState, 'name' | 'packed' | 'step'>} lesson
  * @returns {string} the fragment, without #
  */
@@ -122,6 +131,7 @@ export function lessonAddress({ name, packed, step }) {
 }
 
 /**
+ * Parses a fragment such as `lesson=three-generals.2`. Returns null if it names no lesson.
  * @param {string} text a fragment
  * @returns {LessonAddress | null}
  */
@@ -137,7 +147,7 @@ export function lessonIn(text) {
 }
 
 /**
- * Reads `assignment=floodset`. See assignment.js.
+ * Extracts the assignment from a fragment such as `assignment=floodset`.
  * @param {string} text a fragment
  * @returns {string | undefined} the address of the assignment
  */

@@ -1,11 +1,15 @@
-// The runs that version 3.0 has changed; CHANGELOG.md lists them. Links from Share have a digest
-// since that version, so only a link without one needs this list.
+// Detects old links whose run may have changed in version 3.0, so that the page can warn the user.
+// CHANGELOG.md lists the changes. Links shared since 3.0 carry a digest of their run, which detects
+// any change, so only links without a digest need this module.
 
 import { paramsOf } from '../trace/scenario.js';
 
 /** @import { Report, Valid } from '../pkg/types.js' */
 
-/** With more nodes, version 2 simulated the messages of neighbours, and version 3 does not. */
+/**
+ * Above this number of nodes, version 3 no longer simulates the messages of a vote among
+ * neighbours, whereas version 2 did.
+ */
 const SIMULATED_MAX = 256;
 
 /**
@@ -20,6 +24,7 @@ export function mayBeOld(text, { digest }) {
 }
 
 /**
+ * Whether version 3.0 may have changed the run of this scenario.
  * @param {Valid} valid
  * @param {Report} report
  */

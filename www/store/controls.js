@@ -1,5 +1,6 @@
-// What a control above the stage is, and the controls that several algorithms have. A control is
-// plain data: views/controls.js draws it, and commands/controls.js applies its changes.
+// The type of the controls above the stage, and the controls that several algorithms share. A
+// control is plain data: views/controls.js renders it, and commands/controls.js applies its
+// changes.
 
 import { formatNumber, formatPercent, t } from '../i18n/index.js';
 import { amountOf } from '../trace/scenario.js';
@@ -11,32 +12,35 @@ import { MS, SECOND } from '../trace/time.js';
 /**
  * @typedef {object} Control
  * @property {string} name
- * @property {string} [key] the setting that it shows, if that is not its name
+ * @property {string} [key] the scenario key that the control shows, if it differs from `name`
  * @property {'stepper' | 'select' | 'slider' | 'switch'} form a switch has the positions `off` and `on`
  * @property {string} label
- * @property {string} value that of the scenario; a link may have one that is no position
- * @property {string[]} positions in order
- * @property {(value: string) => string} [textOf] a value in words; a stepper shows the number
- * @property {(position: string) => Changes} change also moves what would not fit the position
+ * @property {string} value the scenario's current value. A link can set a value that is not among
+ *   `positions`
+ * @property {string[]} positions the values that the user can choose, in order
+ * @property {(value: string) => string} [textOf] formats a value for display; a stepper shows the
+ *   plain number
+ * @property {(position: string) => Changes} change the changes to the scenario for a position,
+ *   including adjustments of settings that would conflict with it
  */
 
 const NODES_MIN = 3;
 const LOSSES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
 const DELAYS = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '500ms'];
-/** The value of the delay where it depends on the regions of the nodes. */
+/** The placeholder value of the delay control when delays depend on the nodes' regions. */
 const BY_REGION = 'regions';
 
 /**
  * @param {number} first
  * @param {number} last
- * @returns {string[]} the whole numbers between them
+ * @returns {string[]} the integers from `first` to `last` inclusive
  */
 export const wholeNumbers = (first, last) =>
   Array.from({ length: last - first + 1 }, (_, index) => String(first + index));
 
 /**
  * @param {string} time such as `250ms`
- * @returns {string} in the reader's language
+ * @returns {string} in the user's language
  */
 export function durationText(time) {
   const ticks = amountOf(time);
@@ -44,7 +48,10 @@ export function durationText(time) {
   return t('name-seconds', { seconds: formatNumber(ticks / SECOND) });
 }
 
-/** @param {string} share such as `0.05` */
+/**
+ * Formats a fraction such as `0.05` as a percentage.
+ * @param {string} share
+ */
 export const percentText = (share) => formatPercent(amountOf(share));
 
 /**
@@ -62,10 +69,11 @@ export const setting = ({ values }, key, looks) => ({
 });
 
 /**
- * Faulty nodes that were chosen one by one stay, as far as they exist. The last nodes join them.
+ * The changes that make `count` of `n` nodes faulty. Nodes that the user made faulty individually
+ * stay faulty where possible, and further ones are taken from the highest ids.
  * @param {Valid} valid
  * @param {number} n
- * @param {number} count of faulty nodes
+ * @param {number} count
  * @returns {Changes}
  */
 export function faultyChanges({ faulty, given, values }, n, count) {
@@ -78,9 +86,10 @@ export function faultyChanges({ faulty, given, values }, n, count) {
 }
 
 /**
- * How many nodes there are, and how many of them are faulty. At least one is not.
+ * The steppers for the number of nodes and of faulty nodes. At least one node stays correct.
  * @param {Valid} valid
- * @param {{ most: number, faultyMost?: number }} range of the number of nodes
+ * @param {{ most: number, faultyMost?: number }} range the maximum numbers of nodes and of faulty
+ *   nodes
  * @returns {Control[]}
  */
 export const sizeControls = (valid, { most, faultyMost = most - 1 }) => [
@@ -132,14 +141,14 @@ export const delayControl = ({ values }) => ({
 });
 
 /**
- * The same scenario with the next seed.
+ * The change that increments the scenario's seed.
  * @param {Valid} valid
  * @returns {Changes}
  */
 export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
 
 /**
- * The loss of messages as an axis of Many runs.
+ * The message loss rate as an axis for the tab Many runs.
  * @returns {import('./algorithm-ui.js').Axis}
  */
 export const lossAxis = () => ({

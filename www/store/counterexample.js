@@ -1,20 +1,23 @@
-// How a run that the checker has found relates to the scenario on the page.
+// Selectors that relate a counterexample found by the checker to the displayed scenario.
 
 import { sameRun } from '../trace/scenario.js';
 
 /** @import { State } from './state.js' */
 
 /**
- * A counterexample has settings that the checker chose. They must not narrow what comes next.
+ * The scenario that the user set up. While a counterexample is displayed, this is the scenario from
+ * before the check, so that the settings chosen by the checker do not restrict the next edit or
+ * check.
  * @param {State} state
- * @returns {string} the scenario that the reader set up
+ * @returns {string}
  */
 export const baseScenario = ({ scenario, check: { opened } }) =>
   opened && sameRun(opened.scenario, scenario) ? opened.base : scenario;
 
 /**
  * @param {State} state
- * @returns {boolean} whether the run that was found is on the page, and not one of a comparison
+ * @returns {boolean} whether the displayed run is the checker's counterexample. Always false during
+ *   a comparison
  */
 export const showsCounterexample = ({ scenario, comparison, check: { report } }) =>
   !comparison && !!report?.scenario && sameRun(report.scenario, scenario);

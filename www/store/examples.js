@@ -1,6 +1,6 @@
-// The examples: ready scenarios, each of which shows one idea. The build collects their texts from
-// crate/cli/examples and from the library. A sentence `example-<name>` makes one an example, and the
-// English sentences give the order.
+// The examples: ready-made scenarios that each show one idea. The build collects the scenarios from
+// crate/cli/examples and the program library. A scenario is listed only if it has a translation
+// `example-<name>`, and the order of the English translations is the order of the list.
 
 import { inEnglish, suffixesOf, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
@@ -27,7 +27,10 @@ export const EXAMPLES = suffixesOf('example-').flatMap((name) =>
   })),
 );
 
-/** @type {(scenario: string) => Example | undefined} the example that has the same run */
+/**
+ * @type {(scenario: string) => Example | undefined} finds the example that produces the same run as
+ *   a scenario
+ */
 export const exampleOf = memoizeLast((scenario) =>
   EXAMPLES.find(({ text }) => sameRun(text, scenario)),
 );

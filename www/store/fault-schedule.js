@@ -1,10 +1,11 @@
-// Edits the faults of a run: its schedule, and who is faulty from the start. A new fault keeps what
-// happened before the playhead, and drops later faults. A fault that is added at the end of a run
-// applies from the start instead, and all other faults are kept. A change to the set-up, such as a
-// role or a lie, always applies from the start.
+// Edits the faults of a run: its fault schedule, and which nodes are faulty from the start.
 //
-// No other module of the page writes or parses an entry of the schedule. The core validates each
-// edited schedule before it runs, and prints the canonical text (crate/scenario/src/schedule.rs).
+// Adding a fault keeps everything that happened before the playhead, and drops later faults. If the
+// playhead is at the end of the run, the fault applies from the start instead, and all other faults
+// are kept. A change to the setup, such as a node's role or a lie, always applies from the start.
+//
+// This is the only module of the page that writes or parses schedule entries. The core validates
+// each edited schedule and prints its canonical text (crate/scenario/src/schedule.rs).
 
 import { programKindOf } from '../trace/fields.js';
 import { listOf, paramsOf, withParams } from '../trace/scenario.js';
@@ -28,18 +29,21 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  *   | { kind: 'delay' | 'duplicate' | 'alter', message: number, value: number | string }} Fault
  */
 /**
- * What the reader has changed, for a sentence about it. A message is from `node` to `peer`.
+ * Describes the user's last edit, so that the page can narrate it. For an edit of a message, `node`
+ * is the sender and `peer` is the receiver.
  * @typedef {{ kind: Fault['kind'] | 'say' | 'remove' | 'input'
  *   | 'edges', tick: number, node?: number, peer?: number, value?: number | string,
  *   nodes?: number[], count?: number }} FaultEdit
  */
 /**
- * `text` is its scenario. `dropped` counts the later entries of the schedule that it lacks.
+ * The result of an edit. `text` is the new scenario, and `dropped` is the number of later schedule
+ * entries that the edit removed.
  * @typedef {{ text: string, edit: FaultEdit, dropped?: number }} EditedRun
  */
 
 /**
- * The name of a message in the fault schedule: sender, receiver and count.
+ * The name of a message in the fault schedule. For example, `0-to-2-msg-3` is the third message
+ * from node 0 to node 2.
  * @param {Run} run
  * @param {number} message
  */
@@ -56,7 +60,7 @@ export function scheduleNameOf({ trace, index }, message) {
 /**
  * @param {RunMoment} moment
  * @param {Fault} fault
- * @returns {string} as docs/scenarios.md writes it
+ * @returns {string} the schedule entry for the fault, in the syntax of docs/scenarios.md
  */
 function entryOf({ run, now }, fault) {
   if ('message' in fault) {
@@ -77,8 +81,8 @@ function entryOf({ run, now }, fault) {
 }
 
 /**
- * A lie is an entry of the schedule that names a message by its round or its path, and changes its
- * value or drops it.
+ * Parses a schedule entry if it is a lie, and returns null otherwise. A lie alters or drops a
+ * message that it identifies by round or relay path, as in `alter-1-to-2-round-2-says-b`.
  * @param {string} entry
  * @returns {{ from: number, target: string } | null} `target` names the message
  */
@@ -127,10 +131,13 @@ const keptEntries = ({ run, now }) =>
     )
     .map(({ text }) => text);
 
-/** At the end of a run, these entries let it go on. */
+/** Faults that extend a finished run when added at its end, instead of applying from the start. */
 const CONTINUING = ['heal', 'restart', 'request'];
 
-/** @param {RunMoment} moment */
+/**
+ * Whether the playhead is at the end of the run.
+ * @param {RunMoment} moment
+ */
 export const isOver = ({ run, now }) => now >= run.trace.header.ticks;
 
 /**
@@ -153,6 +160,7 @@ const countDropped = (moment) =>
   (moment.run.report.schedule?.length ?? 0) - keptEntries(moment).length;
 
 /**
+ * Adds a fault at the playhead, and returns the edited scenario.
  * @param {RunMoment} moment
  * @param {Fault} fault
  * @returns {EditedRun}
@@ -164,7 +172,7 @@ export function addFault(moment, fault) {
   const tick = tickFor(moment, fault);
   const latest = { ...moment, now: Math.max(now, tick) };
   const schedule = [...keptEntries(latest), entryOf({ ...moment, now: tick }, fault)];
-  // A run that has reached its time limit gets the same time again.
+  // If the run ended at its time limit, double the limit so that the run can continue.
   const { limit } = run.report;
   const needsTime = isOver(moment) && CONTINUING.includes(fault.kind) && limit?.code === 'until';
   return {
@@ -209,8 +217,8 @@ export function removeFault({ run, scenario }, entry) {
 }
 
 /**
- * A command that no client has sent yet: x, y, z, p, q, r, s, t, then x2 and so on. The first
- * letters of the alphabet are left out, because they are inputs and decisions.
+ * A name for the next client request that has not been used yet: x, y, z, p, q, r, s, t, then x2
+ * and so on. The first letters of the alphabet are skipped, because they name inputs and decisions.
  * @param {RunMoment} moment
  * @returns {string}
  */
@@ -238,8 +246,8 @@ export function isInTransit({ trace: { messages, header } }, message, tick) {
 }
 
 /**
- * Makes a node faulty during the whole run, or honest and without its lies. The number of faults
- * that the algorithm tolerates stays.
+ * Toggles whether a node is faulty for the whole run. Making a node honest also removes its lies.
+ * The number of faults that the algorithm tolerates (`m` or `f`) does not change.
  * @param {RunMoment} moment
  * @param {number} node
  * @returns {EditedRun}
@@ -254,7 +262,8 @@ export function toggleFaulty({ run, scenario, valid }, node) {
   const first = others.length === 0 && run.ui.firstStrategy?.(valid);
   const strategy = first && { strategy: wasFaulty ? null : first };
   const text = withParams(scenario, { m, f, faulty, t: null, schedule, ...strategy });
-  // A single number is the power of the faulty nodes together.
+  // A single number is the combined mining power of the faulty nodes, so it is removed with the
+  // last of them.
   const isPowerUnused = faulty.length === 0 && listOf(power).length === 1;
   return {
     text: withParams(text, { ...withoutLies(text, node), ...(isPowerUnused && { power: null }) }),
@@ -263,7 +272,7 @@ export function toggleFaulty({ run, scenario, valid }, node) {
 }
 
 /**
- * Makes a node faulty or honest from the playhead on.
+ * Toggles a node between faulty and honest, from the playhead on.
  * @param {RunMoment} moment
  * @param {number} node
  */
@@ -273,12 +282,12 @@ export function turnNow(moment, node) {
 }
 
 /**
- * Gives some nodes of a vote another value at the start.
+ * Changes the initial value of some nodes in a vote.
  * @param {Run} run
  * @param {string} scenario
  * @param {number[]} nodes
- * @param {string} value its letter
- * @param {number} [tick] all other nodes start with the value that they hold then
+ * @param {string} value the letter of the new value
+ * @param {number} [tick] if given, all other nodes start with the value that they hold at this tick
  * @returns {EditedRun}
  */
 export function setInputs({ trace: { header }, index }, scenario, nodes, value, tick = 0) {
@@ -292,8 +301,9 @@ export function setInputs({ trace: { header }, index }, scenario, nodes, value, 
 }
 
 /**
- * @param {string} target
- * @param {string} code of a value, or x for silence
+ * The schedule entry for a lie.
+ * @param {string} target the name of the message in the schedule
+ * @param {string} code the code of the value to send, or `x` to send nothing
  * @returns {string}
  */
 export const lieEntry = (target, code) =>
@@ -303,7 +313,7 @@ export const lieEntry = (target, code) =>
  * Sets what a Byzantine node says in some of its messages.
  * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
  * @param {number} node
- * @param {string[]} targets of its messages
+ * @param {string[]} targets the names of those messages in the schedule
  * @param {string} value the name of the value that the node says, or `x` if it stays silent
  * @returns {EditedRun}
  */
@@ -318,14 +328,16 @@ export function setLies({ run, scenario }, node, targets, value) {
 }
 
 /**
- * `target` is its name in the schedule. `says` is the name of its value, or x for silence.
+ * A message of a faulty node. `target` is the message's name in the schedule, and `says` is the
+ * name of its value, or `x` if it is withheld. `isChosen` is true if the schedule has a lie for it.
  * @typedef {{ target: string, to: number, says: string, isChosen: boolean }} FaultyMessage
  */
 /**
- * @typedef {object} MessageGroup messages about the same subject
+ * @typedef {object} MessageGroup the messages that one node sends in the same round and phase, or
+ *   with the same relay path
  * @property {string} key
- * @property {number} tick at which the first is sent
- * @property {Set<string>} kinds that a program has given to them
+ * @property {number} tick when the first message is sent
+ * @property {Set<string>} kinds the message kinds that a Python program gave them
  * @property {number} round
  * @property {number} phase
  * @property {number[]} path the nodes that pass it on, from the origin to the sender
@@ -369,7 +381,7 @@ export function faultyMessages({ trace, index, report }, node) {
       lines: [],
     };
     const group = groups.get(key) ?? empty;
-    // A copy of a message has the same name.
+    // Skip duplicated and injected messages, which have no name of their own in the schedule.
     if (!index.faults.isExtra(id))
       group.lines.push({ target, to, says, isChosen: chosen.has(target) });
     if (programKindOf(trace, id)) group.kinds.add(programKindOf(trace, id));

@@ -1,5 +1,5 @@
-// The scenarios that the reader opened or made, as a list of steps for undo and redo. It is plain
-// data, and keeps only the newest steps.
+// The undo history: the scenarios that the user opened or edited, as an immutable list of steps.
+// Only the latest `STEPS_MAX` steps are kept.
 
 import { paramsOf, withoutParams } from '../trace/scenario.js';
 
@@ -10,8 +10,10 @@ import { paramsOf, withoutParams } from '../trace/scenario.js';
  * @property {string} text the scenario, without a playhead
  * @property {number} tick the playhead when the user left this step. If the step's run was never
  *   shown, this is the tick at which the run would have started
- * @property {FaultEdit | null} edit of the faults that made it; null for any other change
- * @property {boolean} madeHere the reader made it on this page, and did not open it
+ * @property {FaultEdit | null} edit the fault edit that produced this step; null for any other
+ *   change
+ * @property {boolean} madeHere true if the user produced the scenario by editing, rather than by
+ *   opening a link, file or example
  */
 /** @typedef {{ steps: Step[], at: number }} History `at` is the position of the current step */
 
@@ -28,7 +30,7 @@ export const current = ({ steps, at }) => steps[at] ?? null;
 
 /**
  * @param {{ history: History }} state
- * @returns {string} the scenario with all edits so far. The stage may still show an earlier one
+ * @returns {string} the scenario with all edits so far. The stage may still show an earlier run
  */
 export const newestScenario = ({ history }) => current(history)?.text ?? '';
 
@@ -45,6 +47,7 @@ export const undoStep = ({ steps, at }) => steps[at - 1] ?? null;
 export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
 
 /**
+ * The step that Compare shows next to the current run.
  * @param {History} history
  * @returns {Step | null} the undo step before the user's last change, or null if there is none or
  *   it ran another algorithm
@@ -57,8 +60,9 @@ export function comparableStep(history) {
 }
 
 /**
- * A digest and a title belong to one run, so a changed run loses them. A title that the reader
- * wrote stays: the first scenario that had it was made here, or none had it yet.
+ * Removes the digest and the title from an edited scenario, because they describe the original run.
+ * A title that the user typed is kept; it is recognized by not having arrived with an opened
+ * scenario.
  * @param {History} history
  * @param {string} text
  * @returns {string}
@@ -81,7 +85,7 @@ const changed = ({ steps, at }, change) => ({
 });
 
 /**
- * Notes where the playhead stands.
+ * Records the playhead in the current step, so that undo and redo can return to it.
  * @param {History} history
  * @param {number} tick
  */

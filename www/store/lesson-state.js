@@ -1,4 +1,5 @@
-// The state of the open lesson, and what it does not allow.
+// The part of the state that describes the open lesson, with its selectors and the actions that a
+// lesson blocks.
 
 import { listenerOf } from '../trace/run.js';
 import { listOf, paramsOf } from '../trace/scenario.js';
@@ -6,43 +7,48 @@ import { listOf, paramsOf } from '../trace/scenario.js';
 /** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
 
-/** @typedef {{ line: number, problem: string }} Problem what is wrong in a line of a lesson */
+/**
+ * @typedef {{ line: number, problem: string }} Problem an error in the Markdown source of a lesson
+ */
 
 /**
- * What a step shows of its run.
+ * Which views and parts of the page a lesson step displays.
  * @typedef {object} Show
- * @property {string} view the name of a view; the stage shows a question until it is answered
+ * @property {string} view the name of a view. While a question is unanswered, the stage is shown
+ *   instead
  * @property {number | null} follow the node whose messages are shown
- * @property {number} phases how many of the latest ones the diagram of space and time shows
- * @property {readonly string[]} parts those of `STEP_PARTS` that are not hidden
+ * @property {number} phases how many of the latest phases the space-time diagram shows
+ * @property {readonly string[]} parts the visible ones among `STEP_PARTS`
  * @property {readonly World[]} worlds runs side by side, in place of the view
- * @property {number} line where the lesson says so
+ * @property {number} line the line of the directive in the lesson's source
  */
 /**
+ * One of several variants of a run that a lesson step shows side by side.
  * @typedef {object} World
  * @property {string} label
  * @property {string} changes settings that replace those of the step's run, as in `faulty=0&n=4`
- * @property {number} groupSize so many nodes are drawn as one group
+ * @property {number} groupSize the number of nodes that are drawn as one group
  * @property {number} line
  */
 
 /**
- * What a step says about its run at some moments. It is an entry of the run's story.
+ * A lesson's comment on a period of the run. It is displayed as an entry of the run's story.
  * @typedef {object} Remark
  * @property {string} text
- * @property {number | null} node which the stage marks meanwhile
- * @property {string} changes settings in which its run differs from the step's run, as in a `World`
+ * @property {number | null} node the node that the stage highlights while the remark is shown
+ * @property {string} changes the remark belongs to the step's run with these settings changed, as
+ *   in a `World`
  * @property {number | null} from the tick from which it is shown; null: the end of the run
- * @property {number | null} until the tick from which the run's own story goes on
+ * @property {number | null} until the tick at which the run's own story resumes
  * @property {number} line
  */
 
-/** What a step hides unless it asks for it. */
+/** The optional parts of the page, which a lesson step can show or hide. */
 export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'timeouts', 'diagram'];
 
 /**
- * A step that does not say what it shows. Its run cannot be changed, and its program is hidden,
- * because a comment may answer the question.
+ * The default for a step that does not specify what to show. The user cannot edit the run, and the
+ * program is hidden, because its comments could give away the answer.
  * @type {Show}
  */
 export const SHOW_ALL = {
@@ -56,27 +62,34 @@ export const SHOW_ALL = {
 
 /**
  * @typedef {object} LessonState
- * @property {string} name of its file, or the id of a text that is not one of the page's lessons
- * @property {string} packed such a text, compressed for the address; empty for the page's lessons
- * @property {readonly Problem[]} problems what is wrong with the text; then there are no steps
- * @property {number} step the current one, from 0
- * @property {'asking' | 'checking' | 'playing' | 'trying' | 'done'} phase asking: a question or a
- *   trial waits for the first choice; checking: the core finds out whether new settings reach the
- *   goal; playing: the run shows the answer, or how the goal is reached; trying: the goal is not
- *   reached yet; done: also where there is nothing to do
+ * @property {string} name the file name of a built-in lesson, or the id of a custom one
+ * @property {string} packed the compressed text of a custom lesson, for the URL; empty for a
+ *   built-in lesson
+ * @property {readonly Problem[]} problems errors in the lesson's source. A lesson with errors has
+ *   no steps
+ * @property {number} step the index of the current step, from 0
+ * @property {'asking' | 'checking' | 'playing' | 'trying' | 'done'} phase `asking`: waiting for the
+ *   user's first choice; `checking`: the core is checking whether new settings reach the goal;
+ *   `playing`: the run is showing the answer; `trying`: the goal is not reached yet; `done`: the
+ *   task is finished, or the step has none
  * @property {string | null} guess
- * @property {string | null} answer the core's
- * @property {readonly import('../pkg/types.js').RunSet[]} runSets behind it, if it is about many
+ * @property {string | null} answer the correct answer, computed by the core
+ * @property {readonly import('../pkg/types.js').RunSet[]} runSets the runs behind the answer, if
+ *   the question is about many runs
  * @property {Record<string, string>} settings that were changed to reach the goal
  * @property {string} problem why the core has no answer
- * @property {Show} show of the current step
- * @property {readonly Remark[]} remarks those of the step that belong to the opened run
- * @property {readonly (number | null)[]} solutionTicks of the entries in the schedule of its solution
- * @property {readonly Run[]} runs one for each of its worlds, once they are computed
- * @property {readonly Attempt[]} attempts the choices that the reader has tried, the newest last
+ * @property {Show} show what the current step displays
+ * @property {readonly Remark[]} remarks the step's remarks that apply to the open run
+ * @property {readonly (number | null)[]} solutionTicks the tick of each schedule entry in the
+ *   step's solution
+ * @property {readonly Run[]} runs the run of each `World` of the step, once computed
+ * @property {readonly Attempt[]} attempts the choices that the user has tried, the newest last
  */
 
-/** @typedef {{ value: string, fails: boolean[] }} Attempt `fails` is by world */
+/**
+ * @typedef {{ value: string, fails: boolean[] }} Attempt a choice that the user tried, and for each
+ *   side-by-side run whether it failed
+ */
 
 /** @type {LessonState} */
 const OPENING = Object.freeze({
@@ -98,23 +111,28 @@ const OPENING = Object.freeze({
 });
 
 /**
+ * Whether the current lesson step shows an optional part of the page.
  * @param {Pick<State, 'lesson'>} state
  * @param {string} part one of `STEP_PARTS`
  */
 export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
 
-/** With these parts, the reader acts at the nodes: in any way, or only at their timers. */
+/**
+ * The step parts that let the user act on nodes: `actions` allows every action, and `timeouts` only
+ * allows firing timers.
+ */
 export const ACTING_PARTS = ['actions', 'timeouts'];
 
 /**
- * Whether a step lets the reader act at the nodes now. A question must be answered first.
+ * Whether a step lets the user act at the nodes now. A question must be answered first.
  * @param {Pick<State, 'lesson'>} state
  */
 export const invitesActions = ({ lesson }) =>
   lesson?.phase !== 'asking' && ACTING_PARTS.some((part) => stepShows({ lesson }, part));
 
 /**
- * The tick at which the run waits for the reader: that of the next action in the step's solution.
+ * The tick at which playback pauses for the user to act, which is the tick of the next action in
+ * the step's solution.
  * @param {State} state
  * @returns {number} Infinity if none lies ahead
  */
@@ -125,8 +143,8 @@ export function nextActionTick({ lesson, scenario, now }) {
 }
 
 /**
- * The node that the remarks of a step have named last. It does not depend on the story, which has
- * no remarks while a question is open, or after an action.
+ * The node named by the most recent remark of the lesson step. This reads the remarks rather than
+ * the story, because the story omits them while a question is open and after the user has acted.
  * @param {State} state
  * @returns {number | null}
  */
@@ -135,8 +153,8 @@ export const subjectNode = ({ lesson, now, ticks }) =>
   null;
 
 /**
- * The node that a step follows: the selected one, or else the one that it names. It is never
- * faulty.
+ * The node whose point of view a lesson step shows: the selected node, or else the node that the
+ * step names. Faulty nodes are skipped. Returns null if the step follows no node.
  * @param {Partial<Pick<State, 'lesson' | 'selection'>>} state
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @returns {number | null}
@@ -147,7 +165,7 @@ export function followedNode({ lesson, selection }, run) {
   return listenerOf(run, selection?.kind === 'node' ? [selection.id, named] : [named]);
 }
 
-/** Among so few nodes, the messages of all are shown even if one node is followed. */
+/** Up to this number of nodes, all messages are shown even when a lesson follows one node. */
 const FEW_NODES = 4;
 
 /**
@@ -158,7 +176,8 @@ export const isFiltered = ({ followedNode: node, trace }) =>
   node !== null && trace.header.n > FEW_NODES;
 
 /**
- * @param {LessonState | null} lesson null if it opens now
+ * Applies a change to the lesson state.
+ * @param {LessonState | null} lesson null if the lesson is being opened
  * @param {Partial<LessonState>} change
  * @returns {LessonState}
  */
@@ -168,8 +187,8 @@ export const changedLesson = (lesson, change) => ({ ...OPENING, ...lesson, ...ch
 const REVEALING = ['play', 'seek', 'tick', 'select'];
 
 /**
- * A lesson has no settings. Nor does it show the answer before the reader has given
- * one.
+ * Whether the open lesson forbids an action. Lessons block the Settings dialog, and block playing,
+ * seeking and selecting until the user has answered the question.
  * @param {Pick<State, 'lesson'>} state
  * @param {Action} action
  * @returns {boolean}

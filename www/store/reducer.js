@@ -1,4 +1,5 @@
-// How each action changes the state. Pure: it touches no document, no clock and no worker.
+// The reducer, which computes the next state for each action. It is pure: it uses no DOM, clock or
+// worker.
 
 import { current, withPlayhead, withStep } from './history.js';
 import { SOURCES } from './sources.js';
@@ -13,12 +14,12 @@ import {
 /** @import { Action, Target, State } from './state.js' */
 
 /**
- * What stays selected and picked when a new run replaces the old one.
+ * The selection and the picked nodes to keep when a new run replaces the old one.
  * @param {State} state
  * @param {import('../pkg/types.js').Preview} next
  */
 function keptSelection({ opened, selection, picked, preview }, next) {
-  // The first run has the selection of its link.
+  // The first run keeps the selection that was read from the URL.
   if (!preview) return { selection };
   if (!opened || !selection || !SOURCES[opened.from].keeps?.includes(selection.kind)) return {};
   return { selection, picked: next.valid?.algorithm === preview?.valid?.algorithm ? picked : null };
@@ -35,8 +36,8 @@ function ifInRun(target, n, messages) {
 }
 
 /**
- * Whether a selection on the stage opens Details. A lesson has no tabs, and a reader of a program
- * stays with its code.
+ * Whether selecting something on the stage switches to the tab Details. It does not in a lesson,
+ * which has no tabs, or while the user is looking at a program's code.
  * @param {State} state
  */
 const opensDetails = ({ lesson, view, preview }) =>
@@ -77,7 +78,8 @@ const CHANGES = {
     notices,
     ...keptSelection(state, preview),
     edit: current(state.history)?.edit ?? null,
-    // What the stage follows belongs to one run. The first is that of the link.
+    // `stage.follow` refers to one particular run, so reset it, except on the first run, where it
+    // comes from the URL.
     stage: state.preview ? { layout: state.stage.layout } : state.stage,
   }),
   starting: () => ({ phase: 'starting' }),
@@ -158,6 +160,7 @@ const CHANGES = {
 };
 
 /**
+ * Applies an action to the state.
  * @param {State} state
  * @param {Action} action
  * @returns {State} the same object when nothing changed

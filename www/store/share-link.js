@@ -1,5 +1,5 @@
-// Makes the link to share. It has a checksum, so that the page notices when a chat tool cut it, and
-// it is compressed if that makes it much shorter.
+// Builds the link for the Share dialog. The link has a checksum, so that the page notices when a
+// chat tool has truncated it, and it is compressed if that makes it much shorter.
 
 import { pack } from '../platform/packed-text.js';
 import {
@@ -13,9 +13,9 @@ import {
 
 /** @import { State } from './state.js' */
 
-/** Short links stay readable. */
+/** Links up to this many characters are not compressed, so that they stay readable. */
 const PACK_FROM = 400;
-/** The compressed text may have at most this share of the plain length. */
+/** Compression is used only if it shrinks the text to at most this fraction of its length. */
 const PACKED_SHARE = 0.8;
 
 /**
@@ -29,13 +29,13 @@ export function fnv1a(text) {
 }
 
 /**
- * The same checksum as in the core.
+ * The checksum of a link (parameter `c`), as four hex digits. It must match the core's.
  * @param {string} text
  */
 export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(16).padStart(4, '0');
 
 /**
- * The run and its moment, as the fragment of a link that leaves the page.
+ * The fragment of a shared link: the scenario, the playhead and a checksum.
  * @param {Pick<State, 'scenario' | 'now'>} state
  */
 export function shareText({ scenario, now }) {
@@ -51,17 +51,19 @@ export function shareText({ scenario, now }) {
 const DIGEST_SHARED = 8;
 
 /**
+ * Adds the first characters of a run's digest to its scenario, as parameter `d`.
  * @param {string} scenario
- * @param {string} [digest] of its run
+ * @param {string} [digest]
  */
 export const withDigest = (scenario, digest) =>
   digest ? withParams(scenario, { d: digest.slice(0, DIGEST_SHARED) }) : scenario;
 
 /**
- * A link has the digest of its run, so that it notices if a later version changes the run. If the
- * user has edited the program since, the link has the edited text instead.
+ * The scenario for a shared link. It includes the run's digest, so that the page can detect if a
+ * later version computes a different run. If the user has edited the program without running it,
+ * the link gets the edited program instead.
  * @param {State} state
- * @param {string} [digest] of the run on the page
+ * @param {string} [digest] the digest of the displayed run
  */
 export const scenarioToShare = (state, digest) =>
   state.programs?.editedScenario(state) ??

@@ -24,8 +24,8 @@
  */
 
 /**
- * The one rule for time: after any change, the run plays from the moment at which the change takes
- * effect. With reduced motion it waits there, except in a lesson, which has no timeline on small
+ * After any edit, the run plays from the moment at which the edit takes effect. If the user prefers
+ * reduced motion, the run pauses there instead, except in a lesson, which has no timeline on small
  * screens.
  * @type {Source['start']}
  */

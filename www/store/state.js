@@ -1,5 +1,8 @@
-// The state of the page as one plain value: its type, its first value, and the actions that change
-// it. reducer.js says what each action changes.
+// The state of the page as one immutable value: its type, its initial value, the action types and
+// some selectors. reducer.js defines what each action changes.
+//
+// The state holds only what a link contains and what several views read. Everything else is local
+// to one view.
 
 import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
@@ -13,35 +16,41 @@ import { clamp } from '../trace/clamp.js';
 
 /**
  * @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped' | 'failed' |
- *   'invalid'} Phase invalid: the program has an error, and cannot run
+ *   'invalid'} Phase the status of the current scenario. `asking`: an expensive run awaits
+ *   confirmation; `refused`: the run is too large or the scenario is unusable; `invalid`: the
+ *   Python program has an error
  */
 /**
  * @typedef {{ kind: 'node' | 'message', id: number }} Target what is selected or hovered
  */
-/** @typedef {{ now: number, entry?: number }} Stop a tick, and an entry of the story at that tick */
+/**
+ * @typedef {{ now: number, entry?: number }} Stop where playback should pause: a tick, and
+ *   optionally the index of a story entry at that tick
+ */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
 /**
  * @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}` |
- *   null} DialogName a term is the glossary, opened at this entry
+ *   null} DialogName the open dialog. `term-<name>` is the glossary, opened at that term
  */
 /**
- * What the reader has chosen in the toolbar of the stage. The algorithm's UI says what it means.
+ * The options that the user chose in the toolbar of the stage. The algorithm's UI interprets them.
  * @typedef {object} StageOptions
- * @property {string} [layout] a link holds it
- * @property {string} [follow] a link holds it
- * @property {{ nodes: number[], value: string }} [stroke] the inputs that the reader is painting
- * @property {import('../draw/pen.js').Point[]} [edge] the ends of the edge that the reader is drawing
+ * @property {string} [layout] saved in the URL
+ * @property {string} [follow] saved in the URL
+ * @property {{ nodes: number[], value: string }} [stroke] the inputs that the user is painting
+ * @property {import('../draw/pen.js').Point[]} [edge] the ends of the edge that the user is drawing
  */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
 /**
  * The scenario that was opened last. Its run may not be shown yet.
  * @typedef {object} Opened
- * @property {string} text as it was written
+ * @property {string} text the scenario before parsing
  * @property {import('./sources.js').SourceName} from
- * @property {number | null} at the tick at which its run starts; null: the moment in the text
+ * @property {number | null} at the tick at which the playhead starts; null to use the scenario's
+ *   own `at`
  * @property {boolean} play start playing as soon as the run is ready
- * @property {FaultEdit | null} edit of the faults that made it
+ * @property {FaultEdit | null} edit the fault edit that produced the scenario
  */
 /**
  * @typedef {object} OpenRequest
@@ -55,8 +64,9 @@ import { clamp } from '../trace/clamp.js';
 /**
  * An earlier run that is shown beside the run on the page.
  * @typedef {object} Comparison
- * @property {string} scenario of the earlier run
- * @property {import('../pkg/types.js').Valid} [valid] its settings, once the core has read them
+ * @property {string} scenario the scenario of the earlier run
+ * @property {import('../pkg/types.js').Valid} [valid] the earlier run's settings, once the core has
+ *   parsed them
  * @property {import('../trace/run.js').Run[]} runs the earlier run and the run on the page, as far
  *   as they are computed
  */
@@ -64,13 +74,14 @@ import { clamp } from '../trace/clamp.js';
 /**
  * @typedef {object} EditedProgram
  * @property {string} text
- * @property {boolean} isRestored it comes from a draft, and the reader has not run it since
- * @property {InputError | null} error why it cannot run
- * @property {OpenAssignment | null} assignment the one that was read last
+ * @property {boolean} isRestored true if the text was restored from a draft and has not been run
+ *   since
+ * @property {InputError | null} error the error that prevents the program from running
+ * @property {OpenAssignment | null} assignment the most recently loaded assignment
  */
 /**
- * @typedef {{ address: string, content: Assignment, isFromFile?: boolean }} OpenAssignment see
- *   assignment.js
+ * @typedef {{ address: string, content: Assignment, isFromFile?: boolean }} OpenAssignment a loaded
+ *   programming assignment, and where it came from
  */
 
 /**
@@ -78,10 +89,11 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} Check
  * @property {string} text the scenario that is checked
  * @property {boolean} isBusy
- * @property {number | null} done the share of the work, if it is known
- * @property {string} message what it does now, or why it has ended early
+ * @property {number | null} done the completed fraction of the work, if known
+ * @property {string} message the current activity, or why the check ended early
  * @property {CheckReport | null} report
- * @property {(Grade | null)[]} grades of each case; null until it is known
+ * @property {(Grade | null)[]} grades one for each case of an assignment; null until the case is
+ *   graded
  * @property {{ scenario: string, base: string } | null} opened the counterexample that was opened
  *   last, and the scenario that it replaced
  */
@@ -90,34 +102,35 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} State
  * @property {Phase} phase
  * @property {Opened | null} opened
- * @property {boolean} isOpening the playhead is not yet that of the run of `opened`
+ * @property {boolean} isOpening true while `now` still refers to the run before `opened`
  * @property {string} scenario canonical text of what is shown, without the playhead
- * @property {FaultEdit | null} edit of the faults that made that scenario
- * @property {Preview | null} preview the result of parsing it
+ * @property {FaultEdit | null} edit the fault edit that produced `scenario`
+ * @property {Preview | null} preview the result of parsing `scenario`
  * @property {import('./algorithm-ui.js').AlgorithmUi | null} ui the UI of its algorithm
- * @property {number} now the playhead, a tick
+ * @property {number} now the playhead, in ticks (microseconds of simulated time)
  * @property {number} ticks the last tick
- * @property {number | null} entry of the story, if one was chosen among those at the playhead
- * @property {boolean} isStep the playhead has come here by a single step
+ * @property {number | null} entry the index of the chosen story entry, which matters when several
+ *   share the playhead's tick
+ * @property {boolean} isStep true if the playhead was last moved by a single step
  * @property {boolean} playing
  * @property {Stop | null} stop where playing pauses, after a presenter has pressed Page Down
  * @property {number} speed
  * @property {Target | null} selection
  * @property {Target | null} hover
- * @property {number[] | null} picked the nodes that the reader is picking for an action. The
- *   first is the one whose action it is
+ * @property {number[] | null} picked the nodes that the user is picking for an action, such as a
+ *   partition. The first is the node on which the action was started
  * @property {StageOptions} stage
  * @property {string} view the name of the view that was chosen
  * @property {Theme} theme
  * @property {DialogName} dialog
- * @property {Description | null} description the parameter table
- * @property {Progress | null} progress of the run that is computed
+ * @property {Description | null} description the core's table of parameters, once loaded
+ * @property {Progress | null} progress the progress of the run being computed
  * @property {import('./commands/index.js').Programs | null} programs the services for Python
  *   programs, once they are loaded
  * @property {EditedProgram} program what the editor for programs holds
  * @property {Notice[]} notices
  * @property {Check} check
- * @property {History} history what was opened or made here, step by step
+ * @property {History} history the undo history
  * @property {LessonState | null} lesson the one that is open
  * @property {Comparison | null} comparison
  */
@@ -151,6 +164,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'dismiss', notice: Notice }} Action
  */
 
+/** The playback speeds that the user can choose, as multiples of the normal speed. */
 export const SPEEDS = Object.freeze([0.25, 1, 4]);
 
 /** @type {Check} */
@@ -164,7 +178,7 @@ export const NO_CHECK = Object.freeze({
   message: '',
 });
 
-/** What is known of a run; a new run begins with these values. */
+/** The parts of the state that are reset for each new run. */
 export const NO_RUN = Object.freeze({
   now: 0,
   ticks: 0,
@@ -232,7 +246,8 @@ export const programOf = ({ preview }) =>
 
 /**
  * @param {Pick<State, 'phase' | 'preview'>} state
- * @returns the settings on the page; null if they stand in for those of a program with an error
+ * @returns the validated settings; null if the program has an error, because the settings are then
+ *   only the core's fallback
  */
 export const usableSettings = ({ phase, preview }) =>
   (phase !== 'invalid' && preview?.valid) || null;

@@ -1,6 +1,6 @@
-// Holds the immutable state of the page. Listeners are called at most once a frame, however many
-// actions changed the state. The large buffers of a run are beside the state, so they are never
-// copied.
+// The store, which holds the immutable state of the page. Listeners are called at most once per
+// animation frame, however many actions were dispatched. The current run, with its large buffers,
+// is kept outside the state.
 
 /** @import { State, Action } from './state.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -14,13 +14,15 @@
  * @property {(action: Action) => void} dispatch
  * @property {(run: Run | null) => void} setRun sets the run on the page; only commands/open-run.js
  *   calls it
- * @property {(listener: Listener) => () => void} subscribe returns how to stop listening
+ * @property {(listener: Listener) => () => void} subscribe returns a function that unsubscribes
  */
 
 /**
+ * Creates the store.
  * @param {(state: State, action: Action) => State} reduce
  * @param {State} initial
- * @param {(notify: () => void) => void} schedule runs `notify` soon, once; a frame's paint
+ * @param {(notify: () => void) => void} schedule schedules one call of `notify`, normally for the
+ *   next animation frame
  * @returns {Store}
  */
 export function createStore(reduce, initial, schedule) {

@@ -1,13 +1,13 @@
-// Searches sorted numbers: how many are at or before a tick. `Groups` keeps such numbers for many
-// groups (each node, each sender) in one array.
+// Binary searches over sorted arrays, used to find what has happened up to a tick. `Groups` stores
+// one sorted list per group (such as per node) in a single typed array.
 
 /** @typedef {ArrayLike<number>} Numbers */
 
 /**
- * The first index in items[from..to) whose key is above `limit`, or `to` if there is none. It reads
- * the key of each item where it is, so nothing has to be copied.
+ * Binary search: the first index in items[from..to) for which `key[item]` exceeds `limit`, or `to`
+ * if there is none. The keys are looked up indirectly, so a trace column need not be copied.
  * @param {Numbers} items  sorted by key
- * @param {Numbers} key    by item
+ * @param {Numbers} key the key of each item, indexed by item
  * @param {number} limit
  * @param {number} [from]
  * @param {number} [to]
@@ -44,14 +44,14 @@ export function upperBound(sorted, limit, from, to) {
 }
 
 /**
- * Items by group, in their original order inside each group: group g is items[start[g]..start[g +
- * 1]).
+ * Several lists packed into one array: the items of group g are items[start[g]..start[g + 1]).
  * @typedef {{start: Uint32Array, items: Uint32Array}} Groups
  */
 
 /**
- * @param {Numbers} items   in the order to keep inside a group
- * @param {Numbers} groupOf the group of each item, by the number of the item
+ * Groups items with a stable counting sort.
+ * @param {Numbers} items
+ * @param {Numbers} groupOf the group of each item, indexed by item
  * @param {number} count    the number of groups
  * @returns {Groups}
  */
@@ -80,7 +80,7 @@ export function rowsByNode({ length, node }, n) {
  * The items of a group whose key is at most `limit`, such as the events of a node up to a tick.
  * @param {Groups} groups
  * @param {number} group
- * @param {Numbers} key by item
+ * @param {Numbers} key the key of each item, indexed by item
  * @param {number} limit
  */
 export function itemsUpTo({ start, items }, group, key, limit) {
@@ -89,10 +89,11 @@ export function itemsUpTo({ start, items }, group, key, limit) {
 }
 
 /**
- * The last of `itemsUpTo`, without making an array: a frame asks this for every node.
+ * The last item of `itemsUpTo`. It allocates no array, because it is called for every node in every
+ * frame.
  * @param {Groups} groups
  * @param {number} group
- * @param {Numbers} key by item
+ * @param {Numbers} key the key of each item, indexed by item
  * @param {number} limit
  */
 export function lastUpTo({ start, items }, group, key, limit) {
@@ -101,7 +102,8 @@ export function lastUpTo({ start, items }, group, key, limit) {
 }
 
 /**
- * Sums weights with prefix sums, so that each sum takes one search.
+ * Precomputes prefix sums, so that the total weight of a group's items up to a limit takes only one
+ * binary search.
  * @param {Groups} groups
  * @param {Numbers} key by item
  * @param {(item: number) => number} weight
@@ -135,11 +137,11 @@ export function groupBy(items, keyOf) {
 const BLOCK = 128;
 
 /**
- * Indexes intervals [from, to) in blocks that know their latest end, so that a search skips blocks
- * that are over.
+ * Builds an index for finding the intervals [from, to) that contain a tick. Each block of `BLOCK`
+ * intervals stores its latest end, so a search can skip blocks whose intervals have all ended.
  * @param {Numbers} ids   sorted by their start
- * @param {Numbers} from  by id
- * @param {Numbers} to    by id
+ * @param {Numbers} from the start of each interval, indexed by id
+ * @param {Numbers} to the end of each interval, indexed by id
  * @returns {(tick: number, until?: number) => number[]}  the ids whose interval contains the tick,
  *   or any moment from the tick to `until`, sorted by their start
  */

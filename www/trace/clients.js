@@ -1,4 +1,4 @@
-// The clients of a run, and the history of their commands.
+// The clients of a run, and the history of the commands that they sent, such as `put x 1`.
 
 import { dataText, shortText } from './fields.js';
 import { memoizeWeak } from './memoize.js';
@@ -12,15 +12,16 @@ import { tickOf } from './time.js';
  * @typedef {object} Command
  * @property {number} client
  * @property {string} operation such as `put x kqz`
- * @property {number} requested a tick
- * @property {number} answered a tick; infinite if the command stays open
+ * @property {number} requested the tick of the request
+ * @property {number} answered the tick of the answer; Infinity if the command is never answered
  * @property {number | null} answeredBy
  * @property {string} result
- * @property {number} violated the tick from which a violation names it; infinite if none does
+ * @property {number} violated the tick of the first violation that involves this command; Infinity
+ *   if there is none
  */
 
 /**
- * How many nodes are no clients. Clients have the last ids.
+ * The number of nodes that are not clients. Clients have the highest ids.
  * @param {Pick<Header, 'n' | 'clients'>} header
  */
 export const withoutClients = ({ n, clients }) => n - clients;
@@ -37,7 +38,7 @@ function operationText(operation) {
   return parts.map(shortText).join(' ');
 }
 
-/** @type {(run: Run) => Command[]} in the order of their requests */
+/** @type {(run: Run) => Command[]} all client commands of a run, in the order of their requests */
 export const historyOf = memoizeWeak(({ report: { history = [], violations } }) =>
   history.map((command, index) => {
     const violation = violations.find(({ commands }) => commands?.includes(index));
@@ -65,7 +66,7 @@ export const commandsOf = (run, client, tick) =>
 /**
  * @param {Command} command
  * @param {number} tick
- * @returns {string} such as `→ None`, or `→ ?` while it is open
+ * @returns {string} such as `→ None`, or `→ ?` if the command is unanswered at the tick
  */
 export const resultText = ({ answered, result }, tick) => `→ ${answered <= tick ? result : '?'}`;
 

@@ -11,18 +11,20 @@ import TABLES from '../pkg/tables.json' with { type: 'json' };
 /** @import { Header } from '../pkg/types.js' */
 
 /**
- * @typedef {Uint8Array | Uint16Array | Uint32Array | Int32Array | Float64Array} Column  ticks are
- *   f64 in very long runs
+ * @typedef {Uint8Array | Uint16Array | Uint32Array | Int32Array | Float64Array} Column a column of
+ *   a trace table. Ticks are stored as f64 in very long runs
  */
 /**
- * A table or a column that the run does not have is empty. For example, `events.about`, the payment
- * or the block of an event, is filled only in networks that pass payments on.
- *
- * `events` are in the order of the run. `messages.from[id]` is the sender of message `id`, and
- * `held` is the value that an honest sender would have sent. `queued`, `departed` and `arrived` are
- * ticks. An empty cell, such as the departure of a message that never left, holds a number above
- * all ticks (`absent`). A lost or withheld message can have `arrived`, too: only
- * `header.outcomes[outcome[id]]` says whether it was delivered.
+ * The record of a run, as tables of columns. For example, `messages.from[id]` is the sender of
+ * message `id`. `events` is in chronological order.
+ * - A table or column that the run does not use is empty. For example, `events.about` (the payment
+ *   or block of an event) is filled only in networks that relay payments.
+ * - `messages.held` is the value that an honest sender would have sent.
+ * - `queued`, `departed` and `arrived` are ticks (microseconds).
+ * - An empty cell, such as the departure of a message that never left, holds a number above all
+ *   ticks (see `absent`).
+ * - Lost and withheld messages can have `arrived`, too. Only `header.outcomes[outcome[id]]` says
+ *   whether a message was delivered.
  * @typedef {{ header: Header } & { [Name in keyof typeof TABLES]:
  *   { length: number } & Record<keyof typeof TABLES[Name], Column> }} Trace
  */
@@ -39,7 +41,8 @@ const ARRAYS = {
 };
 
 /**
- * The value of an empty cell: all bits are 1; in f64, the number closest to 2^64 - 1.
+ * The sentinel that marks an empty cell in a column: all bits set, or for f64 the number closest to
+ * 2^64 - 1.
  * @param {Column} column
  * @returns {number}
  */
@@ -48,9 +51,10 @@ export function absent(column) {
 }
 
 /**
+ * Reads a cell of a column.
  * @param {Column} column
  * @param {number} index
- * @returns {number | null} null if it is empty
+ * @returns {number | null} null if the cell is empty or out of range
  */
 export function present(column, index) {
   const value = column[index];
@@ -60,17 +64,19 @@ export function present(column, index) {
 const UTF8 = new TextDecoder();
 
 /**
+ * Reads the string with index `at` from a pair of tables for strings.
  * @param {Trace['fields']} texts where each text starts and ends
- * @param {Trace['fields_utf8']} bytes of all texts
+ * @param {Trace['fields_utf8']} bytes the UTF-8 bytes of all strings
  * @param {number} at
- * @returns {string} empty if none
+ * @returns {string} empty if the index is out of range
  */
 export function textAt({ length, start, end }, { byte }, at) {
   return at < length ? UTF8.decode(byte.subarray(start[at], end[at])) : '';
 }
 
 /**
- * @param {ArrayBuffer} buffer the answer to a request `run`; the columns are views of it
+ * Decodes a trace buffer from the core.
+ * @param {ArrayBuffer} buffer from the answer to a `run` request. The columns are views into it
  * @returns {Trace}
  * @throws {RangeError} if the buffer is truncated
  */

@@ -7,11 +7,13 @@ import { memoizeWeak } from './memoize.js';
 
 /**
  * @typedef {Object} EventsByKind
- * @property {(...kinds: EventName[]) => Uint32Array} events  of any of these kinds, in order
- * @property {(kind: EventName) => Uint32Array} messages  the messages of those events, in order
+ * @property {(...kinds: EventName[]) => Uint32Array} events the events of any of the given kinds,
+ *   in order
+ * @property {(kind: EventName) => Uint32Array} messages the message ids of the events of one kind,
+ *   in order
  */
 
-/** @type {(trace: Trace) => EventsByKind} */
+/** @type {(trace: Trace) => EventsByKind} groups the events of a trace by kind; cached per trace */
 export const byKind = memoizeWeak(({ header, events }) => {
   const { kind, message, length } = events;
   const sizes = new Uint32Array(256);

@@ -1,5 +1,5 @@
-// The faults in a run: who changed sides or crashed, which links were cut, and what happened
-// to messages in transit. Each fault is an event of the trace.
+// Queries about the faults in a run: which nodes are faulty or crashed, which links are cut, and
+// what happened to messages in transit. Each fault is an event of the trace.
 
 import { present } from './decode.js';
 import { memoizeLast } from './memoize.js';
@@ -15,23 +15,27 @@ import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
  */
 /**
  * @typedef {Object} Faults
- * @property {AppliedFault[]} all  in order
- * @property {(event: number) => { side: number[], payload: string } | undefined} detail
- * @property {(tick: number, node: number) => boolean} faulty  at a moment
- * @property {(tick: number, node: number) => boolean} byzantine  a faulty node that does more than
- *   crash
+ * @property {AppliedFault[]} all all faults, in chronological order
+ * @property {(event: number) => { side: number[], payload: string } | undefined} detail additional
+ *   data of a fault event: the nodes on one side of a partition, or the payload of a request
+ * @property {(tick: number, node: number) => boolean} faulty
+ * @property {(tick: number, node: number) => boolean} byzantine whether the node is faulty and does
+ *   more than crash
  * @property {boolean} hasCrash  whether any node of the run crashes
  * @property {(node: number) => boolean} everFaulty
- * @property {(tick: number, node: number) => boolean} crashed  it has crashed and not restarted
- * @property {(tick: number, node: number) => boolean} offline  it has crashed, or is away for a
- *   while
- * @property {(tick: number) => [number, number][]} cutLinks  links that are cut within a group
+ * @property {(tick: number, node: number) => boolean} crashed whether the node has crashed and not
+ *   restarted
+ * @property {(tick: number, node: number) => boolean} offline whether the node is crashed or
+ *   temporarily offline
+ * @property {(tick: number) => [number, number][]} cutLinks the individually cut links, apart from
+ *   those between the groups of a partition
  * @property {(tick: number) => boolean} partitioned  whether a partition or a cut is in force
  * @property {(tick: number, one: number, two: number) => boolean} isCut
- * @property {(tick: number) => number[][]} groups  into which partitions divide the nodes, the
- *   largest first
- * @property {(message: number) => boolean} isExtra  it is a duplicate or injected
- * @property {(message: number) => AppliedFault[]} to  what happened to a message
+ * @property {(tick: number) => number[][]} groups the groups into which partitions divide the
+ *   nodes, the largest first
+ * @property {(message: number) => boolean} isExtra whether the message is a duplicate or was
+ *   injected
+ * @property {(message: number) => AppliedFault[]} to the faults that were applied to a message
  */
 
 /** @type {EventName[]} */
@@ -71,8 +75,8 @@ export function faultsOf(trace, kinds) {
   const extra = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);
   /**
    * @param {...EventName} names
-   * @returns {(tick: number, node: number) => EventName | null} which of these events happened
-   *   last to a node, up to a tick
+   * @returns {(tick: number, node: number) => EventName | null} a function that gives the kind of a
+   *   node's last such event up to a tick
    */
   function lastAmong(...names) {
     const byNode = groupItems(kinds.events(...names), events.node, header.n);
@@ -90,7 +94,8 @@ export function faultsOf(trace, kinds) {
     const last = lastSide(tick, node);
     return last ? last === 'corrupt' : traitors.has(node);
   };
-  // A node that is set to crash is Byzantine only if its messages are altered as well.
+  // With the strategy `crash`, a faulty node counts as Byzantine only if a message of it is
+  // altered.
   const liars =
     header.settings.strategy === 'crash'
       ? new Set(messages.from.filter((_, id) => messages.value[id] !== messages.held[id]))

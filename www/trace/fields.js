@@ -5,7 +5,8 @@ import { textAt } from './decode.js';
 /** @import { Trace } from './decode.js' */
 
 /**
- * The value of a field. A type that JSON lacks is an object with one key.
+ * The value of a message field or state field. Python types that JSON lacks are objects with a
+ * single key, such as `{ tuple: [1, 2] }`.
  * @typedef {null | boolean | number | string | any[] | Tagged} Data
  * @typedef {{tuple?: Data[], set?: Data[], dict?: [Data, Data][], record?: Field[],
  *   repr?: string, error?: import('../pkg/types.js').InputError}} Tagged
@@ -13,22 +14,25 @@ import { textAt } from './decode.js';
  */
 
 /**
+ * The name of a message's kind, or an empty string if it has none.
  * @param {Trace} trace
  * @param {number} id a message
- * @returns {string} empty if it has none
+ * @returns {string}
  */
 export function kindOf({ header, messages }, id) {
   return header.message_kinds[messages.kind[id]]?.name ?? '';
 }
 
 /**
- * Whether the messages of a run say values. If not, their kinds have classes, such as `control`.
+ * Whether the messages of a run carry values, such as votes. Otherwise each message kind has a
+ * class instead, such as `control`.
  * @param {Pick<Trace, 'header'>} trace
  */
 export const hasValues = ({ header }) => header.message_kinds.every((kind) => !kind.class);
 
 /**
- * The kind that a program gave to a message. Other kinds have their own sentences and signs.
+ * The kind that a Python program gave to a message. Built-in kinds are excluded, because they have
+ * their own translations and symbols.
  * @param {Trace} trace
  * @param {number} id
  * @returns {string} empty if there is none
@@ -41,7 +45,7 @@ export function programKindOf({ header, messages }, id) {
 /**
  * @param {Trace} trace
  * @param {number} id a message
- * @returns {Field[]} all but its kind
+ * @returns {Field[]} the message's fields, except for its kind
  */
 export function fieldsOf(trace, id) {
   const fields = Object.entries(JSON.parse(textAt(trace.fields, trace.fields_utf8, id) || '{}'));
@@ -49,10 +53,11 @@ export function fieldsOf(trace, id) {
 }
 
 /**
- * The value of a program's message, if it is data such as a list and so stands among the fields.
+ * The field `value` of a program's message as short text. A message has this field when its value
+ * is structured data, such as a list.
  * @param {Trace} trace
  * @param {number | null} id
- * @returns {string} empty if it is not
+ * @returns {string} empty if there is no such field
  */
 export function valueFieldOf(trace, id) {
   if (id === null || !trace.header.program) return '';
@@ -89,7 +94,8 @@ export function dataText(data) {
 }
 
 /**
- * Data in the notation of Python, without quotes and spaces. Of an enum's member, only its name.
+ * Formats data compactly: Python notation without quotes and spaces. An enum member is reduced to
+ * its name.
  * @param {Data} data
  */
 export function shortText(data) {
@@ -99,9 +105,10 @@ export function shortText(data) {
 }
 
 /**
+ * Truncates a text to `most` characters, ending in an ellipsis.
  * @param {string} text
  * @param {number} most
- * @returns {string} at most so many characters
+ * @returns {string}
  */
 export const clipped = (text, most) =>
   text.length > most ? `${[...text].slice(0, most - 1).join('')}…` : text;

@@ -1,6 +1,5 @@
-// What each node knows at a tick: what it heard so far, and what it decided. The events of each
-// node stand next to each other, sorted by time and with running counts, so every answer is a
-// binary search.
+// Queries about what each node has received and decided up to a tick. Events are grouped by node
+// and sorted by time, with prefix sums, so each query is a binary search.
 
 import { present } from './decode.js';
 import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
@@ -24,6 +23,7 @@ import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.j
  */
 
 /**
+ * Builds the `Knowledge` part of a run's index.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @returns {Knowledge}

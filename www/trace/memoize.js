@@ -1,7 +1,7 @@
-// Keeps results that are needed again and again, such as the layout of a run in every frame.
+// Memoization for results that are needed repeatedly, such as the layout of a run in every frame.
 
 /**
- * Keeps the last result, as long as the arguments are the same.
+ * Memoizes a function with a cache of one entry. Arguments are compared by identity.
  * @template {any[]} A
  * @template R
  * @param {(...args: A) => R} make
@@ -19,7 +19,7 @@ export function memoizeLast(make) {
 }
 
 /**
- * Keeps one result for each object, as long as the object itself is in use.
+ * Memoizes a function of one object in a WeakMap, so a result is freed together with its object.
  * @template {object} O
  * @template R
  * @param {(object: O) => R} make

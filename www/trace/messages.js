@@ -1,5 +1,8 @@
-// The messages of a run: which are queued, in flight or withheld at a tick, and who relayed, signed
-// or changed them. A message is in flight while departed <= tick < arrived.
+// Queries about the messages of a run: which are queued, in flight or withheld at a tick, and who
+// relayed, signed or altered them. A message is in flight while departed <= tick < arrived.
+//
+// In some scenarios each node has a single messenger, who carries one message at a time and must
+// return before taking the next. Messages then wait in a queue at their sender.
 
 import { absent } from './decode.js';
 import { hasValues } from './fields.js';
@@ -25,6 +28,7 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
  */
 
 /**
+ * Builds the message queries of a run's index.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @param {Faults} faults
@@ -57,8 +61,8 @@ export function indexMessages(trace, kinds, faults) {
 }
 
 /**
- * Queues are first in, first out. So the waiting messages of a sender stand next to each other in
- * its list, directly after the message that the messenger took last.
+ * Builds the queries for messenger queues. Queues are first in, first out, so a sender's waiting
+ * messages are a contiguous range of its messages, right after the one that departed last.
  * @param {number} n
  * @param {Uint32Array} sent  in the order of time
  * @param {Trace['messages']} messages
@@ -92,7 +96,7 @@ function queues(n, sent, { from, queued, departed, arrived }) {
 }
 
 /**
- * The way back takes a messenger as long as the way out.
+ * Whether a messenger is on the way back, which takes as long as the way out.
  * @param {number} tick
  * @param {number} departed
  * @param {number} arrived
@@ -105,15 +109,15 @@ function isReturning(tick, departed, arrived, never) {
 
 /**
  * @typedef {Object} Provenance
- * @property {(id: number) => boolean} isFalse  whether it is not what an honest sender would have
- *   sent: a lie, or a message that a fault has altered or injected
- * @property {(id: number) => boolean} isLie  whether it differs from what its sender held, and the
- *   sender was faulty when it sent it
+ * @property {(id: number) => boolean} isFalse whether a message differs from what an honest sender
+ *   would have sent: it is a lie, or a fault has altered or injected it
+ * @property {(id: number) => boolean} isLie whether a message differs from the value that its
+ *   sender held, and the sender was faulty at the time
  * @property {Uint32Array} falseMessages  by departure
  * @property {Uint32Array} lies  by departure
- * @property {(id: number) => number[]} path  who passed it on, from its origin to its sender;
- *   without paths only its sender
- * @property {(id: number) => number[]} signers  who signed it, in the order of signing
+ * @property {(id: number) => number[]} path the nodes that relayed a message, from its origin to
+ *   its sender; only the sender if the algorithm has no relay paths
+ * @property {(id: number) => number[]} signers the nodes that signed a message, in order
  */
 
 /**
@@ -126,14 +130,14 @@ function isReturning(tick, departed, arrived, never) {
 function provenance({ header, messages, hops, signatures }, departures, injected, { faulty, to }) {
   const { value, held, outcome, path, round, from, queued } = messages;
   const silent = header.outcomes.indexOf('withheld');
-  // A block has no value, so it stays the same even if the schedule gives it one.
+  // A message that carries a block has no value, so altering its value has no effect.
   const canDiffer = (/** @type {number} */ id) =>
     hasValues({ header }) || held[id] !== absent(held);
   const differs = (/** @type {number} */ id) =>
     outcome[id] !== silent && value[id] !== held[id] && canDiffer(id);
   const isFalse = (/** @type {number} */ id) => differs(id) || injected.has(id);
-  // A node changes sides after all other events of a tick, except at the start. If no fault has
-  // touched a message, only its sender can have made it differ.
+  // A node turns faulty or honest after all other events of a tick (except at tick 0), so check the
+  // previous tick. If no fault touched the message, the difference must be the sender's lie.
   const isLie = (/** @type {number} */ id) =>
     differs(id) && (faulty(Math.max(queued[id] - 1, 0), from[id]) || to(id).length === 0);
   const falseMessages = departures.filter(isFalse);

@@ -11,13 +11,13 @@ import { memoizeWeak } from './memoize.js';
 /**
  * @typedef {object} NodeState
  * @property {Map<string, Data>} fields
- * @property {{name: string, since: number, due: number}[]} timers those that are set, the next one
+ * @property {{name: string, since: number, due: number}[]} timers the pending timers, the earliest
  *   first
  */
 
 /**
- * A node sets or deletes a field, or one of its timers is set or ends. `json` is the new value of
- * the field, empty if it is deleted, or the tick at which the timer is due.
+ * A recorded change of a node: a field is set or deleted, or a timer is set or ends. `json` is the
+ * field's new value (empty if deleted), or the tick at which the timer is due.
  * @typedef {{ tick: number, node: number, kind: ChangeName, name: string, json: string }} Change
  */
 
@@ -34,7 +34,7 @@ const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
     })),
     byNode: rowsByNode(changes, header.n),
     /**
-     * The last answer for each node: most frames ask for the same.
+     * Caches the last result for each node, because consecutive frames mostly need the same state.
      * @type {Map<number, {end: number, state: NodeState}>}
      */
     last: new Map(),
@@ -47,25 +47,29 @@ export const hasTimers = memoizeWeak((/** @type {Trace} */ { header, changes }) 
 );
 
 /**
- * The last moment of a run includes the timers that fire after its last event.
+ * Treats the last tick of a run as infinitely late, to include timers that fire after the last
+ * event.
  * @param {Trace} trace
  * @param {number} tick
  */
 const until = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : tick);
 
 /**
+ * Whether node states are available at a tick. The core stops recording them in very long runs.
  * @param {Trace} trace
  * @param {number} tick
- * @returns {boolean} whether states are known then
+ * @returns {boolean}
  */
 export const hasStates = (trace, tick) =>
   until(trace, tick) < (trace.header.changes_truncated ?? Infinity);
 
 /**
+ * The fields and pending timers of a node at a tick.
  * @param {Trace} trace
  * @param {number} tick
  * @param {number} node
- * @returns {NodeState | null} null until the node has acted
+ * @returns {NodeState | null} null before the node's first change, or if states are no longer
+ *   recorded
  */
 export function stateAt(trace, tick, node) {
   if (!hasStates(trace, tick)) return null;
@@ -80,8 +84,10 @@ export function stateAt(trace, tick, node) {
 }
 
 /**
+ * Replays changes to compute a node's state.
  * @param {Change[]} all
- * @param {Uint32Array} past the positions of one node's changes; copying them would slow seeking
+ * @param {Uint32Array} past the indices in `all` of the node's changes. Copying the changes instead
+ *   would slow down seeking
  * @returns {NodeState}
  */
 function stateAfter(all, past) {
@@ -121,7 +127,9 @@ export function changesOf(trace, tick, node) {
   return Array.from(itemsUpTo(byNode, node, trace.changes.time, tick), (at) => all[at]);
 }
 
-/** For each field, all values that any node got in it, in the order of the run. */
+/**
+ * All assignments to each state field, by field name, across all nodes and in chronological order.
+ */
 export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
   const assignments = indexOf(trace).all.filter(({ kind, json }) => kind === 'field' && json);
   return groupBy(assignments, ({ name }) => name);
@@ -130,7 +138,7 @@ export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
 /**
  * @param {Trace} trace
  * @param {string[]} fields
- * @returns {number} the most of these fields that a node has after any tick
+ * @returns {number} the largest number of these fields that one node has set at the same time
  */
 export function mostAtOnce(trace, fields) {
   let most = 0;
@@ -146,7 +154,7 @@ export function mostAtOnce(trace, fields) {
 
 /**
  * @param {Data} data
- * @returns {Data[]} the items of a list or a tuple, or else itself
+ * @returns {Data[]} the items of a list or tuple; any other value is wrapped in an array
  */
 export const itemsOf = (data) =>
   Array.isArray(data) ? data : (/** @type {Tagged | null} */ (data)?.tuple ?? [data]);

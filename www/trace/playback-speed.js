@@ -1,6 +1,6 @@
-// How fast a run plays at speed 1x. One message is slow enough to follow, and a whole run is short
-// enough for a lesson. The time in which nodes only connect has a speed of its own, so that the
-// reader does not wait long.
+// Computes how fast a run plays at speed 1x. The aim is that a single message is slow enough to
+// follow, and a whole run is short enough for a lesson. The initial period in which nodes only
+// connect to each other plays faster.
 
 import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
@@ -12,33 +12,37 @@ import { parseTime } from './time.js';
 /** @import { Run } from './run.js' */
 
 /**
- * `from` and `to` are ticks, `pace` is in ticks per millisecond at 1x.
+ * A period of the run with a constant playback speed. `from` and `to` are ticks, and `pace` is in
+ * ticks per real millisecond at 1x.
  * @typedef {{ from: number, to: number, pace: number }} PlaybackSection
  */
 
-/** How long a message is usually on its way. */
+/** How long a message normally takes to cross the screen, in real time. */
 const TRANSIT_MS = 1200;
-/** Short runs play more slowly, but no message takes longer than this. */
+/** Short runs are slowed down, but only until a message takes this long to cross the screen. */
 const LONG_TRANSIT_MS = 3600;
 const LEAST_MS = 6000;
 const WHOLE_MS = 90000;
-/** The length of the time in which nodes only connect. */
+/** The maximum playing time of the initial period in which nodes only connect. */
 const PRELUDE_MS = 4000;
-/** The length of the first round of a run without messages. */
+/** The playing time of the first round in a run whose trace has no messages. */
 const FIRST_ROUND_MS = 1500;
 const SAMPLE = 2000;
-/** The longest wait for the next event if no message is on its way. */
+/** The longest real time to wait for the next event while no message is in flight. */
 const IDLE_MS = 700;
-/** The longest wait if only late messages are on their way. */
+/** The longest real time to wait for the next event while only slow messages are in flight. */
 const WAITING_MS = 2500;
-/** Messages that change no state, such as heartbeats, play `speed` times as fast. That begins and
- * ends so many usual delays after and before a change. */
+/**
+ * Periods without state changes, such as a series of heartbeats, play `speed` times as fast. The
+ * speed-up starts `after` message delays after a change, and ends `before` delays before the next.
+ */
 const ROUTINE = { speed: 3, after: 5, before: 3 };
 
 /**
  * @param {Trace} trace
  * @param {number} from
- * @returns {number} the longest way in ticks among the first messages that depart after `from`
+ * @returns {number} the longest transit time, in ticks, among the first `SAMPLE` messages that
+ *   depart after `from`
  */
 function transitTicks({ messages }, from) {
   let longest = 1;
@@ -66,9 +70,9 @@ function section(trace, from, to) {
 }
 
 /**
- * Regions grow fast at first, and then ever more slowly. So each section has as many rounds as all
- * before it, and takes little longer than the one before. The last one also has the rounds that
- * are left.
+ * The playback sections of a large vote among neighbours. Regions of equal value grow quickly at
+ * first and then ever more slowly, so playback accelerates: each section has as many rounds as all
+ * earlier ones together, but takes only slightly longer than the previous one.
  * @param {Trace} trace
  */
 function sectionsOfRounds({ header: { round_spans: spans } }) {
@@ -87,17 +91,18 @@ function sectionsOfRounds({ header: { round_spans: spans } }) {
   return sections;
 }
 
-/** The ticks that a message usually needs. */
+/** The typical delay of a message, in ticks. */
 const delayOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const { regions, settings } = trace.header;
   return (regions.length === 0 && parseTime(settings.delay)) || transitTicks(trace, 0);
 });
 
-/** The sections of a run, from 0 to the end. */
+/** Divides a run into consecutive sections, each with its own playback speed. */
 export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
   const { ticks } = trace.header;
   if (!trace.header.has_messages) return sectionsOfRounds(trace);
-  // Timers may go on for any time, and a fault may change that time. The speed must not change.
+  // A program with timers can run for any length of time, and a fault may change that length. So
+  // the speed depends only on the message delay, and stays the same after an edit.
   if (trace.header.program?.wake) {
     return [{ from: 0, to: ticks, pace: delayOf(trace) / TRANSIT_MS }];
   }
@@ -109,8 +114,8 @@ export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
 
 /**
  * @param {Trace} trace
- * @returns {number} the tick at which something happens first: before a client acts, nodes only
- *   connect
+ * @returns {number} the tick of the first payment, before which nodes only connect to each other; 0
+ *   if the run has no payments
  */
 export function startOf(trace) {
   const first = trace.events.time[byKind(trace).events('produce')[0]] ?? 0;
@@ -134,7 +139,7 @@ function playbackSectionAt(trace, tick) {
  */
 export const playbackSpeedAt = (trace, tick) => playbackSectionAt(trace, tick).pace;
 
-/** When the state of a node changes or a fault happens, ascending. */
+/** The sorted ticks at which a node's state changes or a fault happens. */
 const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>
   Float64Array.from(
     [...fieldHistory(trace).values(), index.faults.all].flat(),
@@ -154,12 +159,12 @@ function isRoutine(run, tick) {
 }
 
 /**
- * Plays a run for some time. Where nodes only wait, as for a timer or a block, it hurries
- * to the next event.
+ * Advances the playhead by a span of real time. Idle periods, in which nodes only wait for a timer
+ * or a block, are fast-forwarded.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} tick
- * @param {number} real in ms at 1x
- * @returns {number} the tick afterwards
+ * @param {number} real the elapsed real time, in ms at speed 1x
+ * @returns {number} the new tick
  */
 export function playedFor(run, tick, real) {
   const { trace, index } = run;

@@ -1,5 +1,5 @@
-// A finished run, as all views read it: its trace, the index that answers questions about a moment,
-// the core's report, and the UI of its algorithm.
+// The type `Run`, which is what views read: a finished run's trace, the index for queries about a
+// tick, the core's report, and the UI of its algorithm. Also has helpers for the network graph.
 
 /** @import { Report } from '../pkg/types.js' */
 /** @import { AlgorithmUi } from '../store/algorithm-ui.js' */
@@ -11,7 +11,7 @@
 /**
  * @param {Trace['header']} header
  * @param {number} node
- * @returns {number[]} ascending
+ * @returns {number[]} the ids of the node's neighbours, ascending
  */
 export function neighboursOf({ complete, edges, n }, node) {
   if (complete) return [...Array(n).keys()].filter((other) => other !== node);
@@ -20,8 +20,8 @@ export function neighboursOf({ complete, edges, n }, node) {
 }
 
 /**
- * The node that a view is about if the reader has chosen none: the first of some that is not
- * faulty and receives messages, or else any such node.
+ * The default node for a view when the user has selected none: a node that is not faulty and
+ * receives messages. The `preferred` nodes are tried first, and the fallback is node 0.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number[]} [preferred]
  */

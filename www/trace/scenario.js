@@ -1,9 +1,9 @@
-// The only module that knows the syntax of a scenario's text: `key=value` joined by `&`, with lists
-// joined by commas. It is for texts that the core has not read yet, and for changing them. The
-// entries of the list `schedule` have a syntax of their own, which store/fault-schedule.js knows.
+// Reads and edits the text of a scenario: `key=value` pairs joined by `&`, with lists joined by
+// commas. No other module takes this text apart. The entries of the list `schedule` have their own
+// syntax, which store/fault-schedule.js handles.
 //
-// The core checks a text, fills in the defaults and prints the canonical text. So the settings of a
-// run come from its answers, `preview.valid` and `trace.header`, and never from here.
+// Nothing here validates a text or fills in defaults; the core does that. So read the settings of a
+// run from the core's answers (`preview.valid` and `trace.header`), never from this module.
 
 import PARAMS from '../pkg/params.json' with { type: 'json' };
 import { parseTime, writeTime } from './time.js';
@@ -11,13 +11,14 @@ import { parseTime, writeTime } from './time.js';
 /** @import { ParamRole } from '../pkg/types.js' */
 
 /**
- * New values by key. Null, undefined and an empty list remove the key.
+ * Changes to a scenario: the new value for each key. Null, undefined or an empty list removes the
+ * key.
  * @typedef {Record<string, string | number | (string | number)[] | null | undefined>} Changes
  */
 
 /**
  * @param {...ParamRole} roles
- * @returns {string[]} the keys that have one of them
+ * @returns {string[]} the scenario keys whose parameter has one of these roles
  */
 export const keysOf = (...roles) =>
   PARAMS.filter(({ role }) => roles.some((one) => one === role)).map(({ key }) => key);
@@ -29,9 +30,10 @@ const pairsOf = (text) => text.split('&').filter(Boolean);
 const keyOf = (pair) => pair.split('=', 1)[0];
 
 /**
+ * Percent-encodes a scenario value in the same way as the core.
  * @param {string} value
  * @param {string} [key]
- * @returns {string} escaped as the core does it
+ * @returns {string}
  */
 export function encodeValue(value, key) {
   const kept = key === 'schedule' ? /%(2C|27|28|29|3D)/g : /%2C/g;
@@ -41,7 +43,8 @@ export function encodeValue(value, key) {
 }
 
 /**
- * A value with wrong escapes stays as it is. The core reports the error.
+ * Percent-decodes a scenario value. A malformed value is returned unchanged, for the core to
+ * report.
  * @param {string} value
  */
 export function decodeValue(value) {
@@ -53,9 +56,9 @@ export function decodeValue(value) {
 }
 
 /**
+ * Splits a scenario into its keys and decoded values, without validating them or adding defaults.
  * @param {string} text
- * @returns {Record<string, string>} what the text itself says, unescaped, unchecked and without
- *   defaults
+ * @returns {Record<string, string>}
  */
 export const paramsOf = (text) =>
   Object.fromEntries(
@@ -63,7 +66,8 @@ export const paramsOf = (text) =>
   );
 
 /**
- * Whether a text can be changed. The core must first unpack a packed text, and convert an old one.
+ * Whether `withParams` can edit a text. Compressed and version 1 texts must first be converted by
+ * the core.
  * @param {string} text
  */
 export function isEditable(text) {
@@ -72,8 +76,8 @@ export function isEditable(text) {
 }
 
 /**
- * Commas in parentheses and quotes belong to their item.
- * @param {string} [value] of a list
+ * Splits a comma-separated value into items. Commas inside parentheses or quotes do not split.
+ * @param {string} [value]
  */
 export function listOf(value = '') {
   const items = [''];
@@ -87,8 +91,9 @@ export function listOf(value = '') {
 }
 
 /**
- * @param {string} value a number, a percentage or a time
- * @returns {number} a share for a percentage, and ticks for a time
+ * Parses a number, a percentage or a time: `5%` gives 0.05, and `2ms` gives 2000 ticks.
+ * @param {string} value
+ * @returns {number}
  */
 export const amountOf = (value) =>
   parseTime(value) ?? (value.endsWith('%') ? Number(`${value.slice(0, -1)}e-2`) : Number(value));
@@ -129,12 +134,13 @@ export const scenarioWith = (params) => withParams('v=2', params);
 /**
  * @param {string} text
  * @param {number} tick
- * @returns {string} the scenario that opens there
+ * @returns {string} the scenario with its initial playhead (`at`) set to the tick
  */
 export const atTick = (text, tick) => withParams(text, { at: tick > 0 ? writeTime(tick) : null });
 
 /**
- * A link can name a moment, such as `at=first-lie`. The core knows only times.
+ * Removes a named moment, such as `at=first-lie`, from a scenario, because the core accepts only
+ * times for `at`.
  * @param {string} text
  * @returns {{ plain: string, moment: string | null }} the text for the core, and the name
  */
@@ -146,7 +152,8 @@ export function withoutMoment(text) {
 
 /**
  * @param {string} text
- * @returns {string} what determines its run, whatever the order of keys
+ * @returns {string} a key that is equal for scenarios with the same settings, ignoring their order
+ *   and labels such as the title
  */
 const runKey = (text) =>
   pairsOf(withoutParams(text.trim(), keysOf('text', 'label')))
@@ -154,6 +161,7 @@ const runKey = (text) =>
     .join('&');
 
 /**
+ * Whether two scenarios have the same settings, ignoring their order and labels such as the title.
  * @param {string} one
  * @param {string} other
  */
@@ -161,7 +169,7 @@ export const sameRun = (one, other) => runKey(one) === runKey(other);
 
 /**
  * @param {string} text
- * @returns {string} the text for people: without its code
+ * @returns {string} the scenario for display, with program code replaced by an ellipsis
  */
 export function shortened(text) {
   const short = (/** @type {string} */ pair) =>
@@ -173,8 +181,9 @@ export function shortened(text) {
 const ABOUT_NODES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'numbers'];
 
 /**
+ * Removes all settings that depend on the number of nodes or of faulty nodes.
  * @param {string} text
- * @returns {string} without what fits only one number of nodes or of faulty nodes
+ * @returns {string}
  */
 export function withoutSize(text) {
   const given = paramsOf(text);
@@ -182,7 +191,8 @@ export function withoutSize(text) {
     ({ key, type, formula = '', overriddenBy }) =>
       ABOUT_NODES.includes(type) ||
       /\bt\b/.test(formula) ||
-      // Weights that stand in for inputs are those of values, and a single one is a share.
+      // A list of weights has one item per node, unless the weights are an alternative to `inputs`
+      // (one per value). A single weight is a fraction, which fits any size.
       (type === 'weights' && !overriddenBy && given[key]?.includes(',')),
   );
   return withoutParams(

@@ -1,6 +1,6 @@
-// Converts time to a height and back, in one of three ways: one step for each tick with an event,
-// one step for each round, or proportional to the ticks. Each is a piecewise linear function that
-// only grows.
+// Scales that map ticks to positions on a time axis and back. There are three kinds: `events` gives
+// one step to each tick with an event, `rounds` gives one step to each round, and `time` is
+// proportional to the ticks. Each scale is piecewise linear and monotonic.
 
 import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
@@ -14,8 +14,8 @@ import { clamp } from './clamp.js';
 /**
  * @typedef {Object} TimeScale
  * @property {number} length  the height of the whole run in steps
- * @property {(tick: number) => number} height
- * @property {(height: number) => number} moment
+ * @property {(tick: number) => number} height the position of a tick, in steps
+ * @property {(height: number) => number} moment the inverse of `height`
  */
 
 /** @type {readonly TimeScaleKind[]} */
@@ -27,9 +27,10 @@ const MARGIN = 0.12;
 const known = memoizeWeak(() => ({}));
 
 /**
+ * The time scale of the given kind for a run.
  * @param {{trace: Trace, index: Index}} run
  * @param {TimeScaleKind} by
- * @returns {TimeScale}  the same object for the same run
+ * @returns {TimeScale} cached per run and kind
  */
 export const timeScaleOf = ({ trace, index }, by) => (known(trace)[by] ??= make(trace, index, by));
 
@@ -71,7 +72,7 @@ function byRounds(bands, ticks) {
 /**
  * @param {Numbers} times
  * @param {Numbers} heights
- * @returns {TimeScale} linear between these
+ * @returns {TimeScale} the scale that interpolates linearly between the given points
  */
 function linear(times, heights) {
   /**
@@ -92,8 +93,8 @@ function linear(times, heights) {
 }
 
 /**
- * For a slider from 0 to 1. Half of its length is proportional to time, and half is divided equally
- * between some ticks. So ticks that lie close together can be told apart.
+ * A scale from 0 to 1 for the timeline slider. It averages a proportional scale with one that
+ * spaces the given ticks evenly, so that ticks that lie close together can be told apart.
  * @param {number[]} ticks ascending
  * @param {number} end the last tick
  * @returns {TimeScale}
@@ -108,10 +109,11 @@ export function spreadOut(ticks, end) {
 }
 
 /**
- * Stretches a scale so that some ticks have given heights. Of several, the last counts.
+ * Stretches a scale so that the marked ticks are at given heights. If several marks have the same
+ * tick, the last one applies.
  * @param {TimeScale} scale
- * @param {{ tick: number, height: number }[]} marks both ascending
- * @param {number} after the height that follows the last mark
+ * @param {{ tick: number, height: number }[]} marks ascending in both tick and height
+ * @param {number} after the height to add after the last mark
  * @returns {TimeScale}
  */
 export function stretched(scale, marks, after) {

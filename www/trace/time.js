@@ -1,6 +1,7 @@
-// A trace counts time in ticks. Reports have milliseconds, and scenarios have times with a unit.
+// Converts between units of time. Traces count ticks (microseconds of simulated time), reports use
+// milliseconds, and scenarios use text with a unit, such as `1.5s`.
 
-/** One tick is a microsecond of simulated time. */
+/** The number of ticks in a millisecond. One tick is a microsecond of simulated time. */
 export const MS = 1000;
 export const SECOND = 1000 * MS;
 
@@ -8,14 +9,15 @@ export const SECOND = 1000 * MS;
 const UNITS = { us: 1, ms: MS, s: SECOND, min: 60 * SECOND };
 
 /**
- * @param {{ ms: number }} moment of a report
+ * Converts the time of an item in a report from milliseconds to ticks.
+ * @param {{ ms: number }} moment
  * @returns {number}
  */
 export const tickOf = ({ ms }) => Math.round(ms * MS);
 
 /**
  * @param {string} [text] such as `1.5s`
- * @returns {number | null} ticks; null if it is no time
+ * @returns {number | null} the time in ticks; null if the text is not a time
  */
 export function parseTime(text = '') {
   const found = /^(\d{1,15}(?:\.\d+)?) *(us|ms|s|min)$/.exec(text);
@@ -23,8 +25,9 @@ export function parseTime(text = '') {
 }
 
 /**
+ * Formats ticks as a time in a scenario, such as `250ms` or `1.5s`, in the same way as the core.
  * @param {number} ticks
- * @returns {string} as the core writes it in a scenario
+ * @returns {string}
  */
 export const writeTime = (ticks) =>
   ticks >= SECOND && ticks % MS === 0 ? `${ticks / SECOND}s` : `${ticks / MS}ms`;

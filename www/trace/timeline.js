@@ -1,4 +1,5 @@
-// The timeline of a run: its ticks, its rounds, and the verdicts that the core gave on the way.
+// Queries about the timeline of a run: the ticks that have events, the rounds, and the verdict of
+// each property at a tick.
 
 import { upperBound, groupBy } from './binary-search.js';
 import { tickOf } from './time.js';
@@ -9,7 +10,7 @@ import { tickOf } from './time.js';
 /**
  * @typedef {Object} Timeline
  * @property {(tick: number) => number | null} nextTick      the next tick with an event
- * @property {(tick: number) => number | null} previousTick  the last tick before it with an event
+ * @property {(tick: number) => number | null} previousTick the previous tick with an event
  * @property {() => Band[]} roundBands  the rounds, if there are any
  * @property {(tick: number, property: string, subject?: number | null) => Judged} verdict  without
  *   a subject, the verdict is about the whole run
@@ -20,7 +21,8 @@ import { tickOf } from './time.js';
 const OPEN = { verdict: 'open' };
 
 /**
- * A deadline may come after the last event. The playhead stops at that event.
+ * Whether the playhead `tick` has reached a moment of the report. A moment after the last event,
+ * such as a deadline, counts as reached at the end of the run, because the playhead stops there.
  * @param {{ ticks: number }} header
  * @param {{ ms: number }} moment
  * @param {number} tick

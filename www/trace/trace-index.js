@@ -1,6 +1,6 @@
-// Answers questions about a run at a tick. The index is built once for a trace. After that each
-// answer takes a few binary searches, so every frame can draw the picture again while the reader
-// drags the playhead.
+// Builds the index of a trace, which answers queries such as "which messages are in flight at tick
+// 400?". The index is built once per run. Each query then takes a few binary searches, which is
+// fast enough to redraw every frame while the user drags the playhead.
 
 import { faultsOf } from './faults.js';
 import { knowledge } from './knowledge.js';
@@ -22,6 +22,7 @@ import { voteHistory } from './votes.js';
  */
 
 /**
+ * Builds the index of a trace synchronously. See also `indexInSlices`.
  * @param {Trace} trace
  * @returns {Index}
  */
@@ -32,7 +33,9 @@ export function indexTrace(trace) {
   return step.value;
 }
 
-/** Fewer events are indexed in one step, because a pause would take longer than the work. */
+/**
+ * A trace with fewer events is indexed in one go, because yielding would take longer than the work.
+ */
 const EVENTS_AT_ONCE = 20_000;
 
 /**

@@ -1,5 +1,5 @@
-// What nodes hold at a tick and after a round: the value of each node, the proposals and the coin
-// tosses. It reads the events and does not count votes again.
+// Queries about the value that each node holds at a tick or after a round, and about proposals and
+// coin tosses. The results are read from the trace's events; no votes are recounted here.
 
 import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 import { clamp } from './clamp.js';
@@ -11,7 +11,7 @@ import { withoutClients } from './clients.js';
 /**
  * @typedef {Object} VoteHistory
  * @property {number[]} correct         the nodes that never lie, and are not crashed at the end
- * @property {number[]} deciders      those of them that have to decide: all but the sender of a
+ * @property {number[]} deciders the correct nodes that have to decide: all but the sender of a
  *   broadcast
  * @property {number} rounds          the number of rounds
  * @property {boolean} hasRounds      if not, charts show the whole run as one round
@@ -19,7 +19,8 @@ import { withoutClients } from './clients.js';
  * @property {(tick: number) => number} roundAt    the number of rounds that are over at the tick
  * @property {(tick: number) => number} roundOf    the round to which a tick belongs, 0 for tick 0
  * @property {(tick: number, node: number) => number | null} held  the value of a node
- * @property {(round: number, node: number) => number | null} heldAfter  round 0: at the start
+ * @property {(round: number, node: number) => number | null} heldAfter the value of a node after a
+ *   round; round 0 gives the initial value
  * @property {(round: number, node: number) => number | null} proposal  what the node proposed in
  *   phase 2
  * @property {(round: number, node: number) => number | null} toss      the result of its coin toss
@@ -28,16 +29,16 @@ import { withoutClients } from './clients.js';
  *   else 1
  */
 
-/** @type {import('../pkg/types.js').NoProposal} the value of an empty proposal */
+/** @type {import('../pkg/types.js').NoProposal} the value code of an empty proposal */
 export const UNSURE = 254;
-/** @type {import('../pkg/types.js').Tampered} the value of a message that was forged */
+/** @type {import('../pkg/types.js').Tampered} the value code of a forged message */
 export const TAMPERED = 253;
 
 /**
+ * Converts a value code of the trace to the text that reports use.
  * @param {{values: string[]}} header
- * @param {number | null} value  by number
- * @returns {string | null}  as reports write it, "u" for an empty proposal, "t" for an altered
- *   payment, null for no value
+ * @param {number | null} value an index into `header.values`, `UNSURE` or `TAMPERED`
+ * @returns {string | null} "u" for an empty proposal, "t" for an altered payment, null for no value
  */
 export function reportedValue({ values }, value) {
   if (value === TAMPERED) return 't';
@@ -48,10 +49,10 @@ export function reportedValue({ values }, value) {
 export const LETTERS = 'abcdefgh';
 
 /**
- * The name by which views know a value. It is a letter, or for a literal of Python the letter whose
- * colour it has, a colon, and the literal: `c:(1, 2)`.
+ * The name by which views refer to a value. It is normally a letter. For a Python literal it is the
+ * letter that determines the colour, a colon, and the literal: `c:(1, 2)`.
  * @param {{values: string[]}} header
- * @param {number | null} value by number
+ * @param {number | null} value a value code of the trace
  */
 export function valueName(header, value) {
   const text = reportedValue(header, value);
@@ -61,18 +62,19 @@ export function valueName(header, value) {
 
 /**
  * @param {{values: string[]}} header
- * @returns {string[]} by number
+ * @returns {string[]} the `valueName` of each value of a run, indexed by value code
  */
 export const valueNames = (header) => header.values.map((_, i) => valueName(header, i) ?? '');
 
 /**
- * @param {string} name of a value
- * @returns {string} empty for a letter
+ * The Python literal in a value's name: `c:(1, 2)` gives `(1, 2)`.
+ * @param {string} name
+ * @returns {string} empty if the name is a plain letter
  */
 export const literalOf = (name) => name.slice(2);
 
 /**
- * How the schedule writes a value: by its position among the scenario's values.
+ * The code for a value in the fault schedule: the letter for its position among the run's values.
  * @param {import('../pkg/types.js').Header} header
  * @param {string} name
  */
@@ -108,7 +110,7 @@ export function voteHistory(trace, kinds) {
     if (event !== undefined) return events.value[event];
     return node === sender ? header.inputs[node] : null;
   };
-  // What the messages of a reader's own program mean, only the program knows.
+  // The phases of a Python program's messages can mean anything, so they are not read as proposals.
   const phases = !header.program && trace.messages.phase.includes(2) ? 2 : 1;
   return {
     correct,
@@ -129,7 +131,7 @@ export function voteHistory(trace, kinds) {
 }
 
 /**
- * The nodes that neither lie nor are crashed at a tick. Pictures show them with their values.
+ * The nodes that are neither Byzantine nor crashed at a tick, without clients.
  * @param {Pick<import('./run.js').Run, 'trace' | 'index'>} run
  * @param {number} tick
  */
@@ -139,8 +141,8 @@ export const runningHonest = ({ trace, index: { faults } }, tick) =>
   );
 
 /**
- * Where node 0 sends its value to all, a node gets its value by its decision. The event of such a
- * decision names no round, so the round follows from its time.
+ * The events that give nodes their values in a broadcast from node 0, where deciding also sets a
+ * node's value. Such decision events have no round, so the round is derived from their time.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @param {number[]} ends
@@ -170,7 +172,8 @@ function proposals({ header, messages }) {
 /**
  * @param {Trace} trace
  * @param {Uint32Array} list  events
- * @returns {(round: number, node: number) => number | null}  their values
+ * @returns {(round: number, node: number) => number | null} looks up the value of a node's event in
+ *   a round
  */
 function byRound({ header, events }, list) {
   const found = new Map(

@@ -165,7 +165,7 @@ function cutForm(menu, node) {
 }
 
 /**
- * Whether the reader can give a node a plain value. A program with clients expects their commands.
+ * Whether the user can give a node a plain value. A program with clients expects their commands.
  * @param {Run} run
  */
 export const takesRequests = ({ trace: { header } }) =>
@@ -271,7 +271,7 @@ export function nodeFaultMenu(store, run, node, commands) {
 }
 
 /**
- * The buttons of a step in which the reader fires timers.
+ * The buttons of a step in which the user fires timers.
  * @type {Mount<Pick<Commands, 'editRun'>>}
  */
 export const lessonTimers = defineView(({ store }, commands) => ({

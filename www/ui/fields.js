@@ -19,14 +19,14 @@ function wordFor({ family }, name) {
 }
 
 /**
- * The name of a setting for readers.
+ * The name of a setting for users.
  * @param {Named} named
  * @param {string} key
  */
 export const labelOf = (named, key) => wordFor(named, key) ?? key;
 
 /**
- * The name of a setting's value for readers.
+ * The name of a setting's value for users.
  * @param {Named} named
  * @param {string} key
  * @param {string} option

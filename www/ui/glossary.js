@@ -29,7 +29,7 @@ export function withGlossaryLinks(sentence, store) {
 }
 
 /**
- * The content of the glossary dialog. It marks the term that the reader asked about.
+ * The content of the glossary dialog. It marks the term that the user asked about.
  * @param {Store} store
  */
 export function glossary(store) {

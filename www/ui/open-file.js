@@ -12,7 +12,7 @@ export const FILE_MAX = 1024 * 1024;
 /**
  * @param {File} file
  * @returns {Promise<OpenedFile>}
- * @throws {Error} with a sentence for the reader
+ * @throws {Error} with a sentence for the user
  */
 export async function readFile(file) {
   if (file.size > FILE_MAX) throw new Error(t('file-too-long', { name: file.name, max: FILE_MAX }));

@@ -139,7 +139,7 @@ const inputsOf = ({ reads }, state) =>
   reads?.map((read) => (typeof read === 'function' ? read(state) : state[read])) ?? [state];
 
 /**
- * Whether new elements would lose the reader's focus or scroll position.
+ * Whether new elements would lose the user's focus or scroll position.
  * @param {Element} el
  */
 const isInUse = (el) =>
@@ -270,7 +270,7 @@ export function trackHover({ el, store, signal }, hitTest = selectionAt) {
 }
 
 /**
- * While the mouse is over a list, only the reader scrolls it. On a touch screen `:hover` stays
+ * While the mouse is over a list, only the user scrolls it. On a touch screen `:hover` stays
  * after a tap, so it does not count.
  * @param {Element} el
  */

@@ -118,13 +118,13 @@ function examples({ preview, scenario }, { openRun }) {
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ store, update }, { commands }) => {
   /**
-   * The positions that the reader chose, by control, until their runs are shown.
+   * The positions that the user chose, by control, until their runs are shown.
    * @type {Map<string, string>}
    */
   const chosen = new Map();
   /** How many changes have no run yet. */
   let pending = 0;
-  /** A small screen shows only the first row of controls, until the reader asks for more. */
+  /** A small screen shows only the first row of controls, until the user asks for more. */
   let isExpanded = false;
 
   function toggleExpanded() {

@@ -18,7 +18,7 @@ import { defineView } from '../ui/view.js';
 const FAILURES = ['NO_CORE', 'NO_WASM', 'NO_WORKER', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
 
 /**
- * The text of an error report. It says nothing about the reader.
+ * The text of an error report. It says nothing about the user.
  * @param {State} state
  * @param {Notice} notice
  * @param {string} agent the name and version of the browser
@@ -43,7 +43,7 @@ const action = (name, text, act) =>
   html`<button class="plain link" data-action=${name} @click=${act}>${text}</button>`;
 
 /**
- * What the reader can do about a notice.
+ * What the user can do about a notice.
  * @param {Notice} notice
  * @param {Store} store
  * @param {Commands} commands

@@ -1,4 +1,4 @@
-// The buttons that undo and redo the reader's changes, and Compare.
+// The buttons that undo and redo the user's changes, and Compare.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -27,7 +27,7 @@ export const mount = defineView((_, { commands }) => ({
   render({ history, comparison }) {
     const compare = html`<button data-action="compare" aria-pressed=${comparison !== null}
       @click=${commands.toggleComparison}>${t('comparison-toggle')}</button>`;
-    // Shown once the reader has changed something. The keyboard also undoes opening a scenario.
+    // Shown once the user has changed something. The keyboard also undoes opening a scenario.
     const hasChanges = current(history)?.madeHere || redoStep(history);
     const steps = html`${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
       ${button('redo', redoStep(history) !== null, commands.redo, 'Control+Shift+Z')}`;

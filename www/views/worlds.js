@@ -119,7 +119,7 @@ function card(state, world, i) {
 
 /** @type {import('../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store, update, signal }) => {
-  // On a narrow stage, the reader chooses which world is shown.
+  // On a narrow stage, the user chooses which world is shown.
   el.closest('.stage')?.addEventListener('change', update, { signal });
   /**
    * The arrangement of each small stage, for its last size.

@@ -102,7 +102,7 @@ function environmentOf(core, trust) {
   return {
     spawn: () => new Worker(trust(url)),
     loadCore: () => withRetry(load),
-    /** Downloads the core before it is needed. The reader sees neither progress nor failure. */
+    /** Downloads the core before it is needed. The user sees neither progress nor failure. */
     prefetch: () => void load(),
     setTimer,
   };

@@ -14,7 +14,7 @@ export class EngineError extends Error {
   }
 }
 
-/** The reader ended the work. */
+/** The user ended the work. */
 export const stopped = () => new EngineError({ code: 'STOPPED', message: 'Stopped.' });
 
 /**

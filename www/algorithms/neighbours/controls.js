@@ -18,7 +18,7 @@ const STRATEGIES = ['stubborn', 'same', 'random', 'equivocate', 'split', 'crash'
 
 /**
  * The control for the number of values. A change clears `inputs`, or no node would start with an
- * added value. A vote among neighbours keeps `inputs`, because the reader can edit each input.
+ * added value. A vote among neighbours keeps `inputs`, because the user can edit each input.
  * @param {Valid} valid
  * @returns {Control}
  */

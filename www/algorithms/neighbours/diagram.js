@@ -92,7 +92,7 @@ export function noteText(run, width, hasAnswers = true) {
 
 /**
  * The rounds up to the playhead, for paper. Of too many, it has the latest. Without answers it has
- * the earliest, because the reader needs the starting values.
+ * the earliest, because the user needs the starting values.
  * @param {Scene} scene
  */
 export function figure(scene) {

@@ -1,4 +1,4 @@
-// The part of Share that writes the HTML for a frame with this run or lesson.
+// The section of the Share dialog that generates an `<iframe>` for the current run or lesson.
 
 import { html, nothing } from 'lit';
 import { escapeXml } from '../../draw/svg.js';
@@ -13,11 +13,15 @@ import { FRAME_CHOICES } from '../frame.js';
 
 /** @import { Store } from '../../store/store.js' */
 
-/** The page that a frame opens is outside the sandbox, so that it can keep drafts. */
+/**
+ * The iframe's sandbox. Tabs that the frame opens escape the sandbox, so that they can store
+ * drafts.
+ */
 const SANDBOX = 'allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads';
 
 /**
- * The frames of the site share their downloads. A strict frame has embed.html, and no origin.
+ * The embedding options; the first value is the default. Frames of kind `site` load the normal page
+ * and share its cached downloads. A `strict` frame loads embed.html and has an opaque origin.
  * @type {Record<string, string[]>}
  */
 const CHOICES = { ...FRAME_CHOICES, kind: ['site', 'strict'] };
@@ -26,8 +30,9 @@ const CHOICES = { ...FRAME_CHOICES, kind: ['site', 'strict'] };
 const defaultOf = (key) => CHOICES[key][0];
 
 /**
- * `data-external` tells pandoc not to inline the frame. The link stays where a sanitizer removes the
- * frame. The frame is not lazy, because it would be empty in print.
+ * The HTML for embedding. `data-external` stops pandoc from inlining the frame. The extra link
+ * survives if a sanitizer removes the frame. The frame is not lazy-loaded, because it would then be
+ * empty in print.
  * @param {{ address: string, link: string, title: string, sandbox: string }} frame
  */
 const htmlOf = ({ address, link, title, sandbox }) => `<iframe src="${escapeXml(address)}"
@@ -39,7 +44,8 @@ const htmlOf = ({ address, link, title, sandbox }) => `<iframe src="${escapeXml(
  * @param {Store} store
  * @param {() => void} redraw
  * @param {(text: string, label: string, id: string) => unknown} copyField shows a text to copy
- * @returns {(home: string, text: string) => unknown} gets the page's address and the fragment
+ * @returns {(home: string, text: string) => unknown} renders the section, given the page's URL and
+ *   the fragment to embed
  */
 export function embedPart(store, redraw, copyField) {
   /** @type {Record<string, string>} */

@@ -1,5 +1,5 @@
 // The dialog of the page. `state.dialog` names its content, such as the lessons or the help.
-// Only the reader closes it, never a run that arrives.
+// Only the user closes it, never a run that arrives.
 
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
@@ -21,7 +21,7 @@ import { scrollToPanel } from '../panel.js';
 const READS = /** @type {const} */ (['phase', 'scenario', 'description']);
 
 /**
- * Calls `close` when the reader leaves the dialog: by Escape, the back gesture, or a click beside
+ * Calls `close` when the user leaves the dialog: by Escape, the back gesture, or a click beside
  * it. The browser sends `cancel` before it closes the dialog, and `close` some time later. By then
  * another dialog may be open, so `close` counts only if there was no `cancel`.
  * @param {HTMLDialogElement} el

@@ -1,5 +1,5 @@
 // All settings: a field for each parameter in the core's table, the scenario as text, and what its
-// run would cost. The fields and the text show the same draft, exactly as the reader typed it.
+// run would cost. The fields and the text show the same draft, exactly as the user typed it.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -117,7 +117,7 @@ const groups = (form, params) =>
   );
 
 /**
- * What keeps the draft from running, or will surprise its reader.
+ * What keeps the draft from running, or will surprise its user.
  * @param {Preview} preview
  */
 const objections = ({ errors, notices }) => [
@@ -197,7 +197,7 @@ export function settingsDialog(store, { commands }, redraw) {
   async function drawSeed() {
     const before = text;
     const seed = await commands.randomSeed();
-    // What the reader typed in the meantime stays.
+    // What the user typed in the meantime stays.
     if (text === before) change({ seed });
   }
 

@@ -41,7 +41,7 @@ export const assignmentOf = (state) =>
 
 /**
  * @param {Assignment['title']} texts by language
- * @returns {string} the best one for the reader
+ * @returns {string} the best one for the user
  */
 export const translated = (texts) => texts[language] ?? texts.en ?? Object.values(texts)[0] ?? '';
 

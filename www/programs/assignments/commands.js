@@ -1,4 +1,4 @@
-// Opens assignments: with their starting code, or with the reader's draft.
+// Opens assignments: with their starting code, or with the user's draft.
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -25,7 +25,7 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
   /**
    * @param {string} address
    * @returns {Promise<OpenAssignment>}
-   * @throws {Error} with a sentence for the reader
+   * @throws {Error} with a sentence for the user
    */
   async function read(address) {
     const names = (await shippedAssignments()).map(([name]) => name);

@@ -135,7 +135,7 @@ export function createCheck(
       ? grade(work, assignment, state().program.text)
       : search(work, text, series, from);
     set({ message: await result.then(() => '', failureText), isBusy: false });
-    // The reader may have opened another run, or be writing again.
+    // The user may have opened another run, or be writing again.
     if (isChecked(state())) await showCounterexample();
   });
 

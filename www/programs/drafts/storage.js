@@ -5,7 +5,7 @@ import { attempt } from '../../platform/browser.js';
 /** @import { Documents } from '../../platform/documents.js' */
 
 /**
- * @typedef {object} Draft a program that the reader typed
+ * @typedef {object} Draft a program that the user typed
  * @property {string} id changes whenever the draft is saved
  * @property {string} text
  * @property {string} base the scenario that the page showed beside it
@@ -87,7 +87,7 @@ export function createDrafts(scope, documents) {
       if (draft && draft.base !== base) save(draft.text, base);
     },
     /**
-     * Prefers the drafts that the reader began.
+     * Prefers the drafts that the user began.
      * @param {(draft: Draft) => boolean} [matches]
      */
     findOwn: (matches = () => true) =>

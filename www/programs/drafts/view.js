@@ -1,4 +1,4 @@
-// Shows the reader's programs: the list of drafts, and a warning about those that the browser did
+// Shows the user's programs: the list of drafts, and a warning about those that the browser did
 // not store. Both offer each program as a file.
 
 import { html, nothing, render } from 'lit';
@@ -98,7 +98,7 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
 }
 
 /**
- * Offers what is not stored as files. Until the reader has them, the browser asks before it leaves
+ * Offers what is not stored as files. Until the user has them, the browser asks before it leaves
  * the page.
  * @param {HTMLElement} el
  * @param {DraftServices} services
@@ -124,7 +124,7 @@ export function mountWarning(el, { documents, drafts }) {
       el,
     );
   });
-  // A frame must not keep the reader on the page around it.
+  // A frame must not keep the user on the page around it.
   if (isFramed()) return;
   window.addEventListener('beforeunload', (event) => {
     if (unsaved.some(({ text }) => !textsInFiles.has(text))) event.preventDefault();

@@ -1,5 +1,5 @@
 // The text in the editor for programs. It follows the program of the run on the page. What the
-// reader types is saved as a draft, which comes back whenever that program is on the page.
+// user types is saved as a draft, which comes back whenever that program is on the page.
 
 import { unpack } from '../../platform/packed-text.js';
 import { baseScenario } from '../../store/counterexample.js';
@@ -19,7 +19,7 @@ import { DEFAULT_SCENARIO, programIn } from '../library.js';
 /** @import { Draft, Drafts } from '../drafts/storage.js' */
 /** @import { EditQueue } from '../../store/commands/edit-queue.js' */
 
-/** What a reader without a draft begins with. */
+/** What a user without a draft begins with. */
 export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 
 /**
@@ -161,7 +161,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
   }
 
   function showEditor() {
-    // The reader may have opened another run in the meantime.
+    // The user may have opened another run in the meantime.
     if (programOf(store.state())) store.dispatch({ type: 'view', view: 'code' });
   }
 
@@ -193,7 +193,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
     openProgramDraft,
     openProgramText,
     /**
-     * Opens a scenario with the reader's latest draft, if any.
+     * Opens a scenario with the user's latest draft, if any.
      * @param {string} scenario
      * @param {Opened['from']} from
      */
@@ -202,7 +202,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       await (draft ? openProgramText(draft.text, scenario, from) : openRun(scenario, { from }));
       showEditor();
     },
-    /** Opens the program that a lesson shows, else the reader's draft, else the exercise. */
+    /** Opens the program that a lesson shows, else the user's draft, else the exercise. */
     async openProgram() {
       const state = store.state();
       const draft = drafts.findOwn();

@@ -83,7 +83,7 @@ const LOOK = EditorView.theme({
   '.cm-tooltip-hover': { maxWidth: 'min(32em, 90%)' },
 });
 
-/** How long the reader must pause before the text is checked. */
+/** How long the user must pause before the text is checked. */
 const LINT_DELAY_MS = 600;
 
 /**

@@ -28,7 +28,7 @@ const numbers = (from, to, given) =>
 const valuesOf = (key) => suffixesOf(`check-model-${key}.`);
 
 /**
- * The model is never guessed: a menu stays empty until the reader chooses.
+ * The model is never guessed: a menu stays empty until the user chooses.
  * @param {State} state
  * @param {(changes: Record<string, string>) => void} change
  */

@@ -26,7 +26,7 @@ import { tools } from './tools.js';
 
 /**
  * What is wrong with the text, or went wrong in its run. It stands below the editor, because
- * nothing may move the text while the reader types.
+ * nothing may move the text while the user types.
  * @param {Store} store
  * @param {Programs} programs
  * @param {Editor | null} editor

@@ -1,5 +1,6 @@
-// The first run of a comparison. open-run.js reads and computes it together with the run on the
-// page, so the two share their progress, Stop and Run again.
+// Parses and computes the earlier of the two runs in a comparison (`state.comparison`). The current
+// run is always the second one. open-run.js calls these functions while it opens the current run,
+// so both runs share the progress bar, Stop and Run again. views/worlds.js draws the pair.
 
 import { errorText, noticeText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -23,7 +24,8 @@ const resultOf = (comparison, message) => ({
 });
 
 /**
- * Checks whether a comparison can go on with a new second scenario. If not, a notice says why.
+ * Checks that a comparison is still possible when its second scenario changes: the first scenario
+ * must be valid and use the same algorithm. Otherwise the result has a notice with the reason.
  * @param {Pick<Client, 'parse'>} client
  * @param {Comparison | null} comparison
  * @param {Preview} second
@@ -47,7 +49,8 @@ export async function readComparison(client, comparison, second) {
 }
 
 /**
- * Computes the first run unless it is known, and checks it against the digest of its link.
+ * Computes the first run of a comparison unless it is cached. Adds a notice if the run does not
+ * match the digest in its link.
  * @param {Comparison | null} comparison
  * @param {(scenario: string) => Promise<Run>} compute
  * @returns {Promise<Result>}

@@ -1,6 +1,7 @@
-// Applies the change of a control and shows its run. The core says what no longer fits the changed
-// scenario, and that is removed or moved. So a control never leads to an error. The reader is told
-// which of their lists are gone.
+// Applies the change of a control above the stage, and opens the resulting run. If the core reports
+// that other settings conflict with the change, they are removed or adjusted, so a control never
+// leads to an error. A notice tells the user which hand-made lists (such as inputs or edges) were
+// removed.
 
 import { t } from '../../i18n/index.js';
 import { listOf, paramsOf, withParams } from '../../trace/scenario.js';
@@ -16,21 +17,27 @@ import { newestScenario, withoutStaleLabels } from '../history.js';
 /** @import { Store } from '../store.js' */
 /** @import { EditQueue } from './edit-queue.js' */
 
-/** @typedef {(valid: Valid) => Changes | null} ChangesOf gets the newest settings */
+/**
+ * @typedef {(valid: Valid) => Changes | null} ChangesOf computes the changes from the latest
+ *   settings; null means that nothing changes
+ */
 
-/** Lies that were chosen one by one fit only these settings. */
+/** Changing one of these settings discards the lies that the user chose for individual messages. */
 const LIARS = ['n', 't', 'faulty', 'strategy'];
-/** Lists with an item for each node. */
+/** The settings that are lists with one item per node. */
 const BY_NODE = ['inputs', 'power', 'regions'];
-/** The lists that a reader makes, beside the schedule. */
+/** The settings that are hand-made lists, apart from the fault schedule. */
 const LISTS = [...BY_NODE, 'edges', 'shares', 'names', 'latency'];
-/** So many seeds are tried for a random graph that is connected. Then it gets its usual density. */
+/**
+ * How many seeds are tried to get a connected random graph. After that, the density of the graph is
+ * reset to its default.
+ */
 const SEEDS_MAX = 30;
 const REPAIRS_MAX = 2 * SEEDS_MAX;
 
 /**
- * The lists of a scenario for another number of nodes. New nodes repeat the items of the first
- * ones, and each has an edge to the node before it.
+ * Adapts the per-node lists and the edges of a scenario to a new number of nodes. Added nodes
+ * repeat the items of the first nodes, and each gets an edge to the node before it.
  * @param {Valid} valid
  * @param {number} n
  * @returns {Changes}
@@ -55,13 +62,14 @@ function resizedLists(valid, n) {
 }
 
 /**
+ * A notice that names the lists that a change has removed, and counts the removed faults.
  * @param {string} before
- * @param {string} after two scenarios
- * @returns {Notice | null} names the lists that are gone, and counts the faults that are
+ * @param {string} after the scenario after the change
+ * @returns {Notice | null} null if nothing was removed
  */
 function removalNotice(before, after) {
   const [old, changed] = [before, after].map(paramsOf);
-  // A single number is the attacker's power, which has its own control.
+  // A single number is not a list: it is the attacker's mining power, which has its own control.
   const gone = LISTS.filter((key) => old[key] && isNaN(+old[key]) && !changed[key]);
   const count = listOf(old.schedule).length - listOf(changed.schedule).length;
   if (count > 0) gone.push('schedule');
@@ -71,8 +79,9 @@ function removalNotice(before, after) {
 }
 
 /**
- * @param {Valid} valid its random graph is not connected
- * @param {number} tries so far
+ * The next change to try when a scenario's random graph is not connected.
+ * @param {Valid} valid
+ * @param {number} tries the number of attempts so far
  * @returns {Changes}
  */
 function connect(valid, tries) {
@@ -81,11 +90,12 @@ function connect(valid, tries) {
 }
 
 /**
+ * Finds one further change that resolves an error or a notice of the core about a changed scenario.
  * @param {string} text the changed scenario
- * @param {Preview} preview of it
- * @param {Changes} wanted by the reader
- * @param {number} tries so far
- * @returns {Changes | null} null if the core has no objection, or nothing helps
+ * @param {Preview} preview the result of parsing `text`
+ * @param {Changes} wanted the changes that the user asked for
+ * @param {number} tries the number of repairs so far
+ * @returns {Changes | null} null if the scenario is fine or cannot be repaired
  */
 function repairOf(text, { errors, notices, valid }, wanted, tries) {
   const error = errors.find(({ code }) => code !== 'E_COST');
@@ -104,12 +114,13 @@ function repairOf(text, { errors, notices, valid }, wanted, tries) {
 }
 
 /**
+ * Creates the command `changeControl`.
  * @param {Store} store
  * @param {Pick<Client, 'parse'>} client
  * @param {EditQueue} queue
  */
 export function createChangeControl(store, client, { afterEdits }) {
-  /** The scenario before the changes whose runs the user has not seen. */
+  /** The last scenario whose run the user saw. A quick series of changes is compared with it. */
   let lastSeen = '';
 
   /**
@@ -134,7 +145,7 @@ export function createChangeControl(store, client, { afterEdits }) {
   }
 
   /**
-   * Resolves when the run is shown, or another one has taken its place.
+   * Resolves when the new run is shown, or has been superseded by another.
    * @param {ChangesOf} changesOf
    */
   return (changesOf) =>
@@ -142,7 +153,7 @@ export function createChangeControl(store, client, { afterEdits }) {
       const state = store.state();
       const base = baseScenario({ ...state, scenario: newestScenario(state) });
       if (!state.isOpening || state.opened?.from !== 'controls') lastSeen = base;
-      // If the worker is broken, the run says so.
+      // Ignore a broken worker here: opening the run will report the failure.
       const text = await changed(base, changesOf).catch(() => base);
       if (text === null) return;
       await open(text, {

@@ -1,6 +1,9 @@
-// The queue through which every edit of the run goes: controls, actions on the stage, settings, the
-// editor, undo and redo. A task reads the store when its turn comes, so it builds on the edit before
-// it, and quick input gives the same result as slow input.
+// Serializes all edits of the run: controls, actions on the stage, settings, the editor, undo and
+// redo. A run is never modified; an edit produces a new scenario text and opens it.
+//
+// Each task reads the store only when its turn comes, so it builds on the previous edit, and fast
+// input gives the same result as slow input. `afterEdits` waits only until the previous scenario is
+// parsed, whereas `afterRun` waits until its run has been computed.
 
 /** @import { createOpenRun, OpenRun } from './open-run.js' */
 
@@ -13,8 +16,9 @@ export function createEditQueue(runs) {
   const clear = () => (queue = { end: Promise.resolve() });
 
   /**
-   * The turn of a task ends as soon as it opens a scenario, so the next edit can replace a slow run.
-   * @param {() => Promise<unknown>} isReady what the task waits for after the tasks before it
+   * Appends a task to the queue. The task's turn ends as soon as it opens a scenario, so the next
+   * edit can cancel a slow run instead of waiting for it.
+   * @param {() => Promise<unknown>} isReady awaited after the earlier tasks, before this one starts
    * @param {(open: OpenRun) => unknown} task
    * @returns {Promise<void>} resolves when the task has finished, or was dropped
    */
@@ -48,7 +52,10 @@ export function createEditQueue(runs) {
      * @param {(open: OpenRun) => unknown} task
      */
     afterRun: (task) => enqueue(runs.whenShown, task),
-    /** @type {OpenRun} Opens an unrelated scenario at once. Waiting edits were meant for the old one. */
+    /**
+     * @type {OpenRun} Opens an unrelated scenario immediately, and drops the queued edits of the
+     *   old one.
+     */
     openRun(text, options) {
       clear();
       return runs.openRun(text, options);

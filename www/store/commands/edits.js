@@ -1,4 +1,5 @@
-// Edits of the run on the stage, undo, redo and Compare. All of them take their turn in the edit queue.
+// The commands for editing the run on the stage, undo, redo and Compare. All go through the edit
+// queue.
 
 import { comparableStep, newestScenario, withoutStaleLabels } from '../history.js';
 import { errorText } from '../../i18n/core.js';
@@ -20,7 +21,7 @@ export function momentOf(store) {
   return run && preview?.valid ? { run, scenario, valid: preview.valid, now } : null;
 }
 
-/** Tells the user that an earlier edit has removed what a later one was about. */
+/** A notice that an edit was skipped, because an earlier edit removed its target. */
 export const outdatedEdit = () => showNotice('OUTDATED', t('notice-outdated-edit'));
 
 /**
@@ -38,8 +39,8 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
     });
 
   /**
-   * Edits the newest run. If the core refuses the result, for example because the schedule has too
-   * many entries, the run stays and a notice gives the reason.
+   * Applies an edit to the latest run. If the core rejects the edited scenario, for example because
+   * its schedule has too many entries, the old run is kept and a notice gives the reason.
    * @param {(moment: RunMoment) => EditedRun | null} editOf returns null if nothing is to change
    */
   function editRun(editOf) {
@@ -52,7 +53,7 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
       const { text, edit, dropped = 0 } = edited;
       const { history, lesson } = store.state();
       const scenario = withoutStaleLabels(history, text);
-      // If the worker is broken, the run says so.
+      // Ignore a broken worker here: opening the run will report the failure.
       const preview = await client.parse(scenario, true).catch(() => null);
       const error = preview?.errors.find(({ code }) => code !== 'E_COST');
       if (error) return store.dispatch(showNotice(error.code, errorText(error)));

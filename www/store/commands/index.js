@@ -1,5 +1,6 @@
-// The commands of the page: asynchronous work, mostly of the worker. A command dispatches its
-// results to the store.
+// The commands of the page. A view dispatches an action for an instant change, such as a selection,
+// and calls a command for asynchronous work, which usually needs the core in a worker. Commands
+// dispatch their results to the store. A new run, check or query cancels the previous one.
 
 import { createChangeControl } from './controls.js';
 import { createEditQueue } from './edit-queue.js';
@@ -20,11 +21,12 @@ import { runSweep } from '../../worker/sweep.js';
 /** @typedef {ReturnType<typeof createCommands>} Commands */
 /** @typedef {ReturnType<typeof import('../../programs/services.js').createPrograms>} Programs */
 /**
- * What the services for programs are built on.
+ * The dependencies of the lazily loaded services for Python programs.
  * @typedef {{ store: Store, client: Client, pool: Pool, queue: import('./edit-queue.js').EditQueue }} ProgramParts
  */
 
 /**
+ * Creates the `commands` object that views receive.
  * @param {object} parts
  * @param {Store} parts.store
  * @param {Client} parts.client runs the scenario on the page and answers questions about it
@@ -67,19 +69,22 @@ export function createCommands(parts) {
     sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
     /**
-     * @param {string} question as docs/lessons.md describes it
-     * @param {string} text the scenario that it is about
+     * Asks the core to compute the answer to a lesson's question.
+     * @param {string} question in the syntax of docs/lessons.md
+     * @param {string} text the scenario that the question is about
      * @param {AbortSignal} [signal]
      * @returns {Promise<import('../../pkg/types.js').QuestionAnswer>}
      */
     ask: (question, text, signal) =>
       pool.request({ question: { question, text } }, { signal, first: true }),
     /**
+     * Parses and validates a scenario without running it.
      * @param {string} text
-     * @param {boolean} [isTyped] only a link must begin with `v=2`
+     * @param {boolean} [isTyped] true for typed text, which, unlike a link, need not begin with
+     *   `v=2`
      */
     preview: (text, isTyped) => client.parse(text, isTyped),
-    /** Gives a worker more time that has not answered for a while. */
+    /** Gives an unresponsive worker more time before it is reported again. */
     waitForEngine: () => client.resetWatchdog(),
     stopEngine: () => client.stop(),
   };

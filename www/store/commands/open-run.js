@@ -1,5 +1,12 @@
-// Opens a scenario: parses its text, runs it if its cost allows, and shows the run. Opening another
-// scenario stops the one before.
+// Opens a scenario and shows its run. Opening another scenario cancels the work in progress.
+//
+// The steps of `openRun`:
+// - The core parses the text and returns a `Preview` with errors, all settings and the cost.
+// - The algorithm's UI is loaded. An expensive run then waits for the user's confirmation.
+// - `computeRun` simulates the scenario in the worker, and decodes and indexes its trace.
+// - `store.setRun` stores the run, and the action `ready` sets the playhead.
+//
+// store/sources.js defines how these steps depend on where the scenario came from.
 
 import { EngineError } from '../../worker/supervised-worker.js';
 import { decodeValue, paramsOf, withoutMoment, withParams } from '../../trace/scenario.js';
@@ -26,9 +33,9 @@ import { sleep } from '../../platform/browser.js';
 
 /**
  * @typedef {object} Options
- * @property {boolean} [confirmed] the reader has seen the cost
- * @property {Notice | null} [notice] what was wrong with the text before the worker read it
- * @property {string | null} [moment] the name of the moment to show
+ * @property {boolean} [confirmed] run even an expensive scenario without asking the user
+ * @property {Notice | null} [notice] a problem that was found before the text was parsed
+ * @property {string | null} [moment] a named moment to open the run at, such as `first-lie`
  */
 /** @typedef {Opened & Options} Request */
 /**
@@ -37,9 +44,12 @@ import { sleep } from '../../platform/browser.js';
  */
 /** @typedef {ReturnType<typeof createOpenRun>['openRun']} OpenRun */
 
-/** If a seamless change takes longer than this, the old run is removed and the progress is shown. */
+/**
+ * After an edit, the old run stays visible for up to this long while the new run is computed. Then
+ * a progress indicator replaces it.
+ */
 const SEAMLESS_MS = 300;
-/** Codes of notices that do not mean that the run differs from the one in the link. */
+/** The codes of notices that are only advice: the run is still the one that the link describes. */
 const HARMLESS = [
   'UNKNOWN',
   'MISSPELT',
@@ -58,7 +68,8 @@ const HARMLESS = [
 const mismatch = () => ({ code: 'MISMATCH', key: null, message: t('notice-not-shared') });
 
 /**
- * Says what the page uses instead of a wrong value.
+ * The sentence that tells the user which value is used instead of an invalid setting, in an array
+ * that is empty if there is nothing to say.
  * @param {string} key
  * @param {Preview['valid']} valid
  */
@@ -73,7 +84,7 @@ function fallbackText(key, valid) {
 
 /**
  * @param {Preview} preview
- * @returns {Notice[]} what the reader should know of the text
+ * @returns {Notice[]} the parser's errors and warnings, as notices for the user
  */
 function noticesOf({ errors, notices, valid }) {
   const wrong = errors
@@ -92,7 +103,7 @@ function noticesOf({ errors, notices, valid }) {
 }
 
 /**
- * A reader who changed a scenario does not expect the digest that it came with.
+ * Whether the user may have changed the scenario, in which case its digest no longer applies.
  * @param {Request} request
  */
 const isEdited = ({ from, confirmed }) => !SOURCES[from].isExternal && !confirmed;
@@ -104,7 +115,7 @@ const isEdited = ({ from, confirmed }) => !SOURCES[from].isExternal && !confirme
  */
 function parsedAction(request, preview) {
   const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
-  // A program with an error has no run that could differ.
+  // An error in the program means that there is no run at all, so no mismatch is reported.
   const isIntact = notices.every(({ code, key }) => HARMLESS.includes(code) || key === 'py');
   const matchesLink = isIntact || (!SOURCES[request.from].isExternal && !request.notice);
   const scenario = withParams(preview.valid?.scenario ?? '', {
@@ -120,7 +131,8 @@ function parsedAction(request, preview) {
 }
 
 /**
- * Whether a scenario runs now. In place of a program with an error, the core would run another.
+ * Decides whether a parsed scenario runs now, needs confirmation, or cannot run. A scenario with a
+ * broken program must not run, because the core would substitute the default program.
  * @param {Request} request
  * @param {Extract<Action, { type: 'parsed' }>} parsed
  */
@@ -134,8 +146,9 @@ function phaseOf({ confirmed }, { preview: { valid, errors }, comparison }) {
 }
 
 /**
+ * Converts an exception during a run into an action that stops the run or shows an error notice.
  * @param {unknown} cause
- * @returns {Action} a sentence for the reader; the scenario stays
+ * @returns {Action}
  */
 function failureOf(cause) {
   const code = cause instanceof EngineError ? cause.code : 'FAILED';
@@ -146,7 +159,8 @@ function failureOf(cause) {
 }
 
 /**
- * Notices about a finished run: it is not the shared one, may not be, or a fault changed nothing.
+ * The notices to show after a run: its digest differs from the link's, the link is so old that the
+ * run may have changed, or a scheduled fault had no effect.
  * @param {Request} request
  * @param {Preview} preview
  * @param {RunAnswer['report']} report
@@ -165,7 +179,7 @@ function noticesAfterRun(request, { valid }, report) {
   if (isOld && mayHaveChanged(valid, report))
     found.push(showNotice('CHANGED', t('notice-changed-run')));
   const noOp = schedule.find(({ missed }) => missed !== null);
-  // After a control, the reader does not expect each fault of the run before to happen again.
+  // After changing a control, users do not expect every earlier fault to apply, so do not warn.
   if (noOp?.missed && request.from !== 'controls') {
     const notice = { code: 'E_MISSED', key: 'schedule', message: missedText(noOp) };
     found.push({ type: 'notice', notice });
@@ -174,7 +188,8 @@ function noticesAfterRun(request, { valid }, report) {
 }
 
 /**
- * Where the run is shown first.
+ * The tick at which the playhead starts. Resolves a named moment such as `first-lie`, and shows a
+ * notice if the run has no such moment.
  * @param {Store} store
  * @param {Preview} preview
  * @param {Request} request
@@ -208,6 +223,7 @@ export async function computeRun(client, scenario, options) {
 }
 
 /**
+ * Creates `openRun` and the commands that stop, close and await a run.
  * @param {Store} store
  * @param {Client} client
  * @param {{ loadUi: LoadUi, programs: () => Promise<unknown> }} loaders
@@ -217,8 +233,10 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   const { wait = sleep, reducesMotion = () => false } = browser;
   const { dispatch } = store;
 
-  /** The settings need the table of parameters, and its translations. If the worker is broken, the run
-   * says so. */
+  /**
+   * Loads the table of parameters and its translations, which the Settings dialog needs. A broken
+   * worker is ignored here, because the run reports it.
+   */
   async function describe({ isAwaited = true } = {}) {
     const load = () => loadTranslations('later');
     await (isAwaited ? withRetry(load) : load());
@@ -229,8 +247,8 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   const prefetchDescription = () => void describe({ isAwaited: false }).catch(() => {});
 
   /**
-   * Loads the UI that the text probably needs while the core, which has the last word, is still
-   * being downloaded. If that fails, the run says so.
+   * Starts loading the UI that the scenario probably needs, while the core is still downloading.
+   * Errors are ignored here, because the UI is loaded again once the core has parsed the text.
    * @param {string} text
    */
   function preloadUi(text) {
@@ -286,12 +304,13 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       const result = await computeRun(client, scenario, { signal, onProgress });
       return /** @type {Run} */ ({ ...result, ui });
     }
-    // The worker answers questions about its last run, so that must be the one on the page.
+    // The worker answers queries about its most recent run, so compute the current run last.
     const computing = withFirstRun(parsed.comparison, compute).then(async (first) => ({
       ...first,
       result: await compute(parsed.scenario),
     }));
-    // A run that fails replaces the old one, too, so that Run again and the controls refer to it.
+    // A failed run also replaces the old one, so that Run again and the controls refer to the
+    // failed scenario.
     const isDone = () => Promise.race([computing.catch(() => null), wait(SEAMLESS_MS)]);
     if (replaces && !(await isDone()) && !signal.aborted) begin();
     const { result, comparison, notices } = await computing;
@@ -318,7 +337,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     });
   }
 
-  /** The work on the scenario that was opened last. */
+  /** The abort controller and the progress promises of the most recently opened scenario. */
   let newest = {
     controller: new AbortController(),
     recorded: Promise.resolve(false),
@@ -329,13 +348,14 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   /** @param {unknown} cause */
   function fail(cause) {
     const action = failureOf(cause);
-    // If a run failed, the one before is not shown any longer.
+    // After a failure, remove the previous run from the page.
     if (action.type === 'failed') store.setRun(null);
     dispatch(action);
   }
 
   /**
-   * @param {string} whole a scenario, or the two of a comparison as a link has them
+   * Parses a scenario, runs it and shows the run. Failures are shown as notices.
+   * @param {string} whole the scenario, which may include a `compare` parameter
    * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & Options} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
@@ -368,14 +388,14 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   }
 
   /**
-   * Waits until the history has the scenario that was opened last. An unrelated scenario may need a
-   * long download, during which the old run must stay usable. So only an edit is awaited for longer
-   * than `SEAMLESS_MS`.
+   * Waits until the most recently opened scenario is parsed and in the undo history. An edit is
+   * awaited indefinitely. Any other scenario is awaited for at most `SEAMLESS_MS`, because it may
+   * need a long download during which the old run must stay usable.
    * @returns {Promise<boolean>} whether the history has the scenario
    */
   const whenRecorded = () => Promise.race([newest.recorded, ...newest.timeouts]);
 
-  /** Waits until the run of that scenario is shown, has failed or was stopped. */
+  /** Waits until the most recently opened run is shown, has failed or was stopped. */
   async function whenShown() {
     if (await whenRecorded()) await newest.shown;
   }

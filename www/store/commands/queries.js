@@ -6,7 +6,7 @@ import { latest } from './task.js';
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Store } from '../store.js' */
 
-/** While time moves, two requests of one view are at least this far apart. */
+/** The minimum interval between two requests of one view, which matters during playback. */
 const THROTTLE_MS = 120;
 
 /**
@@ -16,11 +16,12 @@ const THROTTLE_MS = 120;
  */
 export function createQueries(store, client, sleep) {
   /**
-   * Makes a function that a view calls whenever it renders. The core is asked only if the request
-   * or the run is new. A request that fails changes nothing.
+   * Creates a throttled, cached query function that a view can call on every render. It asks the
+   * core only when the request or the run has changed, and calls `onAnswer` when the answer
+   * arrives. A failed request keeps the previous answer.
    * @param {() => void} onAnswer
-   * @returns {<R extends Request>(request: R) => AnswerTo<R> | null} the newest answer about this
-   *   run, which may be that to an earlier request
+   * @returns {<R extends Request>(request: R) => AnswerTo<R> | null} returns the latest answer for
+   *   this run, which may still belong to an earlier request
    */
   function createQuery(onAnswer) {
     const send = latest((_, /** @type {() => Promise<void>} */ work) => work());
@@ -43,7 +44,10 @@ export function createQueries(store, client, sleep) {
     };
   }
 
-  /** @type {<R extends Request>(request: R) => Promise<AnswerTo<R>>} asks once */
+  /**
+   * @type {<R extends Request>(request: R) => Promise<AnswerTo<R>>} sends a single request, without
+   *   caching
+   */
   const query = (request) => client.request(request);
 
   return { createQuery, query };

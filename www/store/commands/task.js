@@ -1,14 +1,15 @@
-// Work that can be cancelled. Of several calls only the newest counts.
+// Helpers for cancellable asynchronous work in which only the most recent call matters.
 
 /**
  * @template {any[]} A
- * @typedef {((...args: A) => Promise<boolean>) & { abort: () => void }} Latest the promise says
- *   whether the call was still the newest when it ended; `abort` stops the call that works
+ * @typedef {((...args: A) => Promise<boolean>) & { abort: () => void }} Latest a function wrapped
+ *   by `latest`. Its promise says whether the call was still the most recent one when it ended.
+ *   `abort` cancels the running call
  */
 
 /**
- * Two calls never work at the same time. A new call aborts the signal of the call that works, waits
- * until that call has ended, and is dropped if a still newer call comes in the meantime.
+ * Wraps an asynchronous function so that calls never overlap. A new call aborts the signal of the
+ * running call and waits for it to end. The new call is skipped if an even newer one arrives first.
  * @template {any[]} A
  * @param {(signal: AbortSignal, ...args: A) => Promise<unknown>} work
  * @returns {Latest<A>}

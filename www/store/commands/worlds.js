@@ -5,7 +5,8 @@ import { computeRun } from './open-run.js';
 /** @import { Client } from '../../worker/client.js' */
 
 /**
- * In a world of a lesson, a program for the problem of three generals is drawn as generals.
+ * Lessons draw a three-node program for the generals problem with the generals' UI, so this
+ * overrides the header's `family` for such a run.
  * @param {import('../../pkg/types.js').Header} header
  */
 const drawnAs = (header) =>
@@ -14,16 +15,16 @@ const drawnAs = (header) =>
     : header;
 
 /**
- * @param {Client} client not the one that answers for the run on the page
+ * @param {Client} client a separate client from the one that holds the displayed run
  * @param {import('./open-run.js').LoadUi} loadUi
  */
 export function createComputeRuns(client, loadUi) {
   /**
-   * The worker has one run at a time.
+   * Runs are computed in sequence, because a worker holds only one run at a time.
    * @type {Promise<unknown>}
    */
   let queue = Promise.resolve();
-  /** @param {string[]} scenarios valid ones, which are quickly computed */
+  /** @param {string[]} scenarios must be valid and cheap to compute */
   return function computeRuns(scenarios) {
     const { signal } = new AbortController();
     const runs = scenarios.map((scenario) => {

@@ -44,11 +44,11 @@ const TIMERS_MAX = 8;
 /** The most characters of a field's value. */
 const VALUE_MAX = 1000;
 
-/** Among more nodes, the reader types a number: so long a list would take a second to build. */
+/** Among more nodes, the user types a number: so long a list would take a second to build. */
 const LISTED_NODES_MAX = 1000;
 
 /**
- * The list from which the reader chooses a node.
+ * The list from which the user chooses a node.
  * @param {Context} context
  * @param {number} node
  */

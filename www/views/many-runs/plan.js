@@ -1,5 +1,5 @@
 // What Many runs computes for a scenario: the choices that its family offers, and the sweep that
-// belongs to the reader's choice.
+// belongs to the user's choice.
 
 import { withoutLies } from '../../store/fault-schedule.js';
 import {
@@ -34,7 +34,7 @@ export function factsOf({ measures }, { properties }) {
 }
 
 /**
- * The reader's choice while the scenario allows it, or else the algorithm's own question.
+ * The user's choice while the scenario allows it, or else the algorithm's own question.
  * @param {ManyRuns} offer
  * @param {Valid} valid
  * @param {ManyRunsChoice | null} chosen

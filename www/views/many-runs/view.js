@@ -126,7 +126,7 @@ function start({ sweep }, commands, update) {
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ update }, { commands }) => {
-  /** The cell that the reader chose, and the scenario that was shown then. */
+  /** The cell that the user chose, and the scenario that was shown then. */
   let picked = { index: 0, scenario: '' };
 
   /** @param {ManyRunsChoice} choice */

@@ -135,7 +135,7 @@ function resize({ style }, { layout: { isSideways }, room: { width, height, scal
  * @param {ReturnType<typeof viewportOf>} viewport
  * @param {State} state
  * @param {State | null} previous
- * @param {boolean} isHeld the reader scrolls
+ * @param {boolean} isHeld the user scrolls
  */
 function follow({ scrollTo }, state, previous, isHeld) {
   if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {

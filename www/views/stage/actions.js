@@ -1,5 +1,5 @@
 // The main actions of the selected node or message. They take the place of the legend. Some let the
-// reader pick more nodes on the stage first. The rarer actions are in ui/fault-menus.js.
+// user pick more nodes on the stage first. The rarer actions are in ui/fault-menus.js.
 
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../../i18n/index.js';
@@ -156,7 +156,7 @@ function pickingRow(store, menu, { name, edit }, picked) {
 
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store }, { commands }) => {
-  /** The action for which the reader picks nodes. */
+  /** The action for which the user picks nodes. */
   let pending = SPLIT;
   function focusStage() {
     const stage = store.state().comparison ? '#worlds' : '.stage-canvas';

@@ -61,8 +61,8 @@ import { shownEntry } from '../story/shown.js';
  */
 
 /**
- * A lesson can put space-time on the stage. So can the reader, if the family has the buttons. With
- * clients it is there unless the reader has chosen the nodes.
+ * A lesson can put space-time on the stage. So can the user, if the family has the buttons. With
+ * clients it is there unless the user has chosen the nodes.
  * @param {Run} run
  * @param {State} state
  */
@@ -122,7 +122,7 @@ export const isMessageShown = (scene, id) =>
  */
 export function highlightOf({ selection, hover, remarked, picked }, kind, id) {
   if (kind === 'node' && picked?.includes(id)) return 'selected';
-  // While the reader picks nodes, the selection is only the cursor of the keyboard.
+  // While the user picks nodes, the selection is only the cursor of the keyboard.
   if (selection?.kind === kind && selection.id === id) return picked ? 'hovered' : 'selected';
   const isHovered = hover?.kind === kind && hover.id === id;
   return isHovered || (kind === 'node' && id === remarked) ? 'hovered' : null;

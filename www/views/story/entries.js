@@ -230,7 +230,7 @@ export const eventEntry = (run, event, text = eventText(run, event)) => ({
 
 /**
  * Tells the first of some things of one kind, and begins again after each crash, partition or the
- * like. So the reader learns what a fault has led to.
+ * like. So the user learns what a fault has led to.
  * @template {{ tick: number }} T
  * @param {Run} run
  * @param {T[]} all by time

@@ -54,7 +54,7 @@ export function storyList(store, story, gapBefore = () => 0) {
 }
 
 /**
- * The entries so far. Those that the reader has seen stay when the playhead goes back.
+ * The entries so far. Those that the user has seen stay when the playhead goes back.
  * @returns {(store: Store) => Entry[]}
  */
 export function entriesSoFar() {

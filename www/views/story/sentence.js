@@ -45,7 +45,7 @@ export function sentenceOf(state, run) {
 }
 
 /**
- * What the reader has just changed, if it had an effect.
+ * What the user has just changed, if it had an effect.
  * @param {State} state
  * @param {Run} run
  */
@@ -56,7 +56,7 @@ function newEditText({ edit, now, playing, entry }, run) {
 }
 
 /**
- * The event to which the reader has stepped.
+ * The event to which the user has stepped.
  * @param {State} state
  * @param {Run} run
  */

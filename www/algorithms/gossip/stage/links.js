@@ -30,7 +30,7 @@ export function connectionStyle(scene, ends) {
 }
 
 /**
- * Draws from whom each node got the payment that the reader follows. A small network has arrows,
+ * Draws from whom each node got the payment that the user follows. A small network has arrows,
  * also for rejected copies.
  * @param {Pen} pen
  * @param {Frame} frame

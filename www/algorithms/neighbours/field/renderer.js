@@ -117,7 +117,7 @@ function layOut({ trace: { header } }, size) {
     square,
     shares,
     hearing,
-    /** The node that is explained until the reader selects one. */
+    /** The node that is explained until the user selects one. */
     middle: Math.floor(n / columns / 2) * columns + Math.floor(columns / 2),
     nodesOnly: true,
     names: [],
@@ -153,7 +153,7 @@ function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
 }
 
 /**
- * The starting values that the reader is painting.
+ * The starting values that the user is painting.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */

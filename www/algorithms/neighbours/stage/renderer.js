@@ -221,7 +221,7 @@ function drawClaims(pen, frame) {
 }
 
 /**
- * Marks the node that is explained. If the reader has selected it, all nodes that it has not heard
+ * Marks the node that is explained. If the user has selected it, all nodes that it has not heard
  * are pale.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
