@@ -1,5 +1,5 @@
-// Lets the user drop a file anywhere on the page. While a file is dragged over it, the
-// page shows and announces this. Then it opens the file, or says why it cannot.
+// Lets the user open a file by dropping it anywhere on the page. While a file is dragged over the
+// page, an overlay is shown and announced to screen readers.
 
 import { nothing, render } from 'lit';
 import { t } from '../i18n/index.js';
@@ -13,7 +13,7 @@ import { openFile } from '../ui/open-file.js';
 const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].includes('Files');
 
 /**
- * @param {HTMLElement} el shows that a file can be dropped
+ * @param {HTMLElement} el the overlay
  * @param {Store} store
  * @param {{ commands: Commands, announce: (text: string) => void }} services
  */
@@ -41,7 +41,8 @@ export function mount(el, store, { commands, announce }) {
     else store.dispatch(showNotice('E_FILE', t('file-only-one')));
   }
   /**
-   * The event also comes when the file moves from one element of the page to another.
+   * Hides the overlay when the drag leaves the window. `dragleave` also fires between elements of
+   * the page, but then has a `relatedTarget`.
    * @param {DragEvent} event
    */
   const leave = ({ relatedTarget }) => {

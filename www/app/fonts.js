@@ -1,5 +1,5 @@
-// The fonts of the page. Until they have arrived, and for letters that they lack, the page uses the
-// system's fonts of style/tokens.css.
+// Loads the page's web fonts. Until they arrive, and for characters that they lack, the page uses
+// the system fonts listed in style/tokens.css.
 
 import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
 import serifItalic from '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-italic.woff2';
@@ -11,8 +11,10 @@ const FACES = [
   { family: 'Source Serif 4', style: 'italic', url: serifItalic },
 ];
 
-/** Loads all fonts, and then changes the tokens once. As with a new theme, each view is then drawn
- * again, without its cached bitmaps. */
+/**
+ * Loads all fonts, then sets `data-fonts` on the root element to switch to them in one step. As
+ * with a theme change, this redraws the views and discards their cached bitmaps.
+ */
 export async function loadFonts() {
   const loading = FACES.map(async ({ family, style, url }) => {
     const face = new FontFace(family, `url("${url}")`, { style, weight: '200 900' });

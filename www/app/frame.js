@@ -1,5 +1,6 @@
-// The page in a frame of another page: the parameters of its address, and when it plays by itself.
-// It is the same page as outside a frame. `controls` only hides parts of it, in style/embed.css.
+// Behaviour of the page inside an iframe: the URL parameters for embedding, autoplay, and
+// cooperation with a slide deck. An embedded page is the same page; the parameter `controls` only
+// hides parts of it, through style/embed.css.
 
 import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
@@ -14,18 +15,18 @@ import { THEMES } from './theme.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice, State } from '../store/state.js' */
 
-/** The values of the parameters that are meant for frames. The first is the default. */
+/** The allowed values of the URL parameters for embedding. The first value is the default. */
 const FRAME_PARAMETERS = {
   controls: ['full', 'basic', 'none'],
   autoplay: ['off', 'on'],
   slide: ['play', 'hold'],
 };
 /**
- * With `view`, which also the whole page has.
+ * The embedding parameters plus `view`, which also works outside a frame.
  * @type {Record<string, string[]>}
  */
 export const FRAME_CHOICES = { ...FRAME_PARAMETERS, view: VIEW_NAMES };
-/** An error shows at most so many characters of a value. */
+/** An invalid value is truncated to this many characters in its error message. */
 const GOT_MAX = 40;
 
 /**
@@ -56,7 +57,8 @@ export function noticesOfParameters(query) {
 }
 
 /**
- * A new scenario removes all notices, so this waits until the first one is read.
+ * Shows the notices about invalid URL parameters. It waits until the first scenario is parsed,
+ * because parsing a scenario clears all notices.
  * @param {Store} store
  * @param {URLSearchParams} query
  */
@@ -71,7 +73,8 @@ function showNotices(store, query) {
 }
 
 /**
- * The address for links that leave the frame: they open the page with all controls.
+ * Removes the embedding parameters from a URL, so that a link out of the frame opens the page with
+ * all controls.
  * @param {string} href
  * @returns {string}
  */
@@ -82,8 +85,8 @@ export function withoutFrameParameters(href) {
 }
 
 /**
- * Starts when half of an element is visible, pauses when it is not, and continues when it is again.
- * If the user stopped the run, or if it is over, it does not start again.
+ * Implements autoplay: plays while at least half of an element is visible, and pauses otherwise.
+ * Playback does not resume if the user paused it or the run has ended.
  * @param {Store} store
  * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>} watcher
  * calls `seen` whenever half of the element becomes visible or invisible
@@ -113,12 +116,13 @@ const CLICKER_KEYS = new Map([
 ]);
 
 /**
- * A frame on a slide of reveal.js, which says when the slide begins and ends. The keys of a clicker
- * that the frame does not use turn the slides. A deck can also send the names of these keys as
- * messages, as docs/slides.html does for the speaker view.
+ * Connects the page to a surrounding reveal.js deck, which posts a message when the slide starts
+ * and stops. Page Down and Page Up (a presenter's clicker) step through the run, and change the
+ * slide once there are no steps left. A deck can also send these key names as messages, as
+ * docs/slides.html does for the speaker view.
  * @param {Store} store
  * @param {Lessons} lessons
- * @param {boolean} holds it waits for Page Down, and does not play at once
+ * @param {boolean} holds true to wait for Page Down instead of playing when the slide starts
  */
 function followSlide(store, lessons, holds) {
   const { dataset } = document.documentElement;
@@ -143,7 +147,7 @@ function followSlide(store, lessons, holds) {
     if (isShown && holds) window.focus();
     else store.dispatch({ type: 'play', on: isShown });
   });
-  // The listener in keyboard.js is called before this one.
+  // The listener in keyboard.js runs first, and calls `preventDefault` if it has used the key.
   window.addEventListener('keydown', (event) => {
     const by = CLICKER_KEYS.get(event.key);
     if (!by || !('inDeck' in dataset) || event.defaultPrevented) return;
@@ -153,8 +157,8 @@ function followSlide(store, lessons, holds) {
 }
 
 /**
- * A click moves the focus into the frame, and the slides around it would no longer get the keys of
- * a clicker. So the focus goes back, unless the user needs it here.
+ * Returns the focus to the parent page after a mouse click, unless the user needs it here.
+ * Otherwise the surrounding slide deck would no longer receive the keys of a presenter's clicker.
  * @param {Store} store
  */
 function returnFocusAfterClicks(store) {
@@ -168,8 +172,11 @@ function returnFocusAfterClicks(store) {
   });
 }
 
-/** A sandbox without `allow-forms` sends no event `submit`, although our forms never leave the
- * page. So it is sent from here. Enter in a field counts as a click on the form's button. */
+/**
+ * Dispatches `submit` events by hand, because a sandbox without `allow-forms` suppresses them even
+ * for forms that never leave the page. Enter in a field is covered too, since it triggers a click
+ * on the form's button.
+ */
 function submitFormsByScript() {
   document.addEventListener('click', (event) => {
     const submitter = event.target instanceof Element ? event.target.closest('button') : null;
@@ -182,7 +189,7 @@ function submitFormsByScript() {
 }
 
 /**
- * Does what the parameters ask for.
+ * Applies the URL parameters for embedding: `controls`, `autoplay` and `slide`.
  * @param {Store} store
  * @param {Lessons} lessons
  * @param {URLSearchParams} query

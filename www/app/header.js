@@ -1,4 +1,5 @@
-// The header: the algorithms, the lessons, the user's own program, a menu of the rest, and Share.
+// The page header: the choice of algorithm, the buttons for lessons and for writing a program, an
+// overflow menu, and Share.
 
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../i18n/core.js';
@@ -26,12 +27,12 @@ import { THEMES } from './theme.js';
 
 /**
  * @typedef {{ commands: Commands, languageMenu: LanguageMenu, href: () => string }} Services `href`
- *   returns the address that links are made of
+ *   returns the base URL for links
  */
 
-/** These algorithms have a button of their own. */
+/** The algorithms that have their own button in the header. The others are in a menu. */
 const MAIN = ['om', 'neighbours', 'lottery'];
-/** The groups in the menu of the others. An algorithm that is in none comes last. */
+/** The groups in the menu of further algorithms. Algorithms without a group are listed last. */
 const GROUPS = {
   replication: ['raft', 'paxos', 'pbft', 'abd'],
   liars: [
@@ -45,7 +46,7 @@ const GROUPS = {
   crashes: ['floodset', 'ben-or', 'two-generals', 'two-phase-commit', 'three-phase-commit'],
 };
 const LISTED = [...MAIN, ...Object.values(GROUPS).flat()];
-/** "Write your own" leads to these. */
+/** These algorithms are not in the menu, because they are reached through "Write your own". */
 const OWN = ['program', 'missing-line'];
 
 /** The first example of each algorithm, in the order of the header. */
@@ -53,7 +54,7 @@ const OPENINGS = [...new Set([...LISTED, ...EXAMPLES.map(({ algorithm }) => algo
   .filter((name) => !OWN.includes(name))
   .flatMap((name) => EXAMPLES.find(({ algorithm }) => algorithm === name) ?? []);
 
-/** The scenario that the page shows if nobody asks for another one. */
+/** The scenario to show when the URL names none. */
 export const FIRST_RUN = OPENINGS[0].text;
 
 /**
@@ -70,7 +71,8 @@ const groupOf = ({ algorithm }) =>
 function algorithms(current, { openRun }) {
   const isMain = (/** @type {Example} */ { algorithm }) => MAIN.includes(algorithm);
   /**
-   * The button of the open algorithm keeps what the user has changed.
+   * Renders an algorithm's button. Clicking the current algorithm does nothing, to keep the user's
+   * changes.
    * @param {Example} example
    */
   const button = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}
@@ -116,7 +118,7 @@ function preferences({ state, dispatch }, languageMenu) {
 }
 
 /**
- * The link out of a frame.
+ * A link that opens the embedded run in a new tab. Renders nothing outside a frame.
  * @param {State} state
  * @param {string} href
  * @param {unknown} label
@@ -155,7 +157,8 @@ function tools(state, store, { commands, languageMenu, href }) {
 }
 
 /**
- * The link to the whole page holds the playhead.
+ * The playhead, if in a frame. The link to the full page contains it, and so must be re-rendered
+ * when it moves.
  * @param {State} state
  */
 const linkedTick = (state) => isFramed() && state.now;
@@ -165,7 +168,7 @@ export const mount = defineView(({ store }, services) => ({
   reads: ['preview', titleOf, 'theme', 'lesson', linkedTick],
   render(state) {
     const { algorithm = '', title = null } = (!state.lesson && state.preview?.valid) || {};
-    // Otherwise the header and the controls say all that the title says.
+    // Whether the title adds anything to what the header and the controls already show.
     const isNews = title !== null || (algorithm !== '' && !MAIN.includes(algorithm));
     return html`<span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
       ${algorithms(algorithm, services.commands)}
@@ -175,7 +178,7 @@ export const mount = defineView(({ store }, services) => ({
 }));
 
 /**
- * A frame with few controls has no header, so its bar has the link to the whole page.
+ * The link to the full page for frames with reduced controls, which have no header.
  * @type {Mount<Services['href']>}
  */
 export const frameLink = defineView((_, href) => ({

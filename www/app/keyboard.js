@@ -35,16 +35,19 @@ const SHORTCUTS = {
 };
 /** @typedef {keyof typeof SHORTCUTS} Shortcut */
 const NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
-/** These belong to the parts that a frame with few controls hides. */
+/**
+ * Shortcuts that are disabled in a frame with reduced controls, because their targets are hidden.
+ */
 const NEED_ALL_CONTROLS = ['tab', 'undo', 'redo', 'settings', 'share', 'help'];
 
 /**
- * Page Down and Page Up, the keys of a presenter's clicker. A lesson goes from step to step. A run
- * plays to its next stop, and jumps there if it is already playing.
+ * Handles Page Down and Page Up, the keys of a presenter's clicker. In a lesson they change the
+ * step. Otherwise Page Down plays to the next stop in the story, or jumps there if the run is
+ * already playing.
  * @param {Store} store
  * @param {Lessons} lessons
  * @param {1 | -1} by
- * @returns {boolean} false at either end, where a slide deck around the page may use the key
+ * @returns {boolean} false at either end, so that a surrounding slide deck can use the key
  */
 export function turnPage(store, lessons, by) {
   const { lesson, playing, now } = store.state();
@@ -59,7 +62,7 @@ export function turnPage(store, lessons, by) {
 
 function toggleFullscreen() {
   if (document.fullscreenElement) document.exitFullscreen();
-  // The page around a frame may forbid it.
+  // In an iframe, the parent page may forbid fullscreen.
   else document.documentElement.requestFullscreen().catch(() => {});
 }
 
@@ -67,14 +70,18 @@ function toggleFullscreen() {
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
- * @returns {Record<Shortcut, (key: string) => unknown>} false leaves the key to others
+ * @returns {Record<Shortcut, (key: string) => unknown>} the handler of each shortcut. A handler
+ *   returns false if it did not use the key
  */
 function actionsOf(store, commands, lessons) {
   const { dispatch } = store;
   const state = store.state();
   const changeSpeed = (/** @type {number} */ by) =>
     dispatch({ type: 'speed', speed: SPEEDS[SPEEDS.indexOf(state.speed) + by] ?? state.speed });
-  /** @param {() => Action} actionOf moves time in the run that has all edits so far */
+  /**
+   * Makes a handler that moves the playhead once all queued edits have produced their run.
+   * @param {() => Action} actionOf
+   */
   const inTime = (actionOf) => () => commands.afterRun(() => dispatch(actionOf()));
   return {
     play: inTime(() => ({ type: 'play', on: !store.state().playing })),
@@ -100,7 +107,7 @@ function actionsOf(store, commands, lessons) {
 }
 
 /**
- * Whether Page Down scrolls a parent of an element.
+ * Whether the element or one of its ancestors is scrollable, and so needs Page Down itself.
  * @param {Element} target
  */
 function scrolls(target) {
@@ -115,17 +122,18 @@ function scrolls(target) {
 const TYPED_INTO = 'input, textarea, select, [contenteditable=true]';
 
 /**
- * Whether the focused element uses the key itself, for example a text field. The path of an event
- * begins with this element, also in a shadow root.
+ * Whether the focused element, such as a text field, needs the key itself, so that it is no
+ * shortcut. `composedPath` finds that element even inside a shadow root.
  * @param {KeyboardEvent} event
- * @param {boolean} isPresented Page Down and Page Up never scroll
+ * @param {boolean} isPresented true in a lesson or slide deck, where Page Down and Page Up never
+ *   scroll
  */
 function isTaken(event, isPresented) {
   const { key } = event;
   const [target] = event.composedPath();
   if (event.altKey || event.defaultPrevented) return true;
   if (!(target instanceof Element)) return false;
-  // Undo also takes back the change of a control that still has the focus.
+  // Ctrl+Z must work even while the control that was just changed still has the focus.
   if (target.closest('#controls') && chordOf(event).startsWith('Ctrl+')) return false;
   if (target.closest(`${TYPED_INTO}, dialog[open]`)) return true;
   const pressed = key === ' ' && target.closest('button, a, summary, input, [role=tab]');
@@ -137,8 +145,8 @@ function isTaken(event, isPresented) {
 }
 
 /**
- * The key in lower case, also under Caps Lock. Where the keyboard writes another script, this is
- * the Latin letter of the key.
+ * The pressed key, with letters in lower case even under Caps Lock. On a non-Latin keyboard layout,
+ * this is the Latin letter at the key's position.
  * @param {KeyboardEvent} event
  */
 function letterOf({ key, code }) {
@@ -157,6 +165,7 @@ export function chordOf(event) {
 }
 
 /**
+ * Installs the global handler for keyboard shortcuts.
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons

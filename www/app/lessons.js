@@ -1,4 +1,5 @@
-// The page's way to the lessons. All of lessons/ is loaded when a lesson or their list is opened.
+// A lazy-loading facade for lessons/, which is downloaded only when a lesson or the list of lessons
+// is opened.
 
 import { loadTranslations } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
@@ -30,7 +31,7 @@ const loadModule = async () => {
 };
 
 /**
- * Tells the style sheets about the lesson.
+ * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets.
  * @param {Store} store
  * @param {Document} page
  */
@@ -42,6 +43,7 @@ function followLesson(store, { body }) {
 }
 
 /**
+ * Creates the lesson commands. Opening a lesson or the list loads lessons/ on first use.
  * @param {HTMLElement} el where the open lesson is shown
  * @param {Store} store
  * @param {import('../lessons/index.js').LessonServices} services

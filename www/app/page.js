@@ -1,4 +1,5 @@
-// Creates the store and the commands, and mounts each part in its element.
+// Assembles the page: creates the store and the commands, and mounts each view in its element of
+// index.html.
 
 import { Client } from '../worker/client.js';
 import { workerCountFor, Pool } from '../worker/pool.js';
@@ -46,8 +47,8 @@ import * as timeline from '../views/timeline.js';
 /**
  * @typedef {object} PageOptions
  * @property {Engine} engine
- * @property {Partial<State>} initialState what the state begins with
- * @property {() => string} href the address that links are made of
+ * @property {Partial<State>} initialState overrides of `INITIAL_STATE`
+ * @property {() => string} href returns the base URL for links
  * @property {LanguageMenu} languageMenu the languages to choose from
  */
 
@@ -93,7 +94,7 @@ function mountParts(store, { commands, lessons, href, languageMenu }) {
   undo.mount(byId('undo'), store, { commands });
   panel.mount(byId('panel'), store, { commands });
   worlds(byId('worlds'), store);
-  // The stage gets the room that the other parts leave, so it is drawn after them.
+  // Mount the stage after the other parts, because it fills the space that they leave.
   stage.mount(byId('stage'), store, { commands });
   dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
     commands,
@@ -118,6 +119,7 @@ async function loadPrograms(parts, documents) {
 }
 
 /**
+ * Creates the store, the commands and the player. Call the returned `mount` to show the views.
  * @param {PageOptions} options
  * @returns {{ store: Store, commands: Commands, lessons: Lessons,
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
@@ -126,19 +128,19 @@ export function createPage(options) {
   const { client, whole, small } = options.engine;
   const scheduler = createScheduler((callback) => requestAnimationFrame(callback));
   const store = createStore(reduce, { ...INITIAL_STATE, ...options.initialState }, scheduler.paint);
-  // On a busy machine several inputs arrive within one frame. Each must meet the buttons and handlers
-  // of the state that the input before it has made.
+  // On a busy machine, several input events can arrive within one frame. Render pending changes
+  // before each one, so that it hits up-to-date buttons and handlers.
   for (const type of ['keydown', 'pointerdown'])
     window.addEventListener(type, scheduler.flush, { capture: true });
   const notice = { code: 'QUIET', key: null, message: t('notice-stalled') };
   client.onStall = (stalled) => store.dispatch({ type: stalled ? 'notice' : 'dismiss', notice });
   applyTheme(store);
   allowTranslation();
-  // The questions of a lesson need the whole core.
+  // Prefetch the full core, because the small one cannot answer the questions of a lesson.
   store.subscribe(({ lesson, phase }, before) => {
     if (lesson && phase === 'ready' && before.phase !== 'ready') whole.prefetch();
   });
-  // The results of checks have translations that are loaded later.
+  // The pool runs checks, whose results need translations from the lazily loaded group `later`.
   const loadCore = () => withRetry(() => loadTranslations('later')).then(whole.loadCore);
   const documents = createDocuments(window);
   const commands = createCommands({
@@ -159,7 +161,8 @@ export function createPage(options) {
     firstRun: header.FIRST_RUN,
   });
   /**
-   * Draws the page once, together with its first run, unless that takes long.
+   * Mounts the views. It waits briefly for the first run, so that the page usually appears
+   * complete.
    * @param {Promise<unknown>} firstRun
    */
   async function mount(firstRun) {
@@ -169,13 +172,15 @@ export function createPage(options) {
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
     mountParts(store, { commands, lessons, ...options });
     await firstRun;
-    // An iframe that is out of sight gets no animation frames, but it may be printed.
+    // Render now: an off-screen iframe gets no animation frames, but may still be printed.
     if (isFramed()) scheduler.flush();
   }
   return { store, commands, lessons, mount };
 }
 
-/** Whether this browser can compute runs; if not, the page says what it needs. */
+/**
+ * Whether this browser has WebAssembly and workers. If not, this also shows a message that says so.
+ */
 export function isSupported() {
   const can = typeof WebAssembly === 'object' && typeof Worker === 'function';
   if (!can) byId('needs').hidden = false;

@@ -1,4 +1,4 @@
-// The panel beside the animation: five tabs, the choice between the two diagrams, and the view.
+// The panel next to the stage: five tabs, the switch between the two diagrams, and the active view.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -9,7 +9,7 @@ import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../views/index.j
 /** @import { Store } from '../store/store.js' */
 /** @import { View } from '../store/algorithm-ui.js' */
 
-/** On a narrow screen the panel is below the visible part of the page. */
+/** Scrolls the panel into view and focuses it. On a narrow screen the panel is below the fold. */
 export function scrollToPanel() {
   document.getElementById('panel')?.scrollIntoView({ block: 'start' });
   document.getElementById('panel-body')?.focus({ preventScroll: true });
@@ -59,7 +59,7 @@ function diagramChoice(store, active) {
 }
 
 /**
- * While the button is pressed, style/layout.css puts the panel over the stage.
+ * Toggles the Enlarge button. While it is pressed, style/layout.css lays the panel over the stage.
  * @param {Event} event
  */
 function toggleEnlarged({ currentTarget }) {

@@ -1,6 +1,8 @@
-// Turns real time into ticks while the state says "playing". The only place that moves the
-// playhead by itself; every picture then follows from the tick. It leaves time to read each entry of
-// the story: the run slows down, so that it does not reach the next entry too early.
+// Playback: converts real time into ticks and dispatches `tick` in each frame while `state.playing`
+// is set. This is the only code that moves the playhead without user input.
+//
+// Playback slows down where necessary, so that the user has time to read each story entry before
+// the next one appears.
 
 import { playedFor, startOf } from '../trace/playback-speed.js';
 import { longestRun } from '../store/state.js';
@@ -14,11 +16,14 @@ import { currentEntry, storyOf } from '../views/story/shown.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { Scheduler } from './animation-frame.js' */
 
-/** After a longer gap between frames, for example in a hidden tab, time does not jump. */
+/**
+ * The most real time that one frame can count for, so that the playhead does not jump after a pause
+ * such as a hidden tab.
+ */
 const GAP_MAX_MS = 250;
-/** With reduced motion, pictures stand still this long. */
+/** With reduced motion, the playhead moves in discrete steps at this interval. */
 const STEP_MS = 800;
-/** The time to read an entry at 1x: so long for each character, and at least so long. */
+/** The reading time of a story entry at speed 1x: the time per character, and the minimum. */
 const CHARACTER_MS = 45;
 const ENTRY_MS_MIN = 2000;
 
@@ -33,13 +38,14 @@ function readingTime(entry) {
 }
 
 /**
+ * Starts the loop that advances the playhead during playback.
  * @param {Store} store
  * @param {Pick<Scheduler, 'update'>} scheduler
  * @param {() => boolean} reducedMotion true where motion is to be reduced
- * @returns {() => void} stop
+ * @returns {() => void} unsubscribes from the store
  */
 export function startPlayer(store, scheduler, reducedMotion) {
-  /** The time of the last move; 0 before the first. */
+  /** The timestamp of the last frame that moved the playhead; 0 when playback has just started. */
   let last = 0;
   /** The playhead, not rounded to a tick. */
   let exact = 0;
@@ -47,16 +53,17 @@ export function startPlayer(store, scheduler, reducedMotion) {
   let reading = { index: -1, left: 0 };
 
   /**
+   * Moves the playhead for one frame.
    * @param {State} state
    * @param {Run} run
-   * @param {number} ms at 1x
+   * @param {number} ms the elapsed real time, multiplied by the playback speed
    */
   function advance(state, run, ms) {
     const story = storyOf(state, run);
     const index = currentEntry(state, story);
     const entry = story[index];
     const next = story[index + 1];
-    // A new entry is painted only now, so the time that has passed does not count for it.
+    // A new entry first appears in this frame, so the elapsed time does not count as reading time.
     const left = index === reading.index ? reading.left : readingTime(entry) + ms;
     reading = { index, left: left - ms };
     if (reading.left > 0 && entry?.isRemark && next) return;
@@ -68,11 +75,13 @@ export function startPlayer(store, scheduler, reducedMotion) {
       return;
     }
     const distance = next ? Math.max(next.tick - 1 - exact, 0) : Infinity;
-    // With reduced motion, the playhead only stands at events. So it waits, and does not slow down.
+    // With reduced motion the playhead jumps from event to event, so it waits instead of slowing
+    // down.
     if (reducedMotion() && wanted > exact + distance) return;
     const share = reading.left > 0 && !reducedMotion() ? ms / left : 1;
     exact = Math.min(wanted, exact + distance * share);
-    // Once the entry has been read, the headline may move on to the state of the run.
+    // Once the entry has been read, release it, so that the headline can show the run's status
+    // instead.
     const isShown = next && (reading.left > 0 || exact < entry?.tick + 1);
     store.dispatch({ type: 'tick', now: exact, entry: isShown ? index : undefined });
   }
@@ -98,7 +107,7 @@ export function startPlayer(store, scheduler, reducedMotion) {
 
   return store.subscribe((state, before) => {
     if (!state.playing || before.playing) return;
-    // The user has had time for the entry that stood there while the run was paused.
+    // The entry that was visible while the run was paused counts as already read.
     const isRead = before.scenario === state.scenario && before.lesson === state.lesson;
     reading = { index: isRead ? currentEntry(before, storyOf(before, store.run())) : -1, left: 0 };
     scheduler.update(update);

@@ -1,5 +1,5 @@
-// Starts the page. Its address names the scenario, and changes with it unless the page is in a
-// frame.
+// Starts the page and opens what its URL names. Outside an iframe, the URL then follows the state
+// of the page.
 
 import { languageMenuOf } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';
@@ -30,23 +30,24 @@ import.meta.glob('../algorithms/*/style.css', { eager: true });
 
 /**
  * @param {string} text
- * @returns {boolean} whether it is the id of a part of the page
+ * @returns {boolean} whether the fragment is the id of an element, and thus an ordinary anchor
  */
 const isElementId = (text) => document.getElementById(text) !== null;
 
 /**
- * An iframe gets no animation frames while it is out of sight, so it does not wait for one.
+ * Runs a task after the next frame. In an iframe it runs at once, because an off-screen iframe gets
+ * no animation frames.
  * @param {() => void} task
  */
 const afterNextFrame = (task) =>
   isFramed() ? task() : requestAnimationFrame(() => setTimer(task, 0));
 
-/** The page may not be mounted yet. */
+/** Scrolls to an assignment's task. This is deferred because the page may not be mounted yet. */
 const showTask = () => void setTimer(scrollToPanel, 0);
 
 /**
- * Opens the scenario or the lesson of the browser's current history entry. If it names none, the
- * visit begins with a lesson, until the user has closed the lessons.
+ * Opens the scenario, lesson or assignment of the browser's current history entry. If the URL names
+ * none, this opens the current lesson, or the default run once the user has closed the lessons.
  * @param {Commands} commands
  * @param {Lessons} lessons
  */
@@ -66,9 +67,9 @@ async function openAddress({ openRun, programs }, lessons) {
 }
 
 /**
- * Shows the page, where this browser can.
+ * Starts the page, if the browser supports it.
  * @param {Engine} engine
- * @param {URLSearchParams} query of its address
+ * @param {URLSearchParams} query the query parameters of the page's URL
  */
 export function startSite(engine, query) {
   if (!isSupported()) return;
@@ -87,7 +88,7 @@ export function startSite(engine, query) {
     languageMenu: languageMenuOf(window, () => currentAddress()),
   });
   followParameters(store, lessons, query);
-  // The entries of a frame would be in the history of the page around it.
+  // Do not write history entries in an iframe: they would end up in the parent page's history.
   const writeAddress = isFramed()
     ? null
     : syncHistory(store, {
@@ -101,14 +102,14 @@ export function startSite(engine, query) {
     firstRun
       .then(() => import('./automation.js'))
       .then(({ automation }) => automation(store, commands));
-  // The package for Python calls this.
+  // The Python package calls `window.automate()` to make figures (see automation.js).
   Object.assign(window, { automate });
-  // The fonts wait for the first picture, so that they do not delay it.
+  // Load the fonts after the first frame, so that they do not delay it.
   Promise.allSettled([firstRun, mount(firstRun)]).then(() => afterNextFrame(loadFonts));
   window.addEventListener('popstate', () => {
     const { text } = readLink(href());
     store.dispatch({ type: 'dialog', dialog: null });
-    // A link to a part of the page names no scenario.
+    // A fragment that is an element id is an ordinary anchor, so restore the scenario's URL.
     if (isElementId(text)) writeAddress?.();
     else if (!text || text !== linkText(store.state())) openAddress(commands, lessons);
   });

@@ -1,4 +1,5 @@
-// The theme of the page. It is set on the root element, and remembered if the browser allows that.
+// The colour theme. It is set as `data-theme` on the root element, and saved in localStorage if
+// possible.
 
 import { attempt } from '../platform/browser.js';
 
@@ -18,7 +19,7 @@ const isTheme = (value) => THEMES.some((theme) => theme === value);
 
 /**
  * @param {URLSearchParams} query
- * @returns {Theme} from the address, else from the last visit
+ * @returns {Theme} the theme in the URL, or else the one saved on the last visit
  */
 export const firstTheme = (query) =>
   [query.get('theme'), attempt(() => localStorage.getItem(KEY))].find(isTheme) ?? 'auto';
@@ -34,7 +35,8 @@ export function applyTheme(store) {
     else root.dataset.theme = theme;
   };
   apply(store.state().theme);
-  // Views paint again when an attribute of the root changes, here for style/print.css.
+  // Switch to the print theme (style/print.css). Changing a root attribute also makes the views
+  // repaint.
   window.addEventListener('beforeprint', () => (root.dataset.theme = 'paper'));
   window.addEventListener('afterprint', () => apply(store.state().theme));
   store.subscribe(({ theme }, before) => {

@@ -1,4 +1,4 @@
-// The arrow of all pictures.
+// Draws arrows. All pictures use `drawArrow`, so that their arrows look alike.
 
 import { clamp } from '../trace/clamp.js';
 import { cross, glyph } from './figures.js';
@@ -7,13 +7,19 @@ import { filledStyle, styleOf } from './styles.js';
 /** @import { Pen, Point } from './pen.js' */
 /** @import { Shape } from './values.js' */
 
-/** @typedef {{ from: Point, bend?: Point, to: Point }} Path straight, or with one control point */
+/**
+ * @typedef {{ from: Point, bend?: Point, to: Point }} Path a straight line, or a quadratic curve
+ *   with the control point `bend`
+ */
 
-/** The length of a head in px, what each px of the line's width adds, and half of its angle. */
+/**
+ * The arrowhead: its base length in px, the extra length per px of line width, and its half angle
+ * in radians.
+ */
 const HEAD = { length: 6, growth: 2, angle: 0.4 };
 
 /**
- * Adds a path to that of the pen.
+ * Appends a line or curve to the pen's current path.
  * @param {Pen} pen
  * @param {Path} path
  */
@@ -23,12 +29,14 @@ export function along(pen, { from, bend, to }) {
 }
 
 /**
+ * Draws a line or curve with a tip at its end.
  * @param {Pen} pen
  * @param {Path} path
- * @param {string} style of the line. The tip has the same colour
+ * @param {string} style the name of the line's style. The tip has the same colour
  * @param {object} [options]
- * @param {number} [options.width] of the line
- * @param {'head' | 'lost' | Shape | null} [options.tip] a lost message ends in a red cross
+ * @param {number} [options.width] the line width in px
+ * @param {'head' | 'lost' | Shape | null} [options.tip] `lost` draws a red cross, and null draws no
+ *   tip
  * @param {number} [options.r] the radius of a cross or a shape
  */
 export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {}) {
@@ -40,7 +48,7 @@ export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {})
   const angle = Math.atan2(to.y - bend.y, to.x - bend.x);
   const lineWidth = width ?? styleOf(style).width ?? 1;
   const length = HEAD.length + HEAD.growth * lineWidth;
-  // The head covers the round end of the line.
+  // Move the tip forward, so that the head covers the line's round cap.
   const x = to.x + lineWidth * Math.cos(angle);
   const y = to.y + lineWidth * Math.sin(angle);
   pen.move(x, y);
@@ -50,7 +58,8 @@ export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {})
 }
 
 /**
- * @param {Path} path a straight one
+ * The distance from a point to a line segment.
+ * @param {Path} path must be straight
  * @param {Point} point
  * @returns {number} in px
  */

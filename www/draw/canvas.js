@@ -20,7 +20,7 @@ export function canvasPen(context, palette) {
   let startY = 0;
   let written = '';
   /**
-   * Complete shapes that belong to the path too.
+   * Path2D outlines that are painted together with the current path.
    * @type {Path2D[]}
    */
   let shapes = [];
@@ -147,11 +147,13 @@ function write(context, palette, style, { text, x, y }) {
 }
 
 /**
- * The limits of the cache: 24 MB of pixels, and a number of canvases that every browser can hold.
+ * The limits of the bitmap cache: 24 MB of pixels, and a number of canvases that browsers can hold.
  */
 const PIXELS_MAX = 6_000_000;
 const COUNT_MAX = 600;
-/** Positions are rounded to half a pixel, so that moving parts need only a few bitmaps. */
+/**
+ * Cached bitmaps are positioned to half a pixel, so that a moving part needs only a few variants.
+ */
 const STEPS = 2;
 
 /** @typedef {{bitmaps: Map<string, HTMLCanvasElement>, pixels: number}} BitmapCache */
@@ -160,8 +162,8 @@ const STEPS = 2;
 const cacheFor = memoizeWeak(() => ({ bitmaps: new Map(), pixels: 0 }));
 
 /**
- * Draws a part from its bitmap, which it makes the first time: drawing a camp takes a dozen paths,
- * copying it takes one call.
+ * Draws a part of a picture from a cached bitmap, creating the bitmap on first use. For example,
+ * drawing a general's camp takes a dozen paths, whereas copying its bitmap takes one call.
  * @param {CanvasRenderingContext2D} context
  * @param {Palette} palette
  * @param {{key: string, box: Box}} part
@@ -178,7 +180,8 @@ function drawCached(context, palette, { key, box }, draw) {
   const over = f + box.y * d;
   const left = Math.floor(begin);
   const top = Math.floor(over);
-  // Whole numbers, because turning a fraction into text takes longer than copying a bitmap.
+  // Use integers in the cache key, because formatting a fraction takes longer than copying the
+  // bitmap.
   const x = Math.round((begin - left) * STEPS);
   const y = Math.round((over - top) * STEPS);
   const name = `${key} ${Math.round(4096 * a)} ${x} ${y}`;
@@ -201,7 +204,7 @@ function drawCached(context, palette, { key, box }, draw) {
 }
 
 /**
- * Empties the whole cache when it is full. The bitmaps that are still needed are soon made again.
+ * Adds a bitmap to the cache. A full cache is simply cleared, since bitmaps are cheap to recreate.
  * @param {BitmapCache} cache
  * @param {string} name
  * @param {HTMLCanvasElement} bitmap

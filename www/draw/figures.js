@@ -1,5 +1,5 @@
-// The figures that several pictures have: flag, crown, mask, and the shapes of values. Each is
-// drawn at scale 1 at the origin; a group moves it to its position.
+// Small figures that several pictures share: flag, crown, mask, and the shapes of values. Each is
+// drawn at the origin at scale 1; use `pen.group` to position it.
 
 import { TEXT_MIN } from './text-layout.js';
 import { CORNERS, valueStyle } from './values.js';
@@ -15,14 +15,17 @@ const MASK_MOUTH = 'M -4.5 5.5 Q 0 2.5 4.5 5.5';
 
 /** The least scale at which a flag has room for its letter. */
 export const FLAG_SCALE_MIN = 0.72;
-/** From this scale on, a smaller flag is enlarged for its letter. Below, it has only its shape. */
+/**
+ * Between this scale and `FLAG_SCALE_MIN`, a flag is enlarged so that its letter fits. Below it,
+ * the flag has no letter.
+ */
 const FLAG_LETTER_FROM = 0.4;
 
 /**
  * The flag of a value: pointed for attack, notched for retreat.
- * @param {Pen} pen  at the upper end of the pole
+ * @param {Pen} pen with its origin at the top of the flagpole
  * @param {string} value
- * @param {number} scale at which the pen draws
+ * @param {number} scale the pen's current scale
  */
 export function flag(pen, value, scale) {
   const { letter, shape } = valueStyle(value);
@@ -64,12 +67,18 @@ export function roundedRect(pen, { x, y, width, height }, r = height / 2) {
     .curve(x, y + c, x + c, y, x + r, y);
 }
 
-/** @param {Pen} pen */
+/**
+ * Draws the commander's crown at the pen's origin.
+ * @param {Pen} pen
+ */
 export function crown(pen) {
   pen.shape(CROWN).paint('crown');
 }
 
-/** @param {Pen} pen */
+/**
+ * Draws the mask that marks a Byzantine node, at the pen's origin.
+ * @param {Pen} pen
+ */
 export function mask(pen) {
   pen.shape(MASK).paint('mask');
   pen.shape(MASK_EYES).paint('mask-eye');
@@ -77,6 +86,7 @@ export function mask(pen) {
 }
 
 /**
+ * Adds the shape of a value to the pen's path, centred at (x, y) with radius `r`.
  * @param {Pen} pen
  * @param {ValueStyle['shape']} shape
  * @param {number} x

@@ -1,5 +1,5 @@
-// The colours and typefaces of a picture, read from the design tokens of the page. Drawings name
-// only tokens. Without a page, the tokens of the light theme are used.
+// The colours and fonts for pictures, read from the page's design tokens (CSS custom properties).
+// Drawing code refers only to token names. Without a DOM, the light theme's values are used.
 
 /** @typedef {Record<string, string>} Palette */
 
@@ -30,8 +30,9 @@ export const LIGHT = Object.freeze({
 });
 
 /**
- * For saved figures. The first two values differ in lightness, so that they can be printed in grey.
- * The fonts are common, and no wider than those of the page.
+ * The palette for exported figures. The colours of the first two values differ in lightness, so
+ * that they survive greyscale printing. The fonts are widely installed, and no wider than the
+ * page's.
  * @type {Palette}
  */
 export const PAPER = Object.freeze({
@@ -48,8 +49,9 @@ export const PAPER = Object.freeze({
 let last = LIGHT;
 
 /**
+ * Reads the current palette from CSS custom properties.
  * @param {Pick<CSSStyleDeclaration, 'getPropertyValue'>} style  such as getComputedStyle(element)
- * @returns {Palette}  the same object until a colour changes, so that cached bitmaps stay
+ * @returns {Palette} the same object until a colour changes, which keeps cached bitmaps valid
  */
 export function readPalette(style) {
   const palette = Object.fromEntries(

@@ -8,10 +8,11 @@
  * @property {number} [scale]
  * @property {boolean} [flip]     mirrored left to right
  * @property {number} [opacity]
- * @property {Record<string, string | number>} [data]  data attributes that say what this part shows
+ * @property {Record<string, string | number>} [data] `data-*` attributes that identify what the
+ *   group shows, such as a node
  */
 /**
- * @typedef {Object} Ink
+ * @typedef {Object} Ink overrides of a style for one call
  * @property {number} [size]   the size of text, instead of the style's
  * @property {number} [width]  the width of the stroke, instead of the style's
  */
@@ -24,7 +25,8 @@
  * @property {(x: number, y: number) => Pen} move
  * @property {(x: number, y: number) => Pen} line
  * @property {(x1: number, y1: number, x2: number, y2: number, x: number, y: number) => Pen} curve
- * @property {(x1: number, y1: number, x: number, y: number) => Pen} bend  one control point
+ * @property {(x1: number, y1: number, x: number, y: number) => Pen} bend a quadratic curve, with
+ *   one control point
  * @property {(x: number, y: number, rx: number, ry?: number) => Pen} ellipse
  * @property {(x: number, y: number, width: number, height: number) => Pen} rect
  * @property {() => Pen} close  with a line to the start
@@ -32,16 +34,17 @@
  * @property {(style: string, ink?: Ink) => void} paint  paints the path and starts a new one
  * @property {(text: string, x: number, y: number, style: string, ink?: Ink) => void} text
  * @property {(options: GroupOptions, body: () => void) => void} group
- * @property {(key: string, box: Box, body: (pen: Pen) => void) => void} cached  draws a part inside
- *   the box; it always looks the same for the same key, so a pen may keep its bitmap
+ * @property {(key: string, box: Box, body: (pen: Pen) => void) => void} cached draws a part that
+ *   lies inside `box`. The same key must always give the same picture, because the pen may cache it
+ *   as a bitmap
  */
 
-/** The widths of characters in the font Inter, as shares of its size, each a little too wide. */
+/** Character widths in the font Inter, as fractions of the font size, slightly overestimated. */
 const WIDTHS = { narrow: 0.33, usual: 0.61, capital: 0.71, wide: 0.98 };
 /** The width of bold text, relative to regular text. */
 const BOLD = 1.07;
 
-/** The widths of the characters that have occurred. */
+/** A cache of character widths. */
 const known = new Map();
 
 /** @param {string} character */
@@ -52,8 +55,8 @@ function widthOf(character) {
 }
 
 /**
- * Estimates the width of a text. It does not measure the font, so that a layout is the same
- * everywhere, and before and after the font has arrived.
+ * Estimates the width of a text in px. It does not measure the font, so that layouts are the same
+ * on every machine, and before and after the web font has loaded.
  * @param {string} text
  * @param {number} size
  * @param {number} [weight]

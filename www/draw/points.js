@@ -1,4 +1,4 @@
-// The arithmetic of points.
+// Helpers for 2D points.
 
 /** @import { Point } from './pen.js' */
 
@@ -11,9 +11,10 @@ export const ORIGIN = { x: 0, y: 0 };
 export const distanceBetween = (from, to) => Math.hypot(to.x - from.x, to.y - from.y);
 
 /**
+ * Interpolates linearly between two points.
  * @param {Point} from
  * @param {Point} to
- * @param {number} share of the way
+ * @param {number} share 0 gives `from`, and 1 gives `to`
  * @returns {Point}
  */
 export const pointBetween = (from, to, share) => ({

@@ -1,31 +1,33 @@
-// The styles of pictures, by name; colours are design tokens. Canvas and SVG use the same table,
-// and a family adds its own. In a name with a value after a dot ("flag.a"), the token "value" means
-// the colour of that value.
+// The named styles for pictures, shared by the canvas pen and the SVG pen. Colours are names of
+// design tokens. An algorithm's UI registers further styles with `addStyles`.
+//
+// A style name can end in a value, as in "flag.a". The colour "value" then means that value's
+// colour.
 
 import { valueStyle } from './values.js';
 
 /**
  * @typedef {Object} Style
- * @property {string} [fill]     a token
- * @property {string} [stroke]   a token
+ * @property {string} [fill] the name of a colour token
+ * @property {string} [stroke] the name of a colour token
  * @property {number} [width]    the width of the stroke
  * @property {number[]} [dash]
  * @property {number} [opacity]
- * @property {number} [size]     of text; 12 by default
- * @property {number} [weight]   of text
+ * @property {number} [size] the font size in px; 12 by default
+ * @property {number} [weight] the font weight
  * @property {'sans' | 'serif'} [face]
  * @property {boolean} [italic]
  * @property {'start' | 'middle' | 'end'} [anchor] 'start' by default
- * @property {string} [halo]     a token: the colour of the outline behind text
+ * @property {string} [halo] the colour token of an outline that keeps text readable over lines
  */
 
 /** @type {Record<string, Style>} */
 const TABLE = {
-  // ground
+  // Styles for backgrounds.
   ring: { stroke: 'line', width: 1 },
   ground: { fill: 'sunken' },
   paper: { fill: 'paper' },
-  // marks of nodes
+  // Styles for the marks and labels on nodes.
   pole: { stroke: 'ink', width: 1.6 },
   mark: { fill: 'surface', stroke: 'ink', width: 1.4 },
   flag: { fill: 'value' },
@@ -46,11 +48,11 @@ const TABLE = {
   'scroll-line': { stroke: 'ink-2', width: 1 },
   scroll: { fill: 'surface', stroke: 'ink-2', width: 1 },
   followed: { fill: 'accent', opacity: 0.13 },
-  // walls
+  // Styles for the city that the generals besiege.
   wall: { fill: 'surface', stroke: 'ink-2', width: 1.4 },
   gate: { fill: 'ink-2' },
   cross: { stroke: 'gold', width: 1.8 },
-  // routes and messages
+  // Styles for messages and their routes.
   route: { stroke: 'ink-2', width: 1, opacity: 0.5 },
   'route-strong': { stroke: 'ink-2', width: 1.6 },
   lie: { stroke: 'violated', width: 1.6, dash: [6, 4] },
@@ -63,12 +65,12 @@ const TABLE = {
   label: { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
   'label-lie': { fill: 'violated', weight: 700, anchor: 'middle', halo: 'paper' },
   'relay-path': { stroke: 'accent', width: 6, opacity: 0.32 },
-  // legend and captions
+  // Styles for legends and captions.
   legend: { fill: 'ink-2', halo: 'paper' },
   'legend-lie': { fill: 'violated', halo: 'paper' },
   caption: { fill: 'ink-2', face: 'serif', italic: true, halo: 'paper' },
   cell: { fill: 'value' },
-  // networks
+  // Styles for networks whose nodes are drawn as discs.
   'link-dark': { stroke: 'ink-2', width: 1.2, opacity: 0.8 },
   'link-related': { stroke: 'accent', width: 1.5, opacity: 0.75 },
   disc: { fill: 'surface', stroke: 'value', width: 2.2 },
@@ -89,13 +91,13 @@ const TABLE = {
   'flag-rim': { stroke: 'paper', width: 2.4 },
   'bar-text': { fill: 'surface', size: 14, weight: 700, anchor: 'middle' },
   'bar-edge': { stroke: 'paper', width: 1.5 },
-  // plates and partitions
+  // Styles for message labels and for the groups of a partition.
   plate: { fill: 'value' },
   message: { fill: 'surface', stroke: 'value', width: 1.3 },
   tint: { fill: 'value', opacity: 0.2 },
   'group-mark': { fill: 'value', stroke: 'paper', width: 1.5 },
   'group-number': { fill: 'surface', weight: 700, face: 'serif', anchor: 'middle' },
-  // links
+  // Styles for network links and the traffic on them.
   link: { stroke: 'ink-2', width: 1, opacity: 0.3 },
   'link-closed': { stroke: 'line-2', width: 1, dash: [1, 5] },
   'link-cut': { stroke: 'violated', width: 1.2, dash: [5, 5], opacity: 0.6 },
@@ -110,7 +112,7 @@ const TABLE = {
   undelivered: { stroke: 'violated', width: 2.2 },
   'tally-none': { fill: 'sunken', stroke: 'line-2', width: 1 },
   'tally-text': { fill: 'ink-2', size: 13, weight: 600, anchor: 'middle' },
-  // tables
+  // Styles for table diagrams, such as nodes by rounds.
   'axis-text': { fill: 'ink-2', anchor: 'middle' },
   playhead: { stroke: 'accent', width: 2 },
   'cell-text': { fill: 'surface', weight: 700, anchor: 'middle' },
@@ -119,15 +121,15 @@ const TABLE = {
   'row-chosen': { stroke: 'accent', width: 2 },
   heading: { fill: 'ink', size: 13, weight: 650 },
   note: { fill: 'ink-2' },
-  // remarks
+  // Styles for annotations on the stage.
   'title-honest': { fill: 'ink', size: 14, weight: 700, anchor: 'middle' },
   remark: { fill: 'ink-2', size: 13, halo: 'paper' },
   'remark-honest': { fill: 'ink', size: 14, weight: 650, halo: 'paper' },
   'remark-attacker': { fill: 'violated', size: 14, weight: 650, halo: 'paper' },
   'remark-merchant': { fill: 'held', size: 14, weight: 650, halo: 'paper' },
-  // bubbles
+  // The style for speech bubbles.
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
-  // space-time
+  // Styles for the space-time diagram.
   'band-even': { fill: 'sunken', opacity: 0.7 },
   'band-text': { fill: 'ink', weight: 600, anchor: 'middle' },
   'lane-near': { fill: 'accent', opacity: 0.1 },
@@ -148,7 +150,7 @@ const TABLE = {
   'command-violated': { fill: 'surface', stroke: 'violated', width: 2.6 },
   'command-text-violated': { fill: 'violated', weight: 700, anchor: 'middle' },
   'label-strong': { fill: 'ink', weight: 600, anchor: 'middle' },
-  // nodes of diagrams
+  // Styles for nodes in graph diagrams.
   node: { fill: 'surface', stroke: 'ink', width: 1.6 },
   'node-held': { fill: 'surface', stroke: 'value', width: 3 },
   'graph-caption': { fill: 'ink-2', face: 'serif', italic: true, anchor: 'middle' },
@@ -156,6 +158,7 @@ const TABLE = {
 };
 
 /**
+ * Registers additional styles, such as those of one algorithm's UI.
  * @param {Record<string, Style>} styles
  * @throws if a name is taken
  */
@@ -169,7 +172,8 @@ export function addStyles(styles) {
 const resolved = new Map();
 
 /**
- * @param {string} name  a name of the table, with a value after a dot if the style has one
+ * Looks up a style, and resolves the colour "value". Throws if the style is unknown.
+ * @param {string} name such as "ring" or "flag.a"
  * @returns {Style}
  */
 export function styleOf(name) {
@@ -187,8 +191,9 @@ export function styleOf(name) {
 }
 
 /**
- * @param {string} name of a style for lines
- * @returns {string} the name of a style that fills with the colour of these lines
+ * Derives a style that fills with the stroke colour of a line style, as for an arrowhead.
+ * @param {string} name
+ * @returns {string} the name of the derived style
  */
 export function filledStyle(name) {
   const filled = `filled ${name}`;

@@ -13,7 +13,7 @@ import { styleOf } from './styles.js';
  */
 
 export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
-/** An element of the page keeps these attributes, although no tree has them. */
+/** Attributes that `show` leaves on a DOM element even though they are not in the tree. */
 const KEPT = ['role', 'aria-label', 'class'];
 
 /**
@@ -23,6 +23,7 @@ const KEPT = ['role', 'aria-label', 'class'];
 const short = (number) => String(Math.round(number * 100) / 100);
 
 /**
+ * Creates a pen that records what is drawn in `tree`.
  * @param {{width: number, height: number}} size
  * @param {Palette} palette
  * @returns {{pen: Pen, tree: Tree}}
@@ -93,6 +94,7 @@ export function svgPen({ width, height }, palette) {
 }
 
 /**
+ * Creates an element of an SVG tree.
  * @param {string} tag
  * @param {Record<string, string>} attributes
  * @param {(Tree | string)[]} [children]
@@ -168,7 +170,7 @@ function textAttributes(style, palette, ink) {
  * Updates an element to match a tree and keeps every element that is already right, so that a click
  * works even if the picture changes between press and release.
  * @param {Element} element
- * @param {Tree} tree  with the same tag
+ * @param {Tree} tree its root must have the same tag as `element`
  */
 export function show(element, tree) {
   for (const [key, value] of Object.entries(tree.attributes)) {
@@ -205,14 +207,15 @@ function showChild(element, child, old) {
 const ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
 /**
+ * Escapes text for use as content or as an attribute value in XML or HTML.
  * @param {string} text
- * @returns {string} as content or as an attribute's value, in XML or HTML
+ * @returns {string}
  */
 export const escapeXml = (text) => text.replace(/[&<>"]/g, (sign) => ESCAPES[sign]);
 
 /**
- * Many programs do not know paint-order and would draw the outline over the letters. So a text with
- * an outline becomes two: the outline, and the letters over it.
+ * Serializes outlined text as two elements: the outline, and the letters on top. Many SVG programs
+ * ignore `paint-order`, and would otherwise draw the outline over the letters.
  * @param {Tree} text
  * @returns {string}
  */
@@ -239,6 +242,7 @@ function outlined({ tag, attributes, children }) {
 }
 
 /**
+ * Serializes an SVG tree as XML.
  * @param {Tree | string} tree
  * @returns {string}
  */

@@ -5,10 +5,11 @@ import { textWidth } from './pen.js';
 
 /** @import { Box, Size } from './pen.js' */
 
-/** No text of a picture is smaller, in px. One that does not fit is shortened or left out. */
+/** The minimum font size in pictures, in px. Text that does not fit is shortened or omitted. */
 export const TEXT_MIN = 12;
 
 /**
+ * The box around a centre, with half-width `rx` and half-height `ry`.
  * @param {import('./pen.js').Point} center
  * @param {number} rx
  * @returns {Box}
@@ -30,7 +31,7 @@ export function overlap(a, b) {
  * Breaks a text between its parts so that every line fits.
  * @param {string} text
  * @param {number} width in px
- * @param {number} size of the type, in px
+ * @param {number} size the font size in px
  * @param {string} [separator] between two parts; a line never begins or ends with it
  * @returns {string[]} lines; a part that is too long for a line has one of its own
  */
@@ -45,11 +46,12 @@ export function wrapText(text, width, size, separator = ' ') {
   return lines;
 }
 
-/** A shortened text keeps so many characters, even if they do not fit. */
+/** Shortening keeps at least this many characters, even if they do not fit. */
 const KEPT_MIN = 4;
 
 /**
- * Leaves out the middle of a text that is too long, because names often differ at their end.
+ * Shortens a text to fit a width in px. It cuts out the middle, because names often differ only at
+ * the end.
  * @param {string} text
  * @param {number} width
  * @param {number} size
@@ -70,11 +72,11 @@ export function fitted(text, width, size, weight = 400) {
 }
 
 /**
- * Places a label: it takes the first candidate that covers nothing.
+ * Chooses the first candidate position for a label that overlaps none of the `taken` boxes.
  * @template {Box} Candidate
  * @param {Candidate[]} candidates the best first
- * @param {Box[]} taken the chosen candidate is added
- * @param {Size} [picture] which the label must not leave
+ * @param {Box[]} taken the occupied boxes. The chosen candidate is appended
+ * @param {Size} [picture] if given, the label must lie inside it
  * @returns {Candidate | undefined} undefined if none is free
  */
 export function placeLabel(candidates, taken, picture) {

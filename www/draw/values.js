@@ -1,6 +1,7 @@
-// How a value looks. Each has a letter and a shape as well as a colour, so that nobody needs to
-// tell colours apart. Generals choose attack or retreat; votes are about a to h, and a proposal can
-// be empty. Other values of programs use the colours of a to h in turn.
+// The appearance of values. Each value has a letter and a shape as well as a colour, so that values
+// can be told apart without colour vision. Generals use a (attack) and r (retreat), votes use a to
+// h, and u is an empty proposal. Other values of Python programs cycle through the colours of a to
+// h.
 
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { literalOf, valueName } from '../trace/votes.js';
@@ -80,8 +81,9 @@ export const CORNERS = {
 };
 
 /**
+ * The corners of a regular polygon with radius 1.
  * @param {number} sides
- * @param {number} turn  a share of a full turn
+ * @param {number} turn the rotation, as a fraction of a full turn
  * @returns {[number, number][]}
  */
 function regular(sides, turn) {
@@ -103,16 +105,17 @@ const KNOWN = {
   g: { letter: 'G', token: 'value-g', shape: 'hexagon' },
   h: { letter: 'H', token: 'value-h', shape: 'bar' },
   u: { letter: '?', token: 'ink-2', shape: 'ring' },
-  // An altered value has no hue: red is too close to the colour of A, which it stands beside.
+  // A tampered value uses the text colour, because red would be too close to the colour of A.
   t: { letter: 'T', token: 'ink', shape: 'cross' },
 };
 
-/** The most characters of a literal in a picture. */
+/** Python literals are truncated to this many characters in pictures. */
 const LITERAL_MAX = 14;
 
 /**
- * @param {string} value  its name
- * @param {number} [most]  characters of a literal, which takes the place of the letter
+ * The letter, colour token and shape of a value. For a Python literal, `letter` is the literal.
+ * @param {string} value the value's name, from `valueName`
+ * @param {number} [most] the maximum length of a literal
  * @returns {ValueStyle}
  */
 export function valueStyle(value, most = LITERAL_MAX) {
@@ -122,10 +125,10 @@ export function valueStyle(value, most = LITERAL_MAX) {
 }
 
 /**
- * The text of a value in a narrow space. It gets smaller first, then shorter.
+ * Fits the text of a value into a width in px, first by shrinking the font and then by truncating.
  * @param {string} value
  * @param {number} width
- * @param {number} size of the font, at most
+ * @param {number} size the maximum font size
  */
 export function fittedValue(value, width, size) {
   const { length } = literalOf(value);
@@ -144,14 +147,15 @@ export function fittedValue(value, width, size) {
 export const countedValue = (value, count, label = valueStyle(value).letter) =>
   `${label} ×${count}`;
 
-/** The most characters of a kind in a picture. */
+/** Message kinds are truncated to this many characters in pictures. */
 export const KIND_MAX = 24;
 
 /**
+ * The label of a message in a picture: the kind that a program gave it, the letter of its value, or
+ * both. A message with neither is labelled with its fields.
  * @param {import('../trace/decode.js').Trace} trace
  * @param {number} id a message
- * @returns {string} the kind that a program gave it, the letter of its value, or both. Without
- *   either, its fields.
+ * @returns {string}
  */
 export function messageLabel(trace, id, value = trace.messages.value[id]) {
   const kind = programKindOf(trace, id);
@@ -167,8 +171,9 @@ export function messageLabel(trace, id, value = trace.messages.value[id]) {
 const ORDER = ['a', 'r'];
 
 /**
- * @param {string[]} values  by number
- * @returns {number[]}  their numbers, in the order in which to show them
+ * The order in which to display a run's values.
+ * @param {string[]} values the value names, indexed by value code
+ * @returns {number[]} the value codes in display order
  */
 export function shownOrder(values) {
   const rank = (/** @type {number} */ i) => {

@@ -1,4 +1,5 @@
-// Says before a run starts how many messages it needs and which conditions hold.
+// Describes a scenario before it runs: how many messages it needs, and whether the algorithm's
+// conditions (such as n >= 3f + 1) hold.
 
 import { html } from 'lit';
 import { errorText } from '../i18n/core.js';
@@ -10,7 +11,7 @@ import { MS } from '../trace/time.js';
 /** @import { Valid, Condition, Preview } from '../pkg/types.js' */
 
 /**
- * The sentence of each condition that the core names.
+ * Maps the core's name of each condition to the suffix of its translation key.
  * @type {Record<string, string>}
  */
 const CONDITIONS = {
@@ -26,7 +27,8 @@ const CONDITIONS = {
 };
 
 /**
- * The core writes counts as text, because they can be too large for a number.
+ * Formats a message count. The core sends counts as strings, because they can exceed the range of a
+ * number.
  * @param {string} count
  */
 const formatCount = (count) => (/^\d+$/.test(count) ? formatNumber(BigInt(count)) : count);
@@ -34,7 +36,7 @@ const formatCount = (count) => (/^\d+$/.test(count) ? formatNumber(BigInt(count)
 const countArgs = (count) => ({ count: formatCount(count), single: count === '1' });
 
 /**
- * A condition `left >= right` of an algorithm, and whether it holds.
+ * Renders one of an algorithm's conditions, of the form `left >= right`, and whether it holds.
  * @param {Condition} condition
  */
 export function condition({ name, left, right, holds }) {
@@ -47,13 +49,17 @@ export function condition({ name, left, right, holds }) {
 }
 
 /**
- * For how many faulty nodes a program is written. Nobody knows whether it tolerates them.
+ * Renders how many faulty nodes a Python program is written for. There is no verdict, because the
+ * page cannot know whether the program really tolerates them.
  * @param {Condition} condition
  */
 const aim = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;
 
-/** @param {Valid} valid */
+/**
+ * Renders the list of a scenario's conditions.
+ * @param {Valid} valid
+ */
 export const conditionList = ({ conditions, has_program }) =>
   html`<ul class="conditions">${conditions.map(has_program ? aim : condition)}</ul>`;
 
@@ -79,7 +85,8 @@ export function refusalOf(preview) {
 }
 
 /**
- * What a run costs, if that is much, and the nearest ones that can run.
+ * Renders a warning for an expensive scenario, with buttons for similar scenarios that are cheap
+ * enough. Returns null if the cost is low.
  * @param {Valid} valid
  * @param {(changes: Record<string, string | null>) => void} change
  */

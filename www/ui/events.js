@@ -1,5 +1,5 @@
-// The one way to turn an event of the trace into a sentence. The kind of the event names a
-// message of events.ftl, and its circumstances choose a variant of that message.
+// Describes the events of a trace in words. The kind of an event selects a translation in
+// events.ftl, and its circumstances select a variant (a Fluent attribute) of that translation.
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -20,14 +20,16 @@ import { tickOf } from '../trace/time.js';
 /** @import { Arguments } from '../i18n/index.js' */
 /** @typedef {ReturnType<typeof eventOf>} RunEvent */
 /**
- * What a family adds to the sentence about an event.
+ * What an algorithm's UI adds to the description of an event.
  * @typedef {object} EventWords
- * @property {(string | false)[]} [variants] of the sentence that fit, the most specific first
- * @property {Arguments} [args]
- * @property {boolean} [hasFields] the sentence already says what is in the message's fields
+ * @property {(string | false)[]} [variants] the variants of the translation that apply, the most
+ *   specific first
+ * @property {Arguments} [args] additional arguments for the translation
+ * @property {boolean} [hasFields] true if the translation already covers the message's fields, so
+ *   they are not appended
  */
 
-/** The most characters of fields in a sentence. */
+/** A message's fields are truncated to this many characters in a description. */
 const FIELDS_MAX = 200;
 
 /**
@@ -42,7 +44,8 @@ export function eventOf({ trace, index }, event) {
   const ofMessage = (/** @type {'value' | 'held' | 'about'} */ column) =>
     message === null ? null : present(messages[column], message);
   const lie = message !== null && index.isLie(message);
-  // The schedule may turn a message into a lie only after the event in which it is sent.
+  // For a lie, take the value from the message, because the schedule may alter the message after
+  // its send event was recorded.
   const value = (lie ? null : present(events.value, event)) ?? ofMessage('value');
   return {
     id: event,
@@ -65,7 +68,8 @@ export function eventOf({ trace, index }, event) {
 const fieldsIn = (trace, message) => clipped(fieldsText(fieldsOf(trace, message)), FIELDS_MAX);
 
 /**
- * The kind that a program gave to a message. One without a kind or a value goes by its fields.
+ * The name of a program's message in a description: its kind, or its fields if it has neither a
+ * kind nor a value.
  * @param {Run['trace']} trace
  * @param {number} message
  */
@@ -80,7 +84,8 @@ function nameOf(trace, message) {
  * @param {Run} run
  * @param {RunEvent} event
  * @param {EventWords} [own]
- * @returns {string[]} the variants of a sentence that fit, the most specific first
+ * @returns {string[]} the variants of the translation that apply to the event, the most specific
+ *   first
  */
 function variantsOf({ trace, index }, { id, node, peer, message }, own) {
   return [
@@ -94,6 +99,7 @@ function variantsOf({ trace, index }, { id, node, peer, message }, own) {
 }
 
 /**
+ * A sentence that lists who signed a message.
  * @param {Run} run
  * @param {number} message
  * @returns {string} empty if nobody signed it
@@ -106,7 +112,7 @@ export function signersText({ trace, index }, message) {
 }
 
 /**
- * The arguments that every sentence about an event can use.
+ * The arguments that are available to every event translation.
  * @param {Run} run
  * @param {RunEvent} event
  */
@@ -134,9 +140,9 @@ function argumentsOf(run, event) {
 }
 
 /**
- * What happened, with the markup of coloredText.
+ * Describes an event in words. The result contains value markup for `coloredText`.
  * @param {Run} run
- * @param {number} at
+ * @param {number} at the index of the event in the trace
  */
 export function eventText(run, at) {
   const event = eventOf(run, at);
@@ -165,13 +171,16 @@ export function eventText(run, at) {
 }
 
 /**
- * Joins the sentences that apply.
+ * Joins sentences with spaces, skipping falsy ones.
  * @param {...(string | false | null | undefined)} parts
  */
 export const sentences = (...parts) => parts.filter(Boolean).join(' ');
 
-/** A printed line is no event, so that it does not change the digest. It belongs to its node's
- * first event at that tick, or else to the last event up to that tick. */
+/**
+ * Maps each event to the lines that programs printed with it. Printing is not an event, so that it
+ * does not affect the digest. A line is attached to its node's first event at the same tick, or
+ * else to the last event up to that tick.
+ */
 const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, report }) => {
   /** @type {Map<number, Printed[]>} */
   const byEvent = new Map();
@@ -186,7 +195,7 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
 });
 
 /**
- * An event and what programs printed with it.
+ * The description of an event, followed by the lines that programs printed with it.
  * @param {Run} run
  * @param {number} event
  */
@@ -200,7 +209,7 @@ export function eventWithOutput(run, event) {
 }
 
 /**
- * The shape of an event's value, its time and its sentence.
+ * Renders an event: the shape of its value, its time and its description.
  * @param {Run} run
  * @param {number} event
  */
@@ -215,7 +224,8 @@ function eventSentence(run, event) {
 }
 
 /**
- * An event in a list. It highlights its message under the pointer, and a click goes to its moment.
+ * Renders an event as a button for a list. Hovering highlights its message, and clicking seeks to
+ * it.
  * @param {Store} store
  * @param {Run} run
  * @param {number} event

@@ -1,5 +1,6 @@
-// The rarer ways to edit the fault schedule: a menu for a node, one for a message, and the list of
-// the run's faults. They stand in Details. The main actions are in views/stage/actions.js.
+// The less common ways to edit the fault schedule, which appear in the tab Details: a menu for a
+// node, a menu for a message, and the list of the run's faults. The main actions are in
+// views/stage/actions.js.
 
 import { html, nothing } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
@@ -32,7 +33,8 @@ import { MS, tickOf } from '../trace/time.js';
 /** @import { Mount } from './view.js' */
 
 /**
- * What all parts of a menu need. Its moment is for drawing: an edit gets a newer one from `editRun`.
+ * The context for rendering a fault menu. Its run and playhead are for display only: an edit gets
+ * up-to-date ones from `editRun`.
  * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'editRun'> & { name: (node:
  *   number) => string }} Menu
  */
@@ -41,6 +43,7 @@ import { MS, tickOf } from '../trace/time.js';
 const IN_TRANSIT_MAX = 8;
 
 /**
+ * Creates the context for a fault menu. Returns null if there is no run.
  * @param {Store} store
  * @param {Pick<Commands, 'editRun'>} commands
  * @returns {Menu | null}
@@ -53,13 +56,14 @@ export function menuOf(store, { editRun }) {
 }
 
 /**
- * Adds a fault to the newest run.
+ * Queues an edit that adds a fault to the latest run.
  * @param {Menu} menu
  * @param {Fault} fault
  */
 export const applyFault = ({ run, editRun, dispatch }, fault) =>
   editRun((moment) => {
-    // After an earlier edit, the id of a message may belong to another message, or to none.
+    // A queued edit may have changed the message ids, so check that the id still means the same
+    // message.
     const nameIn = (/** @type {Run} */ one) =>
       'message' in fault && scheduleNameOf(one, fault.message);
     if (nameIn(run) === nameIn(moment.run)) return addFault(moment, fault);
@@ -80,6 +84,7 @@ const section = (name, title, body) => html`<section class="part faults" data-fa
   role="group" aria-label=${title} tabindex="-1"><h3>${title}</h3>${body}</section>`;
 
 /**
+ * Renders the button for one kind of fault.
  * @param {Fault['kind']} kind
  * @param {() => unknown} apply
  */
@@ -87,6 +92,7 @@ export const actionButton = (kind, apply) => html`<button data-fault=${kind}
   title=${t(`fault-help.${kind}`)} @click=${apply}>${t(`fault-action.${kind}`)}</button>`;
 
 /**
+ * Renders a button that adds a fault.
  * @param {Menu} menu
  * @param {Fault} fault
  */
@@ -96,7 +102,7 @@ export const faultButton = (menu, fault) => actionButton(fault.kind, () => apply
  * A form for a fault that needs a value.
  * @param {Menu} menu
  * @param {Fault['kind']} kind
- * @param {unknown} field with the name `value`
+ * @param {unknown} field a form field named `value`
  * @param {(value: string) => Fault} faultWith
  */
 function faultForm(menu, kind, field, faultWith) {
@@ -115,6 +121,7 @@ export const valuesOf = ({ run, valid }) => [
 ];
 
 /**
+ * The label of a value that a faulty node can send.
  * @param {Run['trace']['header']} header
  * @param {string} value the name of the value that the node says, or `x` if it stays silent
  * @returns {string} for `coloredText`
@@ -123,7 +130,7 @@ export const choiceText = (header, value) =>
   value === 'u' ? t('fault-no-proposal') : markedValue(header, value === 'x' ? null : value);
 
 /**
- * Says what an edit has changed.
+ * Describes an edit of the faults in one sentence.
  * @param {FaultEdit} edit
  * @param {Run} run
  */
@@ -165,7 +172,8 @@ function cutForm(menu, node) {
 }
 
 /**
- * Whether the user can give a node a plain value. A program with clients expects their commands.
+ * Whether the user can send a node a request with an arbitrary value. A program with clients only
+ * accepts their commands.
  * @param {Run} run
  */
 export const takesRequests = ({ trace: { header } }) =>
@@ -219,6 +227,7 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
 }
 
 /**
+ * Whether a node has a pending timer that the user could fire early.
  * @param {Menu} menu
  * @param {number} node
  */
@@ -230,7 +239,8 @@ export function canTimeOut(menu, node) {
 }
 
 /**
- * One button for each node. None moves while the run plays.
+ * Renders a button for each node that fires its timer. Buttons are disabled rather than removed, so
+ * that they keep their positions during playback.
  * @param {Menu} menu
  */
 function timeoutButtons(menu) {
@@ -243,7 +253,7 @@ function timeoutButtons(menu) {
 }
 
 /**
- * The rarer faults of a node.
+ * Renders the menu of the less common faults for a node.
  * @param {Store} store
  * @param {Run} run
  * @param {number} node
@@ -256,12 +266,12 @@ export function nodeFaultMenu(store, run, node, commands) {
   // The clients of a program never fail. Only their messages can.
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
   const role = run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
-  // At the start and at the end, the button on the stage does the same.
+  // Enabled only mid-run. At the start and the end, the button on the stage has the same effect.
   const isMidRun = menu.now > 0 && !isOver(menu);
   const turn = html`<button data-fault="turn-now" aria-disabled=${!isMidRun}
     @click=${() => isMidRun && menu.editRun((moment) => turnNow(moment, node))}
     >${tFor(header, `fault-make-now.${role}`)}</button>`;
-  // The timers of a program are among its main actions.
+  // For a Python program, the timeout button is already among the main actions on the stage.
   const hasTimer = !header.program && canTimeOut(menu, node);
   const body = html`<div class="fault-row">${isClient(header, node) ? nothing : turn}</div>
     ${requestForm(menu, node)}${messagesInTransit(menu, node)}
@@ -271,7 +281,7 @@ export function nodeFaultMenu(store, run, node, commands) {
 }
 
 /**
- * The buttons of a step in which the user fires timers.
+ * The timeout buttons for a lesson step in which the user fires the nodes' timers.
  * @type {Mount<Pick<Commands, 'editRun'>>}
  */
 export const lessonTimers = defineView(({ store }, commands) => ({
@@ -283,7 +293,8 @@ export const lessonTimers = defineView(({ store }, commands) => ({
 }));
 
 /**
- * Whether a fault can change a message at any time.
+ * Whether a fault can be applied to a message at all. That excludes lost, withheld, duplicated and
+ * injected messages.
  * @param {Run} run
  * @param {number} message
  */
@@ -293,7 +304,7 @@ export const isChangeable = (run, message) =>
   isInTransit(run, message, run.trace.messages.queued[message]);
 
 /**
- * Gives a program's message any value.
+ * Renders a form that replaces the value of a program's message with any Python literal.
  * @param {Menu} menu
  * @param {number} message
  */
@@ -334,7 +345,7 @@ function messageActions(menu, message) {
 }
 
 /**
- * The faults that a message has, and those that it can get at the playhead.
+ * Renders the faults that were applied to a message, and buttons for adding more.
  * @param {Store} store
  * @param {Run} run
  * @param {number} message
@@ -352,7 +363,8 @@ export function messageFaultMenu(store, run, message, commands) {
 }
 
 /**
- * What an entry of the schedule has done, and when. One without effect keeps its own text.
+ * Describes what a schedule entry did and when. For an entry that had no effect, returns its raw
+ * text.
  * @param {Run} run
  * @param {NonNullable<Run['report']['schedule']>[number]} entry
  */
@@ -362,7 +374,8 @@ export function faultText(run, { event, ms, text }) {
 }
 
 /**
- * The fault schedule. Each entry can be removed. For one without effect, the list says why.
+ * Renders the fault schedule as a list with Remove buttons. An entry that had no effect is shown
+ * with the reason.
  * @param {Store} store
  * @param {Run} run
  * @param {Commands} commands

@@ -1,4 +1,4 @@
-// The names of settings and of their values, and the options of a `select`.
+// Translated labels for settings and their values, and small templates for choosing among values.
 
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -9,7 +9,8 @@ import { setting } from '../store/controls.js';
 /** @typedef {{ family?: string }} Named a scenario or an algorithm */
 
 /**
- * A family may have its own words for a setting. The checker names those of the fault model.
+ * Looks up the label of a setting or option. Tries the algorithm-specific translation first, then
+ * the general one, then that of the checker's fault model.
  * @param {Named} named
  * @param {string} name `key` or `key.option`
  */
@@ -19,14 +20,14 @@ function wordFor({ family }, name) {
 }
 
 /**
- * The name of a setting for users.
+ * The translated label of a setting; the key itself if there is no translation.
  * @param {Named} named
  * @param {string} key
  */
 export const labelOf = (named, key) => wordFor(named, key) ?? key;
 
 /**
- * The name of a setting's value for users.
+ * The translated label of a setting's value; the value itself if there is no translation.
  * @param {Named} named
  * @param {string} key
  * @param {string} option
@@ -34,7 +35,7 @@ export const labelOf = (named, key) => wordFor(named, key) ?? key;
 export const optionName = (named, key, option) => wordFor(named, `${key}.${option}`) ?? option;
 
 /**
- * The options of a `select`.
+ * Renders the `<option>` elements of a `<select>`.
  * @param {readonly string[]} values
  * @param {string | undefined} selected
  * @param {(value: string) => string} nameOf
@@ -45,7 +46,7 @@ export const options = (values, selected, nameOf) =>
   );
 
 /**
- * A control for some of the values of a setting, with their usual names.
+ * A drop-down control that offers the given values of a setting, with their translated labels.
  * @param {Valid} valid
  * @param {string} key
  * @param {string[]} positions
@@ -61,7 +62,7 @@ export const choiceControl = (valid, key, positions) =>
 /**
  * A row of buttons, of which one is pressed.
  * @template {string} T
- * @param {string} label of the row, for screen readers
+ * @param {string} label the accessible name of the row
  * @param {readonly T[]} values
  * @param {string} chosen
  * @param {(value: T) => unknown} contentOf

@@ -1,4 +1,4 @@
-// The glossary, and the buttons that open it from the [terms] in a sentence.
+// The glossary dialog, and the links to it that translations mark with square brackets.
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -6,10 +6,11 @@ import { suffixesOf, t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 
-/** A link to the glossary: the term, and perhaps the word that is shown. */
+/** Matches a glossary link in a translation: `[term]` or `[term:displayed text]`. */
 export const TERM = /\[(\w+)(?::([^\]]+))?\]/;
 
 /**
+ * Renders a text, turning each `[term]` into a button that opens the glossary.
  * @param {string} sentence
  * @param {Store} store
  */

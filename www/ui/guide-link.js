@@ -4,8 +4,9 @@ import { html, nothing } from 'lit';
 import { isOneFile } from '../platform/browser.js';
 
 /**
- * embed.html is copied and opened without the other files, so it has no such links.
- * @param {string} name of a guide in docs/, without the extension
+ * Renders a link to a guide. Renders nothing in embed.html, which is distributed without the
+ * guides.
+ * @param {string} name the name of a guide in docs/, without the extension
  * @param {string} label
  */
 export const guideLink = (name, label) =>

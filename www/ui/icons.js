@@ -32,6 +32,7 @@ export const mask = icon(svg`<path d="M2 4c4-1.5 8-1.5 12 0 .4 5-2 9-6 9S1.6 9 2
   <path d="M4.7 7.2c.8-.8 1.8-.8 2.5 0m1.6 0c.8-.8 1.8-.8 2.5 0M6 10.9c1.3-.9 2.7-.9 4 0"/>`);
 export const crown = icon(svg`<path class="solid" d="m2 5 3 3 3-4.5L11 8l3-3-1.2 7.5H3.2z"/>`);
 
+/** The icon for each verdict of a property. */
 export const verdict = {
   held: icon(svg`<circle cx="8" cy="8" r="6.2"/><path d="m5.2 8.2 2 2 3.6-4"/>`),
   violated: icon(svg`<path d="M8 2 14.4 13.4H1.6z"/><path d="M8 6.4v3.2m0 1.9v.01"/>`),
@@ -39,7 +40,7 @@ export const verdict = {
   vacuous: icon(svg`<circle cx="8" cy="8" r="6.2"/><path d="M5 8h6"/>`),
 };
 
-/** The tent with its flag. */
+/** The Bivouac logo: a tent with a flag. */
 export const logo = html`<svg class="logo" viewBox="0 0 32 32" aria-hidden="true">
   <path class="logo-flag" d="M16 7V2l5 2.2L17 6z"/>
   <path class="logo-tent" d="M16 6.5 29 28H3zM16 7v9"/>

@@ -1,5 +1,6 @@
-// Toggles that choose what a faulty node says: a button for each of its messages, with the receiver
-// and the value. They stand at the top of Details, and in the lesson task “Be the traitor”.
+// Toggle buttons with which the user chooses what a faulty node says. Each button stands for one
+// message, and shows its receiver and value. They appear at the top of the tab Details, and in the
+// lesson task “Be the traitor”.
 
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../i18n/index.js';
@@ -17,11 +18,15 @@ import { inputValue } from './view.js';
 /** @import { Run } from '../trace/run.js' */
 /** @import { Menu } from './fault-menus.js' */
 
-/** With more messages, the user first picks a round, or one subject of a large round. */
+/**
+ * If a node sends more than `SHOWN_MAX` messages, the user first picks a round. A round with more
+ * than `ROUND_MAX` messages is further split by subject.
+ */
 const SHOWN_MAX = 12;
 const ROUND_MAX = 30;
 
 /**
+ * The title of a message group's round, including its phase if rounds have phases.
  * @param {Run} run
  * @param {MessageGroup} group
  */
@@ -29,10 +34,11 @@ export const roundText = ({ index }, { round, phase }) =>
   t(index.votes.phases > 1 ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
 
 /**
- * What a group of messages is about.
+ * The subject of a group of messages: the message kinds for a program, or whose value is being
+ * relayed.
  * @param {Run} run
  * @param {MessageGroup} group
- * @returns {string} empty if its round says it all
+ * @returns {string} empty if the round alone identifies the group
  */
 export function subjectOf({ trace: { header, hops } }, { path, kinds }) {
   if (kinds.size > 0 || hops.length === 0) return [...kinds].join(', ');
@@ -74,11 +80,11 @@ export function lieToggles(run, legend, { lines }, toggle) {
 }
 
 /**
- * Gives some messages their next value. The order is all values, then silence. The first step from
- * what the strategy says always leads to another value.
+ * Cycles some messages of a faulty node to their next value: through all values, then silence. The
+ * first click on a message that still follows the node's strategy skips silence.
  * @param {RunMoment} moment
  * @param {number} node
- * @param {string[]} targets
+ * @param {string[]} targets the names of the messages in the schedule
  */
 export function stepLies(moment, node, targets) {
   const all = faultyMessages(moment.run, node).flatMap(({ lines }) => lines);
@@ -90,7 +96,10 @@ export function stepLies(moment, node, targets) {
   return setLies(moment, node, targets, next);
 }
 
-/** The messages of a node in the parts that can be shown: rounds, or the subjects of a large one. */
+/**
+ * Splits a faulty node's messages into sections for display: one per round, or one per subject in a
+ * large round.
+ */
 const partsOf = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node) => {
   const rounds = groupBy(faultyMessages(run, node), (group) => roundText(run, group));
   const parts = [...rounds].flatMap(([title, groups]) => {
@@ -107,10 +116,11 @@ const partsOf = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node)
 });
 
 /**
- * The section of Details with the toggles of a node that is faulty at some time.
+ * Renders the section of the tab Details in which the user chooses a faulty node's lies.
  * @param {Menu} menu
  * @param {number} node
- * @param {{ title: string, pick: (title: string) => void }} picked the part that the user has picked
+ * @param {{ title: string, pick: (title: string) => void }} picked the title of the round that is
+ *   shown, and a callback to change it
  */
 export function liesSection({ run, editRun }, node, picked) {
   const { parts, needsChoice } = partsOf(run, node);

@@ -1,7 +1,7 @@
-// Gives sentences to screen readers through a live region. If sentences come too fast, it skips all
-// but the newest.
+// Announces texts to screen readers through an ARIA live region. Announcements are throttled: if
+// they come too fast, only the latest is spoken.
 
-/** The least time for each sentence while the run plays, so that people can read it. */
+/** The minimum interval between two announcements, so that each can be read out. */
 export const READING_MS = 1500;
 
 /**

@@ -7,7 +7,7 @@ import { html } from 'lit';
 const GAP = 6;
 
 /**
- * Puts a menu that opens below its button.
+ * Positions a menu below its button, just before the menu opens.
  * @param {Event} event
  */
 function place({ target }) {
@@ -26,6 +26,7 @@ function closeAfterChoice({ target, currentTarget }) {
 }
 
 /**
+ * Renders a button with a drop-down menu.
  * @param {{ id: string, label: unknown, name?: string, isCurrent?: boolean }} button `name` is for
  *   screen readers, if the label is an icon
  * @param {unknown} items

@@ -1,4 +1,4 @@
-// The names of runs, nodes, messages and times in sentences and headings.
+// Translated names of runs, nodes, messages and times, for use in sentences and headings.
 
 import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
@@ -11,14 +11,15 @@ import { MS, SECOND } from '../trace/time.js';
 /** @import { Header } from '../pkg/types.js' */
 /** @import { Trace } from '../trace/decode.js' */
 
-/** The names that a scenario gives to its nodes. */
+/** The custom node names of a scenario, made safe for insertion into translated text. */
 export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }) =>
   names.map(isolateName),
 );
 
 /**
- * Names for sentences, such as “node 5”. A given name replaces the number. A family may
- * have a word of its own for node 0.
+ * Returns `{ name }`, where `name(node)` gives a node's name for use in a sentence, such as “node
+ * 5”. A custom name replaces the number. An algorithm may have a special word for node 0, such as
+ * “the commander”.
  * @param {Pick<Header, 'family' | 'n' | 'clients' | 'names'>} header
  */
 export const nodeNamesOf = (header) => ({
@@ -33,7 +34,7 @@ export const nodeNamesOf = (header) => ({
   },
 });
 
-/** A longer list of nodes is only counted. */
+/** A list of more nodes than this is replaced by a count, such as “20 nodes”. */
 export const LISTED_MAX = 7;
 
 /**
@@ -54,7 +55,7 @@ export function nodesText(header, nodes) {
 /**
  * @param {Pick<State, 'preview'>} state
  * @param {number} node
- * @returns {string} for headings
+ * @returns {string} the node's capitalized name, for headings
  */
 export function fullName({ preview }, node) {
   const valid = preview?.valid;
@@ -62,6 +63,7 @@ export function fullName({ preview }, node) {
 }
 
 /**
+ * The title of the displayed run: the scenario's own, or one made from its algorithm and size.
  * @param {State} state
  * @returns {string}
  */
@@ -88,12 +90,13 @@ export function messageName({ header, messages }, id) {
   return t('name-message', { from: name(messages.from[id]), to: name(messages.to[id]) });
 }
 
-/** From this tick on, a time is written in seconds. */
+/** Times from this tick on are written in seconds instead of milliseconds. */
 const SECONDS_FROM = 10 * SECOND;
 
 /**
+ * Formats a tick as a localized time in milliseconds or seconds.
  * @param {number} tick
- * @returns {string} with its unit
+ * @returns {string}
  */
 export function timeText(tick) {
   if (tick >= SECONDS_FROM) {
@@ -105,6 +108,7 @@ export function timeText(tick) {
 }
 
 /**
+ * The short label of a node: its custom name, or else its number.
  * @param {string[]} names
  * @param {number} node
  * @returns {string}

@@ -1,4 +1,4 @@
-// Saves a picture as a figure for paper: on white and cropped, as SVG or PNG.
+// Exports a picture as a printable figure: cropped, on a white background, as SVG or PNG.
 
 import { PAPER } from '../draw/palette.js';
 import { branch, serialize, show, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
@@ -7,21 +7,24 @@ import { branch, serialize, show, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
 /** @import { Tree } from '../draw/svg.js' */
 
 /**
+ * A drawing together with its size in px.
  * @typedef {object} Picture
  * @property {Size} size
  * @property {(pen: Pen) => void} draw
- * @property {Tree} [chart] a part of a figure that no pen draws
+ * @property {Tree} [chart] ready-made SVG to add to the figure, for content that is not drawn with
+ *   a pen
  */
 
-/** The usual room for a figure. At a width of 16 cm, a label of 12 px has 7.1 pt. */
+/** The default size of a figure, in px. Printed 16 cm wide, a 12 px label is 7.1 pt. */
 export const FIGURE_SIZE = { width: 750, height: 540 };
-/** The white around a figure, in px. */
+/** The white margin around a figure, in px. */
 const MARGIN = 6;
-/** Pixels of a PNG for each px: about 360 dots per inch. */
+/** PNG pixels per px of the figure, which gives about 360 dpi in print. */
 const PNG_SCALE = 3;
 
 /**
- * The box around all that is drawn within a size, with the margin.
+ * The bounding box of a drawing, ignoring its background, clipped to `size` and extended by
+ * `MARGIN`.
  * @param {Tree} tree
  * @param {Size} size
  * @returns {Box}
@@ -42,8 +45,9 @@ function croppedBox(tree, { width, height }) {
 }
 
 /**
+ * Renders a picture as a standalone SVG document.
  * @param {Picture} picture
- * @param {string} link to its run, for the metadata
+ * @param {string} link the link to the run, which is stored in the SVG's metadata
  * @returns {string}
  */
 export function asSvg({ size, draw, chart }, link) {
@@ -77,8 +81,9 @@ function isReadable(context) {
 }
 
 /**
+ * Rasterizes an SVG figure.
  * @param {string} svg from `asSvg`
- * @returns {Promise<HTMLCanvasElement | null>} its pixels; null if the browser does not allow that
+ * @returns {Promise<HTMLCanvasElement | null>} null if the browser does not allow reading a canvas
  */
 export async function asPng(svg) {
   const image = new Image();

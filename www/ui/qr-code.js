@@ -5,7 +5,7 @@ import { html, svg } from 'lit';
 
 /** The longest link with a QR code. Beyond it, the squares are too small for a phone's camera. */
 export const QR_MAX = 1000;
-/** The white margin, in squares, that the standard asks for. */
+/** The white margin that the QR standard requires, in squares. */
 const MARGIN = 4;
 
 /**
@@ -27,6 +27,7 @@ export function qrPath(text) {
 }
 
 /**
+ * Renders a link as a QR code in SVG.
  * @param {string} link
  * @param {string} label
  */

@@ -1,5 +1,6 @@
-// Shows a value with its colour, shape and name, so that nobody needs to see colours. A
-// sentence gets a value as markup, which coloredText and plainText read.
+// Renders values (such as A and B, or attack and retreat) with a colour, a shape and a name, so
+// that they can be told apart without colour vision. Inside a sentence, a value is written as
+// markup such as `{a:attack}`, which `coloredText` renders and `plainText` strips.
 
 import { html } from 'lit';
 import { CORNERS, countedValue, valueStyle } from '../draw/values.js';
@@ -9,13 +10,16 @@ import { literalOf, valueName, valueNames } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */
 
-/** The most characters of a literal, and the most values that a sentence counts. */
+/**
+ * Limits for sentences: the length of a Python literal, and the number of distinct values that are
+ * counted.
+ */
 const LITERAL_MAX = 24;
 const COUNTS_MAX = 10;
 
 /**
  * @param {string} letter
- * @returns {string} its shape as a path in a box of 10
+ * @returns {string} the value's shape as an SVG path in a 10 × 10 box
  */
 function outline(letter) {
   const at = (/** @type {number} */ part) => (5 + 4.5 * part).toFixed(1);
@@ -23,7 +27,10 @@ function outline(letter) {
   return `M${corners.join('L')}z`;
 }
 
-/** @param {string} letter */
+/**
+ * Renders the shape of a value as an inline icon.
+ * @param {string} letter
+ */
 export function shape(letter) {
   return html`<svg class="shape" viewBox="0 0 10 10" aria-hidden="true"><path
     d=${outline(letter)} /></svg>`;
@@ -32,13 +39,13 @@ export function shape(letter) {
 /**
  * @param {{ family: string }} subject
  * @param {string} letter
- * @returns {string} the word that a family has for a value, such as “attack”; else empty
+ * @returns {string} the algorithm's word for a value, such as “attack”; empty if it has none
  */
 export const wordOf = ({ family }, letter) =>
   has(`${family}-word.${letter}`) ? t(`${family}-word.${letter}`) : '';
 
 /**
- * A value in a vote.
+ * Renders a value as its coloured shape and letter, or a dash for null.
  * @param {string | null} letter
  */
 export function letterLabel(letter) {
@@ -52,27 +59,28 @@ export function letterLabel(letter) {
 }
 
 /**
- * A value as an argument of a sentence, which coloredText colours: its word, or else its
- * letter.
+ * The markup for a value inside a sentence, such as `{a:attack}`, which `coloredText` renders. It
+ * uses the algorithm's word for the value, or else its letter.
  * @param {{ family: string }} subject
  * @param {string | null} letter
  */
 export function markedValue(subject, letter) {
   if (letter === null) return t('value-none');
-  // Braces would end the markup. Python escapes these two noncharacters, so no value has them.
+  // Braces in a literal would break the markup, so replace them with two Unicode noncharacters. No
+  // value contains those, because Python escapes them.
   const name = letter.replaceAll('{', '\ufffe').replaceAll('}', '\uffff');
   return `{${letter[0]}:${wordOf(subject, letter) || valueStyle(name, LITERAL_MAX).letter}}`;
 }
 
 /**
- * A value of a run as an argument of a sentence.
+ * Like `markedValue`, but takes a value code of the trace.
  * @param {Header} header
  * @param {number | null} value
  */
 export const valueText = (header, value) => markedValue(header, valueName(header, value));
 
 /**
- * A value of a run.
+ * Renders a value code of the trace as its coloured shape with its word or letter.
  * @param {Header} header
  * @param {number | null} value
  */
@@ -97,7 +105,7 @@ export function countValues(header, values) {
 }
 
 /**
- * How often each value occurs, as an argument of a sentence: "A ×3 · B ×2".
+ * Lists how often each value occurs, such as "A ×3 · B ×2", with markup for `coloredText`.
  * @param {Header} header
  * @param {(number | null)[]} values
  */
@@ -109,7 +117,9 @@ export function countsText(header, values) {
   return counts.join(' · ') || t('value-none');
 }
 
-/** A value in a sentence: {a}, {r} or {c:C}. Everything else is text and stays text. */
+/**
+ * Matches the markup for a value in a sentence: {a}, {r} or {c:C}. Other braces are left as text.
+ */
 const MARK = /\{([a-hrtu])(?::([^{}]*))?\}/;
 
 /** @param {string} sentence */
@@ -126,7 +136,11 @@ function segments(sentence) {
   return [...found, { text: rest, letter: null }].filter((piece) => piece.text);
 }
 
-/** @param {string} sentence */
+/**
+ * Renders a sentence, showing each value in its markup (such as `{a:attack}`) in that value's
+ * colour.
+ * @param {string} sentence
+ */
 export function coloredText(sentence) {
   return segments(sentence).map(({ text, letter }) =>
     letter ? html`<b class="value value-${letter}">${text}</b>` : text,
@@ -134,7 +148,8 @@ export function coloredText(sentence) {
 }
 
 /**
- * A sentence about a key. If the sentence begins with the key, the key is shown as code.
+ * Renders a sentence about a scenario key. If the sentence begins with the key, the key is shown as
+ * code.
  * @param {string} sentence
  * @param {string | null} key
  */
@@ -144,6 +159,7 @@ export function withKeyAsCode(sentence, key) {
 }
 
 /**
+ * Removes the value markup from a sentence, keeping the words.
  * @param {string} sentence
  * @returns {string}
  */

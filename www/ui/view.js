@@ -1,5 +1,9 @@
-// The one way to show the state in an element. A view renders a Lit template, and renders it again
-// when the state changes. A diagram has an `svg` or a `canvas` in its template, and paints on it.
+// The view framework. `defineView` creates a view that renders a Lit template, and re-renders it
+// when the parts of the state that it reads change. A diagram has an `svg` or a `canvas` in its
+// template, and draws on it with `paint`.
+//
+// One scale factor enlarges the whole page: the build converts px in the style sheets to rem, and
+// `roomOf` gives each picture its size and scale. Layout code works in unscaled px.
 
 import { render } from 'lit';
 import { canvasPen } from '../draw/canvas.js';
@@ -12,11 +16,11 @@ import { sameTarget } from '../store/state.js';
 /** @import { Target, State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
-/** About 300 dots per inch. */
+/** The canvas pixel ratio for printing, which gives about 300 dpi. */
 const PRINT_PIXEL_RATIO = 3;
-/** A picture in a larger room than this is magnified, labels included. */
+/** A picture in an element larger than this size, in px, is magnified together with its labels. */
 const USUAL_ROOM = { width: 900, height: 500 };
-/** A group that can take the focus. */
+/** The selector for groups of controls that can take the focus. */
 const GROUP = '[role=group][tabindex]';
 
 /**
@@ -27,7 +31,8 @@ const GROUP = '[role=group][tabindex]';
  * @property {boolean} [responsive] it is also rendered again when its size or the theme changes
  * @property {(state: State, previous: State | null) => void} [updated] runs after each rendering,
  *   to paint, scroll or start a command. `previous` is null the first time.
- * @property {() => Picture | null} [figure] what Share saves of a view that is not about one run
+ * @property {() => Picture | null} [figure] the figure that Share exports, for a view that does not
+ *   show a single run
  * @property {() => void} [dispose] runs when the view is removed
  */
 /**
@@ -40,7 +45,7 @@ const GROUP = '[role=group][tabindex]';
  * @property {AbortSignal} signal is aborted when the view is removed
  */
 /**
- * Shows a view in an element, and returns the function that removes it.
+ * A function that shows a view in an element, and returns a function that removes it again.
  * @template [Services=any]
  * @typedef {(el: HTMLElement, store: Store, services?: Services) => () => void} Mount
  */
@@ -50,11 +55,12 @@ const mounted = new WeakMap();
 
 /**
  * @param {Element} el
- * @returns {View['figure']} of the view that is mounted there
+ * @returns {View['figure']} the `figure` callback of the view that is mounted in the element
  */
 export const figureIn = (el) => mounted.get(el)?.figure;
 
 /**
+ * Defines a view, and returns the function that mounts it.
  * @template [Services=any]
  * @param {(host: Host, services: Services) => View} create runs each time the view is mounted, so
  *   its variables are the view's local state
@@ -75,14 +81,15 @@ export function defineView(create) {
       const state = store.state();
       const previous = rendered?.state ?? null;
       rendered = { state, inputs: inputsOf(view, state) };
-      // A browser's translation can move words between the texts of a sentence.
+      // If the browser has auto-translated the text (leaving `font` elements), it may have moved
+      // words between text nodes, so render from scratch.
       if (el.querySelector('font') && !isInUse(el)) render(null, el);
       const focused = el.ownerDocument.activeElement;
       const groups = [focused?.closest(GROUP), el.closest(GROUP)];
       render(view.render(state), el);
-      // If the element with the focus is gone, the keyboard goes on from its group. If that is gone
-      // too, as while a slow run is computed, it goes on from the group around the view.
-      // A view that is left empty, such as a closed lesson, hands the focus to the run's headline.
+      // If rendering removed the focused element, move the focus to its group, or else to the group
+      // around the view. A view that is now empty, such as a closed lesson, passes the focus to the
+      // run's headline.
       const headline = el.firstElementChild ? null : el.ownerDocument.getElementById('narration');
       const group = groups.find((one) => one?.isConnected) ?? headline;
       if (focused?.isConnected === false && group instanceof HTMLElement)
@@ -108,7 +115,7 @@ export function defineView(create) {
 }
 
 /**
- * A view that shows another one, and replaces it whenever the choice changes.
+ * Creates a view that mounts whichever view `choose` returns, and swaps it when the choice changes.
  * @template Services
  * @param {(state: State, store: Store) => Mount<Services> | null | undefined} choose
  * @returns {Mount<Services>}
@@ -122,7 +129,8 @@ export const switchView = (choose) => (el, store, services) => {
     shown.unmount?.();
     Object.assign(shown, { mount, unmount: mount?.(el, store, services) });
   }
-  // This listens first, so that a view is gone before it could see a run that is not its own.
+  // Subscribe before the inner view does, so that an outdated view is unmounted before it can see a
+  // run of another algorithm.
   const unsubscribe = store.subscribe(follow);
   follow();
   return () => {
@@ -139,7 +147,7 @@ const inputsOf = ({ reads }, state) =>
   reads?.map((read) => (typeof read === 'function' ? read(state) : state[read])) ?? [state];
 
 /**
- * Whether new elements would lose the user's focus or scroll position.
+ * Whether recreating the element's content would lose the user's focus or scroll position.
  * @param {Element} el
  */
 const isInUse = (el) =>
@@ -147,8 +155,9 @@ const isInUse = (el) =>
   [...el.querySelectorAll('*')].some((child) => child.scrollTop > 0 || child.scrollLeft > 0);
 
 /**
- * A browser that translates the page replaces each text node by a `font` element. Lit updates a
- * text by setting `data` of the node in its place, so this turns the element into a text again.
+ * Keeps Lit working when the browser auto-translates the page. Translation replaces text nodes with
+ * `font` elements, but Lit updates text by setting `data`. So this gives `font` elements a `data`
+ * setter that turns them back into text.
  */
 export function allowTranslation() {
   Object.defineProperty(Object.getPrototypeOf(document.createElement('font')), 'data', {
@@ -163,8 +172,8 @@ export function allowTranslation() {
 export const textScale = () => parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
 
 /**
- * The size in which a picture is laid out to fill an element. `scale` is the number of screen px for
- * one px of the picture. It is at least the scale of the text, and grows with the room.
+ * The size at which to lay out a picture so that it fills an element. `scale` is the number of
+ * screen px per picture px. It is at least `textScale()`, and larger in a large element.
  * @param {Pick<Element, 'clientWidth' | 'clientHeight'>} el
  * @returns {Size & { scale: number }}
  */
@@ -177,9 +186,9 @@ export function roomOf({ clientWidth, clientHeight }) {
 
 /**
  * Where the pointer is in a picture, in the picture's own px.
- * @param {Element} target on which the picture is painted
+ * @param {Element} target the element that shows the picture
  * @param {MouseEvent} event
- * @param {number} [scale] with which it is painted
+ * @param {number} [scale] the scale at which the picture was painted
  */
 export function pointIn(target, { clientX, clientY }, scale = roomOf(target).scale) {
   const { left, top } = target.getBoundingClientRect();
@@ -242,7 +251,7 @@ export function selectionAt({ target }) {
 }
 
 /**
- * Selects what was clicked. A click on the button of the selection clears the selection.
+ * Selects the clicked node or message. Clicking the button of the current selection deselects it.
  * @param {Store} store
  * @param {Event} event
  */
@@ -255,7 +264,7 @@ export function selectClicked(store, event) {
 }
 
 /**
- * Highlights in all views what the pointer is over in this one.
+ * Dispatches `hover` for the node or message under the pointer, so that all views highlight it.
  * @param {Host} host
  * @param {(event: PointerEvent) => Target | null} [hitTest]
  */
@@ -270,21 +279,22 @@ export function trackHover({ el, store, signal }, hitTest = selectionAt) {
 }
 
 /**
- * While the mouse is over a list, only the user scrolls it. On a touch screen `:hover` stays
- * after a tap, so it does not count.
+ * Whether the mouse is over an element. Lists use this to pause auto-scrolling. It is always false
+ * on touch screens, where `:hover` sticks after a tap.
  * @param {Element} el
  */
 export const isHovered = (el) => el.matches(':hover') && !matchMedia('(pointer: coarse)').matches;
 
 /**
- * @param {Event} event of an `input` or a `select`
+ * The value of the `input` or `select` that fired an event.
+ * @param {Event} event
  * @returns {string}
  */
 export const inputValue = ({ target }) => /** @type {HTMLInputElement} */ (target).value;
 
 /**
- * How many pixels a canvas needs for one of the page. A deck of slides enlarges its frames, and a
- * frame cannot see by how much. A printer has finer pixels than the screen.
+ * The number of canvas pixels per CSS px. It is higher for printing, and doubled in a slide deck,
+ * which enlarges its iframes by a factor that they cannot detect.
  * @param {Window} view
  * @returns {number}
  */
@@ -316,8 +326,8 @@ export function watchPixelRatio(view, changed) {
 
 /**
  * @param {HTMLElement} el
- * @param {() => void} changed  called when the size, its own or its canvas's, or the colours may
- *   have changed
+ * @param {() => void} changed called when the colours, or the size of the element or its canvas,
+ *   may have changed
  * @returns {() => void}  stops watching
  */
 function watchAppearance(el, changed) {
@@ -341,7 +351,7 @@ function watchAppearance(el, changed) {
 
 /**
  * Makes the handler of a form's `submit` event.
- * @param {string} name of a field of the form
+ * @param {string} name the name of a field of the form
  * @param {(value: string) => void} use gets the text of that field
  * @returns {(event: SubmitEvent) => void}
  */

@@ -1,8 +1,11 @@
-// The common requests to the core; `request` sends any other. One worker answers: a new run ends
-// the run before it, and questions about a run are about the last one.
+// The page's client for the core, which runs in a worker. It has methods for the common requests,
+// and `request` sends any other. The worker holds one run at a time: a new run cancels the previous
+// one, and queries refer to the latest.
 //
-// Where the site has a small core, a second worker with that core answers at first. The whole core
-// takes over with the first run after it has answered anything.
+// The site has two builds of the core. The small one (Cargo feature `small`) leaves out Python
+// programs and analysis, and is used until a request needs the full one (`whole` in the code). Once
+// the full core has answered anything, it takes over from the next run on. The development server
+// and embed.html have only the full core.
 
 import { SupervisedWorker } from './supervised-worker.js';
 
@@ -15,6 +18,7 @@ import { SupervisedWorker } from './supervised-worker.js';
  * @typedef {{ onProgress?: (progress: P) => void, signal?: AbortSignal }} WorkOptions
  */
 
+/** Sends requests to the core, choosing between the small and the full build. */
 export class Client {
   /** @type {SupervisedWorker} */
   #whole;
@@ -74,7 +78,8 @@ export class Client {
   }
 
   /**
-   * Starts the worker that a scenario will need. The first run reports a failure.
+   * Starts the worker that a scenario will need. Errors are ignored, because the first run reports
+   * them.
    * @param {string} text
    */
   async prepare(text) {
@@ -87,12 +92,15 @@ export class Client {
     for (const worker of this.#workers()) worker.stop();
   }
 
-  /** Gives a silent worker more time. */
+  /** Restarts the timeout after which an unresponsive worker is reported. */
   resetWatchdog() {
     for (const worker of this.#workers()) worker.resetWatchdog();
   }
 
-  /** What a scenario can say: algorithms, parameters, names. It covers all texts parsed so far. */
+  /**
+   * Fetches the core's description of all algorithms and parameters, cached per worker. It comes
+   * from the full core if any text so far has needed that one.
+   */
   async describe(worker = this.#preferred()) {
     const description = this.#descriptions.get(worker) ?? (await worker.request({ describe: {} }));
     this.#descriptions.set(worker, description);
@@ -100,15 +108,16 @@ export class Client {
   }
 
   /**
-   * The meaning, the cost and the errors of a text.
+   * Parses a scenario, and returns its settings, cost and errors.
    * @param {string} text
-   * @param {boolean} [file] only a link must begin with `v=2`
+   * @param {boolean} [file] true if the text is not from a link, and so need not begin with `v=2`
    */
   parse(text, file = false) {
     return this.request({ parse: { text, file } });
   }
 
   /**
+   * Simulates a scenario. The answer has the report and the trace buffer.
    * @param {string} text
    * @param {WorkOptions<Progress>} [options]
    * @returns {Promise<RunAnswer>}

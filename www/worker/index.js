@@ -1,5 +1,8 @@
-// Compiles the cores, from files beside the page or from within embed.html, and makes the
-// environments in which their workers start.
+// Loads and compiles the WebAssembly cores, from files next to the page or from inside embed.html,
+// and provides what is needed to start their workers.
+//
+// Workers start from a Blob and share no memory, so the page works in sandboxed frames, from local
+// files, and on any static host.
 
 import { SMALL, WHOLE } from '../pkg/cores.js';
 import { addressOfPage, setTimer } from '../platform/browser.js';
@@ -9,18 +12,23 @@ import { Client } from './client.js';
 import { fitsSmallCore } from './small-core.js';
 import { EngineError } from './supervised-worker.js';
 
-/** @typedef {typeof WHOLE} Core its address, its size, and the script of its worker */
+/**
+ * @typedef {typeof WHOLE} Core a build of the core: its URL, its size in bytes, and the script of
+ *   its worker
+ */
 
 /**
+ * Wraps the gzipped, base64-encoded core of embed.html in a Response, as if it had been fetched.
  * @param {string} packed
- * @returns {Response} what a server would answer
+ * @returns {Response}
  */
 const unpacked = (packed) =>
   new Response(decompress(packed, 'gzip'), { headers: { 'Content-Type': 'application/wasm' } });
 
 /**
+ * Reads a response to its end while showing the download progress.
  * @param {Response} response
- * @param {number} bytes its length without compression
+ * @param {number} bytes the expected uncompressed length
  * @returns {Promise<number>} how many bytes have arrived
  */
 async function followProgress({ body }, bytes) {
@@ -56,7 +64,10 @@ async function download({ url, bytes }, cache) {
   return compiling;
 }
 
-/** The shortest module. Only a policy or a setting of the browser can keep it from compiling. */
+/**
+ * The smallest valid WebAssembly module. If even this fails to compile, the browser or its security
+ * policy forbids WebAssembly.
+ */
 const EMPTY_MODULE = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
 
 /**
@@ -74,7 +85,7 @@ async function compile(core) {
     await WebAssembly.compile(EMPTY_MODULE).catch((refusal) => {
       throw new EngineError({ code: 'NO_WASM', message: String(refusal) });
     });
-    // The wrong answer may have come from the browser's cache.
+    // The bad response may have come from the browser's cache, so retry once without the cache.
     if (cause instanceof MissingFile) return download(core, 'reload');
     throw cause;
   }
@@ -82,10 +93,10 @@ async function compile(core) {
 
 /**
  * @param {Core} core
- * @param {(url: string) => string} trust makes the address of a script acceptable to the policy
+ * @param {(url: string) => string} trust converts a script URL for the Trusted Types policy
  */
 function environmentOf(core, trust) {
-  // Only a worker from a Blob also works in a sandbox and from a file, in every browser.
+  // Start workers from a Blob URL, which also works in sandboxed frames and from local files.
   const url = URL.createObjectURL(new Blob([core.worker], { type: 'text/javascript' }));
   /** @type {Promise<WebAssembly.Module> | null} */
   let module = null;
@@ -110,7 +121,10 @@ function environmentOf(core, trust) {
 
 /** @typedef {ReturnType<typeof startEngine>} Engine */
 
-/** The first worker starts at once, so that it is ready when the page has loaded. */
+/**
+ * Creates the client for the core, and starts its worker early, so that it is ready when the page
+ * has loaded.
+ */
 export function startEngine() {
   // With Trusted Types, the address of a script must come from a policy.
   const plain = { createScriptURL: (/** @type {string} */ url) => url };
@@ -120,7 +134,8 @@ export function startEngine() {
   const small = SMALL && { ...environmentOf(SMALL, trust), fits: fitsSmallCore.bind(null, SMALL) };
   const client = new Client(whole, small);
   const { hash, searchParams } = new URL(addressOfPage());
-  // Otherwise the page must first find the scenario, which says what core it needs.
+  // Start a worker now only if the URL shows which core is needed. Otherwise the page must first
+  // find the scenario, for example in a lesson.
   const isKnown = hash.startsWith('#v=') || (hash === '' && !searchParams.has('s'));
   if (isKnown || !small) client.prepare(hash.slice(1));
   return { client, whole, small };

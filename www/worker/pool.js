@@ -7,7 +7,7 @@ import { clamp } from '../trace/clamp.js';
 /** @import { AnswerTo, Request } from '../pkg/bivouac_wasm.js' */
 /** @import { RequestOptions, WorkerEnvironment } from './supervised-worker.js' */
 
-/** After these failures the worker was replaced, and another one may succeed. */
+/** The error codes after which the worker has been replaced, so a retry may succeed. */
 const REPLACED = ['CRASH', 'NO_START', 'SILENT'];
 const TRIES_MAX = 3;
 const WORKERS_MAX = 8;
@@ -20,6 +20,7 @@ export function workerCountFor({ hardwareConcurrency }) {
   return clamp(Math.floor(hardwareConcurrency || 1), 1, WORKERS_MAX);
 }
 
+/** Distributes requests over several workers, and retries a request whose worker has crashed. */
 export class Pool {
   /** @type {SupervisedWorker[]} */
   #free;
@@ -38,8 +39,8 @@ export class Pool {
    * Sends a request to the next free worker.
    * @template {Request} R
    * @param {R} request
-   * @param {RequestOptions & { first?: boolean }} [options] `first` puts the request before those
-   *   that wait
+   * @param {RequestOptions & { first?: boolean }} [options] `first` puts the request at the front
+   *   of the queue
    * @returns {Promise<AnswerTo<R>>} rejects with an `EngineError`, at once if the signal is aborted
    */
   request(request, options = {}) {

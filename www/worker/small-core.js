@@ -4,14 +4,18 @@
 import { unpack } from '../platform/packed-text.js';
 import { paramsOf } from '../trace/scenario.js';
 
-/** A packed text that is longer goes to the whole core. */
+/** A compressed scenario that expands to more than this is left to the full core. */
 const UNPACKED_MAX = 1024 * 1024;
 
-/** The arguments of a schedule entry are Python. A mail filter may have escaped them twice. */
+/**
+ * Detects schedule entries with arguments, which are Python and so need the full core. `%` also
+ * counts, because a mail filter may have escaped the parenthesis twice.
+ */
 const ARGUMENTS = /[(%]/;
 
 /**
- * Any other key needs the whole core, which can tell whether it is misspelt or meant for programs.
+ * Whether the small core can run a scenario. An unknown key needs the full core, which can tell
+ * whether the key is misspelt or meant for Python programs.
  * @param {{ algorithms: string[], keys: string[] }} small what the small core knows
  * @param {string} text
  * @returns {Promise<boolean>}

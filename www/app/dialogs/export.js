@@ -1,4 +1,5 @@
-// The part of Share that saves files: figures, the events as a table, the scenario and the program.
+// The section of the Share dialog that saves files: figures, the events as CSV, the scenario and
+// the program.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -19,16 +20,18 @@ import { viewTitle } from '../../views/index.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * @typedef {object} Offer a file that can be saved
- * @property {string} ending
- * @property {string} [view] of which it is a figure
- * @property {() => Blob | Promise<Blob | null>} make null: the browser does not allow it
+ * @typedef {object} Offer a file that the user can save
+ * @property {string} ending the file extension
+ * @property {string} [view] the view that the file shows, if it is a figure
+ * @property {() => Blob | Promise<Blob | null>} make creates the file; null if the browser does not
+ *   allow it
  */
 
 const PARTS_PER_PAUSE = 8;
 
 /**
- * The figures of the run, and the chart of Many runs while it is open.
+ * All figures that can be exported: those of the run, plus the chart of Many runs if that tab is
+ * open.
  * @param {Store} store
  * @param {Commands} commands
  * @returns {ReturnType<typeof figuresOf>}
@@ -44,9 +47,10 @@ function allFigures(store, commands) {
 }
 
 /**
+ * The SVG file and the PNG file of a figure.
  * @param {string} view
  * @param {() => Picture | Promise<Picture>} draw
- * @param {string} link for the metadata
+ * @param {string} link the link to the run, which is stored in the SVG's metadata
  * @returns {Offer[]}
  */
 function formatsOf(view, draw, link) {
@@ -62,7 +66,8 @@ function formatsOf(view, draw, link) {
 }
 
 /**
- * A run can have millions of events, so the page may react in between.
+ * Builds the CSV file of a run's events. A run can have millions of events, so this pauses
+ * regularly to keep the page responsive.
  * @param {Run} run
  */
 async function eventsOf({ trace }) {
@@ -92,19 +97,21 @@ function textsOf(store) {
   ];
 }
 
-/** A sandbox may forbid downloads, and the page cannot find out. */
+/** A warning for sandboxed frames, where downloads may be blocked without the page noticing. */
 const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sandboxed') : '');
 
 /**
  * @param {Store} store
  * @param {Commands} commands
  * @param {() => void} redraw
- * @returns {(link: string) => unknown} its template
+ * @returns {(link: string) => unknown} renders the section, given the link to the run
  */
 export function exportPart(store, commands, redraw) {
-  /** What was done last. */
+  /** The status message about the last export. */
   let status = '';
-  /** The figure that the user has chosen. Until then, it is that of the open view. */
+  /**
+   * The figure that the user has chosen. While this is empty, the figure of the open view is used.
+   */
   let chosen = '';
   let hasAnswers = true;
 
@@ -145,7 +152,8 @@ export function exportPart(store, commands, redraw) {
       chosen = inputValue(event);
       redraw();
     }
-    // The link would lead to the answers.
+    // A figure without answers omits the link from its metadata, because the link would reveal
+    // them.
     const offers = formatsOf(view, () => figures[view](hasAnswers), hasAnswers ? link : '');
     /** @param {Event} event */
     function toggle({ target }) {

@@ -1,5 +1,5 @@
-// The dialog of the page. `state.dialog` names its content, such as the lessons or the help.
-// Only the user closes it, never a run that arrives.
+// The page's single `<dialog>` element. `state.dialog` selects its content, such as the list of
+// lessons or the help. Only the user closes the dialog; it stays open when a run finishes loading.
 
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
@@ -17,7 +17,9 @@ import { scrollToPanel } from '../panel.js';
 
 /** @typedef {{ title: string, body: () => unknown, open?: () => unknown }} Dialog */
 
-/** Parts of the state that dialogs show. If one changes, the dialog is drawn again. */
+/**
+ * The keys of the state that dialogs display. The open dialog is redrawn when one of them changes.
+ */
 const READS = /** @type {const} */ (['phase', 'scenario', 'description']);
 
 /**

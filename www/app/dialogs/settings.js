@@ -1,5 +1,6 @@
-// All settings: a field for each parameter in the core's table, the scenario as text, and what its
-// run would cost. The fields and the text show the same draft, exactly as the user typed it.
+// The dialog “All settings”: a field for each parameter in the core's table, the scenario as text,
+// and the cost of running it. The fields and the text area edit the same draft, which is kept
+// exactly as the user typed it.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -23,12 +24,13 @@ import { inputValue } from '../../ui/view.js';
 
 /**
  * @typedef {{ given: Record<string, string>, valid: Valid, errors: InputError[], change: (changes:
- *   Changes) => void }} Form `given` is what the draft itself says
+ *   Changes) => void }} Form the data for rendering the fields. `given` has the values written in
+ *   the draft, without defaults
  */
 
 /**
- * Whether All settings has a field for it. The algorithm, the program and the fault model of a
- * check have places of their own.
+ * Whether the dialog has a field for a parameter. The algorithm, the program and the checker's
+ * fault model are edited elsewhere on the page.
  * @param {Param} param
  * @param {boolean} isProgram
  */
@@ -41,8 +43,8 @@ function isOffered({ key, role, kind, prominent, algorithms, default: usual }, i
 }
 
 /**
- * The settings of a scenario: those that have an effect with its other values, and those that it
- * gives.
+ * The parameters to show for a scenario: those that have an effect given its other settings, and
+ * those that it sets explicitly.
  * @param {Description} description
  * @param {Valid} valid
  * @param {Record<string, string>} given
@@ -61,8 +63,8 @@ export function settingsOf({ params }, { algorithm, values, has_program }, given
 }
 
 /**
- * The text to begin with. If the opened text is wrong, it is that one, so that each error stands
- * at its field.
+ * The initial text of the draft. If the opened text has errors, it is used instead of the canonical
+ * scenario, so that each error appears next to its field.
  * @param {State} state
  */
 function textOf({ scenario, opened, preview }) {
@@ -74,7 +76,7 @@ function textOf({ scenario, opened, preview }) {
 const errorLine = (error) => html`<b>${withKeyAsCode(errorText(error), error.key)}</b>`;
 
 /**
- * An empty field shows the default.
+ * Renders the field of one parameter. An empty field shows the default as its placeholder.
  * @param {Form} form
  * @param {Param} param
  */
@@ -100,7 +102,8 @@ function field({ given, valid, errors, change }, { key, kind }) {
 }
 
 /**
- * `repeat` keeps the element of each field, and so the focus, when other fields appear.
+ * Renders the fields, grouped by role. Lit's `repeat` keeps each field's element, and therefore the
+ * focus, when other fields appear.
  * @param {Form} form
  * @param {Param[]} params
  */
@@ -117,7 +120,7 @@ const groups = (form, params) =>
   );
 
 /**
- * What keeps the draft from running, or will surprise its user.
+ * The errors and warnings about the draft, for the dialog's footer.
  * @param {Preview} preview
  */
 const objections = ({ errors, notices }) => [
@@ -131,16 +134,19 @@ const objections = ({ errors, notices }) => [
  * @param {() => void} redraw
  */
 export function settingsDialog(store, { commands }, redraw) {
-  /** The draft, and the text that it began with. It outlives the dialog until that one changes. */
+  /**
+   * The draft, and the scenario that it started from. The draft survives closing the dialog, until
+   * the displayed scenario changes.
+   */
   let text = '';
   let original = '';
   /**
-   * The core's reading of the draft, which may be a moment late.
+   * The result of parsing the draft. Parsing is asynchronous, so this may lag behind the text.
    * @type {Preview | null}
    */
   let preview = null;
   /**
-   * The last reading that knew the algorithm.
+   * The settings from the last parse in which the algorithm was recognized.
    * @type {Valid | null}
    */
   let valid = null;
@@ -149,16 +155,19 @@ export function settingsDialog(store, { commands }, redraw) {
   async function edit(typed) {
     text = typed;
     redraw();
-    // If the worker is broken, the run says so.
+    // Ignore a broken worker here: opening the run will report the failure.
     const answer = await commands.preview(typed.trim(), true).catch(() => null);
     if (text !== typed) return;
-    // The text may have needed the whole core, which has more parameters.
+    // Reload the parameter table: parsing may have switched to the full core, which has more
+    // parameters.
     commands.describe();
     [preview, valid] = [answer, answer?.valid ?? valid];
     redraw();
   }
 
-  /** A packed or old text is changed as the core writes it. */
+  /**
+   * The draft in editable form. A compressed or version 1 text is replaced by its canonical form.
+   */
   const editable = () => (isEditable(text) ? text : (valid?.scenario ?? text));
   /** @param {Changes} changes */
   const change = (changes) => edit(withParams(editable(), changes));
@@ -188,7 +197,8 @@ export function settingsDialog(store, { commands }, redraw) {
     [preview, valid] = [state.preview, state.preview?.valid ?? null];
   }
 
-  // An edit may arrive after the dialog has opened. What the user has typed by then stays.
+  // A queued edit may finish after the dialog has opened. Follow it, unless the user has already
+  // typed something.
   store.subscribe((state, before) => {
     if (state.dialog === 'settings' && state.preview !== before.preview && text === original)
       followScenario();
@@ -197,7 +207,7 @@ export function settingsDialog(store, { commands }, redraw) {
   async function drawSeed() {
     const before = text;
     const seed = await commands.randomSeed();
-    // What the user typed in the meantime stays.
+    // Do not overwrite what the user typed while the seed was being drawn.
     if (text === before) change({ seed });
   }
 

@@ -1,5 +1,6 @@
-// Share: the link to this run at this moment, its QR code, its files, and the HTML that embeds it.
-// The link is copied when the dialog opens, if the browser allows it.
+// The Share dialog: the link to the current run and playhead, its QR code, file exports, and HTML
+// for embedding. The link is copied to the clipboard when the dialog opens, if the browser allows
+// it.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -52,7 +53,7 @@ const section = (name, content) => html`<details name="share">
  * @param {() => void} redraw
  */
 export function shareDialog(store, { href, commands }, redraw) {
-  /** What the clipboard has got from here. */
+  /** The text that this dialog last copied to the clipboard. */
   let copied = '';
   const files = exportPart(store, commands, redraw);
   const embed = embedPart(store, redraw, copyField);

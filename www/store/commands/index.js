@@ -30,12 +30,13 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {object} parts
  * @param {Store} parts.store
  * @param {Client} parts.client runs the scenario on the page and answers questions about it
- * @param {Client} parts.otherClient runs the worlds of lessons
+ * @param {Client} parts.otherClient computes the runs that lessons show side by side
  * @param {Pool} parts.pool runs many scenarios
  * @param {(text: string) => unknown} parts.openLesson
  * @param {(parts: ProgramParts) => Promise<Programs>} parts.loadPrograms
  * @param {import('./open-run.js').LoadUi} parts.loadUi
- * @param {(ms: number) => Promise<unknown>} [parts.wait] decides which runs are slow
+ * @param {(ms: number) => Promise<unknown>} [parts.wait] the timer that decides when a run counts
+ *   as slow
  * @param {() => boolean} [parts.reducesMotion]
  */
 export function createCommands(parts) {
