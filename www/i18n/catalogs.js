@@ -8,8 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { FluentResource } from '@fluent/bundle';
 
 /**
- * `first` comes with the page. `later` has the texts of All settings, How it works and checks.
- * `programs` and `lessons` have the files of those folders.
+ * The separately downloaded parts of a catalog. `first` is loaded with the page. `later` has the
+ * texts of All settings, How it works and checks. `programs` and `lessons` have the texts of those
+ * folders.
  * @typedef {'first' | 'later' | 'programs' | 'lessons'} Part
  */
 
@@ -49,7 +50,10 @@ export const readCatalog = (paths) =>
     paths.map((path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n')).join('\n'),
   );
 
-/** @param {string} tag the name of a folder */
+/**
+ * Reads a language's own name for itself, such as "Deutsch".
+ * @param {string} tag the language tag, which is also the name of its folder
+ */
 function nameOf(tag) {
   const [message] = new FluentResource(readFileSync(join(I18N, tag, 'language.ftl'), 'utf8')).body;
   return String(message.value);
@@ -65,17 +69,21 @@ export const LANGUAGES = Object.fromEntries(
     .map((tag) => [tag, nameOf(tag)]),
 );
 
-/** The English catalog is always there, because it fills the gaps of the others. */
+/**
+ * The English catalog. It is always loaded, because it is the fallback for missing translations.
+ */
 export const ENGLISH = readCatalog(catalogFiles('en'));
 
 /**
- * In Node, every part is the whole catalog. In a browser, the part is `first` by default.
+ * Loads a part of a language's catalog. This Node version ignores `part` and loads everything. In
+ * the browser, `part` defaults to `first`.
  * @type {(language: string, part?: Part) => Promise<FluentResource>}
  */
 export const loadCatalog = async (language) => readCatalog(catalogFiles(language));
 
 /**
- * Stops a test or a build. A browser only logs the mistake.
+ * Reports a missing or broken translation. This Node version throws, to fail the test or build. In
+ * the browser it only logs.
  * @type {(message: string) => void}
  */
 export const reportBug = (message) => {

@@ -1,5 +1,6 @@
-// The text for each code that the core gives: an error, a notice, what a parameter means. The
-// translations are in crate/cli/translations, and their variables are the fields that come with the code.
+// Translates the codes that the core returns (errors, notices, violations, parameter help) into
+// text for the user. The translations are in crate/cli/translations. Their variables are the other
+// fields of the record that holds the code.
 
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
@@ -7,9 +8,10 @@ import { has, inEnglish, suffixesOf, t } from './index.js';
 /** @import { StoryStep, Violation } from '../pkg/types.js' */
 
 /**
- * Numbers stay as a scenario writes them, because the user may have to type them.
+ * Formats a field of a core record as a translation argument. Numbers are not localized, because
+ * the user may have to type them into a scenario.
  * @param {any} value
- * @returns {string | null} null if no sentence can show it
+ * @returns {string | null} null for a value that has no text form
  */
 function fieldText(value) {
   if (Array.isArray(value)) return value.map(fieldText).join(', ');
@@ -17,7 +19,10 @@ function fieldText(value) {
   return has(`core-allowed.${value?.type}`) ? allowedText(value) : null;
 }
 
-/** @param {object} record of the core */
+/**
+ * Converts the fields of a record from the core into translation arguments.
+ * @param {object} record
+ */
 export const fieldsOf = (record) =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, fieldText(value)]));
 
@@ -39,21 +44,25 @@ export function errorText(error) {
   return `${text} ${t('core-traceback.calls', { calls })}`;
 }
 
-/** @param {Notice} notice */
+/**
+ * Translates a notice from the core.
+ * @param {Notice} notice
+ */
 export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(notice));
 
 /**
  * @param {FaultReport} fault
- * @returns {string} why it changed nothing
+ * @returns {string} why a scheduled fault had no effect
  */
 export const missedText = (fault) =>
   t(`core-missed.${fault.missed ?? 'unreached'}`, fieldsOf(fault));
 
-/** How many of the nodes that show a violation are listed. */
+/** At most this many nodes are listed in the text of a violation. */
 const LISTED_MAX = 8;
 
 /**
- * A function in Python is titled by its name.
+ * The title of a property. A property written in Python has no translation, so its function name is
+ * used, without the prefix and underscores.
  * @param {string} name
  */
 export const titleOfProperty = (name) =>
@@ -61,7 +70,10 @@ export const titleOfProperty = (name) =>
     ? t(`core-property.${name}`)
     : name.replace(/^(invariant|eventually)_(?=.)/, '').replaceAll('_', ' ');
 
-/** @param {StoryStep} step of a counterexample */
+/**
+ * Translates a step of a counterexample.
+ * @param {StoryStep} step
+ */
 export const storyText = (step) =>
   t(`core-story.${step.code}`, { ...fieldsOf(step), round: step.round });
 
@@ -93,12 +105,13 @@ export const withEnd = (text, { end, ms }) =>
 
 /**
  * @param {Limit} limit
- * @returns {string} that the run has ended at it
+ * @returns {string} the message that a run was cut off by this limit
  */
 export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
 
 /**
- * The library shares the help texts and steps of a user's program.
+ * The name under which an algorithm's help texts and steps are stored. All algorithms of the Python
+ * library share those of `program`.
  * @param {string} algorithm
  */
 export const builtInName = (algorithm) =>
@@ -115,8 +128,9 @@ export function helpOf(algorithm, key) {
 }
 
 /**
- * @param {string} name of an algorithm in links
- * @returns {string} its name for users
+ * The translated title of an algorithm.
+ * @param {string} name the algorithm's name in scenarios, such as `om`
+ * @returns {string}
  */
 export const algorithmTitle = (name) => t(`about-${name}`);
 
@@ -125,8 +139,10 @@ const EXAMPLE_BY_TITLE = new Map(
 );
 
 /**
- * @param {string} title in a scenario
- * @returns {string} translated, if it is that of an example
+ * Translates a scenario's title if it is the title of an example, and otherwise returns it
+ * unchanged.
+ * @param {string} title
+ * @returns {string}
  */
 export const scenarioTitle = (title) =>
   EXAMPLE_BY_TITLE.has(title) ? t(`example-${EXAMPLE_BY_TITLE.get(title)}`) : title;

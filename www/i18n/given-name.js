@@ -6,10 +6,16 @@ const FROM_THE_RIGHT =
   /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 const ISOLATE = '\u2068';
 const END = '\u2069';
-/** An invisible character. After a brace it prevents that the brace begins markup. */
+/**
+ * The invisible word joiner. Inserted after a brace, it stops the brace from being read as value
+ * markup.
+ */
 const JOINER = '\u2060';
 
-/** @param {string} name */
+/**
+ * Makes a user-supplied name safe to insert into a translated sentence.
+ * @param {string} name
+ */
 export function isolateName(name) {
   const plain = name.replaceAll('{', `{${JOINER}`);
   return FROM_THE_RIGHT.test(plain) ? `${ISOLATE}${plain}${END}` : plain;

@@ -58,12 +58,13 @@ let englishIds = idsOf(ENGLISH);
  * @type {FluentBundle[]}
  */
 let own = [];
-/** Where a translation is looked for, in this order. */
+/** The bundles in lookup order: the user's language, then English. */
 const bundles = () => [...own, english];
 /** The tag of the user's language, such as `de`. */
 export let language = 'en';
 
 /**
+ * Loads a language's translations and makes it the current language.
  * @param {string} tag one of LANGUAGES
  * @param {typeof loadCatalog} [load]
  */
@@ -76,7 +77,7 @@ export async function setLanguage(tag, load = loadCatalog) {
 const loadedParts = new Set();
 
 /**
- * Adds a part of the translations that the first picture does not need.
+ * Loads a part of the translations that is not needed for the first render.
  * @param {Part} part
  */
 export async function loadTranslations(part) {
@@ -118,8 +119,9 @@ function toVariables(args) {
 export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== null);
 
 /**
- * A translation in the user's language, or else in English. An unknown id and a missing argument
- * throw in Node. A browser logs them and shows the id or the argument's name.
+ * Formats a translation in the user's language, falling back to English. An unknown key or a
+ * missing argument throws in Node. In a browser it is logged, and the key or the argument's name is
+ * shown.
  * @param {string} id `message` or `message.attribute`
  * @param {Arguments} [args]
  * @returns {string}
@@ -127,8 +129,8 @@ export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== 
 export const t = (id, args) => format(bundles(), id, args);
 
 /**
- * An algorithm overrides a translation by defining its key with the algorithm's name in front. A
- * family of algorithms, such as `votes`, can do the same for all of its members.
+ * Resolves a translation key for an algorithm. `<algorithm>-<id>` overrides `id` for one algorithm,
+ * and `<family>-<id>` for a group of related algorithms, such as `votes`.
  * @param {{ family: string, algorithm?: string }} subject a scenario, or the header of a run
  * @param {string} id
  */
@@ -136,7 +138,7 @@ export const idFor = ({ algorithm, family }, id) =>
   [`${algorithm}-${id}`, `${family}-${id}`].find(has) ?? id;
 
 /**
- * A translation in the words of the subject's algorithm or family; see `idFor`.
+ * Like `t`, but prefers the algorithm-specific wording; see `idFor`.
  * @param {{ family: string }} subject
  * @param {string} id
  * @param {Arguments} [args]
@@ -144,14 +146,15 @@ export const idFor = ({ algorithm, family }, id) =>
 export const tFor = (subject, id, args) => t(idFor(subject, id), args);
 
 /**
- * For texts that become part of a scenario.
+ * Formats a translation in English. Used for text that becomes part of a scenario, which must not
+ * depend on the user's language.
  * @param {string} id
  */
 export const inEnglish = (id) => format([english], id);
 
 /**
- * Lists what the English files list, in their order: for `term-` the names of all terms, for
- * `about-om.step-` the names of these attributes.
+ * Lists the English translation keys that start with a prefix, in file order and without the
+ * prefix. For example, `term-` gives the names of all glossary terms.
  * @param {string} prefix
  */
 export const suffixesOf = (prefix) =>
@@ -180,12 +183,13 @@ function format(candidates, id, args) {
 }
 
 /**
- * Creating a format takes too long for every frame.
+ * A cache of number formats, because creating one in every frame would be too slow.
  * @type {Map<string, Intl.NumberFormat>}
  */
 const numberFormats = new Map();
 
 /**
+ * Formats a number for the user's language.
  * @param {number | bigint} value
  * @param {Intl.NumberFormatOptions} [options]
  */
@@ -206,8 +210,9 @@ export const formatList = (items) =>
     : t('name-list', { first: items.slice(0, -1).join(', '), last: items.at(-1) });
 
 /**
- * Rounds to these decimal places, or to as many more as it takes to tell the value from `ends`. So
- * "nearly all" never becomes "all". A mean is a share, too, if a measure is 0 or 1, or per mille.
+ * Rounds to `places` decimals, but keeps more where rounding would give one of the `ends`. So
+ * 0.9998 is never shown as 1, which would turn "nearly all" into "all". The default `ends` cover
+ * fractions and per-mille values.
  * @param {number} value
  * @param {number} places
  * @returns {number}
@@ -227,7 +232,8 @@ export function formatPercent(share) {
 }
 
 /**
- * A share without decimal places, for narrow cells.
+ * Formats a percentage without decimals, for narrow cells. Values near the ends become "<1" and
+ * ">99".
  * @param {number} share from 0 to 1
  */
 export function formatShortPercent(share) {

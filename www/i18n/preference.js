@@ -1,5 +1,5 @@
-// Chooses the language of the page: from the address (?lang=), else as the user chose before,
-// else from the browser's settings.
+// Chooses the page's language: from the URL (`?lang=`), or else the user's earlier choice, or else
+// the browser's settings.
 
 import { LANGUAGES } from './catalogs.js';
 import { t } from './index.js';
@@ -8,8 +8,9 @@ import { attempt } from '../platform/browser.js';
 const KEY = 'bivouac-language';
 
 /**
+ * Finds the supported language for a tag.
  * @param {string | null} tag such as de-CH
- * @returns {string | undefined} de-CH, or else de
+ * @returns {string | undefined} de-CH if that is supported, otherwise de, otherwise undefined
  */
 export function supportedLanguage(tag) {
   const find = (/** @type {string | undefined} */ wanted) =>
@@ -18,6 +19,7 @@ export function supportedLanguage(tag) {
 }
 
 /**
+ * The tag of the language in which to show the page; English if no preference is supported.
  * @param {Window} scope
  * @param {URLSearchParams} query
  * @returns {string}
@@ -44,7 +46,7 @@ export function translateMarkup(document) {
 
 /**
  * @typedef {{ all: Record<string, string>, now: string, change: (tag: string) => void }}
- *   LanguageMenu the languages, and how to change to another
+ *   LanguageMenu the available languages by tag, the current one, and a function that switches
  */
 
 /**
@@ -72,7 +74,7 @@ function changeLanguage(scope, language, href) {
   const isStored = attempt(() => scope.localStorage.setItem(KEY, language)) !== null;
   if (!isStored || address.searchParams.has('lang')) address.searchParams.set('lang', language);
   if (address.search !== scope.location.search) return scope.location.replace(address.href);
-  // A sandbox may refuse this. Then the reloaded page opens what its address names.
+  // A sandbox may refuse this. The reloaded page then opens the old URL.
   attempt(() => scope.history.replaceState(scope.history.state, '', address.href));
   return scope.location.reload();
 }

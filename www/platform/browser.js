@@ -1,6 +1,9 @@
 // Small services of the browser: timers, the address, clipboard, downloads.
 
-/** @type {(task: () => void, ms: number) => unknown} for modules whose tests bring another clock */
+/**
+ * @type {(task: () => void, ms: number) => unknown} `setTimeout`, passed to modules whose tests
+ *   inject a fake clock
+ */
 export const setTimer = (task, ms) => setTimeout(task, ms);
 
 /**
@@ -10,7 +13,7 @@ export const setTimer = (task, ms) => setTimeout(task, ms);
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**
- * For storage, which throws in a sandbox.
+ * Calls a function and swallows any exception. Used for `localStorage`, which throws in a sandbox.
  * @template T
  * @param {() => T} use
  * @returns {T | null} null if it throws
@@ -26,18 +29,19 @@ export function attempt(use) {
 /** Whether the page is in a frame of another page. */
 export const isFramed = () => window.parent !== window;
 
-/** A `srcdoc` has no address, so no link can lead to it. */
+/** Whether the page has a URL that links can point to. A `srcdoc` iframe has none. */
 export const hasAddress = () => location.protocol !== 'about:';
 
-/** The parameters of the page, at the start of a fragment. */
+/** Matches page parameters, such as `controls=basic&`, at the start of a URL's fragment. */
 const LEADING_PARAMETERS =
   /^#((?:(?:controls|autoplay|slide|view|layout|follow|node|theme|lang)=[^&]*(?:&|$))+)(.*)/s;
-/** Mail and chat tools append these to a link. */
+/** Matches the tracking parameters that mail and chat tools append to links. */
 const TRACKING = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
 
 /**
- * The parameters of the page may begin the fragment, so that frames with different parameters
- * share one download. This moves them to the query, and removes tracking parameters from the link.
+ * Normalizes a URL: moves page parameters from the start of the fragment to the query, and removes
+ * tracking parameters. Embedding code puts these parameters in the fragment, so that iframes with
+ * different parameters share one cached download.
  * @param {string} href
  */
 export function normalAddress(href) {
@@ -49,16 +53,20 @@ export function normalAddress(href) {
   return `${page}${page.includes('?') ? '&' : '?'}${parameters.replace(/&$/, '')}#${text}`;
 }
 
-/** In a `srcdoc`, the name of the frame holds the query and the fragment. */
+/**
+ * The normalized URL of the page. A `srcdoc` iframe has no URL, so its `name` holds the query and
+ * the fragment.
+ */
 export const addressOfPage = () =>
   normalAddress(hasAddress() ? location.href : `about:srcdoc${window.name}`);
 
-/** Whether this is embed.html, which has the core inside. */
+/** Whether this is embed.html, the single-file build that contains the core. */
 export const isOneFile = () => document.querySelector('script.core') !== null;
 
 /**
+ * Copies text to the clipboard.
  * @param {string} text
- * @returns {Promise<boolean>} whether it is in the clipboard now
+ * @returns {Promise<boolean>} false if the browser refused
  */
 export async function copyText(text) {
   try {
@@ -69,7 +77,7 @@ export async function copyText(text) {
   }
 }
 
-/** A download must have started after this time. */
+/** How long a download's Blob URL stays valid. */
 const REVOKE_MS = 60_000;
 
 /**
@@ -89,8 +97,10 @@ export function download(name, blob) {
 }
 
 /**
+ * Converts a title to a file name without an extension, using only lower-case ASCII letters, digits
+ * and hyphens.
  * @param {string} title
- * @returns {string} the title as the first part of a file's name
+ * @returns {string}
  */
 export function fileName(title) {
   const plain = title

@@ -1,14 +1,16 @@
-// Stores what a user makes: programs, and the progress in lessons. Each document is one record in
-// `localStorage`, which writes at once, so a tab can be closed at any moment. Records are not
-// cached, because another tab may change them. What the browser refuses to store stays in memory.
+// The one place that stores the user's work: programs, and progress in lessons.
+//
+// Each document is one record in `localStorage`, which writes synchronously, so a tab can be closed
+// at any moment. Records are not cached, because another tab may change them. A record that the
+// browser refuses to store is kept in memory.
 
 import { attempt } from './browser.js';
 
 /** @typedef {'python' | 'answers' | 'visit'} Kind */
 /** @typedef {ReturnType<typeof createDocuments>} Documents */
 /**
- * @typedef {Pick<Window, 'localStorage' | 'addEventListener'>} Scope reading a
- *   storage throws where it is blocked
+ * @typedef {Pick<Window, 'localStorage' | 'addEventListener'>} Scope the needed part of `window`.
+ *   Accessing `localStorage` throws where storage is blocked
  */
 
 const PREFIX = 'bivouac/';
@@ -29,10 +31,14 @@ const idsIn = (kind, keys) =>
     .filter((key) => key.startsWith(keyOf(kind, '')))
     .map((key) => key.slice(keyOf(kind, '').length));
 
-/** @param {Scope | null} scope null: all documents stay in memory */
+/**
+ * Creates the document storage.
+ * @param {Scope | null} scope null keeps all documents in memory
+ */
 export function createDocuments(scope) {
   /**
-   * The records that the browser refused, each with the key of the record that it replaces.
+   * The records that the browser refused to store, by key. `replaces` is the key to remove once the
+   * record is stored.
    * @type {Map<string, { json: string, replaces: string }>}
    */
   const unsaved = new Map();
@@ -43,7 +49,7 @@ export function createDocuments(scope) {
     for (const listener of listeners) listener();
   };
 
-  /** Tries all unsaved records, because there may be space again. */
+  /** Tries to store all unsaved records, because space may have been freed. */
   function flush() {
     for (const [key, { json, replaces }] of unsaved) {
       attempt(() => {
@@ -72,7 +78,7 @@ export function createDocuments(scope) {
      * @param {Kind} kind
      * @param {string} id
      * @param {unknown} value
-     * @param {string} [replacedId] this record is removed, but only once the new one is stored
+     * @param {string} [replacedId] a record to remove, but only after the new one has been stored
      */
     write(kind, id, value, replacedId = id) {
       const old = keyOf(kind, replacedId);

@@ -1,16 +1,19 @@
-// Downloads that the user waits for. The element #loading of index.html shows their progress. A
-// download that fails waits to be tried again, so its callers need no error handling and keep
-// their state.
+// Progress display and retry for downloads that the user waits for, in the element #loading of
+// index.html. Every such download goes through `withRetry`. After a network failure it stays
+// pending until the user retries, so callers need no error handling and keep their state.
 
 /** Tests under Node have no document. */
 const element = globalThis.document?.getElementById('loading');
 
-/** The host has answered, but not with the file that was requested. The message is its address. */
+/**
+ * Thrown when the server answers with something other than the requested file. The message is the
+ * file's URL.
+ */
 export class MissingFile extends TypeError {}
 
 let activeCount = 0;
 /**
- * Each function lets a download that has failed try again.
+ * One callback for each failed download; calling it retries the download.
  * @type {((value?: unknown) => void)[]}
  */
 const failed = [];
@@ -21,15 +24,18 @@ function showState() {
 }
 
 /**
- * @param {'missing' | 'policy' | 'network'} cause chooses the sentence that explains a failure
- * @param {string} [detail] the name of a file or of a directive
+ * @param {'missing' | 'policy' | 'network'} cause selects the message that explains the failure
+ * @param {string} [detail] the name of the missing file, or of the CSP directive that blocked it
  */
 function showCause(cause, detail = '') {
   element?.setAttribute('data-cause', cause);
   element?.querySelector('code')?.replaceChildren(detail);
 }
 
-/** If the cache holds an error page in place of a script, not even a reload would replace it. */
+/**
+ * Refetches scripts that arrived with a wrong content type, bypassing the cache. Otherwise a cached
+ * error page in place of a script would survive even a reload.
+ */
 function refreshScripts() {
   const suspects = performance.getEntriesByType('resource').filter((entry) => {
     const type = Reflect.get(entry, 'contentType') ?? '';
@@ -51,13 +57,16 @@ async function retryAll() {
 
 element?.querySelector('button')?.addEventListener('click', retryAll);
 globalThis.addEventListener?.('online', retryAll);
-// `fetch` reports a request that the host's policy blocks as if the network had failed.
+// Listen for CSP violations, because `fetch` reports a blocked request as a network failure.
 globalThis.addEventListener?.('securitypolicyviolation', (event) => {
   if (event.disposition === 'enforce' && /\.(wasm|js)$/.test(event.blockedURI))
     showCause('policy', event.effectiveDirective);
 });
 
-/** @param {number | null} share from 0 to 1; null if it is not known */
+/**
+ * Sets the download progress bar.
+ * @param {number | null} share from 0 to 1; null if it is not known
+ */
 export function showProgress(share) {
   const bar = element?.querySelector('progress:last-of-type');
   if (share === null) bar?.removeAttribute('value');
@@ -65,10 +74,11 @@ export function showProgress(share) {
 }
 
 /**
+ * Runs a download while showing the loading indicator. After a network failure it shows a retry
+ * button, and calls `load` again when the user clicks it or the browser comes back online.
  * @template T
  * @param {() => Promise<T>} load
- * @returns {Promise<T>} pending until `load` has succeeded, or has failed for another reason than
- *   the network
+ * @returns {Promise<T>} rejects only for errors other than a failed download
  */
 export async function withRetry(load) {
   activeCount += 1;

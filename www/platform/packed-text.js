@@ -13,6 +13,7 @@ const base64url = (bytes) =>
 export const pack = (text) => base64url(deflateSync(strToU8(text)));
 
 /**
+ * Decodes base64 and decompresses the result.
  * @param {string} base64
  * @param {CompressionFormat} format
  * @returns the decompressed bytes as a stream, which fails if the data is damaged
@@ -22,9 +23,11 @@ export const decompress = (base64, format) =>
   new Blob([strToU8(atob(base64), true)]).stream().pipeThrough(new DecompressionStream(format));
 
 /**
+ * The inverse of `pack`.
  * @param {string} packed
- * @param {number} most how many bytes the text may have: a short link can hold gigabytes
- * @returns {Promise<string | null>} null if it is damaged, incomplete or longer
+ * @param {number} most the maximum size of the text in bytes, because a short link can expand to
+ *   gigabytes
+ * @returns {Promise<string | null>} null if the data is damaged, truncated or too long
  */
 export async function unpack(packed, most) {
   try {

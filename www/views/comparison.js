@@ -1,5 +1,5 @@
-// The words above each side of a comparison: the settings in which its run differs from the other
-// one, its verdict, and its state at the playhead. views/worlds.js draws them.
+// The caption above each side of a comparison: the settings in which its run differs from the
+// other, its verdict, and its status at the playhead. views/worlds.js draws the captions.
 
 import { capitalize, t } from '../i18n/index.js';
 import { worldRuns } from '../store/state.js';
@@ -20,12 +20,15 @@ import { badges, summaryOf } from './verdicts.js';
 
 /** @typedef {{ valid: Valid, run: Run }} Side */
 
-/** The most items of a list that a title names, and the most characters of a value. */
+/** Limits for a caption's title: the number of list items, and the length of a value. */
 const ITEMS_MAX = 3;
 const VALUE_MAX = 40;
-/** The edges of a larger complete graph would take too long to list. */
+/**
+ * The edges of a complete graph with more nodes than this are not compared, because that would be
+ * too slow.
+ */
 const COMPLETE_MAX = 100;
-/** A side has room for so many sentences of the last entry of its story. */
+/** A caption shows at most this many sentences of the story's last entry. */
 const SENTENCES_MAX = 2;
 
 /**
@@ -56,7 +59,7 @@ const LISTS = {
 };
 
 /**
- * One setting of a run, in the words of its control if it has one.
+ * Describes one setting of a run for its caption, using the label of its control if it has one.
  * @param {string} key
  * @param {Side} own
  * @param {Side} other
@@ -91,13 +94,14 @@ function settingText(key, own, other) {
 }
 
 /**
- * The settings that at least one of two scenarios gives, and in which they differ.
+ * The keys of the settings that differ between two scenarios and that at least one sets explicitly.
  * @param {Valid} one
  * @param {Valid} other
  */
 function differingKeys(one, other) {
   const given = [...new Set([...one.given, ...other.given])];
-  // A list of edges stands for the graph, and the faulty nodes for their number.
+  // Skip redundant keys: an explicit edge list covers the other graph settings, and the list of
+  // faulty nodes covers their number.
   const replaced = given.includes('edges') ? keysOf('graph').filter((key) => key !== 'edges') : [];
   const skipped = [...keysOf('text', 'label'), ...replaced, 't', 'faulty'];
   const keys = given.filter(
@@ -125,7 +129,8 @@ const titlesOf = memoizeLast(
 );
 
 /**
- * @param {State} state with a comparison whose runs are both computed
+ * The caption of one side of a comparison.
+ * @param {State} state must have a comparison with both runs computed
  * @param {number} side 0 for the run before the change, and 1 for the run on the page
  * @returns {import('./worlds.js').Caption}
  */

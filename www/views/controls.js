@@ -1,5 +1,5 @@
-// The row above the stage: the controls of the run's algorithm, another seed, the examples of its
-// algorithm, and the way to all settings.
+// The row above the stage: the algorithm's controls, the button for another seed, the menu of
+// examples, and the button that opens All settings.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -22,7 +22,10 @@ import { defineView, inputValue } from '../ui/view.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @typedef {(control: Control) => string | undefined} Choice of a position, given the control */
+/**
+ * @typedef {(control: Control) => string | undefined} Choice picks the position to move a control
+ *   to, given its current value
+ */
 /** @typedef {(control: Control, move: (choice: Choice, notice?: string) => void) => unknown} Form */
 
 /** @type {Record<'less' | 'more', Choice>} */
@@ -32,8 +35,8 @@ const STEPS = {
 };
 
 /**
- * The buttons go to the next position. A typed number may be between two positions; if it is out
- * of range, it becomes the nearest one within it, and a notice says so.
+ * Renders a number field with minus and plus buttons, which move to the adjacent position. A typed
+ * number may lie between two positions. If it is out of range, it is clamped and a notice says so.
  * @type {Form}
  */
 function stepper(control, move) {
@@ -42,7 +45,8 @@ function stepper(control, move) {
   const most = Number(positions.at(-1));
   const within = (/** @type {number} */ number) => String(clamp(number, least, most));
   /**
-   * A disabled button would lose the focus.
+   * Renders the minus or plus button. It uses `aria-disabled`, because a disabled button would lose
+   * the focus.
    * @param {'less' | 'more'} way
    */
   const button = (way) => html`<button class="ghost" data-step=${way} tabindex="-1"
@@ -76,7 +80,7 @@ function select({ name, value, positions, textOf = String }, move) {
 }
 
 /**
- * For a value between two positions, the knob stands at the lower one.
+ * Renders a slider. For a value between two positions, the knob is at the lower one.
  * @type {Form}
  */
 function slider({ name, value, positions, textOf = String }, move) {
@@ -118,11 +122,12 @@ function examples({ preview, scenario }, { openRun }) {
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ store, update }, { commands }) => {
   /**
-   * The positions that the user chose, by control, until their runs are shown.
+   * The positions that the user has chosen, by control name. They are displayed until the new run
+   * arrives.
    * @type {Map<string, string>}
    */
   const chosen = new Map();
-  /** How many changes have no run yet. */
+  /** The number of changes whose run is not shown yet. */
   let pending = 0;
   /** A small screen shows only the first row of controls, until the user asks for more. */
   let isExpanded = false;
@@ -143,8 +148,9 @@ export const mount = defineView(({ store, update }, { commands }) => {
   }
 
   /**
-   * The choice is shown at once. It is made again when its turn comes, from the scenario that the
-   * edits before it have made.
+   * Moves a control. The new position is displayed immediately. When the edit's turn in the queue
+   * comes, the choice is evaluated again against the latest scenario, so that three quick clicks on
+   * plus add three.
    * @param {Control} shown
    * @param {Choice} choice
    * @param {string} [notice] shown with the new run

@@ -1,5 +1,5 @@
-// All events of a run, one sentence each, with a search. Only the visible rows are in the page, so
-// a list of hundreds of thousands scrolls like a short one.
+// A searchable list of all events of a run, with one sentence each. The list is virtualized: only
+// the visible rows are in the DOM, so even hundreds of thousands of events scroll smoothly.
 
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
@@ -11,10 +11,16 @@ import { defineView, textScale, inputValue, isHovered } from '../ui/view.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
-/** @typedef {{ query: string, event: number | null, searched: number }} Search `event` matches */
+/**
+ * @typedef {{ query: string, event: number | null, searched: number }} Search `event` is the
+ *   current match, and `searched` counts the events that were examined
+ */
 
 const ROW_PX = 76;
-/** Browsers cannot scroll a much taller box. Beyond it, rows move faster than the scroll bar. */
+/**
+ * The maximum height of the list, because browsers cannot scroll a much taller element. In longer
+ * lists, the rows move faster than the scroll position.
+ */
 const HEIGHT_PX_MAX = 8_000_000;
 /** How many rows are rendered above and below the visible ones. */
 const OVERSCAN = 3;
@@ -25,7 +31,7 @@ const SEARCHED_MAX = 20_000;
  * The height of the list, the rows to render, and the offset of the first one.
  * @param {number} length
  * @param {number} scrollTop
- * @param {number} viewport its height
+ * @param {number} viewport the height of the visible area, in px
  * @param {number} [row] the height of a row
  */
 export function windowOf(length, scrollTop, viewport, row = ROW_PX) {
@@ -38,7 +44,8 @@ export function windowOf(length, scrollTop, viewport, row = ROW_PX) {
 }
 
 /**
- * Searches forwards or backwards from an event, and continues at the other end.
+ * Finds the next event whose description contains the query, searching forwards or backwards and
+ * wrapping around at the end.
  * @param {Run} run
  * @param {string} query
  * @param {{ from: number, step: 1 | -1, limit?: number }} options
@@ -56,7 +63,8 @@ export function findEvent(run, query, { from, step, limit = SEARCHED_MAX }) {
 }
 
 /**
- * The match if the playhead is still there, or else the last event up to the playhead.
+ * The event to highlight: the search match if the playhead is still at it, or else the last event
+ * up to the playhead.
  * @param {Store} store
  * @param {number | null} match
  */

@@ -1,6 +1,6 @@
-// The figures of a run, for paper. Share and the package for Python both get them from here. A link
-// determines each figure: it depends only on the run, the moment, the selected node and the options
-// of the stage.
+// The printable figures of a run, for the Share dialog and the Python package. A figure depends
+// only on the run, the playhead, the selected node and the options of the stage, so a link
+// reproduces it.
 
 import { wrapText } from '../draw/text-layout.js';
 import { worldRuns } from '../store/state.js';
@@ -24,8 +24,8 @@ import { stageFigure } from './stage/view.js';
 const SIDE = { height: 400, line: 18 };
 
 /**
- * The same run with an index that knows no decisions, no values after the start, and no lies.
- * Drawings leave out their other answers if `hasAnswers` of their scene is false.
+ * A copy of a run for exam figures, whose index hides decisions, lies, and all values after the
+ * start. Drawing code hides any other answers when `scene.hasAnswers` is false.
  * @param {Run} run
  * @returns {Run}
  */
@@ -60,7 +60,8 @@ function figureScene(run, state, hasAnswers) {
 }
 
 /**
- * In a vote, every value after the start is a result. So without answers, its stage shows the start.
+ * The stage as a figure. In a vote, every value after the start is an answer, so a figure without
+ * answers shows the start.
  * @param {Scene} scene
  * @param {Size} size
  */

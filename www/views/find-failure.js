@@ -1,4 +1,4 @@
-// “Find a run that fails”, the button below the stage. It loads the checker when it is first needed.
+// The button “Find a run that fails” below the stage. It loads the checker on first use.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -8,7 +8,7 @@ import { defineView } from '../ui/view.js';
 /** @import { Commands } from '../store/commands/index.js' */
 
 /**
- * One button starts and stops, so that it keeps the focus.
+ * The same button starts and stops the search, so that it keeps the keyboard focus.
  * @type {import('../ui/view.js').Mount<Commands>}
  */
 export const mount = defineView(({ store }, commands) => {
@@ -20,7 +20,8 @@ export const mount = defineView(({ store }, commands) => {
   return {
     reads: ['check', 'preview', 'lesson', 'phase', 'programs'],
     render(state) {
-      // A search adds faults, and a run without messages can have none.
+      // The search works by adding faults, which is impossible in a large run that is computed
+      // without messages.
       const isTooLarge = store.run()?.trace.header.has_messages === false;
       if (state.lesson || !usableSettings(state) || isTooLarge || state.ui?.guaranteesNothing)
         return nothing;

@@ -1,5 +1,5 @@
-// The list of views, and the five tabs that hold them. The panel, the parameters of a frame,
-// lessons and the keyboard read it.
+// The registry of views, and the five tabs that contain them. It is used by the panel, the
+// embedding parameters, lessons and the keyboard shortcuts.
 
 import { loadTranslations, tFor } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
@@ -13,7 +13,7 @@ import * as story from './story/list.js';
 
 /** @typedef {{ commands: import('../store/commands/index.js').Commands }} ViewServices */
 
-/** The tabs, from left to right. Each has the name of the view with which it opens. */
+/** The tabs, from left to right. Each is named after its default view. */
 export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /**
@@ -43,14 +43,16 @@ const editor = lazy(async ({ programs }) => {
 });
 const lazyWorlds = lazy(() => import('./worlds.js'));
 
-/** Runs side by side, which take the place of the stage. */
+/**
+ * The view of side-by-side runs, which replaces the stage in a comparison and in some lesson steps.
+ */
 export const worlds = switchView(({ lesson, comparison }) =>
   lesson?.show.worlds.length || comparison ? lazyWorlds : null,
 );
 
 /**
  * @param {Pick<Store, 'run'>} store
- * @returns {View | null} the algorithm's own, if the run has one
+ * @returns {View | null} the algorithm's own diagram for the current run, if it has one
  */
 export function ownDiagram(store) {
   const run = store.run();
@@ -58,7 +60,8 @@ export function ownDiagram(store) {
 }
 
 /**
- * The views, by their name in links (`?view=name`) and in the id of their title (`view-name`).
+ * All views by name. The name is used in URLs (`?view=name`) and in the title's translation key
+ * (`view-name`).
  * @type {Record<string, { tab: string, mount: View }>}
  */
 export const VIEWS = {
@@ -71,16 +74,18 @@ export const VIEWS = {
   code: { tab: 'code', mount: switchView((state) => (programOf(state) ? editor : howItWorks)) },
 };
 
-/** What a link can name. */
+/** The valid values of the URL parameter `view`. */
 export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
 
 /**
- * The name of the view in the panel. A link may name the stage, or something unknown.
+ * The name of the view that the panel shows. Falls back to the story if the URL names the stage or
+ * an unknown view.
  * @param {Pick<State, 'view'>} state
  */
 export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'story');
 
 /**
+ * The translated title of a view.
  * @param {Pick<State, 'preview'>} state
  * @param {string} name
  */

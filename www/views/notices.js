@@ -1,4 +1,4 @@
-// The notices above the run: what is wrong with a link, and what has happened to the worker.
+// The notices above the run, such as errors in a link or a failure of the worker.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -14,11 +14,12 @@ import { defineView } from '../ui/view.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** Codes of errors of the engine. For these there is a report. */
+/** The error codes for which the notice offers a bug report to copy. */
 const FAILURES = ['NO_CORE', 'NO_WASM', 'NO_WORKER', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
 
 /**
- * The text of an error report. It says nothing about the user.
+ * The text of a bug report: the version, the error, the scenario without its program, and the
+ * browser.
  * @param {State} state
  * @param {Notice} notice
  * @param {string} agent the name and version of the browser

@@ -1,5 +1,5 @@
-// What stands in the place of the stage while there is no run: its progress, what to do next, or
-// the result of a run that is too large.
+// The placeholder that replaces the stage while there is no run. It shows the progress, a button to
+// continue, or the computed result of a run that is too large to simulate.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -24,7 +24,8 @@ function progressBar({ progress }, commands) {
 }
 
 /**
- * The result of a scenario whose only error is its number of messages, if the core knows it.
+ * The result of a scenario that was refused only because it has too many messages, if the core can
+ * compute the result without simulating.
  * @param {State} state
  */
 export function knownResult({ phase, preview, ui }) {

@@ -1,10 +1,12 @@
-// One worker with the core in it. It starts at the first request, and is replaced if it crashes,
-// does not answer or does not stop.
+// Supervises one Web Worker that runs the core. The worker starts at the first request, and is
+// replaced if it crashes, stops responding or ignores a request to stop.
 
 /** @import { EngineFailure, AnswerTo, Request, Response } from '../pkg/bivouac_wasm.js' */
 
-/** `code` is for programs, `message` for error reports; `errors` says what is wrong with a
- * scenario's text. */
+/**
+ * An error from the worker. `code` is machine-readable, `message` is for error reports, and
+ * `errors` lists the problems in a scenario's text, if any.
+ */
 export class EngineError extends Error {
   /** @param {Pick<EngineFailure, 'code' | 'message'> & Partial<EngineFailure>} failure */
   constructor({ code, message, errors = [] }) {
@@ -14,7 +16,7 @@ export class EngineError extends Error {
   }
 }
 
-/** The user ended the work. */
+/** The error with which a cancelled request is rejected. */
 export const stopped = () => new EngineError({ code: 'STOPPED', message: 'Stopped.' });
 
 /**
@@ -46,13 +48,20 @@ export const stopped = () => new EngineError({ code: 'STOPPED', message: 'Stoppe
  * @property {((progress: any) => void) | undefined} onProgress
  */
 
-/** The watchdog counts the seconds for which a worker has been silent. */
+/**
+ * The watchdog's interval, and the seconds of silence after which a worker is reported as stalled
+ * and then terminated.
+ */
 const WATCHDOG_MS = 1000;
 const STALL_SECONDS = 5;
 const SILENT_SECONDS = 20;
 /** A worker that has not stopped after this time is terminated. */
 const STOP_MS = 100;
 
+/**
+ * Sends requests to one worker, matches the answers to them, and restarts the worker after a
+ * failure.
+ */
 export class SupervisedWorker {
   /** @type {WorkerEnvironment} */
   #environment;
@@ -68,7 +77,8 @@ export class SupervisedWorker {
   #silentSeconds = 0;
   #stalled = false;
   /**
-   * Is called when a run or a search has reported nothing for 5 s, and when that is over.
+   * Called with true when a run or search has reported no progress for 5 s, and with false when the
+   * stall ends.
    * @type {(stalled: boolean) => void}
    */
   onStall = () => {};
@@ -79,6 +89,7 @@ export class SupervisedWorker {
   }
 
   /**
+   * Sends a request to the worker, starting the worker if necessary. Rejects with an `EngineError`.
    * @template {Request} R
    * @param {R} request
    * @param {RequestOptions} [options]
@@ -108,7 +119,10 @@ export class SupervisedWorker {
     this.#fail(stopped());
   }
 
-  /** The worker starts while the core is compiled. Requests wait until it has the core. */
+  /**
+   * Starts a worker while the core is being compiled, then sends it the core and the pending
+   * requests.
+   */
   async #start() {
     const worker = this.#spawn();
     if (!worker) return;
@@ -125,7 +139,7 @@ export class SupervisedWorker {
     }
   }
 
-  /** @returns {WorkerLike | null} none if the browser refuses to make one */
+  /** @returns {WorkerLike | null} null if the browser refuses to create a worker */
   #spawn() {
     try {
       this.#worker = this.#environment.spawn();
@@ -140,7 +154,7 @@ export class SupervisedWorker {
     };
     worker.onerror = (event) => {
       if (worker !== this.#worker) return;
-      // A worker that a policy blocks has run no script, so its error has no message.
+      // If a security policy blocked the worker, no script has run and the error has no message.
       const code = this.#hasStarted ? 'CRASH' : event?.message ? 'NO_START' : 'NO_WORKER';
       this.#fail(new EngineError({ code, message: String(event?.message ?? event) }));
     };
@@ -164,7 +178,7 @@ export class SupervisedWorker {
   }
 
   /**
-   * Ends the worker, and every open request with it.
+   * Terminates the worker and rejects all pending requests.
    * @param {unknown} reason
    */
   #fail(reason) {
@@ -193,7 +207,8 @@ export class SupervisedWorker {
   }
 
   /**
-   * Other requests are sent again, to the next worker.
+   * Terminates a worker that has not stopped a request in time. The other pending requests are
+   * resent to a new worker.
    * @param {number} id
    */
   #stopByForce(id) {
@@ -202,8 +217,10 @@ export class SupervisedWorker {
     if (this.#pending.size > 0) this.#start();
   }
 
-  /** Counts timers of the page and not the time by the clock. So a worker is not given up because
-   * the device slept or was busy. */
+  /**
+   * Runs the watchdog while requests are pending. It counts timer callbacks rather than wall-clock
+   * time, so that a worker is not terminated merely because the device was asleep or busy.
+   */
   #runWatchdog() {
     if (this.#isWatching) return;
     this.#isWatching = true;
@@ -225,7 +242,7 @@ export class SupervisedWorker {
     );
   }
 
-  /** Gives a silent worker more time. */
+  /** Restarts the timeout after which an unresponsive worker is reported and terminated. */
   resetWatchdog() {
     this.#silentSeconds = 0;
     this.#setStalled(false);

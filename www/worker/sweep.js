@@ -1,5 +1,6 @@
-// Runs a sweep in a pool of workers. The core makes the cells, and sums up the runs of each. The
-// result does not depend on the number of workers.
+// Runs a parameter sweep in a pool of workers. The core expands the axes into cells (one per
+// combination of settings), and aggregates the runs of each cell. The result does not depend on the
+// number of workers.
 
 /** @import { RunSet } from '../pkg/types.js' */
 /** @import { Pool } from './pool.js' */
@@ -8,9 +9,10 @@
  * @typedef {object} Sweep
  * @property {string} text the scenario that all cells share
  * @property {string[]} axes such as `n=4,7,10`; the last one varies fastest
- * @property {string} fact a property, `all` for all of them, or a measure
- * @property {string | null} marked the value whose share is wanted; null for the mean
- * @property {number} runs of each cell
+ * @property {string} fact what to record in each run: a property, `all` for all properties
+ *   together, or a measure
+ * @property {string | null} marked the value whose frequency is computed; null to compute the mean
+ * @property {number} runs the number of runs per cell
  */
 /**
  * @typedef {object} SweepOptions
@@ -19,10 +21,11 @@
  * @property {AbortSignal} [signal]
  */
 
-/** The runs of a cell are divided into so many tasks. */
+/** The runs of each cell are split into this many tasks for the pool. */
 const TASKS = 10;
 
 /**
+ * Runs a sweep, reporting each cell as it finishes.
  * @param {Pick<Pool, 'request'>} pool
  * @param {Sweep} sweep
  * @param {SweepOptions} [options]

@@ -1,4 +1,5 @@
-// The worker's first message is the compiled core, which answers all other messages itself.
+// The script of a worker. Its first message is the compiled WebAssembly core, which then handles
+// all further messages.
 
 import { compute_slice, on_message, initSync, serve } from '../pkg/bivouac_wasm.js';
 

@@ -1,4 +1,4 @@
-// What the cards of Details are made of: facts, sections and links.
+// The types and building blocks for the cards of the tab Details: facts, sections and links.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -11,25 +11,25 @@ import { listenerOf } from '../../trace/run.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @typedef {{ state: State, store: Store, run: Run, commands: Commands }} Context */
 /**
- * What a family of algorithms adds to a card.
+ * What an algorithm's UI adds to the card of a node or message.
  * @typedef {object} Additions
  * @property {string} [subtitle]
  * @property {string} [reason] why a node has its value, with the markup of `coloredText`
  * @property {unknown[]} [facts]
- * @property {boolean} [hidesFields] its facts replace the kind and the raw fields of a message
- * @property {unknown} [sections] they follow the facts
+ * @property {boolean} [hidesFields] true if `facts` replace the message's kind and raw fields
+ * @property {unknown} [sections] shown after the facts
  */
 /**
  * @typedef {object} Details
  * @property {(context: Context, node: number) => Additions} node
  * @property {(context: Context, id: number) => Additions} message
- * @property {import('../../store/algorithm-ui.js').View} [view] it stands above the facts, also
- *   while a scenario has no run
+ * @property {import('../../store/algorithm-ui.js').View} [view] shown above the facts, even while
+ *   the scenario has no run
  */
 
 /**
- * The node that Details is about: the followed or selected one, or the receiver of the selected
- * message. At first it is an honest one.
+ * The node that the tab Details shows: the followed or selected node, or the receiver of the
+ * selected message. Without a selection it is an honest node.
  * @param {State} state
  * @param {Run} run
  */
@@ -40,26 +40,35 @@ export function shownNode(state, run) {
 }
 
 /**
+ * Renders a label and its value, as an item for `facts`.
  * @param {unknown} label
  * @param {unknown} value
  */
 export const fact = (label, value) =>
   html`<div class="fact"><dt>${label}</dt><dd>${value}</dd></div>`;
 
-/** @param {unknown[]} items of which those that are false are left out */
+/**
+ * Renders a list of facts, skipping falsy items.
+ * @param {unknown[]} items
+ */
 export const facts = (items) => html`<dl class="facts">${items.map((item) => item || null)}</dl>`;
 
 /**
+ * Renders a titled section of a card.
  * @param {string} title
  * @param {...unknown} content
  */
 export const section = (title, ...content) =>
   html`<section class="part"><h3>${title}</h3>${content}</section>`;
 
-/** @param {string | false} text */
+/**
+ * Renders a small note, or nothing if `text` is falsy.
+ * @param {string | false} text
+ */
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
 
 /**
+ * Renders a button that looks like a link.
  * @param {string} text
  * @param {() => void} onClick
  */
@@ -67,7 +76,7 @@ export const link = (text, onClick) =>
   html`<button class="plain link" @click=${onClick}>${text}</button>`;
 
 /**
- * The round of a message, if the run has rounds.
+ * A message's round as the subtitle of its card; empty if the run has no rounds.
  * @param {Context} context
  * @param {number} id
  */

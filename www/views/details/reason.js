@@ -1,5 +1,6 @@
-// Parts of the reason for a node's value that several families use. A reason is a few sentences
-// with the markup of `coloredText`. It has only facts of the trace.
+// Shared building blocks for the "reason" at the top of the tab Details: a few sentences that
+// explain why a node has its value. A reason uses the markup of `coloredText`, and states only
+// facts that are in the trace.
 
 import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -15,18 +16,18 @@ import { valueText } from '../../ui/values.js';
 
 /** @typedef {{ from: number, value: number }} Vote */
 
-/** The most characters of the name of a timer or a field. */
+/** The names of timers and fields are truncated to this many characters. */
 export const NAME_MAX = 32;
 
 /**
  * @param {Vote[]} votes
- * @returns {[number, Vote[]][]} by value, the most votes first
+ * @returns {[number, Vote[]][]} the votes grouped by value, the largest group first
  */
 export const byValue = (votes) =>
   [...groupBy(votes, ({ value }) => value)].sort(([, a], [, b]) => b.length - a.length);
 
 /**
- * Such as "node 1 and node 4 say A; node 2 says B".
+ * Describes who voted for what, such as "node 1 and node 4 say A; node 2 says B".
  * @param {Header} header
  * @param {Vote[]} votes
  * @param {typeof nodesText} [namesOf]
@@ -62,7 +63,8 @@ export function liesText({ trace: { header, messages }, index }, ids) {
 }
 
 /**
- * The last event of some kinds in which a node takes a value, tosses a coin or decides.
+ * A node's last event up to a tick that has one of the given kinds, such as `hold`, `toss` or
+ * `decide`.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -72,7 +74,8 @@ export const lastEvent = ({ trace: { header, events }, index }, tick, node, kind
   index.nodeEvents(node, 0, tick).findLast((id) => kinds.includes(header.kinds[events.kind[id]]));
 
 /**
- * What has made a program act.
+ * Describes what triggered an event of a program: an earlier event or a timer. Empty if that is
+ * unknown.
  * @param {Run} run
  * @param {number} id an event
  */
@@ -89,7 +92,8 @@ function causeText(run, id) {
 }
 
 /**
- * The trace knows when a program got its value and what it handled then, but not its rule.
+ * Explains the value of a node that runs a Python program. The trace shows when the node got the
+ * value and which event it was handling, but not the program's logic.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

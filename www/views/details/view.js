@@ -1,5 +1,5 @@
-// Details: a card for one node, or for the selected message. It shows what every trace has, and
-// the family adds what only its runs have.
+// The tab Details: a card for one node, or for the selected message. It shows the information that
+// every trace has, and the algorithm's UI adds its own (`AlgorithmUi.details`).
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
@@ -38,13 +38,16 @@ import { NAME_MAX } from './reason.js';
 
 /** @typedef {Parameters<typeof liesSection>[2]} PickedLies */
 
-/** The most entries of each list. */
+/** The maximum numbers of neighbours and timers that a card lists. */
 const NEIGHBOURS_MAX = 40;
 const TIMERS_MAX = 8;
-/** The most characters of a field's value. */
+/** A field's value is truncated to this many characters. */
 const VALUE_MAX = 1000;
 
-/** Among more nodes, the user types a number: so long a list would take a second to build. */
+/**
+ * With more nodes than this, a number field replaces the drop-down list, which would be slow to
+ * build.
+ */
 const LISTED_NODES_MAX = 1000;
 
 /**
@@ -87,7 +90,7 @@ function roleOf({ state, run: { trace, index } }, node) {
 }
 
 /**
- * The family's reason for the value of a node, and what a fault of the node means for it.
+ * Renders the explanation of a node's value, with a remark if the node is Byzantine or crashed.
  * @param {Context} context
  * @param {number} node
  * @param {string} [text]
@@ -252,10 +255,11 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
 }
 
 /**
+ * Renders the card of the selected message or of a node, followed by the list of the run's faults.
  * @param {State} state
  * @param {Store} store
  * @param {Commands} commands
- * @param {unknown} [algorithmView] the element that has it
+ * @param {unknown} [algorithmView] the element in which the algorithm's own details view is mounted
  * @param {PickedLies} [picked]
  */
 export function card(

@@ -1,6 +1,6 @@
-// Finds the step of the algorithm that a run has reached at a moment: the step of the last event
-// that belongs to one, or a more important step shortly before. Each algorithm declares its steps;
-// the language files describe them.
+// Finds the step of the algorithm that a run has reached at a tick. That is the step of the last
+// event that belongs to any step, unless a step with more weight occurred shortly before. The core
+// declares each algorithm's steps, and the translations describe them.
 
 import { upperBound } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
@@ -11,7 +11,10 @@ import { kindOf } from '../../trace/fields.js';
 
 /** How many events before the playhead are searched for the current step. */
 const REACH = 600;
-/** For this share of the run an important step hides the steps after it. */
+/**
+ * How long a step with more weight takes precedence over later steps, as a fraction of the run's
+ * duration.
+ */
 const LASTING = 1 / 250;
 
 /**
@@ -36,10 +39,11 @@ function belongingTo({ trace }, event) {
 }
 
 /**
+ * The current step of the algorithm at a tick.
  * @param {Run} run
  * @param {number} tick
- * @param {Algorithm[]} algorithms that the core knows
- * @returns {string | null} its name; null before the first event
+ * @param {Algorithm[]} algorithms the core's descriptions of the algorithms
+ * @returns {string | null} the step's name; null if no recent event belongs to a step
  */
 export function algorithmStepAt(run, tick, algorithms) {
   const { header, events } = run.trace;

@@ -17,13 +17,14 @@ import { withParams } from '../../trace/scenario.js';
 /** @import { ViewServices } from '../index.js' */
 
 /**
- * @param {string} prefix of ids
- * @returns {string[][]} the rest of each id, and its sentence
+ * Lists the translations whose key starts with a prefix.
+ * @param {string} prefix
+ * @returns {string[][]} pairs of the rest of the key and the translated text
  */
 const sentencesOf = (prefix) => suffixesOf(prefix).map((name) => [name, t(prefix + name)]);
 
 /**
- * @param {string} prefix of ids
+ * @param {string} prefix selects the translations whose key starts with it
  * @param {Store} store
  */
 const bulletList = (prefix, store) =>
@@ -63,6 +64,7 @@ const questions = ({ ui }, { commands }) =>
   });
 
 /**
+ * Renders the content of "How it works" for the current algorithm.
  * @param {State} state
  * @param {Store} store
  * @param {ViewServices} services

@@ -1,5 +1,5 @@
-// The chart of a sweep: points against one setting, or a heat map against two. It has the formula
-// and the bound, where the core gives them.
+// The chart of a sweep: points against one setting, or a heat map against two. It also shows the
+// theoretical formula and the fault-tolerance bound, if the core provides them.
 
 import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html } from 'lit';
@@ -27,16 +27,23 @@ import {
 /** @import { Axis } from '../../store/algorithm-ui.js' */
 /** @import { Plan } from './plan.js' */
 
-/** @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell a finished one */
+/**
+ * @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell a finished cell of
+ *   the sweep. `x` and `y` are indices on the axes
+ */
 
-/** A scale is logarithmic if the greatest value is at least so many times the least. */
+/**
+ * The vertical scale is logarithmic if the largest result is at least this many times the smallest.
+ */
 const LOGARITHMIC_FROM = 100;
 
-/** A setting has a logarithmic axis from this ratio on. Its small values would be crowded. */
+/**
+ * A setting's axis is logarithmic if its largest value is at least this many times its smallest.
+ */
 const LOGARITHMIC_AXIS_FROM = 8;
 
 /**
- * The true scale of a setting: linear, or logarithmic and labelled so.
+ * The Plot scale for a setting's axis: linear, or logarithmic with a label that says so.
  * @param {Axis} axis
  */
 export function scaleOf(axis) {
@@ -62,7 +69,8 @@ const shortFormat = ({ sweep }) =>
     : (value) => formatNumber(value, { notation: 'compact', maximumSignificantDigits: 3 });
 
 /**
- * The lines between the cells within the bound and those beyond it.
+ * The line segments that separate cells within the algorithm's fault-tolerance bound from cells
+ * beyond it.
  * @param {Cell[]} cells
  */
 function bordersOf(cells) {
@@ -81,9 +89,9 @@ function bordersOf(cells) {
 }
 
 /**
- * The vertical scale for the figures of a sweep.
+ * The vertical Plot scale for the results of a sweep.
  * @param {Plan} plan
- * @param {number[]} figures
+ * @param {number[]} figures the result of each cell
  * @returns {ScaleOptions}
  */
 export function figureScale(plan, figures) {
@@ -148,10 +156,11 @@ function points(plan, cells) {
 }
 
 /**
- * The sign that a cell of the heat map has in place of a number. A cell with more faulty nodes than
- * the algorithm tolerates gets no check mark, even without a violation: its lies may be harmless.
+ * The symbol that a cell shows instead of a number. A cell with more faulty nodes than the
+ * algorithm tolerates gets "?" rather than a check mark even without a violation, because the lies
+ * that were tried may just have been harmless.
  * @param {Pick<Cell, 'runs' | 'value'>} cell
- * @returns {string | null} null if it shows its figure
+ * @returns {string | null} null if the cell shows its number
  */
 export function signOf({ runs, value }) {
   const { values, marked } = runs;
@@ -162,8 +171,8 @@ export function signOf({ runs, value }) {
 }
 
 /**
- * Red for the share of the runs that went wrong, green if it held in all, and otherwise a shade
- * for the figure.
+ * The colour and opacity of a heat-map cell: red in proportion to the failed runs, green if the
+ * property held in all runs, and otherwise a shade for the cell's number.
  * @param {Cell} cell
  * @param {number} most
  * @returns {[string, number]}
@@ -187,7 +196,10 @@ function heatMap(plan, cells) {
   const figureText = (/** @type {Cell} */ { runs, value }) =>
     (openCount(runs) > 0 ? '≥' : '') + shortFormat(plan)(Number(value));
   const x = scaleOf(across);
-  /** @param {Cell} cell a narrow one has only its shade */
+  /**
+   * The text in a cell. It is empty if the cell is too narrow.
+   * @param {Cell} cell
+   */
   function label(cell) {
     const short = figureText(cell);
     return (
@@ -264,14 +276,14 @@ const LINES = {
 };
 
 /**
- * The chart with its legend, for a file.
+ * The chart with its legend, as a figure for export.
  * @param {Plan} plan
  * @param {(RunSet | undefined)[]} results by cell
  */
 export function chartFigure(plan, results) {
   const cells = cellsOf(plan, results);
   const entries = legendOf(plan, cells).map(({ kind, text }) => ({ text, draw: LINES[kind] }));
-  // The axes of a heat map do not say what its cells show.
+  // The axes of a heat map do not say what its cells show, so the legend does.
   const subject =
     plan.axes.length > 1 ? [{ text: shownName(plan.sweep.fact, plan.sweep.marked) }] : [];
   const settings = [{ text: settingsText(plan) }].filter(({ text }) => text);
@@ -279,9 +291,10 @@ export function chartFigure(plan, results) {
 }
 
 /**
+ * Renders the interactive chart and its legend.
  * @param {Plan} plan
  * @param {(RunSet | undefined)[]} results by cell
- * @param {number} chosen
+ * @param {number} chosen the index of the selected cell
  * @param {(index: number) => void} choose
  */
 export function chart(plan, results, chosen, choose) {

@@ -1,5 +1,6 @@
-// A chart by Observable Plot, with a radio button over each of its points, cells or bars. So the
-// browser handles pointer, keyboard and screen reader, and the focus stays when the chart changes.
+// Renders a chart with Observable Plot, and lays a radio button over each point, cell or bar. The
+// browser then handles pointer, keyboard and screen reader, and the focus survives redrawing the
+// chart.
 
 import { plot } from '@observablehq/plot';
 import { html } from 'lit';
@@ -19,14 +20,18 @@ import { TEXT_MIN } from '../../draw/text-layout.js';
  * @property {(() => void) | null} choose null if it cannot be chosen
  */
 
-/** The style sheet scales the chart, and leaves the same margins around the radio buttons. */
+/**
+ * The chart's width and margins in px. The style sheet scales the chart, and uses the same margins
+ * for the radio buttons.
+ */
 const FRAME = { width: 400, marginTop: 24, marginRight: 8, marginBottom: 44, marginLeft: 48 };
 const SAVED_WIDTH = 560;
-/** About so many characters fit along an axis. */
+/** Roughly how many characters fit along an axis. */
 const AXIS_CHARACTERS = 52;
 
 /**
- * @param {string} name of its group
+ * Renders the radio button for one choice.
+ * @param {string} name the name of the radio group
  * @param {Choice} choice
  */
 export const radio = (name, { label, isChosen, choose }, style = '') =>
@@ -34,11 +39,12 @@ export const radio = (name, { label, isChosen, choose }, style = '') =>
     .checked=${live(isChosen)} @click=${choose}>`;
 
 /**
- * Marks stand at the index of their step, and this scale moves them to its place. A step reaches
- * halfway to its neighbours. A label is left out if it would overlap the next one.
- * @param {string[]} labels of the steps
- * @param {string} label
- * @param {number[]} places of the steps, from 0 to the last index
+ * The Plot scale for an axis with discrete steps. Marks are given by step index, and the scale
+ * moves each to its position. A step extends halfway to its neighbours. A label is omitted if it
+ * would overlap the next one.
+ * @param {string[]} labels one for each step
+ * @param {string} label the title of the axis
+ * @param {number[]} places the position of each step, from 0 to the last index
  */
 export function steps(labels, label, places = [...labels.keys()]) {
   /** @param {number} place */
@@ -53,7 +59,11 @@ export function steps(labels, label, places = [...labels.keys()]) {
     label,
     labelArrow: /** @type {const} */ (true),
     domain: [-0.5, labels.length - 0.5],
-    /** @param {number} i the outer edges have no neighbour, and stay where they are */
+    /**
+     * Maps a possibly fractional index to a position. The outer edges of the axis are left
+     * unchanged.
+     * @param {number} i
+     */
     transform: (i) => (1 - (i % 1)) * places[Math.floor(i)] + (i % 1) * places[Math.ceil(i)] || i,
     ticks,
     tickFormat,
@@ -63,16 +73,18 @@ export function steps(labels, label, places = [...labels.keys()]) {
 }
 
 /**
+ * Estimates the width of a label, in units of one evenly spaced step.
  * @param {string} text
- * @param {number} count of the steps of an axis
- * @returns {number} the width of the text, in steps of equal width
+ * @param {number} count the number of steps on the axis
+ * @returns {number}
  */
 export const widthOf = (text, count) => (text.length * count) / AXIS_CHARACTERS;
 
 /**
+ * The width of a step of a scale, in units of one evenly spaced step.
  * @param {PlotOptions['x']} scale
  * @param {number} step
- * @returns {number} its width, in steps of equal width
+ * @returns {number}
  */
 export function extentOf(scale, step) {
   const place = scale?.transform ?? Number;
@@ -80,6 +92,7 @@ export function extentOf(scale, step) {
 }
 
 /**
+ * Renders a chart with a grid of radio buttons over it.
  * @param {PlotOptions} options
  * @param {string} name of the group of radio buttons
  * @param {string} label
@@ -87,7 +100,7 @@ export function extentOf(scale, step) {
  */
 export function figure(options, name, label, rows) {
   const chart = plot({ ...FRAME, ...options });
-  // The content security policy allows no style element.
+  // Remove Plot's inline style element, which the content security policy forbids.
   chart.querySelector('style')?.remove();
   chart.setAttribute('aria-hidden', 'true');
   /** @type {(row: Choice[], y: number) => unknown} */
@@ -101,7 +114,8 @@ export function figure(options, name, label, rows) {
 }
 
 /**
- * A part of a chart in the colours for paper. Other programs do not know the page's tokens.
+ * Converts a DOM node of a chart to an SVG tree, replacing CSS variables with the print colours,
+ * because an exported file cannot refer to the page's variables.
  * @param {Node} node
  * @returns {Tree | string}
  */
@@ -115,8 +129,9 @@ function treeOf(node) {
 }
 
 /**
- * @param {PlotOptions} options with a height
- * @returns {Picture} the chart for a file
+ * Converts a chart to a picture for export.
+ * @param {PlotOptions} options must include `height`
+ * @returns {Picture}
  */
 export function savedChart(options) {
   const size = { width: SAVED_WIDTH, height: Number(options.height) };

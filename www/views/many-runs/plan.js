@@ -1,5 +1,5 @@
-// What Many runs computes for a scenario: the choices that its family offers, and the sweep that
-// belongs to the user's choice.
+// Plans the work of the tab Many runs: turns the options that the algorithm's UI offers, and the
+// user's choice among them, into a sweep.
 
 import { withoutLies } from '../../store/fault-schedule.js';
 import {
@@ -19,12 +19,12 @@ import { MS } from '../../trace/time.js';
 
 /** These settings can end a run before its result is known, so a chart always names them. */
 const LIMITS = ['until', 'rounds', 'blocks'];
-/** These settings belong to the single run on the page. */
+/** Keys that apply only to the displayed run, and are removed from the sweep's scenario. */
 const UNSHARED = ['c', 'seed', ...keysOf('label')];
 
 /**
- * What can be shown. `name=value` is the share of the runs with this value, and a name alone is a
- * mean.
+ * The quantities that the chart can show. `name=value` means the fraction of runs with that value,
+ * and a plain name means the mean.
  * @param {ManyRuns} offer
  * @param {Valid} valid
  */
@@ -34,7 +34,8 @@ export function factsOf({ measures }, { properties }) {
 }
 
 /**
- * The user's choice while the scenario allows it, or else the algorithm's own question.
+ * The chart to show: the user's choice if it is still valid for the scenario, or else the
+ * algorithm's default chart.
  * @param {ManyRuns} offer
  * @param {Valid} valid
  * @param {ManyRunsChoice | null} chosen
@@ -48,6 +49,7 @@ export function choiceOf(offer, valid, chosen) {
 }
 
 /**
+ * The scenario's current value on an axis.
  * @param {Axis} axis
  * @param {Valid} valid
  * @returns {number} NaN if the scenario has none
@@ -61,7 +63,7 @@ function currentValue({ key, unit, current }, { values, faulty }) {
 /**
  * @param {Axis} axis
  * @param {Valid} valid
- * @returns {Axis} with the value of the scenario
+ * @returns {Axis} the axis with the scenario's current value added
  */
 function withCurrentValue(axis, valid) {
   const values = new Set([...axis.values, currentValue(axis, valid)]);
@@ -70,16 +72,17 @@ function withCurrentValue(axis, valid) {
 
 /**
  * @param {Axis} axis
- * @returns {string[]} the keys that vary along it
+ * @returns {string[]} the scenario keys that vary along the axis
  */
 const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values[0]) ?? {})];
 
 /**
- * The scenario without what fits only one number of nodes, or of faulty nodes. If their number
- * varies, faulty nodes that are not the last ones become random.
+ * Prepares a scenario for a sweep over the number of nodes or of faulty nodes, by removing settings
+ * that fit only one size. If the number of faulty nodes varies and they were not simply the last
+ * nodes, they are chosen at random.
  * @param {string} scenario
  * @param {Valid} valid
- * @param {string[]} keys that vary
+ * @param {string[]} keys the keys that the sweep varies
  */
 function resizable(scenario, { n, faulty }, keys) {
   const given = paramsOf(scenario);
@@ -96,7 +99,7 @@ function resizable(scenario, { n, faulty }, keys) {
 
 /**
  * @param {Axis} axis
- * @returns {string} as the core reads it
+ * @returns {string} the axis in the core's syntax, such as `n=4,7,10`
  */
 function axisText(axis) {
   const { values, unit, tied, written = (value) => (unit === 'ms' ? `${value}ms` : value) } = axis;
@@ -106,6 +109,8 @@ function axisText(axis) {
 }
 
 /**
+ * Builds the sweep for a scenario and the user's choice of chart, together with the data for the
+ * chart's caption.
  * @param {string} scenario
  * @param {Valid} valid
  * @param {ManyRuns} offer
@@ -159,7 +164,7 @@ export function positionsOf([across, up]) {
 /**
  * @param {Axis[]} axes
  * @param {Valid} valid
- * @returns {number} that of the scenario, or the first
+ * @returns {number} the index of the cell with the scenario's own settings, or of the first cell
  */
 export function currentCell(axes, valid) {
   const [x, y = 0] = axes.map((axis) =>

@@ -1,5 +1,6 @@
-// Many runs of one scenario: their result, and the runs themselves as squares or as a histogram.
-// Each square or bar opens a run. Many runs shows this for a cell, and lessons for a question.
+// Shows a set of runs of one scenario with different seeds: a summary, and the individual runs as
+// squares or a histogram. Clicking a square or bar opens a run. The tab Many runs uses this for the
+// selected cell, and lessons use it for questions about many runs.
 
 import { rectY, ruleY } from '@observablehq/plot';
 import { html, nothing } from 'lit';
@@ -15,9 +16,12 @@ import { expectedText, factName, letterOf, resultText, summaryOf } from './texts
  * @property {string} shown the scenario that was opened last
  * @property {(scenario: string) => void} open
  */
-/** @typedef {{ value: string, tick: string, runs: number[] }} Bar `runs` are indexes */
+/**
+ * @typedef {{ value: string, tick: string, runs: number[] }} Bar a bar of the histogram. `tick` is
+ *   its axis label, and `runs` are indices into the run set
+ */
 
-/** More bars would be too narrow to touch. */
+/** The maximum number of numeric bars. More would be too narrow to touch. */
 const BARS_MAX = 10;
 /** @type {Record<string, string | undefined>} */
 const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
@@ -25,7 +29,7 @@ const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error:
 /**
  * @param {RunSet} runs
  * @param {string} value
- * @returns {boolean} whether something went wrong
+ * @returns {boolean} whether a run with this result counts as a failure
  */
 export const isWrong = ({ statistic, marked }, value) =>
   ['violated', 'error'].includes(value) ||
@@ -57,7 +61,8 @@ function squares(runs, { shown, open }) {
 }
 
 /**
- * Equally wide bars for the numbers, and then one for each other value.
+ * Bins results for a histogram: equally wide bars for the numbers, then one bar for each other
+ * result, such as `open` or `error`.
  * @param {string[]} values
  * @returns {Bar[]}
  */
@@ -84,7 +89,8 @@ export function barsOf(values) {
 }
 
 /**
- * @param {RunSet} runs all with the same value
+ * Renders a link to one of the runs, for a set in which all runs have the same result.
+ * @param {RunSet} runs
  * @param {Watching} watching
  */
 const sameRuns = (runs, { open }) =>
@@ -134,6 +140,8 @@ function figures(runs) {
 const FORMS = { squares, bars: histogram, same: sameRuns };
 
 /**
+ * How to display a run set: as squares for a fraction of runs, as bars for varying numbers, or as a
+ * single link if all results are the same.
  * @param {RunSet} runs
  * @returns {keyof typeof FORMS}
  */
@@ -143,6 +151,7 @@ export function formOf({ statistic, values }) {
 }
 
 /**
+ * Renders a run set with its heading, its squares or histogram, and its summary.
  * @param {string} title
  * @param {RunSet} runs
  * @param {Watching} watching

@@ -1,4 +1,5 @@
-// The words and numbers for many runs of one scenario.
+// Texts and number formatting for the tab Many runs. A "fact" is what a sweep records about each
+// run: a property or a measure.
 
 import { titleOfProperty } from '../../i18n/core.js';
 import { capitalize, formatNumber, formatPercent, has, rounded, t } from '../../i18n/index.js';
@@ -12,13 +13,16 @@ export const PER_MILLE = 1e-3;
 /** @param {number} value */
 const decimal = (value) => formatNumber(rounded(value, 1), { maximumFractionDigits: 20 });
 
-/** @param {string} fact */
+/**
+ * The translated name of a property or measure.
+ * @param {string} fact
+ */
 export const factName = (fact) =>
   has(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : titleOfProperty(fact);
 
 /**
- * @param {string} value of a fact
- * @returns {string} empty unless it is a value that nodes hold
+ * @param {string} value the result of a run
+ * @returns {string} the capital letter if the result is a node value such as `a`; otherwise empty
  */
 export const letterOf = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() : '');
 
@@ -35,7 +39,7 @@ export function resultText(fact, value) {
 }
 
 /**
- * What a chart shows.
+ * The name of the quantity that a chart shows.
  * @param {string} fact
  * @param {string | null} [marked] the counted value
  */
@@ -43,6 +47,7 @@ export const shownName = (fact, marked) =>
   !marked || marked === 'held' ? factName(fact) : resultText(fact, marked);
 
 /**
+ * Formats the value at an index of an axis, with its unit.
  * @param {Axis} axis
  * @param {number} position
  */
@@ -64,7 +69,8 @@ export function cellName(axes, position) {
 }
 
 /**
- * The settings in which the runs of a chart differ from the run on the page, and their limits.
+ * The caption under a chart: the settings in which its runs differ from the displayed run, and the
+ * limits that can cut them off.
  * @param {import('./plan.js').Plan} plan
  */
 export function settingsText(plan) {
@@ -85,7 +91,7 @@ export function settingsText(plan) {
 
 /**
  * @param {RunSet} runs
- * @returns {number | null} the share, the mean or the greatest value
+ * @returns {number | null} the set's summary statistic: a fraction, a mean or a maximum
  */
 export function figureOf({ statistic, share, mean, marked }) {
   if (statistic === 'percent') return share?.share ?? null;
@@ -94,20 +100,22 @@ export function figureOf({ statistic, share, mean, marked }) {
 
 /**
  * @param {RunSet} runs
- * @returns {number} how many have no number
+ * @returns {number} how many runs have a result that is not a number
  */
 export const withoutNumber = ({ values }) => values.filter((value) => isNaN(Number(value))).length;
 
 /**
  * @param {RunSet} runs
- * @returns {number} how many runs of a share were cut off before their result was known
+ * @returns {number} how many runs were cut off before their result was known; 0 unless the
+ *   statistic is a fraction
  */
 export const openCount = ({ share, values, marked }) =>
   share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
 
 /**
+ * Summarizes a run set in words.
  * @param {RunSet} runs
- * @returns {[string, string]} the figure, and what it is
+ * @returns {[string, string]} the formatted number, and a text that says what it measures
  */
 export function summaryOf(runs) {
   const { fact, statistic, share, marked, values } = runs;
@@ -136,13 +144,14 @@ export function summaryOf(runs) {
 export function expectedText({ formula, statistic }) {
   if (!formula) return '';
   const format = statistic === 'percent' ? formatPercent : decimal;
-  // The core rounds to thousandths, and no formula is exactly 0.
+  // The core rounds to thousandths, and no formula is exactly 0, so 0 means "less than 0.001".
   return formula.mean_pm === 0 ? `< ${format(PER_MILLE)}` : format(formula.mean_pm * PER_MILLE);
 }
 
 /**
  * @param {RunSet} runs
- * @returns {string} the bound that they exceed, if their family names it
+ * @returns {string} the fault-tolerance bound that the runs exceed; empty if there is none or it
+ *   has no translation
  */
 export function boundText({ beyond }) {
   const id = `runs-bound-${beyond?.replace(/\W+/g, '-')}`;
@@ -150,7 +159,7 @@ export function boundText({ beyond }) {
 }
 
 /**
- * All that a point or a cell shows, for screen readers.
+ * The text of a point or cell of the chart, for screen readers.
  * @param {string} name
  * @param {RunSet | undefined} runs
  */

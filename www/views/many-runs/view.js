@@ -1,5 +1,5 @@
-// Many runs: one property or measure against one or two settings, and the runs of the chosen cell.
-// The sweep starts by itself, and again when the scenario changes.
+// The tab Many runs: charts a property or measure against one or two settings, and shows the runs
+// of the selected cell. The sweep starts automatically, and restarts when the scenario changes.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -20,7 +20,7 @@ import { cellName, settingsText, shownName } from './texts.js';
 
 /**
  * @typedef {object} Work
- * @property {string} key its sweep as text
+ * @property {string} key the sweep as JSON, to detect changes
  * @property {'running' | 'done' | 'stopped' | 'failed'} phase
  * @property {number} progress from 0 to 1
  * @property {(RunSet | undefined)[]} cells
@@ -28,16 +28,21 @@ import { cellName, settingsText, shownName } from './texts.js';
  * @property {string} failure
  */
 
-/** New results are shown at most this often. A worker gets no task while the page draws. */
+/**
+ * The interval between redraws during a sweep. Drawing more often would slow the sweep, because
+ * workers get no new tasks while the page draws.
+ */
 const SHOW_MS = 200;
 
-/** What stays while another tab is open. */
+/** State that survives switching to another tab. */
 const kept = {
   algorithm: '',
   choice: /** @type {ManyRunsChoice | null} */ (null),
   plan: /** @type {Plan | null} */ (null),
   work: /** @type {Work | null} */ (null),
-  /** The run that was opened from the chart. While it is shown, the plan stays. */
+  /**
+   * The scenario that was opened from the chart. While it is displayed, the sweep is not replanned.
+   */
   opened: '',
 };
 
@@ -80,7 +85,7 @@ function selects(offer, valid, { show, keys }, choose) {
 /**
  * @param {Plan} plan
  * @param {Work} work
- * @param {() => void} toggle stops it, or starts it again
+ * @param {() => void} toggle stops the sweep, or restarts it
  */
 function status({ question, note }, { phase, progress, failure }, toggle) {
   const isRunning = phase === 'running';

@@ -23,24 +23,32 @@ import { focused, lastDrawn } from './scene.js';
 
 /** @typedef {{ start: Point, end: Point }} Line */
 
-/** With more arrows in the window, nobody could tell them apart. */
+/** The maximum number of arrows in the visible window. More could not be told apart. */
 export const ARROWS_MAX = 700;
-/** Narrower lanes have no lifeline and no arrows. */
+/** The minimum lane width, in px, for drawing lifelines and arrows. */
 export const LANE_MIN = 3;
-/** With more arrows, they are thin. With more than `FEW`, they do not grow with the picture. */
+/**
+ * With more than `MANY` arrows, they are drawn thin. With more than `FEW`, their width does not
+ * scale with the picture.
+ */
 const MANY = 150;
 const FEW = 40;
 const WITHHELD_MAX = 200;
 const LABELS_MAX = 24;
 const LABEL_HEIGHT = 16;
-/** The shares of an arrow at which an excerpt tries to label it, the best first. */
+/**
+ * The positions at which to try labelling an arrow in an excerpt, as fractions of its length, the
+ * best first.
+ */
 const LABEL_SHARES = [0.5, 0.65, 0.35, 0.8, 0.2];
-/** Equal labels of kinds are at least this far apart in time, in px. */
+/** The minimum distance in px between two labels with the same message kind. */
 const REPEAT_MIN = 90;
 const OPACITY = { future: 0.22, unrelated: 0.4, aside: 0.2, failed: 0.6 };
 const WIDTH = { thin: 0.7, usual: 1, lie: 1.6, highlighted: 2.2 };
-/** The share of its way at which a message is crossed out: one that is lost, one that has reached a
- * node which does not take it, and one that was withheld. */
+/**
+ * Where the arrow of an undelivered message ends, as a fraction of its length: for a lost message,
+ * for one that the receiver did not accept, and for a withheld one.
+ */
 const END = { lost: 0.3, other: 0.9, withheld: 0.82 };
 /** How far apart two arrows with the same ends and different values lie, in px. */
 const TWIN_GAP = 5;
@@ -48,7 +56,7 @@ const TWIN_GAP = 5;
 /**
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
- * @returns {number} about how many messages are in flight in the window
+ * @returns {number} roughly how many messages are in flight during the visible window
  */
 export const countIn = (scene, layout) =>
   Math.max(
@@ -59,7 +67,8 @@ export const countIn = (scene, layout) =>
 /**
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
- * @returns {number[] | null} the messages to draw as arrows; null where they are too many
+ * @returns {number[] | null} the messages to draw as arrows; null if there are too many or the
+ *   lanes are too narrow
  */
 export function messagesIn(scene, layout) {
   if (countIn(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_MIN) return null;
@@ -69,22 +78,23 @@ export function messagesIn(scene, layout) {
 }
 
 /**
+ * The line of a message, from the sender's lifeline to the receiver's.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {number} id
- * @returns {Line} from the sender's lifeline to the receiver's
+ * @returns {Line}
  */
 export function lineOf({ trace }, layout, id) {
   const { messages } = trace;
   const departed = messages.departed[id];
   const arrived = messages.arrived[id];
-  // One tick may have several steps. A message leaves or arrives at the one that tells of it.
+  // Several counterexample steps can share a tick. Attach the message to the step that mentions it.
   const stepAt = (/** @type {number} */ tick) =>
     layout.steps.find((step) => step.message === id && step.tick === tick)?.along;
   const start = stepAt(departed) ?? layout.along(departed);
   const beyond = isUnfinished(trace, id) ? layout.padding : 0;
   const end = stepAt(arrived) ?? layout.firstAlong(arrived) + beyond;
-  // The messages of a client begin and end at the edge of its bars.
+  // A client's messages start and end at the edge of its command bars, not on its lifeline.
   const across = (/** @type {number} */ node) =>
     layout.across(node) - (isClient(trace.header, node) ? halfThickness(layout) : 0);
   return {
@@ -94,13 +104,15 @@ export function lineOf({ trace }, layout, id) {
 }
 
 /**
+ * The point at a fraction of a line's length.
  * @param {Line} line
- * @param {number} share of its length
+ * @param {number} share
  * @returns {Point}
  */
 export const pointOn = ({ start, end }, share) => pointBetween(start, end, share);
 
 /**
+ * Adds a straight segment to the pen's path.
  * @param {Pen} pen
  * @param {Point} start
  * @param {Point} end
@@ -116,7 +128,8 @@ export const isUnfinished = ({ header, messages }, id) =>
   header.outcomes[messages.outcome[id]] === 'cut' && messages.arrived[id] >= header.ticks;
 
 /**
- * Why the receiver did not get a message. An unfinished one has not failed.
+ * Why a message was not delivered, such as `lost`. Null if it was delivered or withheld, or is
+ * still in flight when the run ends.
  * @param {Trace} trace
  * @param {number} id
  * @returns {string | null}
@@ -144,7 +157,7 @@ function isNear(scene, id) {
 }
 
 /**
- * Whether an excerpt is about a node that neither sends nor receives this message.
+ * Whether a lesson's excerpt focuses on a node that neither sends nor receives this message.
  * @param {SpacetimeScene} scene
  * @param {number} id
  */
@@ -175,11 +188,13 @@ function contentOf({ run, trace }, id) {
 }
 
 /**
+ * Draws the arrows of messages, with lies and selected messages on top.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {number[]} ids
- * @param {Box[]} tallies an arrow ends at the edge of the one that it points at
+ * @param {Box[]} tallies the boxes of the vote counts. An arrow that points into one ends at its
+ *   edge
  */
 export function drawMessages(pen, scene, layout, ids, tallies) {
   const { from, to, departed, arrived } = scene.trace.messages;
@@ -187,7 +202,8 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
   const width =
     ids.length > MANY ? WIDTH.thin : WIDTH.usual * (ids.length > FEW ? 1 : layout.scale);
   /**
-   * The colour of the first arrow between two points.
+   * The colour of the first arrow between each pair of points. An arrow of another colour between
+   * the same points is shifted aside.
    * @type {Map<string, string>}
    */
   const hues = new Map();
@@ -204,10 +220,11 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
 }
 
 /**
+ * Where to put an arrow's head so that it stops short of a tally box, as a fraction of the line.
  * @param {Line} line
  * @param {Box[]} tallies
- * @param {number} r the radius of its head
- * @returns {number} the share of a line at which its head lies
+ * @param {number} r the radius of the head
+ * @returns {number}
  */
 function headShare({ start, end }, tallies, r) {
   const dx = Math.abs(end.x - start.x);
@@ -218,7 +235,7 @@ function headShare({ start, end }, tallies, r) {
 }
 
 /**
- * The share of a line that lies before the playhead. It may be below 0 or above 1.
+ * The fraction of a line that lies before the playhead. It can be below 0 or above 1.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {Line} line
@@ -288,8 +305,8 @@ export function drawWithheld(pen, scene, layout) {
 }
 
 /**
- * Labels the messages of a counterexample, or else of the selection. Around a counterexample, the
- * other messages with a kind follow where there is room.
+ * Labels the messages that a counterexample mentions, or else those of the selection. In a
+ * counterexample, other messages are also labelled with their kind where there is room.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -320,12 +337,12 @@ export function drawLabels(pen, scene, layout, ids) {
 }
 
 /**
- * In an excerpt, labels the messages on which its node turns, and then the values that it sends.
- * Each text stands once.
+ * Labels the arrows in a lesson's excerpt: first the key messages that the focused node receives,
+ * then the values that it sends. Each distinct label is drawn only once.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
- * @param {Box[]} taken by notes
+ * @param {Box[]} taken the boxes that notes already occupy
  */
 export function drawKeyLabels(pen, scene, layout, taken) {
   const { run, trace, now, excerpt } = scene;
@@ -354,7 +371,7 @@ export function drawKeyLabels(pen, scene, layout, taken) {
 }
 
 /**
- * The part of the picture in which labels stand.
+ * The area of the picture in which labels may be placed.
  * @param {SpacetimeLayout} layout
  */
 const labelArea = (layout) => boxAt(layout, layout.time, { start: 0, end: layout.lanes.end });

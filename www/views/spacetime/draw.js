@@ -34,16 +34,20 @@ import { focused, formatOf, lastDrawn } from './scene.js';
 /** @import { SpacetimeScene } from './scene.js' */
 
 const BANDS_MAX = 400;
-/** The size of the name of a phase at scale 1. */
+/** The font size of a phase's name at scale 1. */
 const NAME_SIZE = TEXT_MIN;
-/** The radius of a node at scale 1. A smaller node than `least` is only a number. */
+/** The radius of a node at scale 1, in px. Below `least`, a node is drawn as its number only. */
 const NODE = { most: 14, least: 8, gap: 8 };
-/** The width of the highlight of a lifeline, and the least distance of the numbers of nodes. */
+/**
+ * The width of a lifeline's highlight in px, which is also the minimum distance between node
+ * numbers.
+ */
 const LANE_MARK = 26;
-/** How far beside an arrow the pointer may be, in px. */
+/** How close the pointer must be to an arrow to hit it, in px. */
 const REACH = 7;
 
 /**
+ * Draws the visible window of the space-time diagram.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -73,7 +77,7 @@ export function drawSpacetime(pen, scene, layout) {
 }
 
 /**
- * The lanes with the names beside them.
+ * The extent across all lanes, including the rows for the names of phases.
  * @param {SpacetimeLayout} layout
  * @returns {Span}
  */
@@ -84,7 +88,7 @@ function breadthOf({ isSideways, lanes, scale, size }) {
 }
 
 /**
- * Shades every second band, and writes their names where there is room.
+ * Shades every second phase or round, and labels each with its name where there is room.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -118,7 +122,7 @@ function drawBands(pen, scene, layout) {
 }
 
 /**
- * The places for the name of a band, the best first.
+ * The candidate positions for a band's name, the best first.
  * @param {Phase} band
  * @param {SpacetimeLayout} layout
  * @returns {Box[]}
@@ -207,7 +211,7 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
   pen.group({ opacity: isOnStage ? 0.35 : 1 }, () =>
     segment(pen, start, end).paint('playhead', { width: 1.6 }),
   );
-  // The timeline under the stage has the time.
+  // On the stage, omit the time label, because the timeline below already shows it.
   if (isOnStage) return;
   const fitsBefore = along > time.start + (layout.isSideways ? 60 : 24);
   const shifted = layout.isSideways ? { x: 56, y: -5 } : { x: -6, y: 14 };
@@ -216,13 +220,14 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
 }
 
 /**
+ * The radius of the nodes at the start of the lifelines, in px.
  * @param {SpacetimeLayout} layout
  * @returns {number}
  */
 export const nodeRadius = ({ lane, scale }) => Math.min(scale * NODE.most, lane * 0.4);
 
 /**
- * Where a node stands, before its lifeline.
+ * The centre of a node's circle, just before the start of its lifeline.
  * @param {SpacetimeLayout} layout
  * @param {number} node
  */
@@ -230,7 +235,8 @@ export const nodePoint = (layout, node) =>
   pointAt(layout, layout.time.start - nodeRadius(layout) - NODE.gap, layout.across(node));
 
 /**
- * Draws the nodes before their lifelines. In narrow lanes, only some have their number.
+ * Draws the nodes at the start of their lifelines. If the lanes are narrow, it draws only the
+ * numbers of some nodes.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -277,7 +283,8 @@ function drawNode(pen, scene, layout, node) {
 }
 
 /**
- * Why no arrows are drawn.
+ * The message that explains why no arrows are drawn: the lanes are too narrow, or there are too
+ * many messages.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */

@@ -1,5 +1,5 @@
-// In a lesson, space-time shows an excerpt of the run: the last few phases that have begun. The
-// arrows and tallies of one node stand out.
+// In a lesson, the space-time diagram shows only an excerpt of the run: the last few phases that
+// have begun. The arrows and vote counts of one node are emphasized.
 
 import { clamp } from '../../trace/clamp.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
@@ -12,25 +12,27 @@ import { phasesOf } from './phases.js';
 /**
  * @typedef {object} Excerpt
  * @property {Phase[]} phases
- * @property {number | null} node the one that stands out
- * @property {import('./layout.js').Span} span in steps of the scale "events"
+ * @property {number | null} node the emphasized node
+ * @property {import('./layout.js').Span} span the visible period, in steps of the time scale
+ *   "events"
  * @property {(id: number) => boolean} has whether a message is drawn
  */
 
-/** The picture moves on during this first share of a new phase. */
+/** When a new phase begins, the excerpt scrolls to it during this fraction of the phase. */
 const SLIDE_SHARE = 0.25;
 
 /**
+ * The excerpt to show at the playhead.
  * @param {Run} run
  * @param {number} now
  * @param {number | null} node
- * @param {number} most phases
+ * @param {number} most the maximum number of phases
  * @returns {Excerpt | undefined} none if the run has no phases
  */
 export function excerptOf(run, now, node, most) {
   const all = phasesOf(run).filter(({ ids }) => ids?.some((id) => !isUnfinished(run.trace, id)));
   if (all.length === 0) return undefined;
-  // Phases that the end of the run has cut off get no room.
+  // Do not extend the excerpt into phases that the end of the run has cut off.
   const latest = all.length < phasesOf(run).length ? Math.min(now, all[all.length - 1].until) : now;
   const { height } = timeScaleOf(run, 'events');
   /** @param {number} tick */
@@ -58,7 +60,8 @@ export function excerptOf(run, now, node, most) {
     end: before.end + moved * (after.end - before.end),
   };
 
-  // A phase lists one message for each arrow. Others that leave with it are drawn, too.
+  // A phase lists only one message per arrow, so also include the others that the same node sends
+  // at the same tick.
   const { from, departed } = run.trace.messages;
   const startOf = (/** @type {number} */ id) => `${from[id]} ${departed[id]}`;
   const starts = new Set(phases.flatMap(({ ids = [] }) => ids.map(startOf)));

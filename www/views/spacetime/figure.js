@@ -1,5 +1,5 @@
-// The space-time diagram as a figure. It has room for the whole run and shows it up to the playhead,
-// with an axis of time and a legend for its arrows.
+// The space-time diagram as a printable figure. It is laid out for the whole run and drawn up to
+// the playhead, with a time axis and a legend.
 
 import { glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -21,13 +21,14 @@ import { layOutWhole, spacetime } from './renderer.js';
 /** @import { Scene } from '../stage/scene.js' */
 /** @import { SpacetimeLayout } from './layout.js' */
 
-/** The room for the axis: beside the lanes if time runs downward, and below them otherwise. */
+/** The space for the time axis in px: its width if time runs downward, and its height otherwise. */
 const AXIS = { width: 70, height: 30 };
 /** The least distance between two labels of the axis, in px. */
 const LABEL_GAP = 16;
 
 /**
- * The diagram gives all events the same room, so the axis names the times of some of them.
+ * Draws the time axis. Events are evenly spaced rather than proportional to time, so the axis
+ * labels the times of selected events.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {SpacetimeLayout} layout
@@ -63,7 +64,8 @@ const arrowSymbol = (value) => (/** @type {Pen} */ pen) => {
 };
 
 /**
- * @param {Scene} scene of a run with messages
+ * The space-time figure of a scene.
+ * @param {Scene} scene its run must have messages
  * @returns {Picture}
  */
 export function spacetimeFigure(scene) {

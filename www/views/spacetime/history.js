@@ -1,5 +1,5 @@
-// The history in the space-time diagram. Each command is a bar on the line of its client, from its
-// request to its answer.
+// Draws the clients' commands in the space-time diagram. Each command is a bar on its client's
+// lifeline, from the request to the answer.
 
 import { roundedRect } from '../../draw/figures.js';
 import { fitted } from '../../draw/text-layout.js';
@@ -14,22 +14,26 @@ import { lastDrawn } from './scene.js';
 
 /** The size of the text, and the height of one of its lines, at scale 1. */
 const TEXT = { size: 12, line: 13 };
-/** The greatest thickness of a bar at scale 1. Where time runs downward, it must hold the text. */
+/**
+ * The maximum thickness of a bar at scale 1, in px. When time runs downward, the bar must be wide
+ * enough for its text.
+ */
 const THICKNESS = { sideways: 20, downward: 84 };
 /** The share of its lane that a bar may fill. */
 const LANE_SHARE = 0.94;
 const CORNER = 4;
-/** A narrower bar has no text. */
+/** A bar narrower than this, in px, is drawn without text. */
 const TEXT_WIDTH_MIN = 28;
 
 /**
  * @param {SpacetimeLayout} layout
- * @returns {number} how far a bar reaches to each side of its line
+ * @returns {number} how far a command bar extends on each side of its lifeline, in px
  */
 export const halfThickness = ({ isSideways, lane, scale }) =>
   Math.min(LANE_SHARE * lane, scale * THICKNESS[isSideways ? 'sideways' : 'downward']) / 2;
 
 /**
+ * Draws the bar of one command, styled by its state.
  * @param {Pen} pen
  * @param {Box} box
  * @param {'answered' | 'open' | 'violated'} state
@@ -40,6 +44,7 @@ export function drawBar(pen, box, state) {
 }
 
 /**
+ * Draws the command bars of all clients.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -50,7 +55,8 @@ export function drawHistory(pen, scene, layout) {
   for (let client = withoutClients(header); client < header.n; client++) {
     const commands = commandsOf(scene.run, client, last);
     commands.forEach((command, i) => {
-      // A client that does not retry goes on while a command is open. The next bar covers this one.
+      // A client that does not retry sends its next command while this one is still unanswered. The
+      // next bar then covers this one.
       const covered = commands[i + 1]?.requested ?? Infinity;
       if (command.answered < layout.from) return;
       pen.group({ data: { client } }, () => drawCommand(pen, scene, layout, command, covered));

@@ -1,6 +1,6 @@
-// Places the space-time diagram, with one lane for each node. Time runs from left to right where the
-// picture is wider than high, and else downward. So places are given *along* time and *across* the
-// lanes, in px. The whole run may be much longer than the picture, so only a window is laid out.
+// The layout of the space-time diagram, with one lane per node. Time runs from left to right in a
+// wide picture, and downward otherwise. Positions are therefore given *along* time and *across* the
+// lanes, in px. The run may be much longer than the picture, so only a window of it is laid out.
 
 import { stretched, timeScaleOf } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
@@ -19,29 +19,38 @@ import { phasesOf } from './phases.js';
  * @property {number} zoom in powers of two
  * @property {number} scrolled how much of the whole run lies before the window, in px
  * @property {number} [foot] the height that stays free for a caption
- * @property {(Step & { top: number })[]} [steps] of a counterexample, with the places of their
- *   sentences. They replace `by` and `zoom`, and time runs downward beside them.
+ * @property {(Step & { top: number })[]} [steps] the steps of a counterexample, each with the
+ *   vertical position of its text. If given, `by` and `zoom` are ignored, and time runs downward in
+ *   line with the texts
  */
 
 export const ZOOM_MAX = 7;
 /**
- * The length of a step without zoom. The scale "time" has one step, which is twice as long as the
- * window.
+ * The length in px of one step of each time scale, without zoom. The scale "time" has a single
+ * step, twice as long as the window.
  * @type {Record<TimeScaleKind, (window: number) => number>}
  */
 export const STEP = { events: () => 15, rounds: () => 300, time: (window) => 2 * window };
-/** The height of a row of the names of phases, at scale 1. */
+/** The height of a row of phase names at scale 1, in px. */
 export const NAME_ROW = 15;
-/** How many such rows lie above and below lanes that run from left to right. */
+/**
+ * The number of rows for phase names above and below the lanes, when time runs from left to right.
+ */
 export const NAME_ROWS = { above: 2, below: 1 };
 const FOOT = 44;
 const WINDOW_MIN = 60;
 const LANE_MAX = 140;
-/** The nodes stand in the head, before time begins. The names of phases or rounds stand in the
- * gutter, before the lanes. The padding lies before the first tick and after the last one. */
+/**
+ * Margins in px for each orientation. `head` is the space for the nodes before time begins,
+ * `gutter` is for the names of phases or rounds, and `padding` lies before the first and after the
+ * last tick.
+ */
 const DOWNWARD = { head: 54, padding: 18, gutter: 60, phaseGutter: 88, end: 12 };
 const SIDEWAYS = { head: 46, padding: 36 };
-/** Marks and texts grow when the lanes and the picture are wider than this, up to `most` times. */
+/**
+ * Marks and text are enlarged, up to `most` times, when the lanes and the picture exceed these
+ * widths in px.
+ */
 const SCALE = { lane: 70, width: 620, most: 1.4 };
 
 /**
@@ -80,6 +89,8 @@ function sidewaysAxes(run, size, foot) {
 }
 
 /**
+ * Lays out the visible window of the diagram. The result converts between ticks, nodes and
+ * positions.
  * @param {Run} run
  * @param {Size} size
  * @param {LayoutRequest} request
@@ -112,14 +123,17 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
     isSideways,
     /** The width of a lane. */
     lane,
-    /** The lengths of the visible part and of the whole run. */
+    /** The lengths of the visible window and of the whole run along the time axis, in px. */
     window,
     length,
     steps: placed,
     across: (/** @type {number} */ node) => lanes.start + lane * (node + 0.5),
-    /** The place of a tick. It may lie outside the window. */
+    /** The position of a tick along the time axis. It may lie outside the window. */
     along,
-    /** A tick may have several steps. This is the place of the first, and `along` of the last. */
+    /**
+     * Like `along`, but where several counterexample steps share the tick, this gives the position
+     * of the first rather than the last.
+     */
     firstAlong: (/** @type {number} */ tick) =>
       placed.find((one) => one.tick === tick)?.along ?? along(tick),
     moment,
@@ -130,6 +144,7 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
 }
 
 /**
+ * Converts a position along time and across the lanes to x and y.
  * @param {SpacetimeLayout} layout
  * @param {number} along
  * @param {number} across
@@ -147,6 +162,7 @@ export const placeOf = ({ isSideways }, { x, y }) =>
   isSideways ? { along: x, across: y } : { along: y, across: x };
 
 /**
+ * The box that covers a span along time and a span across the lanes.
  * @param {SpacetimeLayout} layout
  * @param {Span} along
  * @param {Span} across

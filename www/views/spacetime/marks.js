@@ -1,5 +1,6 @@
-// What stands on the lifelines of the space-time diagram: values, coin tosses and decisions, the
-// tallies and changes that the family notes, and the numbers of a counterexample's steps.
+// The marks on the lifelines of the space-time diagram: values, coin tosses and decisions; the vote
+// counts (tallies) and captions that the algorithm's UI supplies; and the numbers of a
+// counterexample's steps.
 
 import { glyph, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -21,13 +22,13 @@ import { formatOf, lastDrawn } from './scene.js';
 /** @typedef {NonNullable<Note['tally']> & { box: Box, node: number }} PlacedTally */
 /** @typedef {{ lines: Note['captions'], box: Box, node: number }} PlacedCaptions */
 
-/** The radius of a step's number. */
+/** The radius of the circle around a step's number, in px. */
 const STEP_RADIUS = 11;
 const FUTURE_OPACITY = 0.3;
-/** The measures of a tally and of a caption at scale 1. */
+/** The dimensions of a tally and of a caption at scale 1, in px. */
 const TALLY = { size: TEXT_MIN, height: 18, padding: 5 };
 const CAPTION = { size: TEXT_MIN, height: 13, gap: 10 };
-/** Narrower lanes have no room for notes. */
+/** The minimum lane width for showing tallies and captions, in px. */
 const NOTE_LANE_MIN = 36;
 
 /**
@@ -58,7 +59,7 @@ export function drawMarks(pen, scene, layout) {
       if (!scene.hasAnswers && !isGiven) continue;
       if (!holdsValues && kind !== 'decide' && kind !== 'toss') continue;
       if (kind === 'decide' && scene.index.faults.byzantine(tick, node)) continue;
-      // The number of a step is on the lifeline, so its mark stands beside it.
+      // If a step's number occupies the lifeline here, draw the mark beside it.
       const step =
         layout.steps.find((one) => one.event === event) ??
         layout.steps.findLast((one) => one.node === node && one.tick === tick);
@@ -72,6 +73,7 @@ export function drawMarks(pen, scene, layout) {
 }
 
 /**
+ * Draws a block's name in a small box at the pen's origin.
  * @param {Pen} pen
  * @param {string} name
  */
@@ -110,7 +112,8 @@ export function drawSteps(pen, layout) {
 }
 
 /**
- * Places the notes of the past. Of two that would overlap, the later one is shown.
+ * Positions the tallies and captions up to the playhead. If two would overlap, only the later one
+ * is kept.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */
@@ -140,12 +143,13 @@ export function placeNotes({ run, now, excerpt }, layout) {
 }
 
 /**
- * An excerpt has only the last count of each tally of its node, with the tally's name. At its
- * start, it repeats earlier decisions.
+ * Filters a node's notes for a lesson's excerpt. Only the final count of each tally of the focused
+ * node is kept, prefixed with the tally's name. A decision from before the excerpt is repeated at
+ * its start.
  * @param {SpacetimeScene['run']} run
  * @param {Excerpt} excerpt
  * @param {number} node
- * @param {Note[]} notes of this node
+ * @param {Note[]} notes
  * @returns {Note[]}
  */
 function inExcerpt({ trace, index }, excerpt, node, notes) {
@@ -154,7 +158,7 @@ function inExcerpt({ trace, index }, excerpt, node, notes) {
   const shown = notes.map((note) => {
     const { tally, tick } = note;
     const isLast = note === notes.findLast((other) => other.tally?.name === tally?.name);
-    // A single vote on a lifeline would look like the node's own.
+    // Hide a tally of one vote, because it would look like the node's own vote.
     const isShown = hasTallies && isLast && tick > start && tally?.total !== 1;
     if (!tally || !isShown) return { ...note, tally: null };
     return { ...note, tally: { ...tally, text: `${tally.name}: ${tally.text}` } };
@@ -188,7 +192,7 @@ function tallyBoxAt(at, text, layout) {
 }
 
 /**
- * Below a point, and above it.
+ * The two candidate boxes for captions: below a point, and above it.
  * @param {Point} at
  * @param {Note['captions']} lines
  * @param {SpacetimeLayout} layout
@@ -203,7 +207,7 @@ function captionBoxesAt({ x, y }, lines, layout) {
 }
 
 /**
- * A tally is filled once it has reached its quorum.
+ * Draws a vote count. It is outlined at first, and filled once it has reached its quorum.
  * @param {Pen} pen
  * @param {NonNullable<Note['tally']>} tally
  * @param {Box} box
@@ -217,6 +221,7 @@ export function drawTally(pen, { text, value, isReached }, box) {
 }
 
 /**
+ * Draws the tallies and captions that `placeNotes` has positioned.
  * @param {Pen} pen
  * @param {ReturnType<typeof placeNotes>} notes
  * @param {SpacetimeLayout} layout
