@@ -16,10 +16,13 @@ import { stepFrom } from './story/step.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Action, State } from '../store/state.js' */
 
-/** @typedef {(actionOf: () => Action) => void} Move dispatches once the newest run is shown */
+/**
+ * @typedef {(actionOf: () => Action) => void} Move dispatches an action once all queued edits have
+ *   produced their run
+ */
 
 /**
- * Where the ticks of the run are on the slider.
+ * The scale that maps ticks to positions on the slider.
  * @param {Store} store
  */
 function scaleOf(store) {
@@ -124,7 +127,7 @@ export const mount = defineView(({ store }, { afterRun }) => {
 });
 
 /**
- * What follows the slider: the button that goes to the end, and the speed.
+ * The controls after the slider: the button that jumps to the end, and the speed menu.
  * @type {import('../ui/view.js').Mount<Pick<Commands, 'afterRun'>>}
  */
 export const speed = defineView(({ store }, { afterRun }) => ({

@@ -1,4 +1,4 @@
-// The verdicts of the core up to the playhead.
+// The badges that show each property's verdict at the playhead.
 
 import { html, nothing } from 'lit';
 import { titleOfProperty, violationText, withEnd } from '../i18n/core.js';
@@ -18,14 +18,15 @@ import { knownResult } from './placeholder.js';
 /** @import { Run } from '../trace/run.js' */
 /** @typedef {{ name: string, verdict: Verdict, label: string, help: string }} Badge */
 
-/** The size of a badge's text, and the width of all else in it and beside it, in px. */
+/** A badge's font size, and its width apart from the text (icon, padding and gap), in px. */
 const BADGE = { size: 13, frame: 40 };
 
 /**
- * The core's reason, with the values as the stage shows them. A family may have its own words.
+ * Explains a violation, with values written as on the stage. An algorithm can override the wording
+ * with a translation `violation.<reason>`.
  * @param {Header} header
  * @param {Violation} violation
- * @returns {string} for `coloredText`
+ * @returns {string} text with markup for `coloredText`
  */
 export function reasonText(header, violation) {
   const values = violation.values.map((text) => {
@@ -40,8 +41,9 @@ export function reasonText(header, violation) {
 }
 
 /**
- * A family may treat a violation as an ordinary outcome of a run without faulty nodes. The verdict
- * stays, but nothing is red: the badge has this label, and the family's story gives the reason.
+ * A neutral label for a violation that is a normal outcome in a run without faulty nodes, or false.
+ * An algorithm opts in with a translation `neutral.<reason>`. The verdict is unchanged, but nothing
+ * is shown in red.
  * @param {Header} header
  * @param {Violation} violation
  * @returns {string | false}
@@ -53,7 +55,7 @@ export function neutralLabel(header, { reason }) {
 
 /**
  * @param {PropertyInfo} property
- * @returns {string} what it demands
+ * @returns {string} the definition of the property in words
  */
 export const definitionText = ({ name, kind, definition }) =>
   t(`property-${definition}`, { name, kind });
@@ -61,7 +63,7 @@ export const definitionText = ({ name, kind, definition }) =>
 /**
  * A plain statement about a verdict, such as “Agreement” or “A coin was spent twice”.
  * @param {Pick<Header, 'properties'>} subject
- * @param {string} name of a property, or of an error
+ * @param {string} name the name of a property or of an error
  * @param {Verdict} verdict
  */
 export function labelOf({ properties }, name, verdict) {
@@ -88,7 +90,7 @@ function badgeOf(property, verdict, reason = '') {
 }
 
 /**
- * One badge for all. It names a violation first.
+ * Summarizes several badges in one. A violated property takes precedence.
  * @param {Badge[]} all
  * @returns {Pick<Badge, 'verdict' | 'label'>}
  */
@@ -150,10 +152,11 @@ function shownBadges(state, run) {
 }
 
 /**
- * The badges in a row. If they do not fit, one stands for all, and opens their list.
+ * Renders the row of badges. If they do not fit, it shows one summary badge that opens the full
+ * list.
  * @param {State} state
  * @param {Run | null} run
- * @param {number} [width] of the row, in px
+ * @param {number} [width] the available width, in px
  */
 export function verdicts(state, run, width = Infinity) {
   const all = shownBadges(state, run);
@@ -177,7 +180,8 @@ export function verdicts(state, run, width = Infinity) {
 
 export const mount = defineView(({ el, store }) => ({
   responsive: true,
-  // Measuring the row at each tick would force a layout.
+  // Re-render only when a badge changes, because measuring the row on every tick would force a
+  // layout.
   reads: ['preview', store.run, (state) => JSON.stringify(shownBadges(state, store.run()))],
   render: (state) => verdicts(state, store.run(), el.clientWidth / textScale()),
 }));

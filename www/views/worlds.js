@@ -1,5 +1,6 @@
-// Runs side by side at the same moment: the worlds of a lesson's step, or the two sides of a
-// comparison. Each is a small stage with its verdict. In a lesson, its family may draw it differently.
+// Shows several runs side by side at the same playhead: the variants of a lesson step (called
+// worlds), or the two sides of a comparison. Each is a small stage with its verdict. In a lesson,
+// the algorithm's UI may draw it differently.
 
 import { html, nothing } from 'lit';
 import { titleOfProperty } from '../i18n/core.js';
@@ -26,19 +27,20 @@ import { definitionText, reasonText } from './verdicts.js';
 
 /** @typedef {{ run: Run, tick: number, groupSize: number, scene: Scene }} World */
 /**
- * The words above a world. `verdict` chooses the colour and the icon of `label`.
+ * The caption above a side-by-side run. `verdict` selects the colour and icon of `label`.
  * @typedef {{ name: string, title: string, verdict?: Verdict, label?: string, text?: string }} Caption
  */
 /**
- * What a family adds to the worlds of a lesson.
+ * What an algorithm's UI adds to the side-by-side runs of a lesson.
  * @typedef {object} WorldParts
- * @property {(world: World, size: Size) => Picture['draw'] | null} [draw] in place of the stage
- * @property {(world: World) => string | null} [property] the one to show if none is violated
- * @property {(world: World) => unknown} [below] the picture
- * @property {(worlds: World[], show: Show) => unknown} [footer] below all worlds
+ * @property {(world: World, size: Size) => Picture['draw'] | null} [draw] a drawing that replaces
+ *   the stage
+ * @property {(world: World) => string | null} [property] the property to show if none is violated
+ * @property {(world: World) => unknown} [below] content below one run's picture
+ * @property {(worlds: World[], show: Show) => unknown} [footer] content below all runs
  */
 
-/** So many nodes are described to screen readers. */
+/** At most this many nodes of each run are described to screen readers. */
 const DESCRIBED_MAX = 12;
 
 /**
@@ -50,7 +52,8 @@ export const violationIn = ({ trace, index }, tick) =>
   trace.header.properties.find(({ name }) => index.verdict(tick, name).violation)?.name ?? null;
 
 /**
- * Until a question is answered, the playhead may still be that of the step before.
+ * The runs to show side by side. While a question is open they are shown at tick 0, because the
+ * playhead may still be that of the previous step.
  * @param {State} state
  * @returns {World[]}
  */
@@ -68,7 +71,8 @@ function worldsOf(state) {
 }
 
 /**
- * In a lesson, a world has one verdict: a violation, or else that of the most important property.
+ * The caption of a lesson's side-by-side run. It has one verdict: a violation, or else that of the
+ * most important property.
  * @param {Show} show
  * @param {World} world
  * @param {number} i
@@ -122,7 +126,7 @@ export const mount = defineView(({ el, store, update, signal }) => {
   // On a narrow stage, the user chooses which world is shown.
   el.closest('.stage')?.addEventListener('change', update, { signal });
   /**
-   * The arrangement of each small stage, for its last size.
+   * Caches the layout of each run's small stage, for its most recent size.
    * @type {WeakMap<Run, Arrangement>}
    */
   const arrangements = new WeakMap();
@@ -143,7 +147,10 @@ export const mount = defineView(({ el, store, update, signal }) => {
     return frameOf(scene, arrangement);
   }
 
-  /** @param {MouseEvent} event a click in the second run of a comparison works as on the stage */
+  /**
+   * Handles a click. In the second run of a comparison it selects as on the stage.
+   * @param {MouseEvent} event
+   */
   function choose(event) {
     const canvas = /** @type {HTMLElement} */ (event.target);
     const world = worldsOf(store.state())[1];

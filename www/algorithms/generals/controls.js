@@ -1,4 +1,5 @@
-// The controls above the generals: how many they are, who betrays them and how, and their rule.
+// The controls for the generals: how many there are, who is a traitor, what traitors say, and the
+// decision rule.
 
 import { t } from '../../i18n/index.js';
 import {
@@ -14,10 +15,13 @@ import { COMMANDER } from './orders.js';
 /** @import { Control } from '../../store/controls.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
 
-/** OM(4) among 13 generals has 108,384 messages. A larger run would not be there at once. */
+/**
+ * The limits of the controls. OM(4) with 13 generals has 108,384 messages; a larger run would not
+ * appear instantly.
+ */
 const GENERALS_MAX = 13;
 const DEPTH_MAX = 4;
-/** So many generals stay loyal, or there would be nobody to agree with. */
+/** At least this many generals stay loyal, so that agreement means something. */
 const LOYAL_MIN = 2;
 const STRATEGIES = ['retreat', 'attack', 'flip', 'split', 'equivocate', 'silent'];
 const MESSENGERS_MAX = 12;
@@ -25,7 +29,8 @@ const MESSENGERS_MAX = 12;
 /** @typedef {{ n: number, traitors: number, m: number, valid: Valid }} Army */
 
 /**
- * The depth is at most what the generals allow.
+ * The scenario changes for an army. The depth m is capped at n - 2, and omitted if it equals its
+ * default.
  * @param {Army} army
  * @returns {Changes}
  */
@@ -36,7 +41,7 @@ function changesFor({ n, traitors, m, valid }) {
 }
 
 /**
- * Another number of traitors gets the depth that tolerates them.
+ * Changes the number of traitors, and sets the depth m to match it.
  * @param {Army} army
  * @param {number} traitors
  * @returns {Army}
@@ -47,7 +52,7 @@ function withTraitors(army, traitors) {
 }
 
 /**
- * The commander becomes a traitor in place of the last one.
+ * The changes that make the commander a traitor in place of the last traitor.
  * @param {Army} army
  */
 function withTraitorCommander(army) {
@@ -135,7 +140,8 @@ const ruleControl = ({ n, m }, { values }) => ({
 });
 
 /**
- * Two generals run a program, in which each round has one messenger.
+ * The controls for the two generals problem, which is a Python program with one messenger per
+ * round.
  * @param {Valid} valid
  */
 const messengerControls = (valid) => [

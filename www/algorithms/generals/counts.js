@@ -1,5 +1,6 @@
-// The table of all lieutenants: what each has heard, and how it decides by either rule. The core
-// can compute it without messages, so a scenario that is too large to run has it too.
+// The table of what each lieutenant has heard, and what it decides under the flat and the recursive
+// rule. The core can compute this without messages, so the table is available even for a scenario
+// that is too large to run.
 
 import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
@@ -10,7 +11,10 @@ import { COMMANDER, reportOf } from './orders.js';
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
 
-/** @typedef {Record<'a' | 'r', number | string | bigint>} Orders how many of each were received */
+/**
+ * @typedef {Record<'a' | 'r', number | string | bigint>} Orders how many attack (`a`) and retreat
+ *   (`r`) orders were received
+ */
 /** @typedef {{ decisions: (string | null)[] }} RuleResult */
 
 const GENERALS_MAX = 120;
@@ -48,7 +52,8 @@ function table(generals, heard, { flat, recursive }) {
 }
 
 /**
- * @param {Run} run of OM(m)
+ * Renders the table for a run at a tick.
+ * @param {Run} run a run of OM(m)
  * @param {number} tick
  */
 export function countsAt(run, tick) {
@@ -71,7 +76,8 @@ export function countsAt(run, tick) {
 }
 
 /**
- * The result of a scenario that has too many messages.
+ * Renders the table for a scenario that has too many messages to run, if the core has computed its
+ * result.
  * @param {Valid | null} [valid]
  */
 export function forecast(valid) {

@@ -1,5 +1,5 @@
-// What generals add to Details: the reason for a decision, the reports of a lieutenant, the counts
-// of all, and the path of a message.
+// The generals' additions to the tab Details: the reason for a decision, the reports that a
+// lieutenant received, the table of all lieutenants, and a message's relay path.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';

@@ -14,14 +14,14 @@ import { memoizeWeak } from '../../trace/memoize.js';
 /**
  * @typedef {object} Phase
  * @property {string} name
- * @property {number} from a tick
- * @property {number} until a tick
+ * @property {number} from the departure tick of its median message
+ * @property {number} until the arrival tick of its median message
  * @property {number[]} [ids] its messages
- * @property {boolean} [isLow] only nodes in the second half of the lanes take part
+ * @property {boolean} [isLow] true if only nodes in the lower half of the lanes take part
  */
 
 /**
- * Splits messages where none of them is in flight.
+ * Splits messages into bursts. A new burst begins when all earlier messages have arrived.
  * @param {Trace} trace
  * @param {number[]} ids by departure
  * @returns {number[][]}
@@ -39,7 +39,8 @@ function seriesOf({ messages: { departed, arrived } }, ids) {
 }
 
 /**
- * A phase has the time of its median message, so that an early or a slow one does not move it.
+ * Builds a phase from its messages. It uses their median times, so that one early or slow message
+ * does not shift the phase.
  * @param {Trace} trace
  * @param {string} name
  * @param {number[]} ids
@@ -55,8 +56,11 @@ function phaseOf({ header, messages }, name, ids) {
   return { name, from: median(departed), until: median(arrived), ids, isLow };
 }
 
-/** The kind and the epoch of the messages with a kind, without requests and replies. Of those that a
- * node sends to another at one tick, only the first counts: their arrows start as one. */
+/**
+ * The kind and epoch of each program message that has a kind, excluding client traffic. Of several
+ * messages with the same sender, receiver and departure, only the first is listed, because they are
+ * drawn as one arrow.
+ */
 const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
   const { spacetime } = ui;
   if (!spacetime) return [];
@@ -74,12 +78,15 @@ const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
   }));
 });
 
-/** Whether the names of phases end in their epoch. They do if a run has several. */
+/**
+ * Whether phase names include their epoch, such as a term or view number. They do if the run has
+ * more than one epoch.
+ */
 export const namesEpochs = memoizeWeak(
   (/** @type {Run} */ run) => new Set(kindsOf(run).flatMap(({ epoch }) => epoch ?? [])).size > 1,
 );
 
-/** @type {(run: Run) => Phase[]} by time */
+/** @type {(run: Run) => Phase[]} the phases of a run, sorted by time */
 export const phasesOf = memoizeWeak((run) => {
   const byName = groupBy(kindsOf(run), ({ kind, epoch }) =>
     namesEpochs(run) && epoch !== null ? `${kind} ${epoch}` : kind,
@@ -92,7 +99,7 @@ export const phasesOf = memoizeWeak((run) => {
 });
 
 /**
- * The phases of a run, or else its rounds.
+ * The shaded bands of the diagram: the phases of a run, or else its rounds.
  * @type {(run: Run) => Phase[]}
  */
 export const bandsOf = memoizeWeak((run) => {

@@ -1,5 +1,5 @@
-// The space-time diagram as a renderer of the stage. It shows only the past. If the run is too long for
-// the stage, the window follows the playhead.
+// A renderer that shows the space-time diagram on the stage. It draws only what has happened up to
+// the playhead. If the run is too long for the stage, the window scrolls with the playhead.
 
 import { cross } from '../../draw/figures.js';
 import { ORIGIN } from '../../draw/points.js';
@@ -25,13 +25,16 @@ import { formatOf } from './scene.js';
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} SpacetimeFrame */
 
-/** A usual message takes at least this length, in px, and this share of the stage. */
+/**
+ * The minimum length of a typical message's arrow along the time axis: in px, and as a fraction of
+ * the stage.
+ */
 const FLIGHT_MIN = { length: 36, share: 1 / 14 };
 /** The width of a lane in a figure, in px. */
 const FIGURE_LANE = 70;
-/** The median time of flight is taken from this many messages. */
+/** The median transit time is computed from this many messages. */
 const SAMPLE = 200;
-/** The share of the window that lies before the playhead while the window moves. */
+/** The playhead's position in the window while it scrolls, as a fraction of the window's length. */
 const PLAYHEAD_AT = 0.85;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
@@ -40,7 +43,7 @@ export const spacetime = {
   showsCrashes: true,
   layOut,
   drawBackground: (pen, frame) => drawSpacetime(pen, onStage(frame), windowOf(frame)),
-  // The background is the whole picture. The stage adds no figures and no labels.
+  // `drawBackground` draws the whole diagram, so the other drawing steps do nothing.
   drawNodes() {},
   drawMessage() {},
   drawForeground() {},
@@ -53,14 +56,14 @@ export const spacetime = {
 const onStage = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
   const { run, now, focus, selection } = frame;
   const node = selection?.kind === 'node' ? selection.id : (focus?.node ?? null);
-  // The requests of clients belong to no phase.
+  // Runs with clients get no excerpt, because client requests belong to no phase.
   const isExcerpt = focus && run.trace.header.clients === 0;
   const excerpt = isExcerpt ? excerptOf(run, now, node, focus.phases) : undefined;
   return { ...frame, isOnStage: true, excerpt };
 });
 
 /**
- * The steps of the scale "events" that the median message takes.
+ * The median transit time of a message, in steps of the time scale "events".
  * @param {Run} run
  */
 function usualFlight(run) {
@@ -84,7 +87,8 @@ function layOut({ run }, size) {
 }
 
 /**
- * Lays out the whole run. If it is too long for the width, time runs down a sheet of paper.
+ * Lays out the whole run for a figure. If it is too long for the width, time runs downward on a
+ * portrait page.
  * @param {Scene} scene
  * @param {number} width
  */
@@ -98,7 +102,7 @@ export function layOutWhole({ run }, width) {
 /**
  * @param {Run} run
  * @param {Size} size
- * @param {number} zoom the run is never shorter than the picture
+ * @param {number} zoom in powers of two. The run always fills at least the whole picture
  */
 function layOutAt(run, size, zoom) {
   const request = { by: /** @type {const} */ ('events'), zoom, scrolled: 0, foot: 0 };
@@ -132,7 +136,7 @@ function windowOf(frame) {
   return layOutSpacetime(run, size, { ...request, scrolled });
 }
 
-/** Which faults occur at any time of a run. */
+/** Which kinds of fault occur anywhere in a run, for the legend. */
 const faultsIn = memoizeWeak((/** @type {Run} */ { trace, index }) => ({
   losses: index.inFlightDuring(0, Infinity).some((id) => failureOf(trace, id)),
   crashes: index.faults.all.some(({ kind }) => kind === 'crash'),

@@ -1,4 +1,5 @@
-// What the space-time diagram draws, and what a family may add to it.
+// The input of the space-time diagram, and the interface through which an algorithm's UI extends
+// it.
 
 /** @import { Target } from '../../store/state.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -14,39 +15,43 @@
  * @property {Target | null} selection
  * @property {Target | null} hover
  * @property {boolean} hasAnswers false in a figure for an exam
- * @property {number | null} [remarked] the node that the story is about now
- * @property {Set<number>} [told] the messages in the sentences of a counterexample
- * @property {import('./excerpt.js').Excerpt} [excerpt] only this part is drawn
- * @property {boolean} [isOnStage] the stage draws only the past, and has its own legend
+ * @property {number | null} [remarked] the node that the current story entry is about
+ * @property {Set<number>} [told] the messages that the steps of a counterexample mention
+ * @property {import('./excerpt.js').Excerpt} [excerpt] if set, only this part of the run is drawn
+ * @property {boolean} [isOnStage] true on the stage, where only the past is drawn and the legend is
+ *   separate
  */
 /**
- * What has changed in a node at one tick. A `value` gives the colour; `u` is none.
+ * What to show on a node's lifeline at one tick: a vote count and captions. Each `value` selects
+ * the colour; `u` is neutral.
  * @typedef {object} Note
  * @property {number} tick
  * @property {{ name?: string, total?: number, text: string, value: string, isReached: boolean } | null} tally
  * @property {{ text: string, value: string }[]} captions
  */
 /**
- * What a family knows about its messages and nodes beyond their values.
+ * What an algorithm's UI supplies to the space-time diagram about its messages and nodes.
  * @typedef {object} SpacetimeParts
  * @property {(trace: Trace, id: number) => { value: string | null, hue: string,
  *   epoch: number | null }} messageOf
- * @property {(run: Run, node: number, from: number, until: number) => Note[]} notesOf by time
- * @property {(run: Run, id: number, tick: number) => string | null} keyLabel of a message that
- *   carries a proof, or that has come too late
+ * @property {(run: Run, node: number, from: number, until: number) => Note[]} notesOf the notes of
+ *   a node in a period, sorted by time
+ * @property {(run: Run, id: number, tick: number) => string | null} keyLabel a special label for a
+ *   message that carries a proof or arrives too late
  * @property {(run: Run, tick: number, node: number) => boolean} isLeader
  * @property {(run: Run) => SpacetimeFormat} formatOf
  */
 /**
- * What the nodes of a run have.
+ * Which kinds of state the nodes of a run have, and so what the diagram can show.
  * @typedef {object} SpacetimeFormat
  * @property {boolean} hasTallies
- * @property {boolean} holdsValues they hold a value before they decide one
+ * @property {boolean} holdsValues whether nodes hold a value before they decide
  * @property {number | null} quorum
  * @property {string} [epochName] such as `term`
  */
 
 /**
+ * The `SpacetimeFormat` of a run, with a default for algorithms that supply none.
  * @param {Run} run
  * @returns {SpacetimeFormat}
  */

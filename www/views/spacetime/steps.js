@@ -1,5 +1,5 @@
-// The story of a counterexample, as a list beside the space-time diagram. The browser lays out the
-// sentences, and the diagram then stretches time, so that each step happens beside its sentence.
+// Lists the steps of a counterexample next to the space-time diagram. The browser lays out the text
+// first, and the diagram then stretches its time axis so that each event lines up with its step.
 
 import { html, nothing } from 'lit';
 import { storyText } from '../../i18n/core.js';
@@ -16,13 +16,13 @@ import { currentEntry, storyOf } from '../story/shown.js';
 
 /** @typedef {import('../story/entries.js').Entry & { isCurrent: boolean }} Step */
 
-/** The space between two sentences for each event between them, and the most, in px. */
+/** The gap between two steps in px: per event between them, and at most. */
 const GAP = { event: 14, most: 130 };
 
 /**
  * @param {State} state
  * @param {Run | null} run
- * @returns {Step[]} none unless the run on the page is the counterexample of a program
+ * @returns {Step[]} empty unless the displayed run is the counterexample of a Python program
  */
 export function stepsOf(state, run) {
   const story = showsCounterexample(state) && run?.trace.header.program ? storyOf(state, run) : [];
@@ -31,7 +31,8 @@ export function stepsOf(state, run) {
 }
 
 /**
- * The violation, the states that show it, and the steps that the story leaves out.
+ * Renders the heading of a counterexample: the violation, the node states that show it, and a
+ * collapsed list of the omitted steps.
  * @param {Step[]} steps
  * @param {CheckReport} report
  */
@@ -48,6 +49,7 @@ export const heading = (steps, { violation, folded }) => html`<div class="check-
   }</div>`;
 
 /**
+ * Renders the list of steps, with gaps in proportion to the number of events between them.
  * @param {Store} store
  * @param {Step[]} steps
  * @param {Run} run

@@ -1,5 +1,6 @@
-// The space-time view: a canvas that stays in place while a long empty box scrolls under it, so
-// that a run of any length scrolls like a page. A counterexample has its steps beside it.
+// The space-time view in the panel. The canvas stays in place while a long empty element scrolls
+// under it, so that a run of any length scrolls like a page. For a counterexample, the steps are
+// listed next to the diagram.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -22,17 +23,20 @@ import { heading, stepList, stepsOf } from './steps.js';
 
 /** @typedef {Pick<LayoutRequest, 'by' | 'zoom'>} Scale */
 
-/** Stands for the size of the box until the diagram is painted. */
+/** The assumed size of the diagram, in px, until it has been painted once. */
 const FIRST_SIZE = { width: 900, height: 1200 };
-/** Browsers cannot scroll a much longer box. In a longer run, time moves faster than the scroll
- * bar. */
+/**
+ * The maximum scroll length in px, because browsers cannot scroll a much longer element. In a
+ * longer run, time moves faster than the scroll position.
+ */
 const SCROLL_LENGTH_MAX = 8_000_000;
-/** The box scrolls when the playhead leaves this part of the window. */
+/** The diagram scrolls when the playhead leaves this range, given as fractions of the window. */
 const IN_SIGHT = { start: 0.08, end: 0.85 };
-/** A narrower box has no room for the diagram, in px. */
+/** The diagram is not painted in an element narrower than this, in px. */
 const WIDTH_MIN = 40;
 
 /**
+ * Collects what the space-time diagram draws from the store.
  * @param {Store} store
  * @param {Run} run
  * @returns {SpacetimeScene}
@@ -53,8 +57,9 @@ export function sceneOf(store, run) {
 }
 
 /**
+ * Renders the toolbar: the choice of time scale, and the zoom buttons.
  * @param {Scale} scale
- * @param {number} least zoom
+ * @param {number} least the minimum zoom
  * @param {boolean} hasRounds
  * @param {(change: Partial<Scale>) => void} set
  */
@@ -80,8 +85,8 @@ function tools({ by, zoom }, least, hasRounds, set) {
 }
 
 /**
- * Lays out the part of the run that is scrolled into the box. `stretch` is the length of the diagram
- * that passes for each px of scrolling.
+ * Lays out the part of the run that is scrolled into view. `stretch` is how far the diagram moves
+ * per px of scrolling.
  * @param {Element} box
  * @param {Run} run
  * @param {State} state
@@ -107,9 +112,10 @@ function viewportOf(box, run, state, scale) {
     /** How far the box can scroll, in screen px. */
     overflow,
     /**
+     * Scrolls to a tick.
      * @param {number} tick
-     * @param {number} [position] in the box, from 0 to 1. Without it, the box scrolls only if the
-     *   tick is not visible.
+     * @param {number} [position] where to put the tick in the window, from 0 to 1. If omitted, the
+     *   diagram scrolls only when the tick is out of view
      */
     scrollTo(tick, position) {
       const step = layout.steps.find((one) => one.isCurrent && one.tick === tick);
@@ -135,7 +141,7 @@ function resize({ style }, { layout: { isSideways }, room: { width, height, scal
  * @param {ReturnType<typeof viewportOf>} viewport
  * @param {State} state
  * @param {State | null} previous
- * @param {boolean} isHeld the user scrolls
+ * @param {boolean} isHeld true while the mouse is over the diagram, which pauses auto-scrolling
  */
 function follow({ scrollTo }, state, previous, isHeld) {
   if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
@@ -159,7 +165,8 @@ export const mount = defineView((host) => {
     zoomToFit(run, painted?.size ?? FIRST_SIZE, scale.by);
 
   /**
-   * Keeps the playhead in sight, or else the middle.
+   * Changes the time scale or zoom. The diagram stays centred on the playhead if that was visible,
+   * or else on the middle of the window.
    * @param {Partial<Scale>} change
    */
   function setScale(change) {

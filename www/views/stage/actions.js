@@ -1,5 +1,6 @@
-// The main actions of the selected node or message. They take the place of the legend. Some let the
-// user pick more nodes on the stage first. The rarer actions are in ui/fault-menus.js.
+// The buttons with the main actions for the selected node or message, shown in place of the legend.
+// Some actions first let the user pick more nodes on the stage. Less common actions are in
+// ui/fault-menus.js.
 
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../../i18n/index.js';
@@ -35,7 +36,8 @@ import { defineView } from '../../ui/view.js';
 /** @import { Menu } from '../../ui/fault-menus.js' */
 
 /**
- * An action for several nodes. Its sentences are `pick-<name>`.
+ * An action on several picked nodes, such as a partition. Its translations have the key
+ * `pick-<name>`.
  * @typedef {object} GroupAction
  * @property {string} name
  * @property {(moment: RunMoment, nodes: number[]) => EditedRun | null} edit null if it would
@@ -43,7 +45,7 @@ import { defineView } from '../../ui/view.js';
  */
 /** @typedef {Menu & { pickButton: (action: GroupAction, node: number) => unknown }} ActionMenu */
 
-/** How many other values a message can get by a button. */
+/** The maximum number of buttons for changing a message's value. */
 const VALUES_MAX = 8;
 
 /** @type {GroupAction} */
@@ -62,7 +64,8 @@ const SPLIT = {
 };
 
 /**
- * Changes the role that a node has from the start. Details can turn it in mid-run.
+ * The button that makes a node faulty or honest for the whole run. The tab Details has one that
+ * does so from the playhead on.
  * @param {Menu} menu
  * @param {number} node
  */
@@ -74,7 +77,8 @@ function roleButton(menu, node) {
 }
 
 /**
- * Each button has its own place in the list, so that one with the focus does not become another.
+ * The action buttons for a node. Hidden buttons keep their slot in the array as `false`, so that
+ * Lit does not reuse a focused button for another action.
  * @param {ActionMenu} menu
  * @param {number} node
  * @param {boolean} isInLesson
@@ -144,7 +148,7 @@ function pickingRow(store, menu, { name, edit }, picked) {
     const moment = momentOf(store);
     if (!nodes || !moment || !edit(moment, nodes)) return;
     store.dispatch({ type: 'pick', node: null });
-    // The keyboard has moved the selection while it picked.
+    // Restore the original selection, which the arrow keys may have moved during picking.
     store.dispatch({ type: 'select', target: { kind: 'node', id: nodes[0] } });
     menu.editRun((newest) => edit(newest, nodes));
   }

@@ -1,5 +1,6 @@
-// One picture of the stage, in any renderer: computes it, draws it, finds what is at a point of it, and
-// describes its nodes in words.
+// One frame of the stage, for any renderer: layout, drawing, hit testing, and descriptions of the
+// nodes for screen readers. To draw a frame, call `sceneOf` (scene.js), `layOut`, `frameOf` and
+// `drawFrame`.
 
 import { cross } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
@@ -16,12 +17,16 @@ import { faultOf, isCrashed } from './scene.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { Frame, Layout, Scene, Renderer } from './scene.js' */
 
-/** How far beside a small message or node the pointer may be, in px. */
+/** How close the pointer must be to a small message or node to hit it, in px. */
 const REACH = { message: 9, node: 20 };
 
-/** @typedef {{ renderer: Renderer<any>, layout: Layout }} Arrangement it is the same at every moment */
+/**
+ * @typedef {{ renderer: Renderer<any>, layout: Layout }} Arrangement a renderer with its layout. It
+ *   does not depend on the playhead, so it can be cached
+ */
 
 /**
+ * Chooses the renderer for a scene and computes its layout.
  * @param {Scene} scene
  * @param {Size} size
  * @returns {Arrangement}
@@ -32,6 +37,7 @@ export function layOut(scene, size) {
 }
 
 /**
+ * Combines a scene with its layout, and computes the positions of the messages in flight.
  * @param {Scene} scene
  * @param {Arrangement} arrangement
  * @returns {Frame}
@@ -44,6 +50,7 @@ export const frameOf = (scene, { renderer, layout }) => ({
 });
 
 /**
+ * Draws a frame of the stage, from the background up to the labels.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -57,7 +64,8 @@ export function drawFrame(pen, frame) {
     (renderer.drawLinks ?? drawLinks)(pen, frame);
   }
   drawFollowed(pen, frame);
-  // Dots would hide small nodes, and large nodes would hide dots.
+  // Draw message dots below small nodes, which they would hide, but above large nodes, which would
+  // hide them.
   if (!renderer.detailed) (renderer.drawDots ?? drawDots)(pen, frame);
   renderer.drawNodes(pen, frame);
   if (!renderer.showsCrashes) drawCrashes(pen, frame);
@@ -98,7 +106,8 @@ function drawCrashes(pen, frame) {
 }
 
 /**
- * Finds the figure of a message at a point, else the node there, else something within reach.
+ * Finds what is at a point: first a message's figure, then a node, then the nearest message or node
+ * within `REACH`.
  * @param {Frame} frame
  * @param {number} x
  * @param {number} y
@@ -134,7 +143,7 @@ export function hitTest(frame, x, y) {
  * @template T
  * @param {T[]} items
  * @param {(item: T) => number} distanceOf
- * @returns {T | null} null if all are further away than 1
+ * @returns {T | null} the nearest item; null if every distance exceeds 1
  */
 function nearest(items, distanceOf) {
   let least = 1;
@@ -147,9 +156,10 @@ function nearest(items, distanceOf) {
 }
 
 /**
+ * Describes a node for screen readers: its name, faults, state and partition group.
  * @param {Scene} scene
  * @param {number} id
- * @returns {string} for screen readers
+ * @returns {string}
  */
 export function describeNode(scene, id) {
   const { header } = scene.trace;
@@ -169,7 +179,8 @@ export function describeNode(scene, id) {
 }
 
 /**
- * What a node has decided or holds, and how often it has heard each value.
+ * Describes for screen readers what a node has decided or holds, and how often it has received each
+ * value.
  * @param {Scene} scene
  * @param {number} id
  * @param {number | null} [held]

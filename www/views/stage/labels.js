@@ -1,5 +1,6 @@
-// Writes beside messages what is wrong with them and where they go. A label that would cover
-// something is shortened or left out. While the run plays, only highlighted messages have labels.
+// Draws the labels next to messages, which show a message's relay path and any lie or fault. A
+// label that would cover something is shortened or omitted. During playback, only highlighted
+// messages have labels.
 
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
@@ -12,7 +13,7 @@ import { nodeName } from '../../ui/names.js';
 
 const HEIGHT = 16;
 const LABELS_MAX = 40;
-/** How far from its message a label may be, in px. */
+/** The distances from its message at which a label is tried, in px. */
 const GAPS = [2, 9];
 
 /**
@@ -68,12 +69,12 @@ function labelsOf(frame) {
 }
 
 /**
- * Who relayed a message and who signed it.
+ * The label for a message's relay path and signatures.
  * @param {Frame} frame
  * @param {number} id
  */
 function pathText({ trace, index, names }, id) {
-  // A node that the stage does not show with its id, such as the commander, has its own label.
+  // Some algorithms label node 0 with a word instead of its id, such as the commander.
   const first = `${idFor(trace.header, 'node-name')}.label`;
   const name = (/** @type {number} */ node) =>
     node === 0 && !names[0] && has(first) ? t(first) : nodeName(names, node);
@@ -88,10 +89,11 @@ function pathText({ trace, index, names }, id) {
 }
 
 /**
+ * The alternative labels for a message's faults or lie, from long to short; empty if it has none.
  * @param {Frame} frame
  * @param {number} id
  * @param {boolean} isFalse
- * @returns {string[]} long to short
+ * @returns {string[]}
  */
 function faultTexts({ trace, index, hasAnswers }, id, isFalse) {
   if (!hasAnswers) return [];

@@ -1,5 +1,5 @@
-// The legend of a picture. That of the stage explains only what occurs in the run, and has captions
-// that say what is not drawn one by one.
+// Legends for pictures. The stage's legend explains only symbols that occur in the run. It also has
+// captions for anything that is too numerous to draw individually.
 
 import { cross, mask } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -20,16 +20,17 @@ import { sum } from './scene.js';
 /**
  * @typedef {object} Entry
  * @property {string} text
- * @property {(pen: Pen) => void} [draw] its symbol, around the origin; a caption has none
+ * @property {(pen: Pen) => void} [draw] draws the symbol around the origin; a caption has none
  * @property {string} [short] replaces the text where space is short
- * @property {number} [width] of the symbol
+ * @property {number} [width] the width of the symbol, in px
  * @property {boolean} [isFault] the text is red
- * @property {boolean} [optional] it is left out before any text is shortened
+ * @property {boolean} [optional] if space is short, this entry is dropped before any text is
+ *   shortened
  */
 
 /** A stage is narrow below this width. */
 export const NARROW = 640;
-/** The height of two rows. */
+/** The height of the legend in px, enough for two rows. */
 export const LEGEND_HEIGHT = 40;
 export const MARGIN = 18;
 const GAP = 14;
@@ -37,6 +38,7 @@ const SYMBOL = 20;
 const ROW = 18;
 
 /**
+ * Creates a legend entry from a text and a function that draws its symbol.
  * @param {string} text
  * @param {Entry['draw']} draw
  * @param {Partial<Entry>} [more]
@@ -45,7 +47,8 @@ const ROW = 18;
 export const entry = (text, draw, more) => ({ text, draw, ...more });
 
 /**
- * An entry with the sentence `id`, and with its attribute `short` if there is one.
+ * Creates a legend entry from the translation `id`, with the attribute `.short` as its short text
+ * if there is one.
  * @param {Run['trace']['header']} header
  * @param {string} id
  * @param {Entry['draw']} draw
@@ -57,15 +60,19 @@ export function namedEntry(header, id, draw, more) {
 }
 
 /**
+ * A legend symbol that is a horizontal line in the given style.
  * @param {string} style
- * @param {number} [half] of the line's length
+ * @param {number} [half] half the line's length, in px
  * @returns {(pen: Pen) => void}
  */
 export function lineSymbol(style, half = 12) {
   return (pen) => pen.move(-half, 0).line(half, 0).paint(style);
 }
 
-/** @param {Pen} pen */
+/**
+ * The legend symbol for a Byzantine node.
+ * @param {Pen} pen
+ */
 export const maskSymbol = (pen) => pen.group({ scale: 0.65 }, () => mask(pen));
 
 /** @param {Entry} entry */
@@ -76,6 +83,7 @@ const widthOf = (entries) =>
   sum(entries.map((one) => indentOf(one) + textWidth(one.text, TEXT_MIN) + GAP)) - GAP;
 
 /**
+ * All legend entries for a frame of the stage.
  * @param {Frame} frame
  * @returns {Entry[]}
  */
@@ -143,9 +151,9 @@ export function withLegend(picture, entries) {
 }
 
 /**
- * Breaks the first list that fits into rows.
+ * Wraps each list of entries into rows, and returns the rows of the first list that fits.
  * @param {Entry[][]} lists
- * @param {number} most rows
+ * @param {number} most the maximum number of rows
  * @param {number} width
  */
 function rowsOf(lists, most, width) {
@@ -164,9 +172,10 @@ function rowsOf(lists, most, width) {
 }
 
 /**
- * Takes the short texts, and leaves out the widest entries until the rest fits. The first stays.
+ * Switches to the short texts, and drops the widest entries until the rest fit. The first entry is
+ * always kept.
  * @param {Entry[]} entries
- * @param {number} most rows
+ * @param {number} most the maximum number of rows
  * @param {number} width
  * @returns {Entry[][]}
  */
@@ -196,13 +205,14 @@ function captionsOf({ trace: { header }, form, inFlight }) {
 }
 
 /**
- * The translation key that names the false messages of a run.
+ * The translation key for a run's false messages: "lie" if all are lies, or a broader term if
+ * faults have altered some.
  * @param {Run['index']} index
  */
 export const falseKeyOf = ({ lies, falseMessages }) =>
   lies.length < falseMessages.length ? 'stage-false' : 'stage-lie';
 
-/** Which faults occur at any time of a run. */
+/** Which kinds of fault occur anywhere in a run, for the legend. */
 const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) => ({
   crashes: index.faults.all.some(({ tick, node }) => index.faults.crashed(tick, node)),
   withheld: index.withheld(header.ticks, Infinity).length > 0,

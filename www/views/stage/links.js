@@ -11,17 +11,21 @@ import { highlightOf } from './scene.js';
 /** @import { Message } from './messages.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
-/** With more links, only those of the highlighted node are drawn. */
+/** With more links than this, only the links of the highlighted node are drawn. */
 export const LINKS_MAX = 1500;
-/** So many links may be dark without hiding the messages. */
+/**
+ * Up to this many links are drawn dark. More are drawn faintly, so that they do not hide the
+ * messages.
+ */
 export const DARK_MAX = 60;
 const LIES_MAX = 60;
 const ARROWS_MAX = 24;
 
 /**
+ * Draws the network's links, the routes of messages in flight, and the routes of withheld messages.
  * @param {Pen} pen
  * @param {Frame} frame
- * @param {typeof linkStyle} [styleOf] of links that are not cut
+ * @param {typeof linkStyle} [styleOf] chooses the style of each link that is not cut
  */
 export function drawLinks(pen, frame, styleOf = linkStyle) {
   drawTopology(pen, frame, styleOf);
@@ -46,7 +50,8 @@ function drawTopology(pen, frame, styleOf) {
 }
 
 /**
- * Draws the links that are cut one by one. Between the groups of a partition there is no line.
+ * Draws the links that were cut individually. Links between the groups of a partition are not drawn
+ * at all.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -64,6 +69,7 @@ export function drawCuts(pen, { index, now, layout: { route } }) {
 const isRelated = (scene, ends) => ends.some((id) => highlightOf(scene, 'node', id));
 
 /**
+ * The style name of a link: dotted if one end is offline, emphasized if one end is highlighted.
  * @param {Scene} scene
  * @param {[number, number]} ends
  * @returns {string}
@@ -75,7 +81,7 @@ export function linkStyle(scene, ends) {
 }
 
 /**
- * Every hop of the highlighted message.
+ * Draws every hop of the highlighted message's relay path.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -88,7 +94,7 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
 }
 
 /**
- * Lies and highlighted messages stand out.
+ * Draws the routes of the messages in flight, emphasizing lies and highlighted messages.
  * @param {Pen} pen
  * @param {Frame} frame
  */

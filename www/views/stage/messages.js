@@ -1,5 +1,5 @@
-// The messages in flight: where they are, and in which form they are drawn. A few are figures of
-// the renderer, thousands are dots, and still more are only counted.
+// Positions the messages in flight, and chooses how to draw them. A few messages are drawn as the
+// renderer's figures (such as flags), thousands as dots, and even more are only counted.
 
 import { glyph } from '../../draw/figures.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
@@ -20,33 +20,34 @@ import { highlightOf, isMessageShown } from './scene.js';
  * @property {number} x
  * @property {number} y
  * @property {number} angle
- * @property {string} content `value`; or `other`, which is drawn faintly; or else the style of
- *   its dot
+ * @property {string} content `value` for a message with a value, `other` for one that is drawn
+ *   faintly, or else the style name of its dot
  * @property {string} value
  * @property {boolean} isFalse it is a lie, or was altered or injected
  * @property {boolean} isHighlighted it is selected or hovered
  * @property {boolean} isRelated it, its sender or its receiver is highlighted
- * @property {Box | null} box around its figure; null for a dot
+ * @property {Box | null} box the box of its figure; null if it is drawn as a dot
  */
 /**
  * @typedef {object} Messages
  * @property {number[]} inFlight ids
  * @property {'figures' | 'dots' | 'counted' | 'hidden'} form
- * @property {Message[]} messages those in flight, if they are drawn one by one
- * @property {Message[]} withheld those that a faulty node has just not sent
+ * @property {Message[]} messages the messages in flight, if they are drawn individually
+ * @property {Message[]} withheld the messages that a faulty node withheld a moment ago
  */
 
 const DOTS_MAX = 20_000;
-/** A message that is sent over a cut link stops after this share of its route. */
+/** A message that is sent over a cut link stops after this fraction of its route. */
 const CUT_AT = 0.35;
 const WITHHELD_MAX = 120;
-/** With more messages in flight, the faint ones are specks without a route. */
+/** With more messages in flight than this, unimportant ones are drawn as specks without a route. */
 export const FAINT_MAX = 600;
 /** How many messages travel side by side at most, and how far apart, in px. */
 const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
 
 /**
- * @param {number} count of messages
+ * How to draw a given number of messages in flight.
+ * @param {number} count
  * @param {Layout} layout
  * @returns {Messages['form']}
  */
@@ -57,6 +58,7 @@ export function formFor(count, { nodesOnly, figuresMax }) {
 }
 
 /**
+ * Computes the position and form of each message in flight at the playhead.
  * @param {Scene} scene
  * @param {Layout} layout
  * @param {Frame['renderer']} renderer
@@ -113,7 +115,7 @@ function justWithheld({ trace, index, now }) {
  * @param {Layout} layout
  * @param {Frame['renderer']} renderer
  * @param {number} id
- * @param {number} share of its route
+ * @param {number} share how far along its route the message is, from 0 to 1
  * @returns {Message}
  */
 function locate(scene, layout, renderer, id, share) {
@@ -168,10 +170,11 @@ function assignBoxes(scene, layout, renderer, messages) {
 }
 
 /**
- * Messages that leave for the same receiver at the same time travel side by side.
+ * Offsets a message so that messages with the same sender, receiver and departure travel side by
+ * side.
  * @param {Scene} scene
  * @param {Message} message
- * @param {boolean} [isWide] they are stacked instead
+ * @param {boolean} [isWide] true to stack them vertically instead
  */
 function moveToLane({ trace }, message, isWide) {
   const { from, to, departed } = trace.messages;
@@ -209,7 +212,8 @@ export function drawDots(pen, { messages, form }) {
     }
     return;
   }
-  // Dots that look alike are one path. The order of styles is fixed, so that they do not flicker.
+  // Dots that look alike are batched into one path. The styles are drawn in a fixed order, so that
+  // overlapping dots do not flicker.
   const styles = groupBy(dots, (dot) => dotStyle(dot, many));
   for (const style of [...styles.keys()].sort((a, b) => rankOf(a) - rankOf(b))) {
     const values = [...groupBy(styles.get(style) ?? [], (dot) => dot.value)];
@@ -220,7 +224,7 @@ export function drawDots(pen, { messages, form }) {
 }
 
 /**
- * From the bottom to the top. A renderer's own styles are in the middle.
+ * The drawing order of dot styles, from bottom to top. A renderer's own styles have rank 0.
  * @type {Record<string, number>}
  */
 const DOT_RANKS = { speck: -3, 'dot-faint': -2, 'dot-related': -1, dot: 1, 'dot-lie': 2 };

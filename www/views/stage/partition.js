@@ -1,4 +1,5 @@
-// A partition, in every renderer: the nodes of a group have the same tint and the same Roman numeral.
+// Shows a network partition on the stage, in any renderer: the nodes of a group share a tint and a
+// Roman numeral.
 
 import { roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -8,13 +9,16 @@ import { boxAround, TEXT_MIN } from '../../draw/text-layout.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
-/** The values whose colours the groups have in turn. */
+/** The values whose colours are used for the groups, in order. */
 const HUES = ['g', 'd', 'e', 'c', 'h', 'f'];
 const ROMAN_UNITS = ['', 'I', 'II', 'III', 'IV', 'V', 'VI', 'VII', 'VIII', 'IX'];
 /** How far the tint reaches beyond a node, and the radius of a mark, in px. */
 const MARGIN = 9;
 const MARK_RADIUS = 9;
-/** A numeral would hide a node with a smaller radius. There the mark is a dot. */
+/**
+ * The minimum node radius, in px, for showing a numeral. Smaller nodes get a dot, because a numeral
+ * would hide them.
+ */
 const NUMERAL_FROM = 9;
 
 /** @param {number} group */
@@ -22,7 +26,8 @@ const hueOf = (group) => HUES[group % HUES.length];
 
 /**
  * @param {Scene} scene
- * @returns {number[][]} the largest first; none without a partition
+ * @returns {number[][]} the groups of the partition at the playhead, the largest first; empty
+ *   without a partition
  */
 export function groupsOf({ index: { faults }, now }) {
   const groups = faults.partitioned(now) ? faults.groups(now) : [];
@@ -30,6 +35,7 @@ export function groupsOf({ index: { faults }, now }) {
 }
 
 /**
+ * Draws a tinted area behind each node, in the colour of its partition group.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -48,7 +54,7 @@ export function drawGroupTints(pen, frame) {
 }
 
 /**
- * Draws the mark of its group at the upper left of each node.
+ * Draws each node's group numeral at its upper left.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -71,6 +77,7 @@ export function drawGroupMarks(pen, frame) {
 }
 
 /**
+ * Draws the Roman numeral of a group at the pen's origin.
  * @param {Pen} pen
  * @param {number} group counted from 0
  */

@@ -1,5 +1,6 @@
-// The route of a message between two nodes: straight, or bent around the city. It lies a little to
-// the right, so that each direction has a lane.
+// The route along which a message travels on the stage: straight, or curved around the city that
+// the generals besiege. Routes keep slightly to the right, so that opposite directions do not
+// overlap.
 
 import { distanceBetween, pointBetween } from '../../draw/points.js';
 import { clamp } from '../../trace/clamp.js';
@@ -11,14 +12,15 @@ import { clamp } from '../../trace/clamp.js';
  * @property {Point} from
  * @property {Point} bend  the control point
  * @property {Point} to
- * @property {(share: number) => Point & {angle: number}} at  the position at this share of its
- *   length
+ * @property {(share: number) => Point & {angle: number}} at the position and direction at a
+ *   fraction of the route's length
  */
 
 const STEPS = 24;
 const BOW = 0.035;
 
 /**
+ * Memoizes the routes between pairs of nodes.
  * @param {Point[]} nodes
  * @param {(from: Point, to: Point) => Route} create
  * @returns {(from: number, to: number) => Route} the same object for the same ids
@@ -45,11 +47,13 @@ export function crossbar(pen, { x, y, angle }) {
 }
 
 /**
+ * The route between two generals' camps, curved around the city.
  * @param {Point} from
  * @param {Point} to
  * @param {Ellipse} city
  * @param {number} clearance  the distance from the center of a camp at which its routes begin
- * @param {Point} name  how far sideways or down a messenger must be to leave a camp's name free
+ * @param {Point} name how far sideways (x) or down (y) a route must start to clear the name under a
+ *   camp
  * @returns {Route}
  */
 export function curvedRoute(from, to, city, clearance, name) {
@@ -60,6 +64,7 @@ export function curvedRoute(from, to, city, clearance, name) {
 }
 
 /**
+ * A route along a quadratic curve.
  * @param {Point} from
  * @param {Point} bend the control point
  * @param {Point} to
@@ -67,11 +72,13 @@ export function curvedRoute(from, to, city, clearance, name) {
  */
 export const bentRoute = (from, bend, to) => ({ from, bend, to, at: measure(from, bend, to) });
 
-/** Flatter routes pass over a name. */
+/**
+ * Routes that point downward by less than this sine of their angle do not cross the camp's name.
+ */
 const FLAT = 0.15;
 
 /**
- * A name stands under its camp: routes that leave downwards begin behind it.
+ * Where a route starts. A camp's name is below the camp, so downward routes start beyond the name.
  * @param {Point} camp
  * @param {Point} next
  * @param {number} clearance
@@ -90,7 +97,7 @@ function beginning(camp, next, clearance, name) {
  * itself is a small loop that points away from the center.
  * @param {Point} from
  * @param {Point} to
- * @param {number} r  of a node
+ * @param {number} r the radius of a node
  * @param {Point} center
  * @param {number} [offset] to the right, in px
  * @returns {Route}
@@ -136,8 +143,9 @@ function loop(node, center, clearance) {
 }
 
 /**
- * Treats the city as a unit circle and moves the nearest point of the straight route out to its
- * edge. A route through the center bends to the right.
+ * The control point that bends a route around the city. It treats the city as a unit circle, and
+ * pushes the nearest point of the straight line out to its edge. A route through the centre bends
+ * to the right.
  * @param {Point} from
  * @param {Point} to
  * @param {Ellipse} city
@@ -177,8 +185,8 @@ function towards(from, to, distance) {
 }
 
 /**
- * The parameter of a curve is not proportional to the length, so a table translates one into the
- * other.
+ * Builds a curve's `at` function. A Bézier parameter is not proportional to arc length, so this
+ * uses a lookup table to move messages at constant speed.
  * @param {Point} from
  * @param {Point} bend
  * @param {Point} to
@@ -202,8 +210,7 @@ function measure(from, bend, to) {
   return (share) => {
     const part = clamp(share, 0, 1);
     const goal = part * lengths[STEPS];
-    // One frame needs the positions of thousands of messengers, and this first guess is nearly
-    // right for most.
+    // Start from a guess that is usually close, because a frame may need thousands of positions.
     let i = Math.min(STEPS - 1, Math.floor(part * STEPS));
     while (i > 0 && lengths[i] >= goal) i--;
     while (i < STEPS - 1 && lengths[i + 1] < goal) i++;

@@ -1,6 +1,6 @@
-// What the stage draws: nodes, links and messages of a run at one moment. The scene decides what is
-// shown. A renderer, which the run's family chooses, decides where the nodes are, and what a node and a
-// message look like.
+// The types and selectors for the stage, the main animation of nodes, links and messages. A scene
+// says what is shown at one moment. A renderer, chosen by the algorithm's UI, decides where the
+// nodes are and how nodes and messages look.
 
 import { followedNode, isFiltered, stepShows, subjectNode } from '../../store/lesson-state.js';
 import { namesIn } from '../../ui/names.js';
@@ -15,22 +15,26 @@ import { shownEntry } from '../story/shown.js';
 
 /** @typedef {ReturnType<typeof sceneOf>} Scene */
 /**
- * Where things are. It never depends on the moment. A renderer may add properties of its own.
+ * The positions of things on the stage, in px. A layout never depends on the playhead. A renderer
+ * may add its own properties.
  * @typedef {object} Layout
  * @property {Size} size
  * @property {Point[]} nodes by id
- * @property {number} [columns] if the nodes stand in rows by their ids
- * @property {Ellipse & {isBox?: boolean}} outline of a node, relative to its position
+ * @property {number} [columns] set if the nodes are arranged in a grid in the order of their ids
+ * @property {Ellipse & {isBox?: boolean}} outline the outline of a node, relative to its position
  * @property {(from: number, to: number) => Route} route
  * @property {boolean} nodesOnly there is no space for links and messages
  * @property {number} figuresMax more messages than this are drawn as dots
  */
 /**
- * All that one picture is drawn from.
+ * Everything needed to draw one frame: the scene, the located messages, the layout and the
+ * renderer.
  * @template {Layout} [L=Layout]
  * @typedef {Scene & Messages & {layout: L, renderer: Renderer<any>}} Frame
  */
 /**
+ * Draws the stage for one kind of algorithm. A "figure" is the full picture of a message, such as a
+ * flag or a rider, as opposed to a dot.
  * @template {Layout} [L=Layout]
  * @typedef {object} Renderer
  * @property {boolean} detailed Every figure is drawn, with its route, and every lie has a label.
@@ -40,15 +44,16 @@ import { shownEntry } from '../story/shown.js';
  * @property {(frame: Frame<L>) => Box[]} obstacles what labels must not cover
  * @property {(scene: Scene, layout: L) => Box[]} [reserved] what figures must not cover, besides
  *   nodes
- * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
+ * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox the box of a message's
+ *   figure
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
  * @property {(scene: Scene, id: number) => boolean} [isShown] replaces `isMessageShown`
  * @property {boolean} [showsCrashes] it draws crashes itself
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] replaces the usual links and routes
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] replaces the usual dots
- * @property {(scene: Scene, layout: L, id: number) => number} [shareOf] how far a message is on its
- *   route, if not in proportion to the time
+ * @property {(scene: Scene, layout: L, id: number) => number} [shareOf] how far along its route a
+ *   message is (0 to 1), if that is not proportional to time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
@@ -61,8 +66,8 @@ import { shownEntry } from '../story/shown.js';
  */
 
 /**
- * A lesson can put space-time on the stage. So can the user, if the family has the buttons. With
- * clients it is there unless the user has chosen the nodes.
+ * Whether the stage shows the space-time diagram instead of the nodes. A lesson can ask for it, and
+ * so can the user if the algorithm supports it. For runs with clients it is the default.
  * @param {Run} run
  * @param {State} state
  */
@@ -74,6 +79,7 @@ function showsSpacetime({ trace, ui }, { lesson, stage }) {
 }
 
 /**
+ * Collects what the stage shows from the run and the state.
  * @param {Run} run
  * @param {State} state
  */
@@ -93,21 +99,24 @@ export function sceneOf(run, state) {
     options: state.stage,
     isSpacetime: showsSpacetime(run, state),
     followedNode: followedNode(state, run),
-    /** The node that the story is about now. */
+    /** The node that the current story entry is about. */
     remarked: entry?.node ?? null,
-    /** The tick of that entry of the story. The picture must not be older. */
+    /** The tick of the current story entry. The picture must not lag behind it. */
     remarkedAt: entry?.tick ?? 0,
-    /** In a lesson, the node whose arrows stand out in space-time, and its number of phases. */
+    /**
+     * In a lesson: the node to emphasize in the space-time diagram, and how many phases to show.
+     */
     focus: state.lesson && { node: subjectNode(state), phases: state.lesson.show.phases },
     /** False only in a figure for an exam (views/figures.js). */
     hasAnswers: true,
     hasIds: stepShows(state, 'ids'),
-    /** The last tick of the playhead. It may be later than the end of the run. */
+    /** The last tick that the playhead can reach, which may be after the end of the run. */
     lastTick: state.ticks,
   };
 }
 
 /**
+ * Whether a message is drawn. When a lesson follows one node, only the messages to that node are.
  * @param {Scene} scene
  * @param {number} id a message
  */
@@ -115,14 +124,15 @@ export const isMessageShown = (scene, id) =>
   !isFiltered(scene) || scene.trace.messages.to[id] === scene.followedNode;
 
 /**
+ * How a node or message is highlighted.
  * @param {Scene} scene
  * @param {'node' | 'message'} kind
  * @param {number} id
- * @returns {'selected' | 'hovered' | null} also the name of a style
+ * @returns {'selected' | 'hovered' | null} the name of the highlight's style, or null
  */
 export function highlightOf({ selection, hover, remarked, picked }, kind, id) {
   if (kind === 'node' && picked?.includes(id)) return 'selected';
-  // While the user picks nodes, the selection is only the cursor of the keyboard.
+  // While the user picks nodes, the selection only acts as the keyboard cursor.
   if (selection?.kind === kind && selection.id === id) return picked ? 'hovered' : 'selected';
   const isHovered = hover?.kind === kind && hover.id === id;
   return isHovered || (kind === 'node' && id === remarked) ? 'hovered' : null;
@@ -139,12 +149,14 @@ export function faultOf(scene, id) {
 }
 
 /**
+ * Whether a node is crashed at the playhead.
  * @param {Scene} scene
  * @param {number} id
  */
 export const isCrashed = ({ index, now }, id) => index.faults.crashed(now, id);
 
 /**
+ * The opacity of a node: crashed nodes are faded.
  * @param {Scene} scene
  * @param {number} id
  */

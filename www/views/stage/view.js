@@ -1,5 +1,5 @@
-// The stage in the page: a canvas that is painted again whenever the state, the size or the theme
-// changes. For keyboards and screen readers it is a list box, and its nodes are the options.
+// The view of the stage: a canvas that is repainted whenever the state, the size or the theme
+// changes. For keyboards and screen readers it is a list box whose options are the nodes.
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
@@ -17,25 +17,29 @@ import { sceneOf } from './scene.js';
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
-/** Among more nodes, the list box has only the option that is selected. */
+/** With more nodes than this, the list box contains only the selected option. */
 const OPTIONS_MAX = 256;
 
 /** @type {Mount} */
 export const mount = defineView((host) => {
   const { el, store, query } = host;
   const layoutOf = layoutCache();
-  // The keyboard reaches the actions directly after the nodes.
+  // The footer is rendered right after the canvas, so that Tab moves from the nodes to their
+  // actions.
   const foot = query('.stage-foot');
   /**
-   * The picture on the canvas.
+   * The frame that is currently on the canvas.
    * @type {Frame | null}
    */
   let frame = null;
 
-  /** What the legend on the page was painted from. */
+  /** The width and texts of the legend as last painted, to skip needless repaints. */
   let legendKey = '';
 
-  /** @param {boolean} isForced the theme may have changed */
+  /**
+   * @param {boolean} isForced repaint even if the entries are unchanged, because the theme may have
+   *   changed
+   */
   function paintLegend(isForced) {
     const entries = frame ? legendOf(frame) : [];
     const canvas = /** @type {HTMLCanvasElement} */ (query('.legend'));
@@ -54,7 +58,7 @@ export const mount = defineView((host) => {
       frame = frameOf(scene, layoutOf(scene, roomOf(canvas)));
       paintCanvas(canvas, pictureOf(frame));
     } else canvas.width = 0;
-    // Browser tests and benchmarks compare this with the trace.
+    // Expose what was drawn, so that browser tests and benchmarks can compare it with the trace.
     Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [] });
   }
 
@@ -72,7 +76,7 @@ export const mount = defineView((host) => {
     responsive: true,
     reads: [(state) => state, store.run],
     render: () => html`${listBox(store, targetAt, columns)}${foot}`,
-    // A responsive view is rendered again before its first frame, once its size is known.
+    // Skip the first call: a responsive view is rendered again once its size is known.
     updated(state, previous) {
       if (!previous) return;
       repaint();
@@ -87,7 +91,7 @@ function currentScene(store) {
   return run && sceneOf(run, store.state());
 }
 
-/** Lays out again only when something changes that a layout may depend on. */
+/** Returns a version of `layOut` that recomputes only when an input of the layout changes. */
 function layoutCache() {
   /** @type {{inputs: unknown[], arrangement: ReturnType<typeof layOut>} | undefined} */
   let last;
@@ -114,7 +118,7 @@ export function chooseOnStage({ state, dispatch }, target) {
 /**
  * @param {Store} store
  * @param {(event: MouseEvent) => State['selection']} targetAt
- * @param {() => number} columns of the nodes
+ * @param {() => number} columns the number of columns in which the nodes are arranged
  */
 function listBox(store, targetAt, columns) {
   const scene = currentScene(store);
@@ -147,10 +151,12 @@ function listBox(store, targetAt, columns) {
 }
 
 /**
+ * The selection after a key press on the stage: arrow keys move between nodes, and Escape
+ * deselects.
  * @param {string} key
  * @param {number} n
  * @param {State['selection']} selection
- * @param {number} [columns] how many nodes the keys up and down go on
+ * @param {number} [columns] how many nodes the up and down keys skip
  * @returns {State['selection'] | undefined} undefined if the key does nothing
  */
 export function selectionAfter(key, n, selection, columns = 1) {
@@ -168,7 +174,7 @@ export function selectionAfter(key, n, selection, columns = 1) {
 const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFrame(pen, frame) });
 
 /**
- * The stage with its legend, for paper.
+ * The stage with its legend, as a printable figure.
  * @param {Scene} scene
  * @param {Size} size
  * @returns {Picture}
@@ -180,7 +186,7 @@ export function stageFigure(scene, size) {
 }
 
 /**
- * The toolbar beside the legend is the family's.
+ * The toolbar next to the legend, supplied by the algorithm's UI.
  * @type {import('../../store/algorithm-ui.js').View}
  */
 export const toolbar = switchView((state) =>

@@ -1,4 +1,4 @@
-// The entries of a story about nodes that hold values, lie about them, and decide on one.
+// Story entries for algorithms in which nodes hold values, may lie about them, and decide on one.
 
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -13,15 +13,18 @@ import { eventEntry, firstEvent, participantsText } from './entries.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './entries.js' */
 
-/** The first decision is told for so many different values. */
+/** The story reports the first decision for at most this many different values. */
 const VALUES_MAX = 3;
-/** So many lies are told if the schedule has chosen them one by one. */
+/** The story reports at most this many lies that were chosen individually in the schedule. */
 const CHOSEN_LIES_MAX = 6;
 
-/** @param {Run} run */
+/**
+ * The opening text of a story: who takes part, and the inputs of the honest nodes.
+ * @param {Run} run
+ */
 export function inputsText(run) {
   const { header } = run.trace;
-  // Faults of the schedule come after the start, even at tick 0.
+  // Query tick -1, so that faults scheduled at tick 0 do not yet apply.
   const inputs = runningHonest(run, -1).map((node) => run.index.votes.heldAfter(0, node));
   return sentences(
     participantsText(run),
@@ -30,7 +33,7 @@ export function inputsText(run) {
 }
 
 /**
- * The first lie of a strategy, or the lies of the schedule.
+ * Story entries for lies: the first lie of a strategy, or the first few lies of the schedule.
  * @param {Run} run
  * @param {Uint32Array} lies messages, by departure
  * @returns {Entry[]}
@@ -40,7 +43,7 @@ export function lieEntries(run, lies) {
   const { name } = nodeNamesOf(header);
   const count = header.settings.strategy === 'honest' ? CHOSEN_LIES_MAX : 1;
   return Array.from(lies.subarray(0, count), (id) => ({
-    // At the start, no message can be seen yet.
+    // A message that departs at tick 0 is not visible yet, so show it halfway.
     tick: messages.departed[id] || Math.min(messages.arrived[id], header.ticks) >> 1,
     text: sentences(
       tFor(header, 'story-lie', {
@@ -57,7 +60,7 @@ export function lieEntries(run, lies) {
 }
 
 /**
- * The first message that a faulty node does not send.
+ * The story entry for the first message that a faulty node withholds, if any.
  * @param {Run} run
  */
 export const silenceEntries = (run) =>
@@ -65,7 +68,7 @@ export const silenceEntries = (run) =>
 
 /**
  * @param {Run} run
- * @returns {number[]} the events in which nodes that do not lie decide
+ * @returns {number[]} the decision events of nodes that are not Byzantine
  */
 export function decisionsOf({ trace, index }) {
   const { events } = trace;
@@ -77,7 +80,8 @@ export function decisionsOf({ trace, index }) {
 }
 
 /**
- * The first decision for each value, and the last one. The end of the story tells how all have decided.
+ * Story entries for the first decision on each value, and for the last decision. The story's final
+ * entry summarizes all decisions.
  * @param {Run} run
  * @param {number[]} decisions events
  * @param {(event: number) => string} [textOf]
@@ -88,7 +92,7 @@ export function decisionEntries(run, decisions, textOf = (event) => eventText(ru
   const byValue = groupBy(decisions, (event) => value[event]);
   const firsts = Array.from(byValue.values(), ([first]) => first);
   const last = decisions[decisions.length - 1];
-  // The last entry of a story reports a decision that ends the run.
+  // A decision at the very end of the run is left to the story's final entry.
   const isLastReported = decisions.length > firsts.length && time[last] < run.trace.header.ticks;
   return [...firsts.slice(0, VALUES_MAX), ...(isLastReported ? [last] : [])].map((event) => ({
     ...eventEntry(run, event, textOf(event)),
@@ -97,6 +101,7 @@ export function decisionEntries(run, decisions, textOf = (event) => eventText(ru
 }
 
 /**
+ * A sentence that counts the decisions by value.
  * @param {Run} run
  * @param {number[]} decisions events
  * @returns {string} empty if there is none
@@ -108,8 +113,8 @@ export function decidedText({ trace: { header, events } }, decisions) {
 }
 
 /**
- * The common value, if the verdicts say that there is one. The sentence names a round only if the
- * nodes have kept that value ever since.
+ * A sentence that names the value on which the nodes agreed; empty unless the verdicts confirm
+ * agreement. It mentions a round only if the nodes kept that value from then on.
  * @param {Run} run
  */
 export function agreementText({ trace: { header }, index: { votes, faults }, report }) {
@@ -121,7 +126,8 @@ export function agreementText({ trace: { header }, index: { votes, faults }, rep
     value: valueText(header, header.values.indexOf(decision)),
     rounds,
     hasRounds: votes.hasRounds && !measures.lost_rounds && !limit,
-    // “All honest nodes” would include a node that has crashed or has stopped lying.
+    // Selects a wording without “all honest nodes”, which would wrongly include nodes that crashed
+    // or stopped lying.
     hasCrash: header.faulty.some((node) => !faults.byzantine(header.ticks, node)),
   });
 }

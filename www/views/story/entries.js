@@ -1,5 +1,9 @@
-// The story of a run: a short list of its main events. A family gives those that it knows. The
-// faults, the violations and the end are added here, in the same way for all families.
+// Builds the story of a run: a short list of its main events, each with a tick and a sentence. The
+// algorithm's UI supplies its own events once per run, and `narrate` adds the faults, the
+// violations and the ending in the same way for all algorithms.
+//
+// The headline above the stage, the tab Story, the marks on the timeline and the playback speed all
+// follow the story. shown.js decides which story is displayed.
 
 import { errorText, limitText, violationText } from '../../i18n/core.js';
 import { t, tFor } from '../../i18n/index.js';
@@ -15,40 +19,44 @@ import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * One moment of a story. Its sentences have the markup of `coloredText`.
+ * One entry of a story. Its texts use the markup of `coloredText`.
  * @typedef {object} Entry
  * @property {number} tick
  * @property {string} text
- * @property {number} [round] of its event, where rounds overlap and a tick has no round
- * @property {string} [wrong] what is violated at this moment; it follows the text, in red
- * @property {string} [wrongBefore] what earlier entries have told as violated. Only the sentence
- *   above the stage repeats it
- * @property {string[]} [names] by which a link can name the moment, as in `at=first-lie`
- * @property {number | null} [node] which the stage marks meanwhile
- * @property {number | null} [event] of the trace, which space-time marks
- * @property {number | null} [message] which space-time highlights
- * @property {boolean} [isRemark] a lesson says it, and the run waits while it is read
+ * @property {number} [round] the round of its event, for runs in which rounds overlap so that the
+ *   tick does not determine the round
+ * @property {string} [wrong] the violation at this moment, shown in red after the text
+ * @property {string} [wrongBefore] violations that earlier entries reported. Only the headline
+ *   repeats them
+ * @property {string[]} [names] the names by which a link can refer to this moment, as in
+ *   `at=first-lie`
+ * @property {number | null} [node] the node that the stage highlights during this entry
+ * @property {number | null} [event] the trace event that the space-time diagram marks
+ * @property {number | null} [message] the message that the space-time diagram highlights
+ * @property {boolean} [isRemark] true for a lesson's remark. Playback pauses while it is read
  */
 
-/** How a link names the first violation. */
+/** The name of the first violation's moment in links. */
 const VIOLATION = 'first-wrong-decision';
-/** The most faults of one kind that a story tells. */
+/** A story reports at most this many faults of one kind. */
 const FAULTS_MAX = 6;
-/** Entries of one tick become one, as long as it has at most so many characters. */
+/** Entries with the same tick are merged as long as the text stays within this many characters. */
 const JOINED_MAX = 150;
 
 /**
+ * Builds a run's story from the algorithm's own entries, adding faults, violations and the ending.
  * @param {Run} run
- * @param {object} told what the family tells
+ * @param {object} told the algorithm's part of the story
  * @param {string} told.start
- * @param {Entry[]} told.events in any order; those of one tick stay in this one
- * @param {string} told.end without the violations and the limit
- * @returns {Entry[]} by time
+ * @param {Entry[]} told.events in any order; entries with the same tick keep their order
+ * @param {string} told.end the final text, without violations or limits
+ * @returns {Entry[]} sorted by time
  */
 export function narrate(run, { start, events, end }) {
   const { ticks, settings } = run.trace.header;
   const faults = faultsOf(run);
-  // Within a tick, a message is sent before a fault hits it, and a crash ends what its node does.
+  // Within a tick, report crashes and message faults last: a message is sent before a fault hits
+  // it, and a crash ends its node's activity.
   const isLate = (/** @type {(typeof faults)[0]} */ { kind, message }) =>
     kind === 'crash' || message !== null;
   const all = [
@@ -97,8 +105,8 @@ function joined(entries) {
 
 /**
  * @param {Run} run
- * @returns {{ tick: number, wrong: string, labels: string[] }[]} those of one tick together, with
- *   the reason of the first
+ * @returns {{ tick: number, wrong: string, labels: string[] }[]} the violations grouped by tick.
+ *   `wrong` names all of a tick, but explains only the first
  */
 function violationsOf(run) {
   const { header } = run.trace;
@@ -122,15 +130,16 @@ function violationsOf(run) {
 export function wrongText(header, violation) {
   const { property, reason, error, end } = violation;
   const label = `${labelOf(header, property, 'violated')}.`;
-  // The reason of a property in Python would repeat its label.
+  // For a Python property that returned false, the reason would only repeat the label.
   if (reason === 'false') return sentences(label, error && errorText(error));
-  // That the run is over goes without saying in its last entry.
+  // Omit "the run is over" as a reason, since that is obvious in the last entry.
   const isObvious = ['stop', 'rest'].includes(end?.code ?? '');
   return sentences(label, reasonText(header, { ...violation, end: isObvious ? null : end }));
 }
 
 /**
- * How the run ended. It names every verdict of the core that is violated or open.
+ * The final entry of a story: how the run ended, with its violations, errors, broken assumptions
+ * and limit.
  * @param {Run} run
  * @param {string} end
  * @param {ReturnType<typeof violationsOf>} violations
@@ -145,7 +154,7 @@ function lastEntry(run, end, violations) {
   const wrong = violations.find((one) => one.tick === ticks)?.wrong;
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
   if (error) return { tick: ticks, text: '', wrongBefore, wrong: sentences(wrong, error) };
-  // The reason of such a violation names the limit already.
+  // Do not mention the limit twice if the first violation's reason already names it.
   const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
   const text = sentences(
     end,
@@ -156,7 +165,8 @@ function lastEntry(run, end, violations) {
 }
 
 /**
- * Lists every assumption of the algorithm that the run does not meet. It names no cause.
+ * Lists the algorithm's assumptions that the run breaks, without claiming that they caused a
+ * violation.
  * @param {Header} header
  */
 const assumptionsText = ({ broken_assumptions: broken }) =>
@@ -167,7 +177,7 @@ const assumptionsText = ({ broken_assumptions: broken }) =>
   );
 
 /**
- * The requests that a scenario makes by itself are no faults.
+ * The faults to report. Client requests count only if they come from the schedule.
  * @param {Run} run
  */
 function faultsOf({ index, report }) {
@@ -181,11 +191,11 @@ function faultsOf({ index, report }) {
  * @returns {Entry[]}
  */
 function faultEntries(run, faults) {
-  // A fault that makes a lie is told as that lie.
+  // Skip alterations that are lies, because the algorithm's own entries report those.
   const others = faults.filter(
     ({ kind, message }) => !(kind === 'alter' && message !== null && run.index.isLie(message)),
   );
-  // Of equal faults on the messages of one link, the first stands for all.
+  // Group faults of the same kind on the same link, and report only the first of each group.
   const alike = groupBy(others, ({ event, kind, node, peer, message }) =>
     message === null ? event : `${kind} ${node} ${peer}`,
   );
@@ -203,7 +213,7 @@ function faultEntries(run, faults) {
 }
 
 /**
- * The first event of a kind that chance causes, and how many there are in the whole run.
+ * A story entry for the first random loss or outage, with the total number in the run.
  * @param {Run} run
  * @param {'lose' | 'offline'} kind
  * @param {string[]} [names]
@@ -218,6 +228,7 @@ function firstOfMany(run, kind, names) {
 }
 
 /**
+ * A story entry for an event of the trace.
  * @param {Run} run
  * @param {number} event
  * @returns {Entry}
@@ -229,11 +240,11 @@ export const eventEntry = (run, event, text = eventText(run, event)) => ({
 });
 
 /**
- * Tells the first of some things of one kind, and begins again after each crash, partition or the
- * like. So the user learns what a fault has led to.
+ * Makes story entries for the first `most` items, and again for the first `most` after each fault
+ * such as a crash or partition. This shows the user the consequences of each fault.
  * @template {{ tick: number }} T
  * @param {Run} run
- * @param {T[]} all by time
+ * @param {T[]} all sorted by time
  * @param {number} most
  * @param {(one: T) => Entry} entryOf
  * @returns {Entry[]}
@@ -246,7 +257,7 @@ export function firstAfterEachFault(run, all, most, entryOf) {
 }
 
 /**
- * The first of some events of one kind, if there is any.
+ * A story entry for the first of the given events; an empty array if there are none.
  * @param {Run} run
  * @param {Uint32Array} events
  * @param {string[]} [names]

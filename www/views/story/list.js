@@ -1,4 +1,4 @@
-// A story as a numbered list, in which each entry leads to its moment. It is the tab Story.
+// The tab Story: the story as a numbered list, in which clicking an entry seeks to its moment.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -10,7 +10,10 @@ import { currentEntry, listedEntries, storyOf } from './shown.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Entry } from './entries.js' */
 
-/** @param {Pick<Entry, 'text' | 'wrong'>} entry */
+/**
+ * Renders the text of a story entry, with its violation in red.
+ * @param {Pick<Entry, 'text' | 'wrong'>} entry
+ */
 export const entryText = ({ text, wrong }) =>
   html`${coloredText(text)} ${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing}`;
 
@@ -26,9 +29,10 @@ function momentText(run, { tick, round }) {
 }
 
 /**
+ * Renders story entries as a numbered list.
  * @param {Store} store
- * @param {Entry[]} story the one that is shown, or its beginning
- * @param {(index: number) => number} [gapBefore] an entry, in px
+ * @param {Entry[]} story the displayed story, or a prefix of it
+ * @param {(index: number) => number} [gapBefore] the space above an entry, in px
  */
 export function storyList(store, story, gapBefore = () => 0) {
   const current = currentEntry(store.state(), story);
@@ -40,7 +44,8 @@ export function storyList(store, story, gapBefore = () => 0) {
     const { index, tick, node = null, wrong } = entry;
     function show() {
       store.dispatch({ type: 'seek', now: tick, entry: index });
-      // The workbench shows the lines and the variables of the selected node.
+      // In the tab Code, also select the entry's node, so that the editor shows its lines and
+      // variables.
       if (store.state().view === 'code' && node !== null)
         store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
     }
@@ -54,7 +59,8 @@ export function storyList(store, story, gapBefore = () => 0) {
 }
 
 /**
- * The entries so far. Those that the user has seen stay when the playhead goes back.
+ * Creates a selector for the story entries up to the playhead. Entries that the user has already
+ * seen remain listed when the playhead moves back.
  * @returns {(store: Store) => Entry[]}
  */
 export function entriesSoFar() {
@@ -69,12 +75,15 @@ export function entriesSoFar() {
 
 /**
  * @param {Store} store
- * @returns {number} it changes when a list must be rendered again
+ * @returns {number} the index of the current story entry, for use in a view's `reads`
  */
 export const entryIndex = (store) =>
   currentEntry(store.state(), storyOf(store.state(), store.run()));
 
-/** @param {import('../../trace/run.js').Run} run */
+/**
+ * A sentence with the number of messages sent in a run.
+ * @param {import('../../trace/run.js').Run} run
+ */
 export const messagesText = ({ trace, report }) =>
   trace.header.has_messages ? t('story-messages', { count: report.messages.sent }) : '';
 
@@ -92,7 +101,8 @@ export const mount = defineView(({ el, store }, { commands }) => {
           @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>
         <span class="small quiet">${state.comparison ? nothing : messagesText(run)}</span>`;
     },
-    // Only the list scrolls, and not the page, which on a phone shows the stage.
+    // Scroll the list directly. `scrollIntoView` would also scroll the page away from the stage on
+    // a phone.
     updated(_, previous) {
       const entry = /** @type {HTMLElement | null} */ (el.querySelector('[aria-current=step]'));
       if (!previous || !entry || isHovered(el)) return;

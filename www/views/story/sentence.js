@@ -1,6 +1,6 @@
-// The sentence above the stage, which screen readers get too. It is the latest entry of the story,
-// as far as that fits, or the state of the run once the picture has moved on from that entry. While
-// there is no run, the sentence says why.
+// The headline above the stage, which is also announced to screen readers. It shows the latest
+// story entry, shortened to fit, or the run's status once that has changed since the entry. Without
+// a run, it explains why there is none.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -25,10 +25,11 @@ import { eventAt } from './step.js';
 
 /** How many notices are read aloud. A bad link may cause hundreds. */
 const NOTICES_MAX = 4;
-/** The place before the space between two sentences, unless it is inside the markup of a value. */
+/** Matches the boundary between two sentences, except inside the markup of a value. */
 export const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}“„])(?![^{]*\})/u;
 
 /**
+ * The text of the headline for the current state.
  * @param {State} state
  * @param {Run | null} run
  * @returns {Pick<Entry, 'text' | 'wrong'>}
@@ -36,7 +37,7 @@ export const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}“„])(?![^{]*\})/u;
 export function sentenceOf(state, run) {
   if (!run || state.phase !== 'ready') return { text: whyNoRun(state) };
   const entry = shownEntry(state, run);
-  // These sentences would be about only one of several worlds.
+  // With side-by-side runs, skip these texts, because they would describe only one of the runs.
   const text =
     worldRuns(state).length === 0 &&
     (newEditText(state, run) ?? stepText(state, run) ?? statusText(state, run, entry));
@@ -45,7 +46,8 @@ export function sentenceOf(state, run) {
 }
 
 /**
- * What the user has just changed, if it had an effect.
+ * Describes the user's last edit while the playhead is paused at it. Null if a scheduled fault had
+ * no effect.
  * @param {State} state
  * @param {Run} run
  */
@@ -56,7 +58,7 @@ function newEditText({ edit, now, playing, entry }, run) {
 }
 
 /**
- * The event to which the user has stepped.
+ * Describes the event at the playhead after a single step.
  * @param {State} state
  * @param {Run} run
  */
@@ -65,14 +67,17 @@ function stepText({ isStep, now }, run) {
   return event === undefined ? null : eventText(run, event);
 }
 
-/** One for the entry and one for the playhead. Counting 10,000 nodes takes a part of a frame. */
+/**
+ * Two caches of the run's status: at the entry's tick and at the playhead. Computing it for 10,000
+ * nodes takes a noticeable part of a frame.
+ */
 const STATUS_CACHES = [0, 1].map(() =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ tick) => run.ui.status?.(run, tick)),
 );
 
 /**
- * The state of the run, if it has changed since an entry. While the run plays, the player names the
- * entry in `state.entry` until there has been time to read it.
+ * The run's status, if it has changed since the story entry. During playback, `state.entry` stays
+ * set until the user has had time to read the entry, and the status waits for that.
  * @param {State} state
  * @param {Run} run
  * @param {Entry} [entry]
@@ -88,7 +93,7 @@ function statusText(state, run, entry) {
 function whyNoRun(state) {
   const { phase } = state;
   const valid = state.preview?.valid;
-  // The element #loading says it.
+  // No text is needed, because the element #loading shows the progress.
   if (phase === 'starting') return '';
   if (phase === 'ready') return t('narration-running');
   if (phase !== 'asking' && phase !== 'refused') return t(`narration-${phase}`);
@@ -106,8 +111,8 @@ const sentenceSpans = (text) =>
   text && text.split(SENTENCE_END).map((one) => html`<span>${coloredText(one)}</span>`);
 
 /**
- * Hides sentences from the end until the rest fits. The first one about a violation always stays.
- * The Story has them all.
+ * Hides sentences from the end until the headline fits. The first sentence about a violation is
+ * always kept. The tab Story shows the full text.
  * @param {HTMLElement} el
  */
 function shorten(el) {
@@ -120,7 +125,7 @@ function shorten(el) {
 }
 
 /**
- * The text for screen readers. It must not answer the open question of a lesson.
+ * The text for screen readers. While a lesson's question is open, it must not give away the answer.
  * @param {State} state
  * @param {string} sentence
  */
@@ -147,7 +152,8 @@ export const mount = defineView(({ el, store }, /** @type {Services} */ { announ
     },
     updated(state) {
       shorten(el);
-      // A new size or font must not replace what another view has announced since.
+      // Announce only changed text, so that a resize or font load does not overwrite another view's
+      // announcement.
       const text = announcement(state, wholeText(state));
       if (text !== announced) announce(text);
       announced = text;

@@ -1,5 +1,5 @@
-// The story that the page shows, and its entry at the playhead. It is the story of the run, of its
-// counterexample, or of runs side by side. The remarks of a lesson replace parts of it.
+// Selects the story to display, and its entry at the playhead. It is the story of the run, of a
+// counterexample, or of side-by-side runs. A lesson's remarks replace parts of it.
 
 import { storyText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -21,13 +21,14 @@ import { wrongText } from './entries.js';
 
 /** @type {Entry[]} */
 const NO_STORY = [];
-/** Steps of a counterexample that are about no single node. */
+/** The codes of counterexample steps that are not about one particular node. */
 const OF_ALL_NODES = ['inputs', 'byzantines', 'no_faults'];
 
 /**
+ * The story to display for the current state. Repeated calls return the same array.
  * @param {State} state
  * @param {Run | null} run
- * @returns {Entry[]} by time
+ * @returns {Entry[]} sorted by time
  */
 export function storyOf(state, run) {
   if (!run || state.phase !== 'ready') return NO_STORY;
@@ -35,7 +36,8 @@ export function storyOf(state, run) {
   if (!lesson && worldRuns(state).length > 0) return ofComparison(worldRuns(state));
   const report = showsCounterexample(state) ? check.report : null;
   const followed = followedNode(state, run);
-  // Remarks are about the run that the lesson has opened, and would answer an open question.
+  // Hide a lesson's remarks while its question is open (they would answer it), and after an edit
+  // (they describe the original run).
   const hasRemarks = lesson?.phase !== 'asking' && !edit && !state.isOpening;
   return compose(
     run,
@@ -59,7 +61,8 @@ const compose = memoizeLast(
    * @param {number} lastTick
    */
   (run, scenario, report, worlds, remarks, followed, lastTick) => {
-    // The checker tells handlers and variables. A built-in algorithm has its own words for a run.
+    // A program's counterexample uses the checker's steps. A built-in algorithm keeps its own
+    // story.
     if (report && run.trace.header.program) return ofCounterexample(run, report);
     if (worlds?.length) return withRemarks(ofWorlds(worlds), remarks || [], worlds, lastTick);
     const [start, ...rest] = run.ui.story(run);
@@ -96,7 +99,7 @@ function ofCounterexample({ trace: { header, events } }, { story, violation }) {
 }
 
 /**
- * The first violation in each world.
+ * The story for a lesson's side-by-side runs, with the first violation of each.
  * @param {readonly Run[]} worlds
  * @returns {Entry[]}
  */
@@ -120,7 +123,7 @@ function ofWorlds(worlds) {
   ];
 }
 
-/** Each side of a comparison has its own sentence and verdict, so this story has neither. */
+/** The story of a comparison has only a start and an end, because each side has its own caption. */
 const ofComparison = memoizeLast(
   /**
    * @param {readonly Run[]} runs
@@ -133,11 +136,12 @@ const ofComparison = memoizeLast(
 );
 
 /**
- * A remark replaces the entries in its time. Of several remarks, the last in the text counts.
+ * Merges a lesson's remarks into a story. A remark replaces the entries in its period. Where
+ * remarks overlap, the last one in the lesson's text wins.
  * @param {Entry[]} entries
  * @param {readonly Remark[]} remarks
  * @param {readonly Run[]} runs
- * @param {number} lastTick of the playhead
+ * @param {number} lastTick the last tick that the playhead can reach
  * @returns {Entry[]}
  */
 function withRemarks(entries, remarks, runs, lastTick) {
@@ -166,11 +170,11 @@ export function listedEntries(story) {
 }
 
 /**
- * Of several entries at the playhead, it is the one that was chosen. If none was, a run begins
- * with its first entry, and otherwise shows the latest.
+ * The index of the story entry at the playhead. If several entries share the tick, it is the one in
+ * `state.entry`, or else the last (but the first at the start of the run).
  * @param {Pick<State, 'now' | 'ticks' | 'entry'>} state
  * @param {Entry[]} story
- * @returns {number} an index; -1 if no entry has come yet
+ * @returns {number} -1 if the playhead is before all entries
  */
 export function currentEntry({ now, ticks, entry }, story) {
   const latest = story.findLastIndex(({ tick }) => tick <= now);
@@ -179,6 +183,7 @@ export function currentEntry({ now, ticks, entry }, story) {
 }
 
 /**
+ * The story entry at the playhead.
  * @param {State} state
  * @param {Run | null} run
  * @returns {Entry | undefined}

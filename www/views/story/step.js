@@ -10,14 +10,19 @@ import { currentEntry, storyOf } from './shown.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * Of the events of one tick, these kinds are told before all others: the first before the rest.
+ * When a tick has several events, the one to describe is chosen by this priority of kinds.
  * @type {import('../../pkg/types.js').EventName[]}
  */
 const TOLD_FIRST = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arrive', 'depart'];
-/** In a longer run, a presenter stops only at the rounds that the story reports. */
+/**
+ * In a run with more rounds than this, Page Down stops only at story entries, not after every
+ * round.
+ */
 const ROUND_STOPS_MAX = 20;
 
 /**
+ * The action for a single step: it seeks to the adjacent story entry or tick with an event,
+ * whichever is nearer.
  * @param {Store} store
  * @param {1 | -1} by forward or back
  * @returns {Action}
@@ -37,7 +42,7 @@ export function stepFrom(store, by) {
 }
 
 /**
- * Where a presenter stops next: at an entry of the story, or at the end of a round.
+ * Where Page Down or Page Up stops next: at a story entry, or at the end of a round.
  * @param {Store} store
  * @param {1 | -1} by forward or back
  * @returns {Stop | undefined} undefined at either end of the run
@@ -72,7 +77,7 @@ function adjacentEntry(state, story, by) {
 /**
  * @param {Run} run
  * @param {number} tick
- * @returns {number | undefined} the event that is told after a step to this tick
+ * @returns {number | undefined} the event to describe after stepping to this tick
  */
 export function eventAt({ trace: { header, events } }, tick) {
   const from = upperBound(events.time, tick - 1);

@@ -29,15 +29,16 @@ import { chosenBundle, endedIn, graphOf, outcomeOf, shortName, summaryOf } from 
 const ORDERS = ['a', 'r'];
 /** The radius of the disc for a message on an arrow. */
 const DISC = 9;
-/** Where the discs may be on their arrow, the best first. */
+/** The candidate positions for the discs, as fractions of their arrow, the best first. */
 const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
-/** How far beside an arrow the pointer may be, in px. */
+/** How close the pointer must be to an arrow to hit it, in px. */
 const REACH = 16;
 
 /** @param {string} outcome */
 const letterOf = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
 
 /**
+ * Draws the execution graph: a panel for each round, the table of results, and the legend.
  * @param {Pen} pen
  * @param {Graph} graph
  */
@@ -59,9 +60,10 @@ export function drawGraph(pen, graph) {
 }
 
 /**
+ * Whether a general is crashed or a traitor.
  * @param {Graph} graph
  * @param {number} id a general
- * @param {Round | null} round at whose end it counts; null: now
+ * @param {Round | null} round check at the end of this round; null checks at the playhead
  */
 function faultIn({ index: { faults }, now }, id, round) {
   const tick = Math.min(now, round?.end ?? now);
@@ -87,7 +89,7 @@ const nameStyle = (graph, id, round) =>
   faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'graph-name';
 
 /**
- * Draws what stands for a general. A click on it selects the general.
+ * Draws a general's symbol or name, in a group that selects the general when clicked.
  * @param {Pen} pen
  * @param {Graph} graph
  * @param {number} node
@@ -103,7 +105,8 @@ function drawSelectable(pen, graph, node, box, draw) {
 }
 
 /**
- * A round among few generals: an arrow for each bundle, with a disc for each of its messages.
+ * Draws a round with few generals as a ring: one arrow for each sender and receiver, with a disc
+ * for each message.
  * @param {Pen} pen
  * @param {Graph} graph
  * @param {Round} round
@@ -127,7 +130,7 @@ function drawRing(pen, graph, round) {
       pen.ellipse(x, y, NODE_RADIUS).paint('node');
       pen.text(shortName(graph, id), x, y + 5, nameStyle(graph, id, round), { size: 14 });
     });
-    // The mark stands outside the ring, where no arrow ends.
+    // Put the fault mark outside the ring, where no arrow ends.
     const side = x < graph.layout.side / 2 - 1 ? -1 : 1;
     drawFault(pen, faultIn(graph, id, round), {
       x: x + side * (NODE_RADIUS - 2),
@@ -164,10 +167,11 @@ function drawDiscs(pen, graph, bundle, taken) {
 }
 
 /**
+ * The matrix cell for one sender and receiver.
  * @param {Graph} graph
  * @param {Round} round
  * @param {Bundle} bundle
- * @returns {Box} in its panel
+ * @returns {Box} relative to its panel
  */
 const squareOf = ({ run, layout: { side } }, { senders }, { from, to }) => ({
   x: side * senders.indexOf(from) + 1,
@@ -191,7 +195,8 @@ function corner(pen, { x, y, width }, side = Math.max(7, 0.42 * width)) {
 }
 
 /**
- * A round among many generals: a square for each bundle, filled in the proportions of its orders.
+ * Draws a round with many generals as a matrix: one square for each sender and receiver, filled in
+ * proportion to the orders sent.
  * @param {Pen} pen
  * @param {Graph} graph
  * @param {Round} round
@@ -201,7 +206,7 @@ function drawMatrix(pen, graph, round) {
   round.senders.forEach((id, column) => {
     const at = { x: side * (column + 0.5), y: isStaggered && column % 2 === 1 ? -LINE - 2 : -4 };
     pen.text(shortName(graph, id), at.x, at.y, nameStyle(graph, id, round));
-    // A general sends nothing to itself, so that square is free.
+    // A general sends nothing to itself, so its diagonal square is free for the fault mark.
     const row = graphOf(graph.run).receivers.indexOf(id);
     const free = row < 0 ? { x: at.x + LINE, y: at.y - 4 } : { x: at.x, y: side * (row + 0.5) };
     drawFault(pen, faultIn(graph, id, round), free);
@@ -253,7 +258,7 @@ function drawRowNames(pen, graph, round) {
 }
 
 /**
- * What each general has heard, its votes, and its decision.
+ * Draws the table of what each general has heard, its votes, and its decision.
  * @param {Pen} pen
  * @param {Graph} graph
  */
@@ -261,7 +266,7 @@ function drawTable(pen, graph) {
   const { run, trace, index, now, layout } = graph;
   const { values } = trace.header;
   const { receivers } = graphOf(run);
-  // The totals stand directly below the last row.
+  // The baseline of a row. The totals are placed directly below the last row.
   const baseline = (/** @type {number} */ row) =>
     row < receivers.length ? layout.row * (row + 0.5) + 4 : layout.row * row + LINE;
   const small = { size: TEXT_MIN };
@@ -344,7 +349,7 @@ function legendOf({ run, trace: { header, messages }, index, layout }) {
 /**
  * @param {Graph} graph
  * @param {Point} point
- * @returns {Bundle | undefined} that of the square or the nearest arrow
+ * @returns {Bundle | undefined} the messages of the square at the point, or of the nearest arrow
  */
 export function bundleAt(graph, point) {
   const { panels, isMatrix, route } = graph.layout;

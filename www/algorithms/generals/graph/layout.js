@@ -1,5 +1,5 @@
-// Lays out the execution graph: a panel for each round, and then the table of what the generals
-// heard. They wrap like words, and are as large as the room allows.
+// Lays out the execution graph: a panel for each round, then the table of what the generals heard.
+// Panels wrap like words in a paragraph, and are as large as the space allows.
 
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
@@ -15,40 +15,49 @@ import { graphOf } from './rounds.js';
 
 /** @typedef {ReturnType<typeof layOutGraph>} GraphLayout */
 /**
- * Its box is below the headings, and right of the names of its rows. The table has no round.
+ * One panel of the graph. Its box excludes the headings and the row names. `round` is null for the
+ * table.
  * @typedef {Box & { round: Round | null, hasNames: boolean }} Panel
  */
 
-/** Among more generals, a panel is a matrix. */
+/** With more generals than this, a round is drawn as a matrix instead of a ring of arrows. */
 const ARROWS_MAX = 5;
 export const MARGIN = 10;
 export const NODE_RADIUS = 16;
-/** The height of a line of text, and the width of the names of rows, in px. */
+/** The height of a line of text, in px. */
 export const LINE = 15;
+/** The width of the row names, in px. */
 export const NAMES = 40;
 /** The widths of the columns of the table, in px. */
 export const COLUMN = { heard: 44, votes: 28, decision: 78 };
 const GAP = 10;
-/** How far an arrow lies beside the line between its ends, so that the opposite one has room. */
+/**
+ * How far an arrow is offset sideways, in px, to leave room for the arrow in the opposite
+ * direction.
+ */
 const LANE = 7;
-/** The side of a square in px. It is below `usual` only where the width demands it. */
+/** The side of a matrix square in px. It shrinks below `usual` only if the width requires it. */
 const SQUARE = { most: 60, usual: 19, least: 12 };
-/** The side of a graph by the number of generals: from it on, all tags have room. */
+/**
+ * The minimum size of a ring panel in px, by number of generals, at which all message discs fit.
+ */
 const GRAPH_SIDE = [0, 130, 130, 170, 215, 300];
 const GRAPH_SIDE_MAX = 380;
-/** The upper half of a graph has few arrows, so it has only this share of its height. */
+/** The upper half of a ring has few arrows, so its height is scaled by this factor. */
 const FLATTENING = 0.6;
-/** The height of a row of the table beside graphs. */
+/** The height of a table row in px, when rounds are drawn as rings. */
 const TABLE_ROW = 24;
 
 /**
- * Whether the generals decide by other votes than their messages.
+ * Whether the generals decide by recursive majority votes, rather than by counting their messages
+ * directly.
  * @param {Run} run
  */
 export const hasVotes = (run) => isOral(run) && !isFlat(run);
 
 /**
- * What the messages of a round say, or how many a square has.
+ * The subtitle of a round's panel: what its messages say, or how many messages one square
+ * represents.
  * @param {Run} run
  * @param {Round} round
  */
@@ -65,13 +74,13 @@ export function subtitleOf(run, { number, bundles }) {
 /**
  * @param {Run} run
  * @param {number} width
- * @param {number} side of a square, or of a graph
+ * @param {number} side the side of a matrix square or of a ring panel, in px
  */
 function wrapPanels(run, width, side) {
   const { rounds, receivers } = graphOf(run);
   const isMatrix = run.trace.header.n > ARROWS_MAX;
   const row = isMatrix ? side : TABLE_ROW;
-  /** The names of narrow columns take turns on two lines. */
+  /** The names of narrow columns alternate between two lines. */
   const isStaggered = isMatrix && side < SQUARE.usual;
   const head = LINE * (2 + Number(isMatrix) + Number(isStaggered)) + 6;
   const tableWidth = 2 * COLUMN.heard + (hasVotes(run) ? 2 * COLUMN.votes : 0) + COLUMN.decision;
@@ -90,7 +99,7 @@ function wrapPanels(run, width, side) {
     const last = panels.at(-1);
     const needsNames = !isMatrix && !round;
     const next = last ? last.x + last.width + GAP + (needsNames ? NAMES : 0) : Infinity;
-    // The single column of the first round never has a line of its own.
+    // In a matrix, round 2 always shares a line with round 1, which has only one column.
     const fits = last && (next + size.width <= width - MARGIN || (isMatrix && round?.number === 2));
     const hasNames = needsNames || (isMatrix && !fits);
     const x = fits ? next : MARGIN + (hasNames ? NAMES : 0);
@@ -104,7 +113,8 @@ function wrapPanels(run, width, side) {
 }
 
 /**
- * The generals of a graph stand as on the stage: the commander at the top, General 1 to its left.
+ * Places the generals on a ring as on the stage: the commander at the top, and General 1 to its
+ * left.
  * @param {number} n
  * @param {number} side
  */
@@ -116,7 +126,7 @@ function ring(n, side) {
     const up = radius * Math.cos(angle);
     return { x: center.x - radius * Math.sin(angle), y: center.y - Math.min(up, FLATTENING * up) };
   });
-  // The commander gets no answers, so its arrows need no lane.
+  // Nobody sends to the commander, so its arrows need no sideways offset.
   const route = cacheRoutes(nodes, (from, to) =>
     straightRoute(from, to, NODE_RADIUS - 4, center, from === nodes[COMMANDER] ? 0 : LANE),
   );
@@ -124,8 +134,9 @@ function ring(n, side) {
 }
 
 /**
+ * Lays out the execution graph at the largest size that fits.
  * @param {Run} run
- * @param {Size} room the graph is higher or wider if it would not be legible otherwise
+ * @param {Size} room the available size. The graph exceeds it if it would otherwise be illegible
  */
 export function layOutGraph(run, room) {
   const { n } = run.trace.header;

@@ -1,4 +1,4 @@
-// What the execution graph shows: the messages of each round, by sender and receiver.
+// The data of the execution graph: the messages of each round, grouped by sender and receiver.
 
 import { t } from '../../../i18n/index.js';
 import { groupBy, upperBoundBy } from '../../../trace/binary-search.js';
@@ -9,14 +9,16 @@ import { COMMANDER, isOral } from '../orders.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
 /**
- * The messages of one round from one general to another, in the order in which they end.
+ * The messages from one general to another in one round, in the order of their arrival or loss.
  * @typedef {{ round: number, from: number, to: number, ids: Uint32Array }} Bundle
  */
 /** @typedef {{ number: number, senders: number[], bundles: Bundle[], end: number }} Round */
 
-/** Of more generals, the graph has only so many. At most half of these are traitors. */
+/**
+ * The graph shows at most this many generals. Traitors are preferred for up to half of the places.
+ */
 const GENERALS_MAX = 40;
-/** The longest name that is written in place of an id. */
+/** A custom name replaces a general's id only if it has at most this many characters. */
 const LETTERS_MAX = 2;
 
 /** @param {Run} run */
@@ -29,12 +31,13 @@ function shownGenerals({ trace: { header } }) {
   return [...new Set(wanted)].slice(0, GENERALS_MAX).sort((a, b) => a - b);
 }
 
+/** Groups a run's messages into rounds and bundles; cached per run. */
 export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
   const { header, messages } = run.trace;
   const { from, to, round } = messages;
   const generals = shownGenerals(run);
   const shown = new Set(generals);
-  /** When each message has arrived, or is lost. */
+  /** The tick at which each message arrives or is lost. */
   const ends = messages.arrived.map((tick) => Math.min(tick, header.ticks));
   const ids = Uint32Array.from(from.keys())
     .filter((id) => shown.has(from[id]) && shown.has(to[id]))
@@ -74,7 +77,7 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
 /**
  * @param {Scene} scene
  * @param {Bundle} bundle
- * @returns {number[]} its messages that have arrived by now, or are lost
+ * @returns {number[]} the bundle's messages that have arrived or been lost up to the playhead
  */
 export const endedIn = ({ run, now }, { ids }) => [
   ...ids.subarray(0, upperBoundBy(ids, graphOf(run).ends, now)),
@@ -83,14 +86,16 @@ export const endedIn = ({ run, now }, { ids }) => [
 /**
  * @param {Pick<Run, 'trace'>} run
  * @param {number} id a message
- * @returns {string} its order, or `lost` if it did not arrive or was not sent
+ * @returns {string} the order in the message (`a` or `r`), or `lost` if it was not delivered
  */
 export function outcomeOf({ trace: { header, messages } }, id) {
   if (header.outcomes[messages.outcome[id]] !== 'delivered') return 'lost';
   return header.values[messages.value[id]] === 'a' ? 'a' : 'r';
 }
 
-/** A bundle can have hundreds of messages, and most frames add none to it. */
+/**
+ * Caches each bundle's summary. A bundle can have hundreds of messages, and most frames add none.
+ */
 const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
     byOutcome: groupBy(ids.subarray(0, count), (id) => outcomeOf(run, id)),
@@ -99,7 +104,7 @@ const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
 );
 
 /**
- * The messages of a bundle so far by their outcome, and whether one is false.
+ * Groups a bundle's messages up to the playhead by outcome, and says whether any of them is false.
  * @param {Scene} scene
  * @param {Bundle} bundle
  */
@@ -108,7 +113,7 @@ export const summaryOf = ({ run, now }, bundle) =>
 
 /**
  * @param {Scene} scene
- * @returns {Bundle | undefined} that of the selected message
+ * @returns {Bundle | undefined} the bundle that contains the selected message
  */
 export const chosenBundle = ({ run, selection }) =>
   selection?.kind === 'message'
@@ -116,7 +121,8 @@ export const chosenBundle = ({ run, selection }) =>
     : undefined;
 
 /**
- * A given name if it is short; else C for the commander, and the id for the others.
+ * A general's label in the graph: its custom name if that is short, or else C for the commander and
+ * the id for the others.
  * @param {Pick<Scene, 'names'>} scene
  * @param {number} id
  */

@@ -1,4 +1,5 @@
-// Places the nodes of a network: by their links, or as a field of squares. Nothing in it is random.
+// Computes node positions for a network: from its links, or as a grid of squares. The results are
+// deterministic.
 
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 import { distanceBetween } from '../../../draw/points.js';
@@ -13,10 +14,11 @@ const RADIUS_MIN = 4;
 /** The smallest radius at which a node shows its name below it. */
 export const LABEL_RADIUS_MIN = 9;
 const FORCE_STEPS = 240;
-/** The coordinate of the centre in the setting `positions`. */
+/** The centre coordinate in the setting `positions`, which ranges from 0 to 1000. */
 const HALF = 500;
 
 /**
+ * The centre of a box.
  * @param {Box} box
  * @returns {Point}
  */
@@ -51,7 +53,8 @@ export function positionsOf({ n, edges, settings: { graph, positions } }) {
 }
 
 /**
- * The positions are computed once, for areas of any size. A circle is stretched less than other shapes.
+ * Computes node positions from the network's links once, and returns a function that fits them into
+ * an area. A circular layout is stretched less than other shapes.
  * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
  * @returns {(area: Box) => Arrangement}
  */
@@ -77,9 +80,10 @@ export function byLinks(header) {
 }
 
 /**
+ * A force-directed layout, or a circle if there are no edges.
  * @param {number} n
  * @param {[number, number][]} edges
- * @returns {Point[]} from -1 to 1
+ * @returns {Point[]} coordinates from -1 to 1
  */
 function byForces(n, edges) {
   const circle = Array.from({ length: n }, (_, id) => {
@@ -101,7 +105,7 @@ function byForces(n, edges) {
 }
 
 /**
- * The number of columns of a grid is the id of the node under node 0.
+ * The number of columns of a grid graph, which equals the id of the node below node 0.
  * @param {number} n
  * @param {[number, number][]} edges
  */
@@ -121,7 +125,7 @@ function lattice(n, edges) {
 
 /**
  * @param {Point[]} points
- * @returns {Point[]} scaled to the whole range
+ * @returns {Point[]} the points scaled to fill the range from -1 to 1 on both axes
  */
 function normalize(points) {
   const fit = (/** @type {number[]} */ all) => {

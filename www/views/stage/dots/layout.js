@@ -1,5 +1,5 @@
-// The layout of the dots: places the nodes, leaves space for the tally, and finds
-// a free position for each name.
+// The layout for the `dots` renderer: places the nodes, reserves space for the tally bar, and finds
+// a free position for each node's name.
 
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, fitted, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
@@ -18,26 +18,34 @@ import { layOutTally } from './tally.js';
 /** @typedef {ReturnType<typeof layOut>} DotLayout */
 /** @typedef {Frame<DotLayout>} DotFrame */
 
-/** With more nodes, each is a small square. */
+/** With more nodes than this, each is drawn as a small square instead of a disc. */
 const DISCS_MAX = 300;
 const FLAGS_MAX = 100;
-/** The area that each flag needs, in square pixels. */
+/** The stage area that one message flag needs, in px². It limits how many flags are drawn. */
 const FLAG_AREA = 3300;
-/** A name that finds no room is shortened to this width, in px. */
+/** A name that does not fit is shortened to this width, in px. */
 const SHORT_NAME = 64;
-/** Where a name may be: turns from the outer side in sixteenths, and distances in radii. */
+/**
+ * The candidate positions for a node's name: angles from the outward direction in sixteenths of a
+ * turn, and distances in node radii.
+ */
 const TURNS = [0, 2, -2, 4, -4, 6, -6, 8, 1, -1, 3, -3, 5, -5, 7, -7];
 const DISTANCES = [1.5, 1.15];
-/** How many times as far from a name all other nodes should be, and must be. */
+/**
+ * A name should be 1.35 times, and must be 1.15 times, as far from every other node as from its
+ * own.
+ */
 const CLEARANCES = [1.35, 1.15];
 
 /**
+ * Lays out a network of discs, or of squares if there are many nodes.
  * @param {Scene} scene
  * @param {Size} size
  * @param {object} [options]
  * @param {number} [options.top] the height of the captions
  * @param {boolean} [options.hasTally]
- * @param {(node: Point, r: number) => Box[]} [options.marks] what names must not cover
+ * @param {(node: Point, r: number) => Box[]} [options.marks] further boxes around a node that names
+ *   must not cover
  */
 export function layOut(scene, size, { top = 0, hasTally = true, marks } = {}) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
@@ -67,8 +75,8 @@ export function layOut(scene, size, { top = 0, hasTally = true, marks } = {}) {
 const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header }) => byLinks(header));
 
 /**
- * A name that finds no room is shortened, and then replaced by the id. Without room for that, it
- * is shown only while its node is highlighted.
+ * Places the names of the nodes. A name that does not fit is shortened, then replaced by the node's
+ * id. If even that does not fit, it is shown only while the node is highlighted.
  * @param {Scene} scene
  * @param {Arrangement} arranged
  * @param {Box} area
@@ -95,7 +103,8 @@ function layOutNames({ trace, names, hasIds }, arranged, area, marks) {
 }
 
 /**
- * Prefers the outer side, where there are no links. The name must not seem to be another node's.
+ * The candidate boxes for a node's name, the best first. The outer side is preferred, because it
+ * has no links. Positions too close to another node are excluded.
  * @param {Point} node
  * @param {string} name
  * @param {Arrangement} arranged

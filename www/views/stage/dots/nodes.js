@@ -1,5 +1,5 @@
-// Draws nodes as discs that show what they hold, with marks for their role and their state. Where
-// there are hundreds, each is a plain square.
+// Draws nodes as discs that show their value, with marks for their role and state. With hundreds of
+// nodes, each is a plain square.
 
 import { glyph, mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -19,22 +19,24 @@ export const RING = 1.24;
 /** The size of the shape and the letter in a disc, in radii. */
 const GLYPH = 0.74;
 /**
- * How far the letter is below the middle of each shape.
+ * How far a letter's baseline lies below the centre of each shape, as a fraction of the font size.
  * @type {Record<string, number>}
  */
 const BASELINES = { up: 0.52, down: 0.14 };
-/** A square with a smaller half side has no room for its letter, in px. */
+/** The minimum half-width of a square, in px, for showing its letter. */
 const SQUARE_LETTER_FROM = 7.5;
 
 /**
- * What a node shows, unless it is Byzantine.
+ * How to draw a node that is not Byzantine. An algorithm's UI can supply its own.
  * @typedef {object} NodeLook
  * @property {(pen: Pen, frame: DotFrame, id: number) => void} disc
- * @property {(pen: Pen, frame: DotFrame, id: number) => void} marks around the disc
- * @property {(scene: Scene, id: number) => string} square its style
+ * @property {(pen: Pen, frame: DotFrame, id: number) => void} marks draws marks around the disc
+ * @property {(scene: Scene, id: number) => string} square the style name of the node when drawn as
+ *   a square
  */
 
 /**
+ * The name of the value that a node holds at the playhead, or null.
  * @param {Scene} scene
  * @param {number} id
  */
@@ -42,7 +44,7 @@ export const heldBy = ({ trace, index, now }, id) =>
   valueName(trace.header, index.votes.held(now, id));
 
 /**
- * A node shows the value that it holds, and whether it has decided.
+ * The default look: a node shows the value that it holds, and whether it has decided.
  * @type {NodeLook}
  */
 const HOLDING = {
@@ -55,6 +57,7 @@ const HOLDING = {
 };
 
 /**
+ * Draws all nodes, as discs or as squares depending on the layout.
  * @param {Pen} pen
  * @param {DotFrame} frame
  * @param {NodeLook} [look]
@@ -88,6 +91,7 @@ function drawDiscs(pen, frame, look) {
 }
 
 /**
+ * Draws a node's disc with its value at the pen's origin.
  * @param {Pen} pen
  * @param {number} r
  * @param {string | null} value
@@ -138,9 +142,10 @@ function drawByzantine(pen, r) {
 }
 
 /**
+ * Draws an offline node: a dashed, struck-out disc.
  * @param {Pen} pen
  * @param {number} r
- * @param {() => void} [body] shows through
+ * @param {() => void} [body] draws the node's normal content, which is shown faded
  */
 export function drawOffline(pen, r, body) {
   pen.ellipse(0, 0, r).paint('disc-off');
@@ -150,10 +155,10 @@ export function drawOffline(pen, r, body) {
 }
 
 /**
- * The mark of a decision.
+ * Draws the check mark of a node that has decided.
  * @param {Pen} pen
  * @param {number} r
- * @param {number} at both x and y
+ * @param {number} at both the x and the y coordinate of its centre
  */
 export function drawCheck(pen, r, at) {
   pen.ellipse(at, at, r).paint('badge', { width: Math.max(0.8, r / 5) });

@@ -1,5 +1,5 @@
-// The renderer of networks: nodes are discs. A message is a flag with its value, or a tag with its kind
-// or literal.
+// The default renderer for networks. Nodes are discs. A message is a flag with its value, or a tag
+// with its kind or Python literal.
 
 import { flag, FLAG_SCALE_MIN, mask, rect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';

@@ -1,4 +1,4 @@
-// The bar under the nodes that counts their values.
+// The bar under the nodes that shows how many nodes hold each value.
 
 import { glyph } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -12,17 +12,22 @@ import { sum } from '../scene.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
 /** @import { Scene } from '../scene.js' */
-/** @typedef {{style: string, text: string, count: number, value?: string}} Segment of the bar */
+/**
+ * @typedef {{style: string, text: string, count: number, value?: string}} Segment one coloured part
+ *   of the bar
+ */
 
-/** On a lower stage, the nodes need the room of the bar. */
+/** The minimum stage height, in px, for showing the bar. */
 const SHOWN_FROM = 170;
 const HEIGHT = { bar: 22, title: 20 };
-/** With less padding, a segment of the bar has no room for its text, in px. */
+/** A segment shows its text only if this much padding remains, in px. */
 const TEXT_PADDING_MIN = 4;
-/** The shape of a value needs more padding than this, in px. */
+/** A segment also shows its value's shape if more padding than this remains, in px. */
 const SHAPE_WIDTH = 17;
 
 /**
+ * Reserves space for the bar. Returns the bar's box (null if hidden), and `top`, where the nodes'
+ * area ends.
  * @param {Size} size
  * @param {boolean} hasTally
  */
@@ -30,7 +35,7 @@ export function layOutTally(size, hasTally) {
   if (!hasTally || size.height < SHOWN_FROM) return { top: size.height, bar: null };
   const width = size.width - 2 * MARGIN;
   const bar = { x: MARGIN, y: size.height - HEIGHT.bar - 2, width, height: HEIGHT.bar };
-  // On a circle, the name of the lowest node needs a line of its own.
+  // Leave an extra line for the name under the lowest node.
   return { top: bar.y - HEIGHT.title - 10, bar };
 }
 
@@ -38,6 +43,7 @@ export function layOutTally(size, hasTally) {
 const NATURAL = new Intl.Collator('en', { numeric: true });
 
 /**
+ * Counts how often each value occurs, ignoring nulls.
  * @param {(string | null)[]} values
  * @returns {[string, number][]} sorted by value
  */
@@ -50,7 +56,7 @@ export function countValues(values) {
 
 /**
  * @param {Pick<Scene, 'trace'>} scene
- * @returns {number[]} the nodes that a tally counts
+ * @returns {number[]} the nodes that the tally counts: those that are neither faulty nor clients
  */
 export function countedNodes({ trace: { header } }) {
   const faulty = new Set(header.faulty);
@@ -58,8 +64,9 @@ export function countedNodes({ trace: { header } }) {
 }
 
 /**
+ * Converts value counts to bar segments.
  * @param {[string, number][]} counts
- * @param {number} total of which the rest has no value
+ * @param {number} total the number of nodes. Those not in `counts` get a segment for "no value"
  * @returns {Segment[]}
  */
 export function segmentsOf(counts, total) {
@@ -75,6 +82,7 @@ export function segmentsOf(counts, total) {
 }
 
 /**
+ * Draws the tally bar with its title.
  * @param {Pen} pen
  * @param {Box} box
  * @param {string} title
