@@ -1,5 +1,5 @@
-// The inbox of a general: one row for each message, and how it counts them. It is for one round of
-// reports; tree.js draws more.
+// The inbox of a general: a row for each message received, and the resulting votes. It is used when
+// there is at most one round of reports (m <= 1); tree.js draws deeper runs.
 
 import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -13,13 +13,14 @@ import { votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
-/** With more generals there is only the count. */
+/** With more generals than this, the rows are omitted and only the vote count is shown. */
 const GENERALS_MAX = 13;
 
 /**
- * An order as a word or a letter, or an empty place for one.
+ * Renders an order (attack or retreat) as a chip, or an empty chip if there is no value.
  * @param {string | null | undefined} value
- * @param {{ isWord?: boolean, remark?: string | false }} [how] `remark` says why it is false
+ * @param {{ isWord?: boolean, remark?: string | false }} [how] `isWord` shows the word instead of
+ *   the letter, and `remark` says why the order is false
  */
 export function valueChip(value, { isWord = false, remark = false } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;
@@ -37,7 +38,7 @@ export const decisionText = (value) =>
   html`${t('inbox-so')} <b class="value value-${value}">${t(`inbox-so.${value}`)}</b>`;
 
 /**
- * A row for each general from which a message is due.
+ * Renders the inbox as a table, with a row for each general from which a message is expected.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -67,7 +68,7 @@ export function inboxTable(run, tick, node) {
 }
 
 /**
- * The votes and the decision.
+ * Renders a general's vote counts and its decision.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -84,7 +85,8 @@ export function resultLine(run, tick, node) {
 }
 
 /**
- * What a general has received and counted, in few words. Two generals count no votes.
+ * Renders a short summary of a general's inbox: its votes in OM(m), or the receipts it got in the
+ * two generals problem.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

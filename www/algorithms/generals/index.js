@@ -46,6 +46,6 @@ export default {
     lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
   world,
   resultWithoutRun,
-  // The armies march.
+  // Lessons play on after the run ends, to show the armies marching.
   epilogue: 0.25,
 };

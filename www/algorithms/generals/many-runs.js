@@ -1,4 +1,5 @@
-// What Many runs offers for generals. It begins with: how many generals tolerate how many traitors?
+// The options of the tab Many runs for the generals. The initial chart shows how many generals are
+// needed to tolerate how many traitors.
 
 import { t } from '../../i18n/index.js';
 
@@ -41,7 +42,7 @@ export function manyRuns({ n, m, faulty }) {
         key: 'm',
         label: t('runs-setting-depth'),
         values: [1, 2, 3, 4],
-        // OM(0) would have a commander and nobody else.
+        // Start at m = 1: with n = 3m + 1, m = 0 would leave only the commander.
         current: Math.max(m, 1),
         tied: (depth) => ({ n: 3 * depth + 1, t: depth }),
         needs: { rule: null },

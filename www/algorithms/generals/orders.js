@@ -1,4 +1,4 @@
-// What the generals of a run hold and count.
+// Queries about the orders that the generals of a run give, receive and hold.
 
 import { present } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -8,35 +8,46 @@ import { byKind } from '../../trace/events-by-kind.js';
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
 
+/** The commander's node id. */
 export const COMMANDER = 0;
 
 /**
- * Whether the generals pass the order on, as in OM(m). Otherwise they send receipts.
+ * Whether the run is OM(m), in which generals relay the order. Otherwise it is the two generals
+ * problem, in which they exchange receipts.
  * @param {Pick<Run, 'trace'>} run
  */
 export const isOral = ({ trace }) => trace.header.algorithm === 'om';
 
-/** @param {Pick<Run, 'trace'>} run */
+/**
+ * Whether the generals take one majority over all their messages (`rule=flat`), instead of
+ * recursive majorities.
+ * @param {Pick<Run, 'trace'>} run
+ */
 export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
 
 /**
  * @param {Run} run
- * @returns {Report & Partial<OmReport>} only OM(m) has all parts
+ * @returns {Report & Partial<OmReport>} the run's report, typed with the additional fields that
+ *   runs of OM(m) have
  */
 export const reportOf = ({ report }) => report;
 
-/** For each general, the event in which the order reached it, or in which it noticed that none came. */
+/**
+ * Maps each general to the event in which it received the commander's order, or noticed that the
+ * order was missing.
+ */
 const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
   const { round, node } = trace.events;
   const events = byKind(trace)
     .events('arrive', 'silence')
     .filter((event) => round[event] === 1);
-  // The first event counts.
+  // Reversed, so that each general's first event wins in the Map.
   return new Map(Array.from(events.toReversed(), (event) => [node[event], event]));
 });
 
 /**
- * A general's decision, or before that the order that it gives or has received.
+ * The value code of the order that a general holds at a tick: its decision, or before that the
+ * order that it gave or received. Null if it has none yet.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -62,7 +73,8 @@ export const silencesOf = ({ trace: { header, events }, index }, tick, node) =>
   );
 
 /**
- * The lieutenant whose report a lesson traces to the followed general, in the arrows and the tree.
+ * The lieutenant whose report a lesson currently highlights on its way to the followed general, in
+ * both the arrows and the tree. Null if there is none.
  * @param {import('../../views/stage/scene.js').Scene} scene
  * @returns {number | null}
  */

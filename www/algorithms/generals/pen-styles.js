@@ -3,9 +3,9 @@
 import { addStyles } from '../../draw/styles.js';
 
 addStyles({
-  // ground
+  // Styles for the background.
   'ring-inner': { stroke: 'line', width: 1, dash: [1, 5] },
-  // camp
+  // Styles for camps, their tallies and their armies.
   canvas: { fill: 'surface', stroke: 'ink', width: 1.5 },
   shade: { fill: 'sunken' },
   'tent-edge': { stroke: 'ink', width: 1.5 },
@@ -29,26 +29,26 @@ addStyles({
   'name-traitor': { fill: 'violated', size: 13, weight: 600, anchor: 'middle', halo: 'paper' },
   'group-name': { fill: 'accent', size: 13, weight: 600, anchor: 'middle' },
   'group-ring': { stroke: 'accent', width: 1.6 },
-  // city
+  // Styles for the city.
   'wall-faint': { stroke: 'line-2', width: 1, dash: [7, 4] },
   'wall-line': { stroke: 'ink-2', width: 1 },
   city: { fill: 'ink-2', face: 'serif', italic: true, anchor: 'middle' },
-  // routes and riders
+  // Styles for messengers.
   'rider-rim': { stroke: 'paper', width: 9 },
   'rider-lie': { fill: 'ink', stroke: 'violated', width: 2.4 },
   'rider-home': { fill: 'ink-2', opacity: 0.38 },
   'rider-ghost': { stroke: 'violated', width: 1.6, dash: [2, 2.4] },
   lance: { stroke: 'ink', width: 1.5 },
-  // legend and captions
+  // The style for values in the legend.
   'legend-value': { fill: 'value', weight: 700, halo: 'paper' },
-  // who told whom
+  // Styles for the tree of reports.
   branch: { stroke: 'ink-2', width: 1.2 },
   'branch-empty': { stroke: 'line-2', width: 1, dash: [2, 3] },
   'empty-disc': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [2, 3] },
   sure: { fill: 'value', stroke: 'surface', width: 1 },
   twig: { fill: 'ink', weight: 600, anchor: 'middle', halo: 'surface' },
   'twig-start': { fill: 'ink', weight: 600, halo: 'surface' },
-  // execution graph
+  // Styles for the execution graph.
   'order-a': { fill: 'attack-soft' },
   'order-r': { fill: 'retreat' },
   'order-lost': { fill: 'surface', stroke: 'ink-2', width: 1, dash: [1, 3] },

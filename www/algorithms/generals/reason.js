@@ -1,4 +1,5 @@
-// Why a general decides as it does. The votes and the majorities of OM(m) are the core's.
+// Explains a general's decision for the tab Details. The votes and majorities of OM(m) come from
+// the core, and are not recomputed here.
 
 import { capitalize, formatList, t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
@@ -13,7 +14,7 @@ import { votesOf } from './votes.js';
 /** @import { Context } from '../../views/details/parts.js' */
 
 /**
- * Such as "the commander and the branches 1 and 5".
+ * Names the sources of votes in a deep run, such as "the commander and the branches 1 and 5".
  * @param {Header} header
  * @param {number[]} ids
  */
@@ -26,7 +27,8 @@ function branchesText(header, ids) {
 }
 
 /**
- * The votes of OM(m): the commander's order, and one for each other lieutenant.
+ * Describes the votes that a lieutenant counts in OM(m): the commander's order, and one vote for
+ * each other lieutenant.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -97,8 +99,9 @@ function oralReason({ state, run }, node) {
 }
 
 /**
- * Each of two generals follows the last message that it waits for. After a restart or a forged
- * message the trace may not show which one that was.
+ * Explains a decision in the two generals problem, where each general decides by the last message
+ * that it expects. After a restart or a forged message, the trace may not show which message that
+ * was, so the generic explanation is used.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -126,6 +129,7 @@ function receiptReason(run, tick, node) {
 }
 
 /**
+ * Explains why a general holds or has decided its order, with markup for `coloredText`.
  * @param {Context} context
  * @param {number} node
  * @returns {string}

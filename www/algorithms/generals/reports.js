@@ -1,5 +1,5 @@
-// What one general heard, and how it decides: the inbox for one round of reports, the tree for
-// more. Details shows it, and so does a lesson beside the stage.
+// Shows what one general heard and how it decides: as an inbox for one round of reports, or as a
+// tree for more. It appears in the tab Details, and next to the stage in lessons.
 
 import { html, noChange, nothing } from 'lit';
 import { ORIGIN } from '../../draw/points.js';
@@ -20,13 +20,13 @@ import { drawOrder, shownLevels, treePicture } from './tree.js';
 
 /** The greatest height of a tree in Details, in px. */
 const TREE_HEIGHT = 800;
-/** The room for a tree on a sheet of A4, in px. */
+/** The space for a tree on an A4 page, in px. */
 const FIGURE_TREE = { width: 750, height: 960, isWhole: true };
-/** Beside the stage, so much of the height is for the legend and the words around the tree. */
+/** Next to the stage, this much height is reserved for the text around the tree, in px. */
 const WORDS_HEIGHT = 170;
 
 /**
- * How high the tree may be.
+ * The height available for the tree, in px.
  * @param {HTMLElement} el
  */
 function roomIn(el) {
@@ -59,6 +59,7 @@ function treePart(scene, tree, height) {
 }
 
 /**
+ * Renders the heading and the inbox table or report tree of a general.
  * @param {Scene} scene
  * @param {number} node
  * @param {ReportTree | null} tree null until the core has answered
@@ -71,7 +72,7 @@ export function inboxContent(scene, node, tree, height) {
 }
 
 /**
- * The tree of the selected lieutenant, for paper.
+ * The report tree of the selected lieutenant, as a printable figure.
  * @type {import('../../views/figures.js').Figure}
  */
 export async function figure(scene, commands) {
@@ -81,7 +82,7 @@ export async function figure(scene, commands) {
     selection,
     trace: { header },
   } = scene;
-  // The commander, with the id 0, has no tree. So a lieutenant is chosen in its place.
+  // `||` also skips id 0: the commander has no tree, so a lieutenant is shown instead.
   const node = selection?.id || listenerOf(run) || 1;
   const tree = await commands.query({ report_tree: { tick: now, node } });
   const hidden = tree.levels.length - shownLevels(tree, FIGURE_TREE.height).length;
@@ -115,7 +116,8 @@ export const mount = defineView((host, { commands }) => {
     render(state) {
       const run = store.run();
       drawn = null;
-      // The inbox of the run before stays until the new one is there, so the stage keeps its size.
+      // Keep the previous run's inbox until the new run is ready, so that the stage does not change
+      // size.
       if (!run) return state.phase === 'refused' ? forecast(state.preview?.valid) : noChange;
       const scene = sceneOf(run, state);
       const node = shownNode(state, run);
@@ -123,7 +125,8 @@ export const mount = defineView((host, { commands }) => {
       const isDeep = Number(run.trace.header.settings.m) > 1;
       const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
       drawn = tree && { scene, tree };
-      // Outside a lesson, the reason in Details has the result.
+      // Only lessons need the result line. In the tab Details, the explanation above already gives
+      // it.
       return html`<div class="inbox" ?data-deep=${isDeep}
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
         >${inboxContent(scene, node, tree, roomIn(el))}

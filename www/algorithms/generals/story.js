@@ -1,4 +1,4 @@
-// The story of a run of generals, and the sentences about its events.
+// The story of a run of generals, its status line, and the wording of its events.
 
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -24,6 +24,7 @@ import { votesOf } from './votes.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
+/** The story of a run of generals; cached per run. */
 export const story = memoizeWeak((/** @type {Run} */ run) =>
   narrate(run, {
     start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
@@ -77,14 +78,15 @@ function oralEntries(run) {
 }
 
 /**
- * In OM(m), the commander gives an order and decides nothing.
+ * The loyal generals' decision events. In OM(m) the commander is excluded, because it only gives
+ * the order.
  * @param {Run} run
  */
 const generalsDecisions = (run) =>
   decisionsOf(run).filter((event) => !isOral(run) || run.trace.events.node[event] !== COMMANDER);
 
 /**
- * What the commander tells whom.
+ * The story entry that says which order the commander sends to which lieutenants.
  * @param {Run} run
  * @returns {Entry[]}
  */
@@ -113,7 +115,7 @@ function orderEntries(run) {
 }
 
 /**
- * How a lieutenant comes to its decision.
+ * Describes a lieutenant's votes and the decision that follows from them.
  * @param {Run} run
  * @param {number} event
  */
@@ -156,9 +158,9 @@ function endText(run) {
 }
 
 /**
- * What the last sentence says of the commander.
+ * The commander's fate, which selects the wording of the story's last sentence.
  * @param {Run} run
- * @param {string | null} decision of the loyal lieutenants
+ * @param {string | null} decision the loyal lieutenants' decision
  */
 function commanderOf(run, decision) {
   const { byzantine, faulty } = run.trace.header;
@@ -169,7 +171,8 @@ function commanderOf(run, decision) {
 }
 
 /**
- * A report is quoted with all who have passed it on.
+ * The wording of an event about a relayed message, which quotes the whole chain of generals that
+ * passed the order on.
  * @type {NonNullable<AlgorithmUi['event']>}
  */
 export function event({ trace: { header }, index }, { node, message, letter }) {

@@ -1,6 +1,6 @@
-// The reports of a general as a tree, with the commander's order at the left. A leaf is a
-// message, and any other circle is the majority of those to its right. All majorities are the
-// core's. Levels for which there is no room are left out.
+// Draws the reports that a general received as a tree, with the commander's order as the root at
+// the left. A leaf is a message, and an inner circle is the majority of its children. The core
+// computes all majorities. Levels that do not fit are omitted.
 
 import { glyph } from '../../draw/figures.js';
 import { valueStyle } from '../../draw/values.js';
@@ -15,17 +15,20 @@ import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 
 /**
  * @typedef {Point & { level: Level, i: number, parent: Report | null, branch: number,
- *   isMajority: boolean, isLast: boolean }} Report `branch` is the general whose order it is about.
- *   Nothing stands to the right of the last ones
+ *   isMajority: boolean, isLast: boolean }} Report a circle of the tree. `branch` is the lieutenant
+ *   whose relayed order it concerns, and `isLast` marks a circle without visible children
  */
 
-/** The height of a leaf, in px. */
+/** The range of a leaf's row height, in px. */
 const ROW = { min: 12, max: 24 };
-/** The height of any other circle, with its votes above and its sender below, in px. */
+/** The height of an inner circle, with its votes above and its sender below, in px. */
 const INNER_ROW = 54;
 const ROOT_Y_MAX = 60;
 const MARGIN = { x: 24, y: 4, right: 76 };
-/** A traced branch is drawn down to the reports about its general, which have longer labels. */
+/**
+ * The layout when a lesson highlights one branch: three levels, with more space for the longer
+ * labels.
+ */
 const TRACED = { levels: 3, row: 36, right: 96 };
 
 /**
@@ -42,7 +45,7 @@ function heightOf(levels, row) {
 /**
  * @param {ReportTree} tree
  * @param {number} height
- * @returns {Level[]} those that fit into it
+ * @returns {Level[]} the top levels of the tree that fit into the height
  */
 export const shownLevels = ({ levels }, height) =>
   levels.filter(
@@ -50,13 +53,13 @@ export const shownLevels = ({ levels }, height) =>
   );
 
 /**
- * Each message has a row. The first child of a majority is the general's own message, and the
- * relays follow. With `rule=flat` there are no majorities, so that message is the parent of the
- * relays.
+ * Lays out the tree with one row per message. The first child of a majority is the message that the
+ * general received directly, and the relayed reports follow. With `rule=flat` there are no
+ * majorities, so the direct message is the parent of the relays.
  * @param {Level[]} levels
- * @param {Size} step from one level to the next, and from one row to the next
+ * @param {Size} step the distance between levels (width) and between rows (height)
  * @param {boolean} hasMajorities
- * @param {number | null} traced the only general whose branch is opened
+ * @param {number | null} traced if set, only this general's branch is expanded
  * @returns {Report[]}
  */
 function layOut(levels, step, hasMajorities, traced) {
@@ -97,14 +100,14 @@ function layOut(levels, step, hasMajorities, traced) {
 
 /**
  * @param {Report} report
- * @returns {number | null} a majority has none
+ * @returns {number | null} the id of the circle's message; null for a majority
  */
 const messageOf = ({ level, i, isMajority }) => (isMajority ? null : level.message[i]);
 
 /**
- * The levels of the picture, its rows, its greatest height, and the room for the labels of leaves.
+ * The levels to draw, the number of rows, the maximum height, and the right margin for leaf labels.
  * @param {ReportTree} tree
- * @param {number} height that is available
+ * @param {number} height the available height
  * @param {boolean} isTraced
  */
 function extentOf(tree, height, isTraced) {
@@ -123,10 +126,12 @@ function extentOf(tree, height, isTraced) {
 }
 
 /**
- * While a lesson traces the report of a general, the other branches show only their votes.
+ * The report tree as a picture. While a lesson highlights one general's report, the other branches
+ * are collapsed.
  * @param {Scene} scene
  * @param {ReportTree} tree
- * @param {Size & { isWhole?: boolean }} most the picture may be lower. `isWhole`: it is seen all at once
+ * @param {Size & { isWhole?: boolean }} most the maximum size. `isWhole` is true if the picture is
+ *   seen without scrolling
  * @returns {Picture}
  */
 export function treePicture(scene, tree, most) {
@@ -137,7 +142,7 @@ export function treePicture(scene, tree, most) {
   const width = size.width - MARGIN.x - right;
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
   const reports = layOut(levels, step, !isFlat(scene), traced);
-  // In Details the tree may be longer than the panel, and its root must be in sight.
+  // In the tab Details the tree may be taller than the panel, so keep its root near the top.
   if (!scene.focus && !most.isWhole) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
   /**
    * @param {Pen} pen
@@ -179,8 +184,8 @@ function drawEdge(pen, { index }, report) {
 }
 
 /**
- * It comes last in its group. Otherwise it would replace the SVG element under the pointer, and a
- * click that has begun on that element would be lost.
+ * Draws the highlight of a circle. It must come last in its group. Otherwise it would replace the
+ * SVG element under the pointer, and a click that began on that element would be lost.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Report} report
@@ -193,6 +198,7 @@ function drawHighlight(pen, scene, report, r) {
 }
 
 /**
+ * Draws an order as a coloured circle with the value's shape.
  * @param {Pen} pen
  * @param {string} value
  * @param {Point & { r: number }} circle

@@ -1,11 +1,12 @@
-// Looks up the votes by which the lieutenants of OM(m) decide. The core states them:
-// crate/algorithms/src/generals/trace_tables.rs.
+// Looks up the votes by which the lieutenants of OM(m) decide. The core records them in the trace;
+// see crate/algorithms/src/generals/trace_tables.rs.
 
 import { itemsUpTo, rowsByNode, sumsUpTo } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
+/** Builds the vote queries for a trace; cached per trace. */
 export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const { n, values, ticks } = trace.header;
   const { votes } = trace;
@@ -21,7 +22,8 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
     /** The greatest number in any tally. */
     most: Math.max(...Array.from({ length: n }, (_, node) => tally(ticks, node)).flat()),
     /**
-     * The same votes one by one. A missing message has the default value.
+     * The individual votes of a general up to a tick. A missing message counts with the default
+     * value.
      * @param {number} tick
      * @param {number} node
      * @returns {{ from: number, value: number, isMissing: boolean }[]} by sender

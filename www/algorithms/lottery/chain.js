@@ -1,6 +1,6 @@
-// The blocks of a run as a tree: in which block the chain of each node ends at a tick, and how
-// deep a payment is. A block is named by its position in the order of mining.
-// The genesis block is in no table and has the position -1.
+// The blocks of a run as a tree, with queries for each node's chain tip at a tick and for the
+// confirmation depth of a payment. Blocks are identified by their position in the order of mining.
+// The genesis block is not in the trace's tables, and has the position -1.
 
 import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeLast, memoizeWeak } from '../../trace/memoize.js';
@@ -17,8 +17,8 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  * @typedef {Object} Block
  * @property {number} position
  * @property {number} id
- * @property {number} parent  a position
- * @property {number[]} children  positions
+ * @property {number} parent the position of the parent block
+ * @property {number[]} children the positions of the child blocks
  * @property {number} height  0 for the genesis block
  * @property {number} miner
  * @property {number} tick
@@ -26,11 +26,12 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  */
 /** @typedef {{block: number, value: number}} Placement  a block that contains a payment */
 /**
- * `depth` is 1 in the last block.
+ * Where a payment is in a chain. `depth` is its number of confirmations: 1 if it is in the tip.
  * @typedef {{block: number, value: number, depth: number}} Depth
  */
 /**
- * A node has changed from the chain that ends in `old` to that of `head`, and gave up `depth` blocks.
+ * A chain reorganisation: a node switched its tip from block `old` to block `head`, discarding
+ * `depth` blocks.
  * @typedef {{tick: number, node: number, old: number, head: number, depth: number}} Reorganisation
  */
 /**
@@ -38,23 +39,26 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  * @property {Block[]} blocks     in the order of mining
  * @property {(tick: number) => number} countMinedUntil  the number of blocks mined up to the tick
  * @property {(id: number) => number | null} positionOf  the position of a block, by its id
- * @property {(tick: number, node: number) => number} head  the last block of the chain of a node
- * @property {(tick: number, node: number) => number} tipRow  its row in the table `tips`, or -1
- * @property {(tick: number) => number} best  the last block of the chain that most correct nodes
- *   have; among equals, the highest
+ * @property {(tick: number, node: number) => number} head the tip of a node's chain
+ * @property {(tick: number, node: number) => number} tipRow the row for a node's tip in the trace
+ *   table `tips`, or -1
+ * @property {(tick: number) => number} best the tip that most correct nodes have; on a tie, the
+ *   highest
  * @property {(block: number, head: number) => boolean} isAncestorOrSelf  whether the chain that ends in
  *   `head` contains a block
- * @property {(position: number) => number} heightOf  of the genesis block too
- * @property {(position: number) => string} nameOf  its height, with a letter if the run has several
- *   blocks of that height: 3a, 3b
- * @property {(payment: number) => Placement[]} placements  of any version, in the order of mining
+ * @property {(position: number) => number} heightOf the height of a block; 0 for the genesis block
+ * @property {(position: number) => string} nameOf a block's label: its height, plus a letter if
+ *   several blocks share that height (3a, 3b)
+ * @property {(payment: number) => Placement[]} placements the blocks that contain any version of a
+ *   payment, in the order of mining
  * @property {(payment: number, head: number) => Depth | null} depthIn  how deep the first placement
  *   of a payment is in the chain that ends in a head
  * @property {Reorganisation[]} reorganisations  by time
  */
 
 /**
- * @param {{ trace: Trace }} run or a scene
+ * The block tree of a run or scene; cached per trace.
+ * @param {{ trace: Trace }} run
  * @returns {Chain}
  */
 export const chainOf = ({ trace }) => buildChain(trace);
@@ -101,7 +105,7 @@ const buildChain = memoizeWeak((trace) => {
       (row) => ({
         tick: tips.tick[row],
         node: tips.node[row],
-        // The rows of a node follow each other.
+        // A node's rows in `tips` are consecutive, so the previous row has its previous tip.
         old: headIn(row - 1),
         head: headIn(row),
         depth: tips.replaced[row],
@@ -146,8 +150,9 @@ function growTree(trace) {
 }
 
 /**
- * A block takes its parent's letter, unless an earlier block of its height has it. Then it takes
- * the first free one. The only block of a height has no letter.
+ * Assigns the letters that tell apart blocks of the same height. A block inherits its parent's
+ * letter if that is still free at its height, and otherwise takes the first free one. A block
+ * without rivals gets no letter.
  * @param {Block[]} blocks
  * @returns {string[]} the letters by position. After z comes aa
  */
@@ -173,9 +178,9 @@ function lettersOf(blocks) {
 }
 
 /**
- * Numbers the blocks in the order of a depth-first walk. The descendants of a block are one
- * interval of these numbers, so a block is in a chain exactly if its interval contains the last
- * block.
+ * Builds a constant-time ancestor test. It numbers the blocks in depth-first order, so that a
+ * block's descendants form an interval. A block is then in a chain exactly if its interval contains
+ * the tip.
  * @param {Block[]} blocks
  * @param {number[]} roots
  * @returns {Chain['isAncestorOrSelf']}

@@ -24,8 +24,8 @@ const USUAL_POWER = '0.4';
 const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 
 /**
- * The share of the faulty miners together. A scenario gives it, or lists the power of each miner,
- * or gives all the same.
+ * The faulty miners' combined share of the mining power. A scenario gives this directly, or lists
+ * each miner's power, or gives all miners equal power.
  * @param {Valid} valid
  * @returns {string}
  */
@@ -44,8 +44,8 @@ export function attackerPower({ n, faulty, values }) {
 const listsPowers = ({ power }) => listOf(power).length > 1;
 
 /**
- * Gives the attacker a share. Listed powers become percentages, and keep their proportions on
- * either side.
+ * The new `power` setting for a given attacker's share. A list of powers is rescaled to
+ * percentages, keeping the proportions among the attackers and among the honest miners.
  * @param {Valid} valid
  * @param {number} share
  */
@@ -70,7 +70,8 @@ const attackerControl = ({ faulty, values }) => ({
   value: faulty.length > 0 ? values.strategy : 'none',
   positions: ['none', 'selfish', 'private'],
   textOf: (strategy) => t(`control-attacker.${strategy}`),
-  // The strategy decides whether there is a merchant, and how many blocks show its effect.
+  // Reset the settings whose defaults depend on the strategy, such as the merchant and the number
+  // of blocks.
   change: (strategy) => ({
     client: null,
     blocks: null,
@@ -84,6 +85,7 @@ const attackerControl = ({ faulty, values }) => ({
 });
 
 /**
+ * The controls for a lottery. Which ones appear depends on the attacker's strategy.
  * @param {Valid} valid
  * @returns {Control[]}
  */

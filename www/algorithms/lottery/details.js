@@ -1,5 +1,5 @@
-// What the lottery adds to the Details and the events of gossip: the merchant, and the names of
-// blocks.
+// The lottery's additions to gossip's details and event descriptions: the merchant, and the names
+// of blocks.
 
 import { t } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
@@ -30,6 +30,7 @@ function blockText(run, id) {
 }
 
 /**
+ * The label "merchant" if the node is the run's merchant; otherwise false.
  * @param {Run} run
  * @param {number} node
  */
@@ -44,7 +45,7 @@ export const details = {
     const block = ABOUT_BLOCK.includes(type)
       ? fact(t(`details-content.${type}`), blockText(run, present(run.trace.messages.about, id)))
       : undefined;
-    // The fields call a block 3_1, and the stage calls it 5a.
+    // Hide the raw fields, which would call a block 3_1 where the stage calls it 5a.
     return { ...messageDetails(context, id, block), hidesFields: true };
   },
 };

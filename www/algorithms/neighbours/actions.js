@@ -1,5 +1,5 @@
-// The actions of a node among neighbours: they change its first value, or its edges. Each change
-// makes a new scenario, so it has an undo and a link.
+// The actions on a node in a vote among neighbours: changing its initial value or its edges. Each
+// change produces a new scenario, so it can be undone and shared.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -18,8 +18,8 @@ import { hasRoundTable } from './stage-choice.js';
  * Adds or removes the edge from a node to each of some others. The scenario then lists all its
  * edges, and the positions of its nodes, so that none of them moves.
  * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
- * @param {number[]} nodes the common end comes first
- * @returns {EditedRun | null} null without another end
+ * @param {number[]} nodes the first node is toggled against each of the others
+ * @returns {EditedRun | null} null if there is only one node
  */
 export function toggleEdges({ run, scenario }, [node, ...peers]) {
   if (peers.length === 0) return null;
@@ -41,10 +41,10 @@ export function toggleEdges({ run, scenario }, [node, ...peers]) {
 const EDGES = { name: 'edges', edit: toggleEdges };
 
 /**
- * A button for each value of a run.
+ * Renders a button for each value of a run.
  * @param {import('../../trace/run.js').Run} run
  * @param {string} label
- * @param {number} chosen the number of a value
+ * @param {number} chosen the code of the selected value
  * @param {(value: number) => void} choose
  */
 export function valueChoice({ trace }, label, chosen, choose) {

@@ -8,7 +8,9 @@ import { choiceControl, labelOf } from '../../ui/fields.js';
 /** @import { Control } from '../../store/controls.js' */
 
 const NODES_MAX = 36;
-/** Beyond `NODES_MAX`, the control of a grid or a ring steps through the squares of these sides. */
+/**
+ * Beyond `NODES_MAX`, the node count of a grid or ring steps through the squares of these numbers.
+ */
 const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
 const FIELD_GRAPHS = ['grid', 'ring'];
 /** The controls limit a vote among all to this many rounds. A thousand would be slow to compute. */
@@ -50,7 +52,8 @@ const graphControl = ({ n, values, faulty }) => ({
     graph,
     edges: null,
     positions: null,
-    // Thousands of nodes with hundreds of neighbours each would take long.
+    // When leaving a large grid or ring, shrink the network, because a large dense graph would be
+    // slow.
     ...(!FIELD_GRAPHS.includes(graph) &&
       FIELD_GRAPHS.includes(values.graph) &&
       n > NODES_MAX && {
@@ -62,6 +65,7 @@ const graphControl = ({ n, values, faulty }) => ({
 });
 
 /**
+ * The control for the faulty nodes' strategy. Choosing one adds a faulty node if there is none.
  * @param {Valid} valid
  * @returns {Control}
  */
@@ -96,7 +100,8 @@ function controlsAmongNeighbours(valid) {
     {
       ...liars,
       label: t('control-liars'),
-      // The last nodes of a grid would all be at its border, where they do less harm.
+      // Place the first liars at random. The last nodes of a grid are all on its border, where they
+      // do less harm.
       change: (/** @type {string} */ count) => ({
         ...liars.change(count),
         ...(count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
@@ -121,7 +126,10 @@ export function withFewRounds(valid, controls) {
   }));
 }
 
-/** @param {Valid} valid */
+/**
+ * The controls for a vote among neighbours or among all nodes.
+ * @param {Valid} valid
+ */
 export const controls = (valid) =>
   valid.algorithm === 'neighbours'
     ? controlsAmongNeighbours(valid)

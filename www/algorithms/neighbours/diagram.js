@@ -29,13 +29,15 @@ import { FIGURE_SIZE } from '../../ui/picture.js';
 const ROWS_MAX = 20;
 const ROW_HEIGHT = 24;
 const TOP = 34;
-/** So many rows fill a sheet of A4. */
+/** The number of rows that fill an A4 page. */
 const FIGURE_ROWS_MAX = 42;
 /** If columns would be narrower than this many px, some nodes are left out. */
 const COLUMN_MIN = 4;
 const COLUMN_MAX = 96;
 
 /**
+ * Lays out the table for a given width in px. If the nodes do not all fit, only every k-th is
+ * shown.
  * @param {Run} run
  * @param {number} width
  * @returns {Table}
@@ -44,7 +46,7 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const { n } = run.trace.header;
   const { rounds } = run.index.votes;
   const left = labelWidth(rounds);
-  // The stage of a larger vote has the counts as a bar or a chart.
+  // Larger votes need no column of counts, because their stage shows the counts as a bar or chart.
   const beside = hasRoundTable(run) ? 'counts' : null;
   const free = Math.max(60, width - left - (beside ? COUNTS + 6 : 14));
   const stride = Math.ceil((n * COLUMN_MIN) / free);
@@ -55,8 +57,9 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
 }
 
 /**
+ * The table of the current run as a picture; null if there is no run.
  * @param {Store} store
- * @param {Size} size of which the width counts
+ * @param {Size} size only the width is used
  * @returns {Picture | null}
  */
 export function picture(store, { width }) {
@@ -75,6 +78,7 @@ const pictureOf = (scene, table) => ({
 });
 
 /**
+ * The note under the table that explains how to read it.
  * @param {Run | null} run
  * @param {number} width
  */
@@ -91,8 +95,9 @@ export function noteText(run, width, hasAnswers = true) {
 }
 
 /**
- * The rounds up to the playhead, for paper. Of too many, it has the latest. Without answers it has
- * the earliest, because the user needs the starting values.
+ * The table up to the playhead, as a printable figure. If there are too many rounds it shows the
+ * latest, or for a figure without answers the earliest, because the exercise needs the initial
+ * values.
  * @param {Scene} scene
  */
 export function figure(scene) {

@@ -1,6 +1,6 @@
-// Dragging over the stage of neighbours, and the toolbar that explains it. On a field it paints
-// starting values, and in a small network it adds or removes an edge. Each drag makes a new
-// scenario, so it has an undo and a link.
+// Drag gestures on the stage of a vote among neighbours, and the toolbar that explains them. On a
+// large field, dragging paints initial values. In a small network, it adds or removes an edge. Each
+// drag produces a new scenario, so it can be undone and shared.
 
 import { html, nothing } from 'lit';
 import { distanceTo } from '../../draw/arrow.js';
@@ -24,15 +24,17 @@ import { neighbours } from './stage/renderer.js';
 
 /**
  * @typedef {object} Drag
- * @property {(to: Point) => StageOptions} move returns what the stage shows meanwhile
- * @property {() => ((moment: RunMoment) => EditedRun | null) | null} edit at the end, if it has one
+ * @property {(to: Point) => StageOptions} move follows the pointer, and returns the preview for the
+ *   stage
+ * @property {() => ((moment: RunMoment) => EditedRun | null) | null} edit the edit to apply when
+ *   the drag ends, if any
  */
 
-/** A pointer that moves less than this many px clicks. */
+/** A pointer that moves less than this, in px, counts as a click rather than a drag. */
 const DRAG_MIN = 5;
 /** The radius of the brush, as a share of the field's side. */
 const BRUSH_RADIUS = 0.04;
-/** How far beside a node an edge may begin or end, in px. */
+/** How close to a node a dragged edge must start or end, in px. */
 const REACH = 10;
 
 /**
@@ -47,7 +49,8 @@ export function nodesUnder({ nodes, r, square }, from, to) {
 }
 
 /**
- * Paints on the values that are shown. The run starts again from that picture.
+ * Starts a drag that paints over the displayed values. The result becomes the initial state of a
+ * new run.
  * @param {Scene} scene
  * @param {Size} size
  * @param {Point} start
@@ -72,7 +75,7 @@ function paint(scene, size, start, value) {
 }
 
 /**
- * Draws an edge from one node to another.
+ * Starts a drag that adds or removes an edge between two nodes.
  * @param {Scene} scene
  * @param {Size} size
  * @param {Point} start
@@ -99,7 +102,7 @@ function connect(scene, size, start) {
 }
 
 /**
- * What dragging does now.
+ * The current drag tool: `brush`, `edges`, or null if dragging is disabled.
  * @param {State} state
  * @param {Run | null} run
  */
@@ -112,11 +115,11 @@ function toolOf(state, run) {
 
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store, update, signal }, { commands }) => {
-  /** The number of the value that is painted. */
+  /** The code of the value that the brush paints. */
   let chosen = 0;
   /**
-   * From the press of a pointer until the click that follows its release. A drag goes on while
-   * the run of the drag before it is computed.
+   * The current drag, kept from `pointerdown` until the click after the release. It continues even
+   * while the previous drag's run is being computed.
    * @type {Drag & { start: Point, hasMoved?: boolean } | null}
    */
   let drag = null;
@@ -153,16 +156,17 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
     },
     pointerup() {
       const edit = drag?.edit();
-      // The new run removes what the drag has shown. A small slip on a node is still a click.
+      // After an edit, the new run clears the preview. Without an edit, the gesture counts as a
+      // click.
       if (edit) return void commands.editRun(edit);
       if (drag) show();
       drag = null;
     },
     pointercancel: () => show(),
-    // A finger that drags does not scroll the page, but two fingers still zoom.
+    // Stop a one-finger drag from scrolling the page, but still allow pinch zoom.
     touchmove: (event) =>
       drag && /** @type {any} */ (event).touches.length === 1 && event.preventDefault(),
-    // The end of a drag selects no node.
+    // Suppress the click at the end of a drag, so that it does not select a node.
     click: (event) => drag?.hasMoved && event.stopPropagation(),
   };
   for (const [type, listener] of Object.entries(listeners)) {

@@ -27,7 +27,7 @@ import './pen-styles.js';
  */
 export const describeVoter = (scene, node, explain) => [
   describeValues(scene, node)[0],
-  // The description is a list, in which other items may follow.
+  // Drop the final full stop, because this text becomes an item in a comma-separated list.
   plainText(explain(scene.run, scene.now, node)).replace(/\.$/, ''),
 ];
 
@@ -62,7 +62,7 @@ export default {
       reason: reasonOf(run, state.now, node),
       sections: note(!run.trace.header.has_messages && t('details-no-messages')),
     }),
-    // A majority vote has only the observer's rounds, which a message does not carry.
+    // Messages get no round subtitle: in a majority vote only an outside observer counts rounds.
     message: () => ({}),
   },
   diagram: () => diagram.mount,

@@ -1,5 +1,5 @@
-// What Many runs offers for votes. It begins with: does agreement last in spite of liars? Where the
-// nodes decide by themselves, it begins with: how many rounds do they need?
+// The options of the tab Many runs for votes. The initial chart shows whether agreement lasts
+// despite liars, or, if the nodes decide by themselves, how many rounds they need.
 
 import { t } from '../../i18n/index.js';
 import { lossAxis } from '../../store/controls.js';
@@ -10,12 +10,21 @@ import { sum } from '../../views/stage/scene.js';
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
 
-/** Runs with faulty nodes often use all their rounds, so they get a tenth of the usual limit. */
+/**
+ * The round limits for runs with faulty nodes. These runs often use all their rounds, so they get a
+ * tenth of the usual limit.
+ */
 const FAULTY_ROUNDS = { usual: 100, large: 1000 };
-/** Among more nodes than this, regions need more rounds to grow. */
+/**
+ * Votes with more nodes than this get a higher round limit, because regions take longer to grow.
+ */
 const LARGE_FROM = 256;
-/** Liars cause lucky rounds in which all agree, so a run must go on for so many rounds after one. */
+/**
+ * Liars can cause a round in which all nodes agree by luck, so agreement counts only if it lasts
+ * this many rounds.
+ */
 const LASTING_ROUNDS = 10;
+/** The values of `n` in a sweep over the number of nodes. */
 export const SIZES = [4, 6, 8, 11, 16, 21];
 /** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
@@ -28,7 +37,8 @@ export const faultyCounts = (n) =>
   [0, 1, 2, 3, 4, 5].map((i) => i * Math.ceil(n / 15)).filter((count) => 2 * count <= n);
 
 /**
- * The chance that a node starts with A. The other values share the rest equally.
+ * The sweep axis for the probability that a node starts with A. The other values share the rest
+ * equally.
  * @param {Valid['values']} values
  * @returns {Axis}
  */
@@ -69,7 +79,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
       key: 't',
       label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
       values: faultyCounts(n),
-      // The first liars are placed as their control places them.
+      // Place the liars at random, as the control above the stage does.
       needs: {
         ...withFaults,
         ...(algorithm === 'neighbours' && faulty.length === 0 && { faulty: 'random' }),

@@ -3,15 +3,15 @@
 import { addStyles } from '../../draw/styles.js';
 
 addStyles({
-  // the votes over time
+  // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'axis-end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
   'cell-faulty': { stroke: 'ink-2', width: 1 },
   'share-text': { fill: 'value', weight: 700 },
-  // what a node hears from its neighbours
+  // The style that fades the nodes which the selected node has not heard.
   veil: { fill: 'paper', opacity: 0.6 },
-  // the field
+  // Styles for the field of squares.
   'field-liar': { fill: 'ink' },
   'field-focus': { stroke: 'paper', width: 2.5 },
   'field-share': { fill: 'surface', size: 12.5, weight: 700, anchor: 'end', halo: 'value' },

@@ -1,5 +1,5 @@
-// Why a node of a vote holds its value: the votes that it counted, and what came of them. The
-// result is read from the trace.
+// Explains a node's value in a vote, for the tab Details: the votes that it counted, and the
+// result. Both are read from the trace.
 
 import { t } from '../../i18n/index.js';
 import { neighboursOf } from '../../trace/run.js';
@@ -14,6 +14,7 @@ import { lastTurn, notesOn } from './turns.js';
 /** @import { Turn } from './turns.js' */
 
 /**
+ * A message as a vote: its sender and its value.
  * @param {Run} run
  * @param {number} id a message
  * @returns {Vote}
@@ -24,7 +25,7 @@ export const voteIn = ({ trace: { messages } }, id) => ({
 });
 
 /**
- * The votes that a node has counted in a turn.
+ * Describes the votes that a node counted in one turn, and which neighbours were silent.
  * @param {Run} run
  * @param {number} node
  * @param {Turn} turn
@@ -42,7 +43,8 @@ function countedText(run, node, turn) {
 }
 
 /**
- * The last turn of a node. A run without messages has only the turns that change a value.
+ * Explains a node's value by its last turn. A run without messages records only the turns that
+ * changed a value.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

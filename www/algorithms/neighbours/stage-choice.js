@@ -3,13 +3,19 @@
 
 /** @import { Run } from '../../trace/run.js' */
 
-/** With more nodes, the columns of the table of rounds would be too narrow. */
+/**
+ * The maximum number of nodes for the table of rounds. With more, its columns would be too narrow.
+ */
 const COLUMNS_MAX = 60;
-/** With more nodes, the edges of any graph would hide them. */
+/**
+ * The maximum number of nodes to draw as discs with edges. With more, the edges would hide the
+ * nodes.
+ */
 const DISCS_MAX = 256;
 
 /**
- * Whether each node counts its own rounds, as in Ben-Or. A majority vote has those of its observer.
+ * Whether each node counts its own rounds, as in Ben-Or. In a majority vote, an outside observer
+ * counts the rounds.
  * @param {Pick<Run, 'trace'>} run
  */
 export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or';

@@ -1,4 +1,4 @@
-// The story of a vote, its state at a moment, and the sentences about its events.
+// The story of a vote, its status line, and the wording of its events.
 
 import { t } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
@@ -21,7 +21,10 @@ import { roundsOver } from './turns.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
-/** Of the rounds in which values change, the story reports these, and the last one. */
+/**
+ * Among the rounds in which values change, the story reports the 1st, 2nd, 3rd, 10th and so on,
+ * plus the last.
+ */
 const REPORTED = [1, 2, 3, 10, 100, 1000];
 
 /**
@@ -44,7 +47,8 @@ export const story = memoizeWeak((run) => {
       ...silenceEntries(run),
       ...firstEvent(run, kinds.events('toss')),
       ...roundEntries(run),
-      // The observer looks one tick after the round that the entry is about.
+      // The observer notices unanimity one tick after the round ends, so move the entry back to
+      // that end.
       ...firstEvent(run, unanimous, names).map((entry) => ({
         ...entry,
         tick: run.index.votes.endOf(events.round[unanimous[0]]),
@@ -59,7 +63,7 @@ export const story = memoizeWeak((run) => {
 });
 
 /**
- * The arguments of a sentence about the values of some nodes.
+ * The translation arguments that summarize the values of some nodes at a tick.
  * @param {Run} run
  * @param {number} tick
  * @param {number[]} nodes
@@ -78,7 +82,7 @@ export function status(run, tick) {
 }
 
 /**
- * Some of the finished rounds in which values change. Most happens early.
+ * Story entries for selected rounds in which values change, mostly early ones.
  * @param {Run} run
  * @returns {Entry[]}
  */
@@ -106,7 +110,8 @@ function roundEntries(run) {
 }
 
 /**
- * A majority vote has the rounds of its observer, even for a node that has missed some.
+ * The wording of a vote's events. They use the observer's round numbers, even for a node that has
+ * missed rounds.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['event']>}
  */
 export const event = (run, { kind, tick }) => ({

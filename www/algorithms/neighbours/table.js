@@ -20,14 +20,14 @@ import { lastSaid, lastTurn, roundsOver } from './turns.js';
 
 /**
  * @typedef {object} Table
- * @property {number[]} nodes its columns
- * @property {number} rows how many it has room for
+ * @property {number[]} nodes the node of each column
+ * @property {number} rows the number of rows that fit
  * @property {Size} cell
  * @property {number} left
- * @property {number} top of the first cell
- * @property {number} width of the whole picture
+ * @property {number} top the y of the first cell, in px
+ * @property {number} width the width of the whole picture
  * @property {'note' | 'counts' | null} beside what stands to the right of the cells
- * @property {boolean} [showsLater] it has the rounds after the playhead too, pale
+ * @property {boolean} [showsLater] true to also show the rounds after the playhead, faded
  */
 /** @typedef {ReturnType<typeof stateAfter> & { box: Box }} Cell */
 
@@ -43,19 +43,20 @@ export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
 /** Notes are beside the table only if that leaves columns of this width. */
 const COLUMN_MIN = 20;
 const LATER_OPACITY = 0.25;
-/** A lower stage has no room for the table below the network. */
+/** The minimum stage height, in px, for placing the table below the network. */
 const TABLE_BELOW_FROM = 330;
-/** A narrower stage has no room for the table beside the network. */
+/** The minimum stage width, in px, for placing the table beside the network. */
 const TABLE_BESIDE_FROM = 420;
-/** A lower stage has no room for rows of the full height. */
+/** The minimum stage height, in px, for rows of full height. */
 const HIGH_ROWS_FROM = 480;
-/** Cells up to this width have no room for the full gap. */
+/** Cells up to this width, in px, get a smaller gap. */
 const NARROW_CELL_MAX = 14;
-/** A narrower cell has no room for its letter. */
+/** The minimum cell width, in px, for showing a letter. */
 const LETTER_FROM = 10;
 
 /**
- * The table is under the network, or beside it on a low stage. `rest` is left for the network.
+ * Lays out the table on the stage: under the network, or beside it if the stage is flat. `rest` is
+ * the size that remains for the network.
  * @param {Scene} scene
  * @param {Size} size
  * @returns {Table & { rest: Size }}
@@ -64,7 +65,8 @@ export function layOutTable(scene, { width, height }) {
   const { n } = scene.trace.header;
   const { rounds } = scene.index.votes;
   const label = labelWidth(rounds);
-  // The room of the table does not depend on the number of rounds, which a fault can change.
+  // Use the default label width here, so that the layout does not jump when a fault changes the
+  // number of rounds.
   const margins = labelWidth(0) + 20;
   const isBeside =
     height < TABLE_BELOW_FROM && width >= TABLE_BESIDE_FROM && margins + 12 * n <= 0.56 * width;
@@ -90,7 +92,7 @@ export function layOutTable(scene, { width, height }) {
 /**
  * @param {Scene} scene
  * @param {number} node
- * @returns {number} the rounds that it has finished
+ * @returns {number} the number of rounds that the node has finished
  */
 function roundOf({ run, index, now }, node) {
   const hasDecided = hasLocalRounds(run) && index.decision(now, node) !== null;
@@ -121,6 +123,7 @@ function roundsIn(scene, { nodes, rows, showsLater }) {
 }
 
 /**
+ * The node whose column is at a point, or null.
  * @param {Table} table
  * @param {number} x
  * @param {number} y
@@ -132,6 +135,7 @@ export function nodeInTable({ nodes, rows, cell, left, top }, x, y) {
 }
 
 /**
+ * The round whose row is at a y coordinate.
  * @param {Scene} scene
  * @param {Table} table
  * @param {number} y
@@ -141,10 +145,11 @@ export const roundInTable = (scene, table, y) =>
   roundsIn(scene, table).rounds[Math.floor((y - table.top) / table.cell.height)];
 
 /**
+ * Draws the table of nodes by rounds.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Table} table
- * @param {number} [marked] a node
+ * @param {number} [marked] the node whose column is highlighted
  */
 export function drawTable(pen, scene, table, marked) {
   const { nodes, cell, left, top } = table;
@@ -173,7 +178,8 @@ export function drawTable(pen, scene, table, marked) {
     pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
     const ofRound = cells.filter((one) => one.round === round);
     const counted = ofRound.filter(({ isHonest }) => isHonest);
-    // Counts of a part of the nodes would show a lead that may not exist.
+    // Show the counts only once all nodes have finished the round. Partial counts could suggest a
+    // false lead.
     if (scene.hasAnswers && table.beside === 'counts' && ofRound.every(({ isOver }) => isOver))
       drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
   });
@@ -182,12 +188,12 @@ export function drawTable(pen, scene, table, marked) {
 }
 
 /**
- * The state of a node at the end of a round. In Ben-Or each node ends it at its own time, and a node
- * that has decided goes on voting for the others; its decision is what counts.
+ * The state of a node at the end of a round. In Ben-Or, each node ends a round at its own time, and
+ * keeps voting after it has decided; the table then shows its decision.
  * @param {Scene} scene
  * @param {number} node
  * @param {number} round
- * @param {number} tick at which the round ends, or the playhead if that is earlier
+ * @param {number} tick the end of the round, or the playhead if that is earlier
  */
 function stateAfter({ run, index: { votes, faults, decision } }, node, round, tick) {
   const decided = hasLocalRounds(run)
@@ -206,8 +212,8 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
 }
 
 /**
- * A value from a coin is a circle, and a decision has a frame. A faulty node has only an outline,
- * around a cross or around what it last said.
+ * Draws the cells. A value from a coin toss is a circle, and a decision has a frame. A faulty node
+ * gets only an outline, around a cross if it crashed or around the value that it last sent.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Cell[]} cells
@@ -231,7 +237,7 @@ function drawCells(pen, scene, cells) {
 }
 
 /**
- * How often the two most common values occur in the cells of a row.
+ * Draws the counts of the two most common values in a row.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Cell[]} cells
@@ -251,8 +257,8 @@ function drawCounts(pen, scene, cells, x, y) {
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Table} table
- * @param {number} rows that are filled
- * @param {number} [marked] a node
+ * @param {number} rows the number of filled rows
+ * @param {number} [marked] the node whose column is highlighted
  */
 function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   const names = nodes.map((node) => nodeName(scene.names, node));
@@ -269,7 +275,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
 }
 
 /**
- * Explains the shapes of the cells.
+ * Draws the key that explains the shapes of the cells.
  * @param {Pen} pen
  * @param {Scene} _
  * @param {Table} table
@@ -283,7 +289,8 @@ function drawKey(pen, _, { rows, cell, left, top, width }) {
 
 /**
  * @param {Scene} scene
- * @returns {{id: string, since: number} | null} how it ends, once it has
+ * @returns {{id: string, since: number} | null} how the run ends (agreement, a fixed point or a
+ *   cycle) and since which round; null before its end
  */
 function endingOf({ run, trace, index, now, hasAnswers }) {
   if (!hasAnswers || now < trace.header.ticks || index.votes.correct.length === 0) return null;

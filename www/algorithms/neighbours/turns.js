@@ -1,6 +1,7 @@
-// Looks up the turns of a majority vote: when a node has counted votes, which ones, and with what
-// result. The core states them: crate/algorithms/src/neighbours/trace_tables.rs. A run without
-// messages has only the turns that change a value, and no ballots.
+// Looks up the turns of a majority vote. In a turn, a node counts the votes that it has heard and
+// updates its value. The core records turns in the trace; see
+// crate/algorithms/src/neighbours/trace_tables.rs. A run without messages records only the turns
+// that change a value, without the individual votes.
 
 import { t } from '../../i18n/index.js';
 import { groupBy, groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
@@ -17,16 +18,16 @@ import { valueText } from '../../ui/values.js';
 /**
  * @typedef {object} Turn
  * @property {number} tick
- * @property {number} round of the observer
- * @property {number[]} heard the messages that count, by sender
- * @property {number} before its value
+ * @property {number} round the round, as counted by the outside observer
+ * @property {number[]} heard the messages whose votes were counted, ordered by sender
+ * @property {number} before the node's value before the turn
  * @property {number} after
  * @property {(typeof OUTCOMES)[number]} outcome
  * @property {number} most the votes for the most common value
  * @property {number} total all votes
  */
 
-/** Stands for the values of a liar that has told its neighbours different ones. */
+/** The symbol shown for a liar that has sent different values to different neighbours. */
 export const MIXED = '≠';
 
 const OUTCOMES = /** @type {const} */ (['no-votes', 'winner', 'tie', 'too-few']);
@@ -36,7 +37,8 @@ const turnsByNode = memoizeWeak((/** @type {Trace} */ { turns, header }) =>
 );
 
 /**
- * How many rounds are over at a tick. A limit of time or of messages cuts the last round short.
+ * The number of finished rounds at a tick. A last round that was cut off by a time or message limit
+ * does not count.
  * @param {Run} run
  * @param {number} tick
  */
@@ -70,7 +72,8 @@ export function lastTurn({ trace, index }, tick, node) {
 }
 
 /**
- * Why a vote that was counted in a turn may differ from the value of its sender.
+ * Why a counted vote differs from its sender's current value: `lie`, `altered`, `late` or
+ * `outdated`. Null if it has no flaw.
  * @param {Run} run
  * @param {Turn} turn
  * @param {number} id a message
@@ -83,8 +86,8 @@ export function flawOf({ trace: { messages }, index }, turn, id) {
 }
 
 /**
- * What was unusual about a turn: the node's own vote, a tie, too few votes, senders that were down, and each kind of flaw
- * among the votes, such as "Late vote from node 2."
+ * Sentences about anything unusual in a turn: the node's own vote, a tie, too few votes, senders
+ * that were down, and flawed votes, such as "Late vote from node 2."
  * @param {Run} run
  * @param {Turn} turn
  */
@@ -96,7 +99,8 @@ export function notesOn(run, turn) {
     const args = { who: nodesText(header, senders), count: ids.length };
     return flaw && t(`neighbours-flaw.${flaw}`, args);
   });
-  // A turn that comes after the last event of the run has the tick of that event.
+  // Check the tick before the turn, except at the end of the run, where later turns are recorded
+  // with the last event's tick.
   const before = turn.tick < header.ticks ? turn.tick - 1 : turn.tick;
   const down = turn.heard
     .map((id) => messages.from[id])
@@ -112,7 +116,7 @@ export function notesOn(run, turn) {
   ].flatMap((note) => note || []);
 }
 
-/** The messages that nodes have sent by themselves, by sender. */
+/** The messages of each sender, excluding duplicated and injected ones. */
 const sentBy = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   const own = byKind(trace)
     .messages('send')
@@ -121,7 +125,8 @@ const sentBy = memoizeWeak((/** @type {Run} */ { trace, index }) => {
 });
 
 /**
- * What a node said when it last sent messages. A liar shows this in place of its value.
+ * The value in the last messages that a node sent up to a tick. The stage shows this for a liar
+ * instead of its own value.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

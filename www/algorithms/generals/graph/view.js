@@ -1,4 +1,5 @@
-// The execution graph in the page. Below it are the messages of the chosen arrow or square.
+// The view of the execution graph. Below the graph it lists the messages of the selected arrow or
+// square.
 
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
@@ -27,7 +28,7 @@ import { FIGURE_SIZE } from '../../../ui/picture.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { Bundle } from './rounds.js' */
 
-/** The height of the line below the graph, in px. */
+/** The height of the hint line below the graph, in px. */
 const HINT_HEIGHT = 32;
 
 const layoutFor = memoizeLast(
@@ -45,6 +46,7 @@ function graphIn(store, { width, height }) {
 }
 
 /**
+ * The execution graph of the current run as a picture; null if there is no run.
  * @param {Store} store
  * @param {Size} room
  * @returns {Picture | null}
@@ -55,6 +57,7 @@ export function picture(store, room) {
 }
 
 /**
+ * The execution graph as a printable figure.
  * @param {Scene} scene
  * @returns {Picture}
  */
@@ -64,6 +67,7 @@ export function figure(scene) {
 }
 
 /**
+ * Renders one message in the list below the graph, with its relay path and value.
  * @param {Scene} scene
  * @param {number} id
  */
@@ -93,7 +97,8 @@ function messageList(scene) {
 }
 
 /**
- * Left and right go from bundle to bundle, up and down from receiver to receiver.
+ * The bundle to select after an arrow key. Left and right step through all bundles; up and down
+ * step through the receivers of the same sender.
  * @param {Scene} scene
  * @param {string} key an arrow key
  */
@@ -146,7 +151,8 @@ export const mount = defineView((host) => {
         >${messageList(graphIn(store, room()))}</div>`,
     updated({ lesson, now }, previous) {
       paint(query('svg'), picture(store, room()), room().scale);
-      // At the end of its run, a lesson is about the table, which may lie below a small stage.
+      // When a lesson's run ends, scroll down to the table of results, which may be out of view on
+      // a small stage.
       const end = store.run()?.trace.header.ticks ?? Infinity;
       if (lesson && now >= end && (previous?.now ?? 0) < end) el.scrollTop = el.scrollHeight;
     },

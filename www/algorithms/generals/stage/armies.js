@@ -15,13 +15,18 @@ import { COMMANDER, orderHeld } from '../orders.js';
 
 /** @typedef {ReturnType<typeof armiesOf>[number]} Army */
 
-/** More armies would hide the city. */
+/** Armies are drawn only up to this many generals, because more would hide the city. */
 const GENERALS_MAX = 10;
-/** The width in px that each army needs for a word. Otherwise it has only its colour and its
- * way. */
+/**
+ * The width that an army needs for its text label, in px. With less, only its colour and direction
+ * show its decision.
+ */
 const LABEL_FROM = 70;
 
-/** @param {CampFrame} frame */
+/**
+ * The positions and labels of the armies at the playhead; empty before the run has ended.
+ * @param {CampFrame} frame
+ */
 export function armiesOf(frame) {
   const { trace, index, layout, now, lastTick } = frame;
   const { n, ticks, values, faulty } = trace.header;
@@ -38,7 +43,7 @@ export function armiesOf(frame) {
     const at = pointBetween(from, to, share);
     const hasLabel =
       (value === 'a' ? (700 * layout.city.scale) / n : 140 * layout.scale) >= LABEL_FROM;
-    // Before the city it stands on the arrows between the generals.
+    // An attacking army ends up inside the ring, on top of the arrows between the generals.
     const isInside = value === 'a' && n > 3;
     const isFaint = isInside && frame.followedNode !== null;
     const label = hasLabel && !isFaint && !(isInside && hasArrows) ? t(`stage-army.${value}`) : '';
@@ -53,7 +58,8 @@ export function armiesOf(frame) {
 }
 
 /**
- * From the lowest camp it passes beside the flag.
+ * The path of an attacking army. From the bottom camp it is shifted sideways to avoid that camp's
+ * flag.
  * @param {Camp} camp
  * @param {Ring} layout
  * @returns {Point[]} where the march begins and ends
@@ -96,7 +102,7 @@ function awayFromCity({ x, y, side }, { scale, ring }) {
 }
 
 /**
- * The way that an army has come.
+ * Draws the trail of an army, from its camp to its current position.
  * @param {Pen} pen
  * @param {Army} one
  */

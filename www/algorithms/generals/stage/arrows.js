@@ -1,5 +1,6 @@
-// The arrows that stay when the riders have arrived: who told whom what. One arrow stands for all
-// messages from one general to another, and if that is a single message, a tag says its value.
+// The arrows that remain on the stage after the messengers have arrived, showing who told whom
+// what. One arrow represents all messages from one general to another. If that is a single message,
+// a tag shows its value.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
@@ -22,22 +23,28 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
 /**
  * @typedef {object} Arrow
  * @property {Route} route
- * @property {{ arrow: string }} data its sender and its receiver, for the pen
+ * @property {{ arrow: string }} data the sender and receiver, for a `data-arrow` attribute
  * @property {(string | null)[]} values in the order of sending; null for one that did not arrive
- * @property {number[]} rounds of these messages
+ * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
- * @property {boolean} isFaint it is neither an order nor for the followed general
+ * @property {boolean} isFaint true if the arrow is neither from the commander nor to the followed
+ *   general
  */
-/** @typedef {{ text: string, value: string | null }} Word on a tag, in the colour of its value */
+/**
+ * @typedef {{ text: string, value: string | null }} Word the text of a tag, and the value that
+ *   gives its colour
+ */
 
-/** Among more generals, only the arrows to the followed or selected one are drawn. */
+/** With more generals than this, only the arrows to the followed or selected general are drawn. */
 const ALL_MAX = 5;
 const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
-/** Between camps of a smaller scale, words would hide the arrows. */
+/** Below this camp scale, tags show letters, because words would hide the arrows. */
 const WORDS_FROM = 0.68;
-/** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not
- * compete. */
+/**
+ * The candidate positions for a tag, as fractions of its arrow, the best first. Positions near the
+ * sender are preferred, because the opposite arrow's tag is at the other end.
+ */
 const LABEL_POSITIONS = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
 
 /**
@@ -54,7 +61,8 @@ function isReportOf({ trace, index, followedNode }, id, general) {
 }
 
 /**
- * While a lesson traces a report, only its messages and the orders are shown.
+ * Whether a message is drawn. While a lesson highlights one lieutenant's report, only that report
+ * and the commander's orders are shown.
  * @param {Scene} scene
  * @param {number} id a message
  */
@@ -65,9 +73,9 @@ export function isShown(scene, id) {
 }
 
 /**
- * The route of some messages, as far as any of them has come.
+ * The route of messages between two generals, shortened if all of them stopped at a cut link.
  * @param {Frame} frame
- * @param {number[]} ids with the same ends
+ * @param {number[]} ids messages with the same sender and receiver
  */
 function wayOf(frame, ids) {
   const { from, to } = frame.trace.messages;
@@ -76,7 +84,10 @@ function wayOf(frame, ids) {
   return reach < 1 ? straightRoute(route.from, route.at(reach), 0, route.to) : route;
 }
 
-/** @type {(frame: Frame) => Arrow[]} */
+/**
+ * @type {(frame: Frame) => Arrow[]} the arrows for the messages that have arrived or been lost;
+ *   cached per frame
+ */
 export const arrowsOf = memoizeWeak((frame) => {
   const { trace, index, followedNode } = frame;
   const { n, values, outcomes } = trace.header;
@@ -103,6 +114,7 @@ export const arrowsOf = memoizeWeak((frame) => {
 });
 
 /**
+ * Draws the arrow for the messages from one general to another. It ends in a cross if none arrived.
  * @param {Pen} pen
  * @param {Pick<Arrow, 'route' | 'values' | 'hasFalse'>} arrow
  */
@@ -113,6 +125,8 @@ export function drawTrail(pen, { route, values, hasFalse }) {
 }
 
 /**
+ * The style name of an arrow: dotted if nothing arrived, dashed red for a lie, or else the colour
+ * of its value.
  * @param {Arrow['values']} values
  * @param {boolean} hasFalse
  */
@@ -123,7 +137,7 @@ export function trailStyle(values, hasFalse) {
 
 /**
  * @param {Arrow['values']} values
- * @returns {string} that of those that arrived, `u` if they differ
+ * @returns {string} the common value of the messages that arrived, or `u` if they differ
  */
 export function hueOf(values) {
   const [first, ...others] = values.filter((value) => value !== null);
@@ -131,8 +145,9 @@ export function hueOf(values) {
 }
 
 /**
+ * The text of an arrow's tag.
  * @param {string | null} value null for a message that did not arrive
- * @param {boolean} isWhole or else only its letter
+ * @param {boolean} isWhole true for the whole word, false for its letter
  * @returns {Word}
  */
 export function wordOf(value, isWhole) {
@@ -143,13 +158,14 @@ export function wordOf(value, isWhole) {
 /**
  * @param {Point} at
  * @param {Word} word
- * @param {number} size of the text
+ * @param {number} size the font size
  * @returns {Box}
  */
 const tagBox = (at, { text }, size) =>
   boxAround(at, Math.max(0.8 * size, textWidth(text, size, 700) / 2 + 0.5 * size), 0.8 * size);
 
 /**
+ * Draws a tag, a small rounded label, centred at a point.
  * @param {Pen} pen
  * @param {Point} at
  * @param {Word} word
@@ -161,15 +177,19 @@ export function drawTag(pen, at, word, size) {
   pen.text(text, at.x, at.y + 0.35 * size, value ? `tag-text.${value}` : 'tag-lost', { size });
 }
 
-/** @param {number} scale of the camps */
+/**
+ * The font size for tags and names, in px.
+ * @param {number} scale the scale of the camps
+ */
 export const textSize = (scale) => clamp(14 * scale, TEXT_MIN, 14);
 
 /**
- * Places the tag of each arrow where it covers nothing, at best no other arrow, or else not at all.
+ * Places a tag on each single-message arrow. A tag never covers an obstacle, and avoids other
+ * arrows if possible. A tag that fits nowhere is omitted.
  * @param {Arrow[]} arrows
- * @param {number} scale of the camps
+ * @param {number} scale the scale of the camps
  * @param {Box[]} obstacles
- * @param {boolean} hasLetters even where words would fit
+ * @param {boolean} hasLetters true to use letters even where words would fit
  */
 export function placeTags(arrows, scale, obstacles, hasLetters) {
   const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
@@ -191,11 +211,11 @@ export function placeTags(arrows, scale, obstacles, hasLetters) {
 }
 
 /**
- * Two generals who send receipts have a list beside each arrow, with a tag for each message. If
- * only the last one is lost, it stands apart, at the end of a way of its own.
+ * Lays out the messages of the two generals problem as a list of tags next to each arrow. A lost
+ * last message is placed apart, at the end of its own arrow.
  * @param {Arrow[]} arrows
- * @param {number} scale of the camps
- * @param {number} width of the stage
+ * @param {number} scale the scale of the camps
+ * @param {number} width the width of the stage
  */
 export function receiptsOf(arrows, scale, width) {
   const size = textSize(scale);
@@ -218,6 +238,7 @@ export function receiptsOf(arrows, scale, width) {
 }
 
 /**
+ * Draws the tags that `receiptsOf` has laid out.
  * @param {Pen} pen
  * @param {ReturnType<typeof receiptsOf>} receipts
  */

@@ -5,7 +5,7 @@ import { flag } from '../../../draw/figures.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 
-/** The outline of a tent, its opening, and its shaded half. */
+/** The SVG paths of a tent: its outline, its shaded half and its opening. */
 const TENT = 'M -25 0 Q -8 -14 0 -42 Q 8 -14 25 0 Z';
 const TENT_SHADE = 'M 0 -42 Q 8 -14 25 0 L 9 0 Q 6 -22 0 -42 Z';
 const TENT_OPENING = 'M -6.5 0 Q -1.5 -10 0 -24 Q 1.5 -10 6.5 0 Z';
@@ -26,6 +26,7 @@ const SOLDIER =
   'M -3 -19 L 3 -19 L 6.5 -14 L 3 -13 L 3 -9 L 6 0 L 2.5 0 L 0 -6.5 L -3.5 0 L -7 0 L -3.5 -9 Z';
 
 /**
+ * Draws a camp's tents: three for the form `tents`, and one for `tent`.
  * @param {Pen} pen
  * @param {'tents' | 'tent'} form
  */
@@ -49,9 +50,10 @@ function tent(pen) {
 }
 
 /**
+ * Draws a camp's flagpole. The flag is furled if there is no value.
  * @param {Pen} pen
  * @param {string | null} value the value that the flag shows, if there is one
- * @param {number} scale at which the pen draws
+ * @param {number} scale the pen's current scale
  */
 export function banner(pen, value, scale) {
   pen.move(0, -38).line(0, -82).paint('pole');
@@ -71,7 +73,7 @@ export function rider(pen, style) {
 /**
  * Four soldiers who march to the right.
  * @param {Pen} pen
- * @param {string} value their colour
+ * @param {string} value the value whose colour they have
  */
 export function army(pen, value) {
   for (const x of [-18, -6, 6, 18]) {

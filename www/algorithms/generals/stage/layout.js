@@ -11,7 +11,7 @@ import { cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
 /**
  * @typedef {Object} Camp
  * @property {number} id
- * @property {number} x      the middle of its ground
+ * @property {number} x the centre of the camp's base
  * @property {number} y
  * @property {number} side where its tally stands: 1 for right of the camp, -1 for left
  */
@@ -22,14 +22,15 @@ import { cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
  * @property {Camp[]} nodes     by id
  * @property {number} scale     of every camp
  * @property {'tents' | 'tent' | 'disc'} figure  how a camp is drawn at this scale
- * @property {number} gap       between neighbours
+ * @property {number} gap the distance between neighbouring camps, in px
  * @property {number} riderScale
  * @property {(from: number, to: number) => Route} route
  */
 
 /**
- * The measures of a camp at scale 1: its width with tally and queue, half of its own width, the
- * heights above and below the ground, and its tally. The numbers below the tally do not scale.
+ * The dimensions of a camp at scale 1, in px: its width including tally and queue, half its own
+ * width, its height above and below the ground line, and its tally's width and offset. The numbers
+ * below the tally are not scaled.
  */
 export const CAMP = Object.freeze({
   width: 168,
@@ -43,6 +44,7 @@ const CITY = Object.freeze({ half: 92, over: 92, under: 28 });
 const LARGEST = 1.2;
 
 /**
+ * Lays out the city and `n` camps on a stage of the given size.
  * @param {number} n
  * @param {Size} size
  * @returns {Ring}
@@ -54,7 +56,8 @@ export function arrangeCamps(n, { width, height }) {
   const gap = n > 1 ? distanceBetween(nodes[1], nodes[0]) : Infinity;
   const city = { x: ring.x, y: ring.y + 18 * scale, scale: cityScale(ring, scale) };
   const riderScale = clamp(scale, 0.55, 1);
-  // Where camps are small, their names are numbers.
+  // The space that routes leave for a camp's name. Small camps need less, because they show only a
+  // number.
   const name = { x: scale < 0.5 ? 40 : 66, y: 18 * scale + 20 + 52 * riderScale };
   const route = cacheRoutes(nodes, (from, to) =>
     curvedRoute(from, to, around(city), 58 * Math.max(scale, 0.1), name),
@@ -105,7 +108,7 @@ function ringFor(scale, width, height) {
 
 /**
  * @param {{rx: number, ry: number}} ring
- * @returns {number}  by Ramanujan's first formula
+ * @returns {number} the circumference of the ellipse, by Ramanujan's first approximation
  */
 function circumference({ rx, ry }) {
   return Math.PI * (3 * (rx + ry) - Math.sqrt((3 * rx + ry) * (rx + 3 * ry)));
@@ -114,7 +117,7 @@ function circumference({ rx, ry }) {
 /**
  * @param {{rx: number, ry: number}} ring
  * @param {number} camp  the scale of the camps
- * @returns {number}  the city, well inside the ring
+ * @returns {number} the scale at which the city fits well inside the ring
  */
 function cityScale({ rx, ry }, camp) {
   return Math.max(0.2, Math.min(1.05, (rx * 0.34) / CITY.half, (ry * 0.5) / CITY.over, camp * 1.5));

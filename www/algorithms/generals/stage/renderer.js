@@ -35,13 +35,13 @@ import { drawQueue, drawScrolls, drawTally, nameWidth, votesPerBrick } from './t
 /** @typedef {ReturnType<typeof layOut>} CampLayout */
 /** @typedef {Frame<CampLayout>} CampFrame */
 
-/** The boxes around the figures, at scale 1. */
+/** The bounding boxes of the city, a camp and a horse, at scale 1. */
 const CITY_BOX = { x: -125, y: -97, width: 250, height: 124 };
 const CAMP_BOX = { x: -62, y: -101, width: 124, height: 124 };
 const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
-/** The area that each rider needs at scale 1, in square pixels. */
+/** The stage area that one rider needs at scale 1, in px². It limits how many riders are drawn. */
 const RIDER_AREA = 16_000;
-/** The name would be wider than a city of a smaller scale. */
+/** The minimum city scale for showing its name, which would otherwise be wider than the city. */
 const CITY_NAME_FROM = 0.6;
 
 /** @type {Renderer<CampLayout>} */
@@ -76,8 +76,8 @@ function layOut(scene, size) {
 }
 
 /**
- * Names are under their camps if all of them fit and differ, else ids are. The commander's name is
- * over its crown, because its messengers all leave downwards.
+ * Places the generals' names under their camps, or only their ids unless all names fit and are
+ * distinct. The commander's name goes above its crown, because its messengers all leave downwards.
  * @param {Scene} scene
  * @param {Ring} arranged
  */
@@ -109,7 +109,8 @@ const nameBox = ({ text, x, y, size }) =>
   scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2);
 
 /**
- * The city, and of each camp its tents, flag, tally, queue and name; and the tags of arrows.
+ * The boxes that labels must not cover: the city, the arrows' tags, and each camp's tents, flag,
+ * tally, queue and name.
  * @param {CampFrame} frame
  */
 function obstacles(frame) {
@@ -128,10 +129,10 @@ function obstacles(frame) {
 }
 
 /**
- * The box of a figure that stands at a point. Its measures are those at scale 1.
+ * The bounding box of a figure whose foot is at a point. The dimensions are given at scale 1.
  * @param {Point} foot
  * @param {number} scale
- * @param {number} shift to the right
+ * @param {number} shift the offset of the box's centre to the right
  * @param {number} width
  * @param {number} above
  * @returns {Box}
@@ -146,6 +147,7 @@ function scaled({ x, y }, scale, shift, width, above, below = 12) {
 }
 
 /**
+ * Draws the rings on the ground and the city.
  * @param {Pen} pen
  * @param {{ layout: Ring }} frame
  */
@@ -190,7 +192,7 @@ function drawNodes(pen, frame) {
 const tagsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const { layout, followedNode, trace } = frame;
   const isTraced = tracedGeneral(frame) !== null;
-  // The inbox says more clearly what many messages on one arrow say.
+  // Omit the tags when the followed general's inbox already shows the values more clearly.
   const isInInbox = followedNode !== null && (trace.header.rounds > 2 || isFiltered(frame));
   if (!isOral(frame) || (isInInbox && !isTraced)) return [];
   const taken = [
@@ -263,7 +265,7 @@ export function drawCampFigure(pen, { scale, figure }, { id, value, traitor }) {
 }
 
 /**
- * A camp among hundreds.
+ * Draws a camp as a plain disc, for runs with hundreds of generals.
  * @param {Pen} pen
  * @param {number} scale
  * @param {string | null} value
@@ -278,7 +280,7 @@ function drawDisc(pen, scale, value, traitor) {
 }
 
 /**
- * Riders on their way back, and outlines of missing ones.
+ * Draws the messengers on their way back, and dotted outlines for withheld messages.
  * @param {Pen} pen
  * @param {CampFrame} frame
  */
@@ -335,7 +337,7 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isFalse, isHighlight
 function drawNames(pen, frame) {
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightOf(frame, 'node', id)) return;
-    // In any script a letter is at most 1.5 times as wide as high.
+    // A generous box for the cached bitmap: it allows 1.5 times the font size per character.
     const box = scaled({ x, y }, size, 0, 1.5 * text.length + 1, 1.4, 0.8);
     const style = isTraitor(frame, id) ? 'name-traitor' : 'name';
     pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));

@@ -1,5 +1,5 @@
-// The end of a run that is too large to carry out, if the core knows it: the camps with the flags of
-// their decisions, and a sentence.
+// Shows the outcome of a scenario that is too large to simulate, if the core can compute it: the
+// camps with the flags of their decisions, and a summary sentence.
 
 import { t } from '../../../i18n/index.js';
 import { markedValue } from '../../../ui/values.js';

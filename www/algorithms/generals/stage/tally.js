@@ -1,5 +1,5 @@
-// Draws what stands beside a camp: blocks for the votes it counts, and scrolls for the messages
-// that wait for its messenger.
+// Draws the indicators next to a camp: stacked bricks for the votes that its general has counted,
+// and scrolls for the messages that wait for its messenger.
 
 import { glyph } from '../../../draw/figures.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -15,22 +15,23 @@ import { votesOf } from '../votes.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
 const BRICKS = 16;
-/** From this scale on, all camps show their numbers. */
+/** The minimum camp scale for showing the counts as numbers. */
 const NUMBERS_FROM = 0.5;
-/** How far from the middle of a camp its scrolls stand, at scale 1. */
+/** The distance of the scrolls from the camp's centre, in px at scale 1. */
 const QUEUE_AT = 66;
 /** The box around five scrolls, at scale 1. */
 const QUEUE_BOX = Object.freeze({ x: -9, y: -32, width: 18, height: 34 });
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
 
 /**
- * How many votes one block stands for: the same for all camps at all moments.
+ * How many votes one brick represents. It is the same for all camps throughout a run.
  * @param {Scene} scene
  * @returns {number}  1, 2, 5, 10, 20, 50, ...
  */
 export const votesPerBrick = ({ trace }) => niceStep(votesOf(trace).most / BRICKS);
 
 /**
+ * Draws a camp's vote tally: a column of bricks for each order, with the counts below.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout
@@ -84,8 +85,8 @@ function hasNumbers(scene, { scale }, id, text, width) {
 }
 
 /**
- * The width for the name under a camp, between the numbers beside it, or where there are none,
- * between the names of its neighbours.
+ * The width available for the name under a camp, in px. It is limited by the numbers beside the
+ * name, or else by the neighbours' names.
  * @param {Scene} scene
  * @param {Ring} layout
  * @returns {number}
@@ -100,7 +101,7 @@ export function nameWidth({ trace }, { scale, gap }) {
  * @param {Pen} pen
  * @param {string} style
  * @param {{x: number, y: number, scale: number}} foot
- * @param {number} bricks  the last one may be a part
+ * @param {number} bricks the number of bricks, which may be fractional
  */
 function drawColumn(pen, style, { x, y, scale }, bricks) {
   if (bricks === 0) return;
@@ -117,8 +118,8 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
 /**
  * @param {Pen} pen
  * @param {{x: number, y: number}} at
- * @param {number[]} counts  of the two columns
- * @param {boolean} decided  the counts are compared
+ * @param {number[]} counts the counts of the two columns
+ * @param {boolean} decided true to show a comparison sign between the counts
  */
 function drawScore(pen, { x, y }, [first, second], decided) {
   const sign = !decided ? '·' : first > second ? '>' : first < second ? '<' : '=';
@@ -129,7 +130,7 @@ function drawScore(pen, { x, y }, [first, second], decided) {
 }
 
 /**
- * Draws the waiting messages on the other side of the camp.
+ * Draws the messages that wait for a camp's messenger, on the side opposite its tally.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout
@@ -150,6 +151,7 @@ export function drawQueue(pen, scene, layout, { id, x, y, side }) {
 }
 
 /**
+ * Draws a stack of scrolls at the pen's origin.
  * @param {Pen} pen
  * @param {number} count
  */

@@ -1,5 +1,6 @@
-// Generals in the worlds of a lesson. Three generals, or three groups, are a triangle with their
-// inboxes under it. Equal inboxes of neighbouring worlds are joined.
+// How the generals appear in a lesson's side-by-side runs (worlds). Three generals, or three
+// groups, are drawn as a triangle with their inboxes below. Identical inboxes in adjacent worlds
+// are linked, to show that a general cannot tell those worlds apart.
 
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
@@ -58,8 +59,8 @@ function inboxOf(world, node) {
 }
 
 /**
- * All that a node receives in a run: the values by round, phase and path. A literal stands for
- * itself, because it may have another name in another run.
+ * Everything that a node receives in a run, keyed by round, phase and relay path. Python literals
+ * are compared by their text, because their value names can differ between runs.
  * @param {Run} run
  * @param {number} node
  * @returns {Map<string, string>}
@@ -79,8 +80,8 @@ function receivedBy({ trace: { header, events, messages }, index }, node) {
 }
 
 /**
- * Whether a node is honest in two runs, and has by now received all that it will: the same in
- * both.
+ * Whether a node cannot tell two runs apart: it is honest in both, it receives the same messages in
+ * both, and all of them have arrived by the tick.
  * @param {Run} here
  * @param {Run} there
  * @param {number} node
@@ -99,9 +100,10 @@ export function hasSameInbox(here, there, node, tick) {
 }
 
 /**
- * A loyal commander in one of two worlds must be obeyed, and so in both.
+ * If the commander is loyal in just one of two indistinguishable worlds, explains that the
+ * lieutenant must obey there, and so acts the same in both.
  * @param {World[]} worlds
- * @param {number} i the first of the two
+ * @param {number} i the index of the first of the two worlds
  */
 function dutyText(worlds, i) {
   const loyal = [i, i + 1].filter((k) => !worlds[k].run.trace.header.faulty.includes(0));
@@ -115,7 +117,8 @@ function dutyText(worlds, i) {
 }
 
 /**
- * Joins the equal inboxes of neighbouring worlds. Without inboxes, it speaks of the followed node.
+ * Renders the links between identical inboxes of adjacent worlds. If the worlds are not drawn as
+ * triangles, it compares the followed node.
  * @param {World[]} worlds
  * @param {number | null} follow
  */

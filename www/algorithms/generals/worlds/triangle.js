@@ -20,17 +20,17 @@ import { straightRoute } from '../../../views/stage/route.js';
 /** @typedef {{ run: Run, tick: number, groupSize: number }} Moment */
 /** @typedef {Moment & ReturnType<typeof layOut>} Triangle */
 
-/** The tents have merged after this share of the run. */
+/** The tents of a group have merged after this fraction of the run. */
 const MERGE = 0.3;
 /** How far apart the tents of a group stand, at scale 1. */
 const SPACING = 50;
-/** From this width on, names and values are words. */
+/** The minimum picture width, in px, for writing names and values as words. */
 const WORDS_FROM = 250;
-/** Groups that are nearer to the middle leave no room for arrows between them, in px. */
+/** If groups are closer than this to the middle, in px, the arrows between them run below them. */
 const ARROW_ROOM_MIN = 26;
 /** An arrow up to this length has no room for a word, in px. */
 const SHORT_ARROW_MAX = 80;
-/** Who tells whom, by corner. */
+/** The arrows of the triangle, as pairs of sending and receiving corner. */
 const SIDES = [
   [0, 1],
   [0, 2],
@@ -49,7 +49,10 @@ export const orderOf = ({ trace }, value) => {
   return name === undefined ? null : name === 'a' ? 'a' : 'r';
 };
 
-/** @param {number} corner */
+/**
+ * The name of a corner of the triangle: the commander for 0, or else a numbered general.
+ * @param {number} corner
+ */
 export const roleName = (corner) =>
   corner === 0 ? t('generals-node-name.label') : t('node-general', { name: String(corner) });
 
@@ -88,7 +91,7 @@ function layOut({ run, tick, groupSize }, { width, height }) {
 /**
  * @param {Triangle} triangle
  * @param {number} from
- * @param {number} to corners
+ * @param {number} to like `from`, a corner of the triangle
  * @returns {Route}
  */
 function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
@@ -98,7 +101,7 @@ function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
   const gap = groupSize > 1 ? 16 * scale : 0;
   const lane = a.y + (isClose ? 40 : -22 * scale) - sign * Math.max(10, 17 * scale);
   const inset = isClose ? -half / 2 : half + gap - 4;
-  // In a low picture there is no space under the commander's name.
+  // In a flat picture, arrows start beside the commander, because there is no space under its name.
   const isLow = b.y - a.y - 92 * scale - gap < 2 * text + 30;
   const start = isLow
     ? { x: a.x + sign * (half + gap), y: a.y - 36 * scale }
@@ -110,11 +113,12 @@ function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
           { x: a.x + sign * inset, y: lane },
           { x: b.x - sign * inset, y: lane },
         ];
-  // Without a radius, a route leaves 6 px free at each end.
+  // With radius 0, `straightRoute` still leaves a 6 px gap at each end.
   return straightRoute(ends[0], ends[1], 0, a);
 }
 
 /**
+ * Draws the three generals or groups, with their arrows and the messages in flight.
  * @param {Pen} pen
  * @param {Moment} moment
  * @param {Size} size
@@ -137,7 +141,7 @@ export function drawTriangle(pen, moment, size) {
  * The first message from one corner to another, if it has arrived.
  * @param {Moment} moment
  * @param {number} from
- * @param {number} to corners
+ * @param {number} to like `from`, a corner of the triangle
  */
 export function firstMessage({ run, tick, groupSize }, from, to) {
   const { messages, header } = run.trace;
@@ -210,19 +214,20 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
   pen.group({ x, y, scale, data: { node: id } }, () => {
     tents(pen, 'tent');
     if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));
-    // The group of the commander only gives the order, so its other generals have no flag.
+    // In the commander's group only the commander has a flag, because that group just gives the
+    // order.
     else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value), scale);
     if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
   });
-  // A group has one name, under its frame.
+  // A merged group has one shared name, which `drawGroup` draws.
   if (groupSize > 1 && merged === 1) return;
   const name = groupSize === 1 && (hasWords || id === 0) ? roleName(id) : String(id);
   pen.text(name, x, y + text + 9 * scale, isTraitor ? 'name-traitor' : 'name', { size: text });
 }
 
 /**
- * Between groups there are too many messages for riders. Those inside a group are not drawn once
- * it has merged.
+ * Draws a message in flight: as a rider between single generals, or as a dot between groups, which
+ * exchange too many messages for riders. Messages inside a merged group are not drawn.
  * @param {Pen} pen
  * @param {Triangle} triangle
  * @param {number} id

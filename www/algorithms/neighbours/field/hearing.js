@@ -1,5 +1,5 @@
-// The neighbours of one node of a field, as a picture and as a sentence. Both show their present state,
-// because a large vote records no messages.
+// The panel that shows the neighbours of one node in a large field, as a picture and a sentence. It
+// uses their current values, because the trace of a large vote has no messages.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { cross, mask } from '../../../draw/figures.js';
@@ -16,14 +16,14 @@ import { drawVote } from '../stage/figures.js';
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { FieldFrame } from './renderer.js' */
 
-/** With more neighbours, there is only the sentence. */
+/** With more neighbours than this, only the sentence is shown. */
 const DRAWN_MAX = 8;
 /** The heights of the title and of a line of the sentence, in px. */
 const TITLE_HEIGHT = 20;
 const LINE_HEIGHT = 15;
-/** The distance of a neighbour, in radii of its disc. */
+/** The distance of a neighbour from the central node, in disc radii. */
 const DISTANCE = 3.8;
-/** The side of the whole figure, in the same radii. */
+/** The width and height of the whole figure, in disc radii. */
 const FIGURE_SIDE = 2 * DISTANCE + 2.4;
 const RADIUS = { least: 6, most: 19 };
 
@@ -40,6 +40,7 @@ export function stateOf({ trace, index: { faults, votes } }, tick, node) {
 }
 
 /**
+ * A sentence that counts a node's neighbours by their value or fault.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -53,7 +54,8 @@ export function hearingText(run, tick, node) {
 }
 
 /**
- * On a grid, each neighbour stands on its side.
+ * Draws a node surrounded by its neighbours. On a grid, each neighbour is drawn in its real
+ * direction.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  * @param {number} node
@@ -63,7 +65,7 @@ export function drawHearing(pen, { run, trace: { header }, now, layout }, node) 
   pen.text(capitalize(nodeNamesOf(header).name(node)), box.x, box.y + 13, 'heading');
   const neighbours = neighboursOf(header, node);
   const lines = wrapText(hearingText(run, now, node), box.width, 12.5);
-  // Two lines are kept free, so that the figure stays in its place when the sentence changes.
+  // Reserve two lines for the sentence, so that the figure does not move when the text changes.
   const room = Math.min(box.width, box.height - TITLE_HEIGHT - 2 * LINE_HEIGHT);
   const r = Math.min(RADIUS.most, room / FIGURE_SIDE);
   const isDrawn = neighbours.length <= DRAWN_MAX && r >= RADIUS.least;

@@ -1,5 +1,5 @@
-// The stage of many neighbours: a field with one square for each node. Beside it are the shares of
-// the values, and the neighbours of one node.
+// The renderer for a vote among many neighbours: a field with one square per node. Two panels next
+// to it show the fraction of nodes with each value, and the neighbours of one node.
 
 import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
@@ -15,9 +15,9 @@ import { drawShares } from './shares.js';
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} FieldFrame */
 
-/** The sides of a panel, and the space between two parts of the stage, in px. */
+/** The range of a panel's size, and the gap between the parts of the stage, in px. */
 const PANEL = { least: 96, most: 300, gap: 14 };
-/** From this side on, a square is drawn by itself, with its letter. */
+/** The minimum size of a square, in px, for drawing it individually with its letter. */
 const LETTER_SIDE_MIN = 15;
 /** @type {Record<string, string>} */
 const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
@@ -58,7 +58,7 @@ export const field = {
 };
 
 /**
- * Two panels in a box, beside each other or one above the other.
+ * Splits a box into the two panels, side by side or stacked.
  * @param {Box} box
  */
 function halves({ x, y, width, height }) {
@@ -93,7 +93,8 @@ function divide({ width, height }) {
 }
 
 /**
- * A grid has its own rows. A ring turns at the end of each row, so that neighbours touch.
+ * Lays out the field. A grid keeps its own rows. A ring snakes back and forth, so that neighbours
+ * touch.
  * @param {Scene} scene
  * @param {Size} size
  */
@@ -117,7 +118,7 @@ function layOut({ trace: { header } }, size) {
     square,
     shares,
     hearing,
-    /** The node that is explained until the user selects one. */
+    /** The central node, whose neighbours are shown until the user selects another. */
     middle: Math.floor(n / columns / 2) * columns + Math.floor(columns / 2),
     nodesOnly: true,
     names: [],
@@ -130,7 +131,8 @@ function layOut({ trace: { header } }, size) {
 }
 
 /**
- * Equal squares that follow each other in a row are one rectangle. That is several times as fast.
+ * Draws the field, merging adjacent equal squares of a row into one rectangle, which is several
+ * times faster.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */
@@ -141,7 +143,7 @@ function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
       let last = first;
       while ((last + 1) % columns > 0 && states[last + 1] === state) last += 1;
       const left = Math.min(nodes[first].x, nodes[last].x) - r;
-      // Whole pixels leave no seam between two rectangles.
+      // Round to whole pixels, to avoid seams between rectangles.
       const x = Math.round(left);
       const y = Math.round(nodes[first].y - r);
       const right = Math.round(left + 2 * r * (last - first + 1));
@@ -153,7 +155,7 @@ function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
 }
 
 /**
- * The starting values that the user is painting.
+ * Draws a preview of the values that the user is painting.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */
@@ -164,7 +166,7 @@ function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
 }
 
 /**
- * A frame around the node that is explained, and its neighbours on a grid.
+ * Draws a frame around the node whose neighbours the panel shows.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  * @param {number} node

@@ -17,12 +17,12 @@ import { roundsOver } from '../turns.js';
 /** The room for the title above the chart, and for the rounds under it, in px. */
 const TITLE_HEIGHT = 20;
 const AXIS_HEIGHT = 16;
-/** The chart has a point in at most so many rounds. */
+/** The maximum number of rounds that the chart samples. */
 const POINTS_MAX = 100;
-/** A band that is lower at its end has no label. */
+/** The minimum height of a band at its right end, in px, for showing its label. */
 const LABEL_HEIGHT_MIN = 14;
 
-/** For the start and for each round: how many correct nodes hold each value after it. */
+/** How many correct nodes hold each value, at the start and after each round. */
 const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   const { header, events } = trace;
   const faulty = new Set(header.faulty);
@@ -43,7 +43,7 @@ const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
 });
 
 /**
- * The rounds up to the last one that is over.
+ * Draws the chart, up to the last finished round.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Box} box

@@ -1,4 +1,4 @@
-// A vote as a disc.
+// Draws a vote as a coloured disc with its letter.
 
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
@@ -6,12 +6,13 @@ import { valueStyle } from '../../../draw/values.js';
 /** @import { Pen } from '../../../draw/pen.js' */
 
 /**
+ * Draws a vote as a disc of radius `r`, centred at (x, y).
  * @param {Pen} pen
  * @param {string} value
  * @param {number} x
  * @param {number} y
  * @param {number} r
- * @param {boolean} [isFlawed] it gets a red ring
+ * @param {boolean} [isFlawed] adds a red ring, for a vote that is false, late or outdated
  */
 export function drawVote(pen, value, x, y, r, isFlawed) {
   pen.ellipse(x, y, r).paint(`decided.${value}`);

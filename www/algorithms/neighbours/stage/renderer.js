@@ -1,5 +1,6 @@
-// The stage of a vote: the network as in dots/, and the table of nodes by rounds. Among neighbours
-// it also shows what one node hears, and what it makes of it.
+// The renderer for a small vote: the network, drawn as in views/stage/dots/, and the table of nodes
+// by rounds. In a vote among neighbours, it also shows the votes that one node hears and the
+// result, in a speech bubble.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
@@ -35,11 +36,14 @@ import { drawVote } from './figures.js';
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
 /** @typedef {{node: number, turn: Turn}} Focus */
 
-/** A smaller network has a caption above it in place of the bubble. */
+/**
+ * The minimum size of the network's area, in px, for the speech bubble. Otherwise a caption above
+ * the network is used.
+ */
 const BUBBLE_FROM = { width: 520, height: 280 };
 /** If the table would leave the network less room than this, in px, it is left out. */
 const NETWORK_HEIGHT_MIN = 100;
-/** Among more nodes, the bubble would cover some. */
+/** The maximum number of nodes for the speech bubble. With more, it would cover some. */
 const BUBBLE_NODES_MAX = 12;
 /** The distance between two votes in the bubble, in px. */
 const VOTE = 28;
@@ -47,11 +51,11 @@ const VOTE = 28;
 const NOTE_HEIGHT = 16;
 /** The height of a line of the caption. */
 const LINE = 14;
-/** Up to so many arrows have labels. */
+/** Arrows are labelled with their vote only if there are at most this many. */
 const FEW = 6;
 const FLAGS_MAX = 16;
 
-/** How far the bubble may be from its node, in px. */
+/** The distances from its node at which the bubble is tried, in px. */
 const GAPS = [4, 16, 32, 64, 100, 150, 220];
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
@@ -70,7 +74,8 @@ export const neighbours = {
   },
   drawMessage(pen, frame, message, box) {
     const { focus, bubble } = explanationOf(frame);
-    // The next message on a link would cover the arrow, which has the value of an earlier one.
+    // Hide a message that would cover the bubble, or an arrow that shows an earlier vote on the
+    // same link.
     const { from, to } = frame.trace.messages;
     const ends = [from[message.id], to[message.id]];
     const isOnArrow =
@@ -107,7 +112,8 @@ function layOut(scene, size) {
   const rest = table?.rest ?? size;
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
-  // The caption also stands in for a bubble that finds no room.
+  // Always reserve lines for the caption, because it is also the fallback when the bubble does not
+  // fit.
   const lines = isNeighbourVote(scene) ? 2 : 0;
   const top = LINE * lines + 4;
   // The table takes the place of the tally.
@@ -123,14 +129,16 @@ const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
 });
 
 /**
- * Whether arrows show what a node hears. In a complete graph they would say nothing.
+ * Whether this is a vote among neighbours. Only then do arrows show whom a node hears, since
+ * otherwise everybody hears everybody.
  * @param {Scene} scene
  */
 const isNeighbourVote = ({ trace }) => trace.header.algorithm === 'neighbours';
 
 /**
- * The node whose vote is explained: the selected one, or the one whose turn it is. Otherwise one
- * that changes in this round, or else the one that hears most other values.
+ * The node whose vote is explained on the stage. In order of preference: the selected node, the
+ * node whose turn it is, a node that changes its value, or the node that hears the most differing
+ * votes.
  * @param {Scene} scene
  * @returns {Focus | null}
  */
@@ -159,7 +167,7 @@ function focusOf(scene) {
 const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
 /**
- * What a node heard, and what follows.
+ * The texts that explain a node's turn: a heading, the votes that it heard, the result, and notes.
  * @param {Scene} scene
  * @param {Focus} focus
  */
@@ -179,7 +187,7 @@ function textsOf(scene, { node, turn }) {
 }
 
 /**
- * An arrow from each neighbour, with the vote that was counted.
+ * Draws an arrow from each neighbour that the node heard, with the vote that was counted.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
@@ -207,7 +215,7 @@ function drawHeard(pen, frame, { node, turn }) {
 }
 
 /**
- * Beside the mask of each liar, what it last said.
+ * Draws the value that each liar last sent, next to its mask.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  */
@@ -221,8 +229,8 @@ function drawClaims(pen, frame) {
 }
 
 /**
- * Marks the node that is explained. If the user has selected it, all nodes that it has not heard
- * are pale.
+ * Marks the node whose vote is explained. If the user selected it, the nodes that it has not heard
+ * are faded.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
@@ -251,7 +259,7 @@ function drawCaption(pen, frame, focus) {
 }
 
 /**
- * A place near a node that covers no node and no arrow.
+ * Finds a position for the bubble near a node that covers no node and no arrow.
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
  * @param {Size} size
