@@ -1,5 +1,5 @@
-// Asks the core whether a lesson works: every run can be computed, every question has its answer
-// among the choices, and every goal is reached by its solution and not before.
+// Validates a lesson with the core: every run can be computed, every question's answer is among its
+// choices, and every goal is reached by its solution but not already at the start.
 
 import { t } from '../i18n/index.js';
 import { typeset } from '../markdown/parse.js';
@@ -14,16 +14,19 @@ import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from '.
 /** @import { Goal, Lesson, Question, Step } from './parse.js' */
 
 /**
- * The functions of the core that this needs.
+ * The functions of the core that validation needs.
  * @typedef {object} Core
  * @property {(text: string) => Preview | Promise<Preview>} preview
  * @property {(question: string, text: string) => QuestionAnswer | Promise<QuestionAnswer>} ask
  */
 
-/** Runs that the page computes without asking the user first. */
+/** The cost bands of runs that the page computes without asking for confirmation. */
 const QUICK = ['draw', 'run'];
 
-/** A link opens in spite of these notices, but a lesson would teach from another run than meant. */
+/**
+ * Notices that are only warnings for a link but errors in a lesson, which would otherwise show a
+ * different run than its author meant.
+ */
 const MISTAKES = ['UNKNOWN', 'MISSPELT', 'E_CUT'];
 
 /** @param {Preview} preview */
@@ -32,14 +35,16 @@ const mistakenKeys = ({ notices }) =>
 
 /**
  * @param {Preview} preview
- * @returns {string[]} what keeps its text from being used in a lesson
+ * @returns {string[]} the errors that make the scenario unusable in a lesson
  */
 const mistakesIn = (preview) => [...preview.errors.map(errorText), ...mistakenKeys(preview)];
 
 /**
+ * Checks that each scenario of a lesson is valid and small enough, and that the nodes and settings
+ * that its steps name exist.
  * @param {Lesson} lesson
  * @param {Core} core
- * @returns {Promise<Problem[]>} what is wrong with its runs
+ * @returns {Promise<Problem[]>}
  */
 export async function problemsOfRuns({ steps }, { preview }) {
   /** @type {Map<number, string>} */
@@ -50,7 +55,8 @@ export async function problemsOfRuns({ steps }, { preview }) {
     const found = await preview(withoutMoment(scenario).plain);
     const { errors, valid } = found;
     for (const problem of mistakesIn(found)) problems.push({ line, problem });
-    // To choose lies, each message of a traitor is a button.
+    // A step in which the user chooses lies needs an even smaller run, because each message of a
+    // traitor becomes a button.
     const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
     const isLarge = valid !== null && !(hasLies ? ['draw'] : QUICK).includes(valid.cost.band);
     if (errors.length === 0 && isLarge)
@@ -87,7 +93,8 @@ async function problemsOfRemarks({ scenario, remarks }, preview) {
 }
 
 /**
- * Whether the run has the node that a step names, and its worlds can be drawn.
+ * Checks that the node that a step follows exists, and that the step's side-by-side runs are valid
+ * and small enough.
  * @param {Step} step
  * @param {Core['preview']} preview
  * @returns {Promise<Problem[]>}
@@ -128,7 +135,7 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
 async function problemsOfSettings({ scenario, goal }, preview) {
   if (!goal) return [];
   const keys = [...goal.settings.map(({ key }) => key), ...Object.keys(paramsOf(goal.solution))];
-  // The core reports an unknown key whatever its value is.
+  // Any value will do here, because the core reports an unknown key regardless of its value.
   const changes = Object.fromEntries(
     keys.filter((key) => key !== MISSING_LINE).map((key) => [key, 0]),
   );
@@ -140,7 +147,7 @@ async function problemsOfSettings({ scenario, goal }, preview) {
 /** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} Reading */
 
 /**
- * Reads a text without asking the core.
+ * Parses a lesson, returning its syntax errors instead of throwing. It does not consult the core.
  * @param {string} text
  * @returns {Reading}
  */
@@ -154,7 +161,8 @@ function tryLesson(text) {
 }
 
 /**
- * A share link has a checksum and may be packed or old, so its settings cannot be changed as text.
+ * Converts a scenario from a shared link into plain text that can be edited. Shared links have a
+ * checksum, and may be compressed or of version 1.
  * @param {string} scenario
  * @param {Pick<Core, 'preview'>} core
  * @returns {Promise<string>} the plain text
@@ -167,6 +175,8 @@ async function unpacked(scenario, { preview }) {
 }
 
 /**
+ * Parses a lesson, typesets its formulas and validates its runs. The result has either the lesson
+ * or its problems.
  * @param {string} text
  * @param {Core} core
  * @returns {Promise<Reading>}
@@ -228,9 +238,11 @@ async function problemOfGoal(goal, scenario, core) {
 }
 
 /**
+ * Checks with the core that each question's answer is among its choices, and that each goal's
+ * solution works.
  * @param {Lesson} lesson
  * @param {Core} core
- * @returns {Promise<Problem[]>} what is wrong with its questions and goals
+ * @returns {Promise<Problem[]>}
  */
 export async function problemsOfAnswers({ steps }, core) {
   /** @type {Problem[]} */

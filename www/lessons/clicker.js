@@ -4,8 +4,8 @@
 /** @import { LessonControl } from './control.js' */
 
 /**
- * Forward shows the answer of a question and the solution of
- * a goal before it goes to the next step.
+ * Handles Page Down or Page Up in a lesson. Page Down first reveals the step's answer or solution,
+ * and then goes to the next step.
  * @param {Store} store
  * @param {LessonControl} control
  * @param {1 | -1} by

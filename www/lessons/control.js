@@ -1,5 +1,9 @@
-// What a user can do with a lesson: open it, go to a step, answer a question, change a setting.
-// This opens the run of each step, and asks the core for the answers.
+// The controller of lessons: opening one, going to a step, answering a question, changing a
+// setting. It opens the run of each step, and asks the core for the answers
+// (crate/analysis/src/questions.rs).
+//
+// A lesson is Markdown with directives, which parse.js turns into plain data. It has no code of its
+// own, and only chooses among the page's ordinary views (`Show` in store/lesson-state.js).
 
 import { listOf, paramsOf, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
@@ -27,7 +31,8 @@ import { parseTime } from '../trace/time.js';
 /** @typedef {ReturnType<typeof createOpener>} Opener */
 
 /**
- * A remark is written for one run, and may be false in any other.
+ * The step's remarks that apply to the displayed runs. A remark is written for one particular run,
+ * and may be false for any other.
  * @param {Step} step
  * @param {string[]} shown the scenarios on the stage
  */
@@ -37,8 +42,8 @@ const remarksFor = ({ scenario, remarks }, shown) =>
   );
 
 /**
- * Opens a run of a step. If the step has worlds, they are computed instead, and the longest of them
- * is opened, so that the timeline has room for all.
+ * Opens the run of a step. If the step shows several runs side by side, it computes them all and
+ * opens the longest, so that the timeline covers them all.
  * @param {Store} store
  * @param {Commands} commands
  * @param {Step} step
@@ -71,15 +76,17 @@ async function openStepRun(store, commands, step, scenario, play = false) {
 }
 
 /**
+ * Creates the functions that open a lesson and go to one of its steps.
  * @param {Store} store
  * @param {Services} services
  */
 export function createOpener(store, { commands, loadLesson, progress, reducesMotion }) {
-  /** @type {Lesson | null} null: the text has mistakes */
+  /** @type {Lesson | null} the open lesson; null if its text has errors */
   let lesson = null;
 
   /**
-   * Shows a step of the open lesson, with its run at the start. A step without a task plays.
+   * Goes to a step of the open lesson, and opens its run at the start. A step without a task starts
+   * playing.
    * @param {number} at
    * @param {Partial<LessonState>} [change]
    */
@@ -87,7 +94,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
     const { question, goal, trial, scenario, show } = lesson.steps[index];
-    // The step may name nodes that the run before does not have.
+    // Close the previous run first, because the new step may name nodes that it does not have.
     commands.closeRun();
     store.dispatch({
       type: 'lesson',
@@ -113,7 +120,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
   }
 
   /**
-   * Opens one of the page's lessons.
+   * Opens a built-in lesson at step `at`.
    * @param {string} name
    * @param {number} at
    */
@@ -129,7 +136,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
   }
 
   /**
-   * Opens a text, or shows what is wrong with it.
+   * Opens a parsed custom lesson, or shows its errors.
    * @param {string} text
    * @param {number} at
    * @param {Reading} reading
@@ -142,14 +149,15 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
   }
 
   /**
-   * Opens the text of a link.
+   * Opens a custom lesson from a link.
    * @param {string} text
    * @param {number} at
    */
   const openText = async (text, at) => openReading(text, at, await readLesson(text, commands));
 
   /**
-   * Opens the file of an author, for whom the core also checks the answers and the solutions.
+   * Opens a lesson from a file. Files are usually opened by their author, so the answers and
+   * solutions are checked too.
    * @param {string} text
    */
   async function openFile(text) {
@@ -181,7 +189,7 @@ const isShown = ({ lesson, phase, now, ticks }) =>
   lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || now >= ticks);
 
 /**
- * Whether the user went to the end of the run.
+ * Whether the user has jumped to the end of the run since the playhead was at `from`.
  * @param {State} state
  * @param {number} from
  */
@@ -199,7 +207,8 @@ function finishStep(store, opener, progress) {
 }
 
 /**
- * Plays the worlds with one choice of a trial. The step is done once all choices are tried.
+ * Plays the side-by-side runs with one choice of a trial (a task that compares several choices).
+ * The step is done once all choices have been tried.
  * @param {Store} store
  * @param {Commands} commands
  * @param {Step} step
@@ -222,7 +231,7 @@ async function attempt(store, commands, step, { value }) {
 }
 
 /**
- * Counts a try of a goal, unless the user has had these lies before.
+ * Records an attempt at a goal, unless the user has already tried the same lies.
  * @param {LessonState['attempts']} attempts
  * @param {Record<string, string>} settings
  */
@@ -255,12 +264,13 @@ function close(store, commands, firstRun) {
 }
 
 /**
+ * Creates the controller that the lesson panel calls to answer, try settings and navigate.
  * @param {Store} store
  * @param {object} services
  * @param {Commands} services.commands
  * @param {Progress} services.progress
  * @param {Opener} services.opener
- * @param {readonly string[]} services.names of the page's lessons, in order
+ * @param {readonly string[]} services.names the built-in lessons, in order
  * @param {string} services.firstRun the run to show if there is no lesson and no run
  */
 export function createControl(store, { commands, progress, opener, names, firstRun }) {
@@ -274,7 +284,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
    */
   const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
   /**
-   * One run among many is only an example, so the user need not wait for its end.
+   * Shows the run that demonstrates an answer. For a question about many runs it jumps to the end,
+   * because one run is only an example.
    * @param {string} scenario
    * @param {LessonState['runSets']} runSets
    */
@@ -283,11 +294,14 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', now: store.state().ticks });
   }
   /**
-   * Whether the step or its settings have changed since `before`. Each change makes new `settings`.
+   * Whether the step or its settings have changed since `before`. Every such change creates a new
+   * `settings` object, so identity is enough.
    * @param {LessonState} before
    */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
-  /** @type {Commands['ask']} A long check is stopped when the user moves on. */
+  /**
+   * @type {Commands['ask']} Asks the core a question, and cancels the request if the user moves on.
+   */
   function ask(question, text) {
     const before = state();
     const asked = new AbortController();
@@ -297,7 +311,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
 
   /**
    * Takes a guess, and plays the run that shows the answer.
-   * @param {string | null} guess null: the audience has guessed
+   * @param {string | null} guess null if the presenter reveals the answer without a guess
    */
   async function answer(guess) {
     const { question } = step();
@@ -309,7 +323,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const found = await answerTo(question, scenario, { ask }).catch(reasonOf);
     if (hasMovedOn(asked)) return;
     if (typeof found === 'string') return update({ phase: 'asking', problem: found });
-    // If the user answers before the run is ready, it is opened again.
+    // If the user answered before the step's run was ready, it must be opened again.
     const isComputed = state().runs.length === step().show.worlds.length;
     const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
     // After a question about many runs, the step's run stays until the user picks one of them.
@@ -335,7 +349,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const found = await ask(goal.want, changed).catch(reasonOf);
     const isReached = typeof found !== 'string' && found.answer === 'yes';
     if (hasMovedOn(tried)) return;
-    // The line of the user may have errors.
+    // The core can reject the change, for example if the user's line of code has an error.
     if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
     await showAnswer(found.scenario ?? changed, found.runs);
     if (hasMovedOn(tried)) return;
@@ -346,7 +360,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
   }
 
   /**
-   * Finds out whether what the user did at the nodes reaches the goal. Its run plays meanwhile.
+   * Checks whether the user's actions on the stage reach the goal. The run keeps playing meanwhile.
    * @param {string} scenario
    */
   async function judgeActions(scenario) {
@@ -360,7 +374,10 @@ export function createControl(store, { commands, progress, opener, names, firstR
     update(found.answer === 'yes' ? { answer: found.answer } : { phase: 'trying' });
   }
 
-  /** The solution of a goal, its end if it has none, or in a trial the next untried choice. */
+  /**
+   * Reveals the solution: tries the next choice of a trial, applies a goal's solution, or ends a
+   * goal that has none.
+   */
   function showSolution() {
     const tried = state().attempts.map(({ value }) => value);
     const next = step().trial?.choices.find(({ value }) => !tried.includes(value));

@@ -1,4 +1,5 @@
-// Starts the lesson player: its control, its panel and its views. app/lessons.js loads this module.
+// The entry point of the lesson player, which creates its controller and mounts its views.
+// app/lessons.js loads this module lazily.
 
 import { t } from '../i18n/index.js';
 import { reducesMotion } from '../platform/browser.js';
@@ -17,10 +18,14 @@ import * as stepView from './step-view.js';
  * @property {string} firstRun the scenario that is shown when there is no lesson
  */
 
-/** Longer texts are damaged or hostile. The parser has its own, lower limit. */
+/**
+ * The maximum size of a decompressed lesson, as a guard against damaged or hostile links. The
+ * parser has its own, lower limit.
+ */
 const TEXT_BYTES_MAX = 1024 * 1024;
 
 /**
+ * Starts the lesson player, and returns the commands for opening and listing lessons.
  * @param {HTMLElement} el where the open lesson is shown
  * @param {import('../store/store.js').Store} store
  * @param {LessonServices} services
@@ -36,7 +41,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
   stepView.choice(byId('pictures'), store);
 
   /**
-   * Shows the first run, and why there is no lesson.
+   * Opens the default run, with a notice that says why the lesson could not be opened.
    * @param {string} message
    */
   async function refuse(message) {

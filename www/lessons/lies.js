@@ -1,4 +1,5 @@
-// The task “Be the traitor”. Here a toggle only makes its message a lie, or true again.
+// The lesson task “Be the traitor”. Unlike in the tab Details, each button here only toggles its
+// message between a lie and the truth.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -17,17 +18,19 @@ import { listOf } from '../trace/scenario.js';
 /**
  * @param {Store} store
  * @param {LessonControl} control
- * @returns {(state: State, goal: Goal) => unknown} the messages, and how many lies there are
+ * @returns {(state: State, goal: Goal) => unknown} renders the toggle buttons and the number of
+ *   lies
  */
 export function createLies(store, control) {
   /**
-   * The buttons stay while the next run is computed.
+   * The last finished run, so that the buttons stay visible while the next one is computed.
    * @type {Run | null}
    */
   let lastRun = null;
 
   /**
-   * The run may not have the newest lies yet, so those come from the lesson's settings.
+   * Toggles a lie. The current lies are read from the lesson's settings, because the run may not
+   * include the latest ones yet.
    * @param {Run} run
    * @param {FaultyMessage} message
    */

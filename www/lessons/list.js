@@ -1,5 +1,5 @@
-// The page's own lessons: their order, their texts, and the list that "Learn" opens. A lesson is a
-// file in the folder of each language.
+// The built-in lessons: their order, their loading, and the list that "Learn" opens. Each lesson is
+// a Markdown file in content/<language>/.
 
 import { html } from 'lit';
 import { language, t } from '../i18n/index.js';
@@ -24,12 +24,13 @@ const PROGRAMS = /** @type {Record<string, string>} */ (
 );
 
 /**
- * @param {string} tag of a language
+ * The function that loads a lesson's file in a language; undefined if there is no such file.
+ * @param {string} tag
  * @param {string} name
  */
 const fileOf = (tag, name) => FILES[`./content/${tag}/${name}.md`];
 
-/** The names of their files by course, in the recommended order. */
+/** The lessons' file names by course, in the recommended order. */
 const COURSES = {
   generals: ['three-generals', 'oral-messages', 'two-generals'],
   votes: ['neighbours', 'ben-or'],
@@ -38,9 +39,10 @@ const COURSES = {
   programs: ['own-rule'],
 };
 
+/** The names of all built-in lessons, in the recommended order. */
 export const LESSONS = Object.values(COURSES).flat();
 
-/** Where the links to lessons of version 1 lead. */
+/** Maps the lessons of version 1 to their replacements, so that old links still work. */
 export const SUCCESSORS = new Map([
   ['count-sources', 'oral-messages'],
   ['three-m-plus-one', 'oral-messages'],
@@ -62,6 +64,7 @@ export async function loadLesson(name) {
 }
 
 /**
+ * Renders the list of built-in lessons by course, with the user's progress in each.
  * @param {Progress} progress
  * @param {(name: string) => void} open
  */

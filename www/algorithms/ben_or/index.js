@@ -12,7 +12,7 @@ import { reasonOf } from './reason.js';
 
 const NODES_MAX = 25;
 const STRATEGIES = ['same', 'random', 'equivocate', 'split', 'crash', 'silent'];
-/** Many runs allows each run at least this many rounds. */
+/** The minimum round limit for each run in the tab Many runs. */
 const ROUNDS_MIN = 100;
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */

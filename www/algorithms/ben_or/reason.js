@@ -24,7 +24,8 @@ function proposalsBefore(run, event) {
   );
   const ids = [...new Map(all.toReversed().map((id) => [messages.from[id], id])).values()];
   const votes = ids.map((id) => voteIn(run, id));
-  // The trace has no message from a node to itself. It was counted if the others were too few.
+  // The trace has no messages from a node to itself, so add the node's own proposal if the others
+  // fall short of the quorum.
   const { variant, miss, f } = header.settings;
   const awaited = header.n - Number(variant === 'course' ? miss : f);
   const own = { from: node, value: run.index.votes.proposal(round, node) ?? events.value[event] };
@@ -32,7 +33,8 @@ function proposalsBefore(run, event) {
 }
 
 /**
- * The round of Ben-Or in which a node decided, or else last took a value or tossed a coin.
+ * Explains a node's value by the round in which it decided, or else by the last round in which it
+ * adopted a value or tossed a coin.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

@@ -1,12 +1,12 @@
-// Counts at a tick: how far the payments have spread, and how many of them have a certain verdict
-// of the core.
+// Statistics at a tick: how far the payments have spread, and for how many of them a property
+// holds.
 
 import { queriesOf } from './queries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * The share of all payments that the honest nodes hold.
+ * The fraction of the payments made so far that an average correct node holds.
  * @param {Run} run
  * @param {number} tick
  */

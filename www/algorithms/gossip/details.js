@@ -15,7 +15,7 @@ import { queriesOf } from './queries.js';
 const PAYMENTS_MAX = 12;
 
 /**
- * The payments in a message.
+ * Renders the list of the payments in a message.
  * @param {Context} context
  * @param {number} id
  */
@@ -34,10 +34,12 @@ function paymentsFact({ run }, id) {
 }
 
 /**
+ * The additions to a node's card in the tab Details, for gossip and the lottery.
  * @param {Context} context
  * @param {number} node
- * @param {(context: Context, node: number) => string} reasonOf is not called for a client
- * @param {string | false} [role] begins the subtitle
+ * @param {(context: Context, node: number) => string} reasonOf explains the node's state; not
+ *   called for clients
+ * @param {string | false} [role] the first part of the subtitle, such as "merchant"
  */
 export function nodeDetails(context, node, reasonOf, role) {
   const { now } = context.state;
@@ -62,6 +64,7 @@ export function nodeDetails(context, node, reasonOf, role) {
 }
 
 /**
+ * The additions to a message's card in the tab Details, for gossip and the lottery.
  * @param {Context} context
  * @param {number} id
  * @param {unknown} [content] the fact that says what the message contains

@@ -1,4 +1,4 @@
-// The words for the sentences about events of gossip.
+// The wording of gossip's event descriptions.
 
 import { t } from '../../i18n/index.js';
 import { kindOf } from '../../trace/fields.js';
@@ -11,11 +11,11 @@ import { queriesOf } from './queries.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 
-/** A sentence does not mention a shorter wait in an inbox. */
+/** An event's description mentions time spent in an inbox only from this many ticks on. */
 const WAIT_TICKS_MIN = 100;
 
 /**
- * Here a value is a version of a payment.
+ * The wording of a gossip event. In gossip, a message's "value" is the version of a payment.
  * @type {NonNullable<AlgorithmUi['event']>}
  */
 export function event(run, { kind, tick, node, message, about, letter, held }) {

@@ -16,7 +16,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 export const isControlMessage = ({ header, messages }, id) =>
   header.message_kinds[messages.kind[id]]?.class === 'control';
 
-/** Whether a run has any control message. */
+/** Whether a run has any control messages. */
 export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
   trace.messages.kind.some((_, id) => isControlMessage(trace, id)),
 );
@@ -24,7 +24,8 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
 /**
  * @param {Trace} trace
  * @param {number} id  a message
- * @returns {Version[]}  the versions of payments in it; a list of ids contains none
+ * @returns {Version[]} the payment versions that the message carries; none if it only lists payment
+ *   ids
  */
 export function carriedBy(trace, id) {
   const { messages, contents } = trace;

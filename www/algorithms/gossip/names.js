@@ -7,13 +7,14 @@ import { VERSION } from './payments.js';
 /** @import { Payment } from './payments.js' */
 
 /**
- * Payments are numbered in the order in which they are made.
+ * A payment's display name: its number in the order of creation, from 1.
  * @param {Payment} payment
  */
 export const paymentName = ({ position }) => String(position + 1);
 
 /**
- * @param {number | null | undefined} value a version by number
+ * The letter of a payment version: `a`, `b`, or `t` for a tampered one. Null if there is none.
+ * @param {number | null | undefined} value a code from `VERSION`
  * @returns {string | null}
  */
 export function versionLetter(value) {
@@ -23,12 +24,15 @@ export function versionLetter(value) {
 }
 
 /**
- * A version in its colour, with its shape.
+ * Renders a payment version with its colour and shape.
  * @param {number | null | undefined} value
  */
 export const versionLabel = (value) => letterLabel(versionLetter(value));
 
-/** @param {number} amount */
+/**
+ * Formats an amount for the user's language, with a typographic minus sign.
+ * @param {number} amount
+ */
 export const formatAmount = (amount) => formatNumber(amount).replace('-', '−');
 
 /**
@@ -39,7 +43,7 @@ export const versionMarkup = (letter) =>
   letter === null ? t('table-no-version') : `{${letter}:${letter.toUpperCase()}}`;
 
 /**
- * Such as "version A of payment 1".
+ * Names a payment version in words, such as "version A of payment 1".
  * @param {Payment} payment
  * @param {number} value
  */

@@ -1,5 +1,5 @@
-// A network of nodes at a tick: who listens to whom, what waits in each inbox, and which messages
-// have failed to arrive. All of it comes from the events of the trace.
+// Queries about a gossip network at a tick: which nodes listen to which, what waits in each inbox,
+// and which messages have failed to arrive. All answers come from the events of the trace.
 
 import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 
@@ -14,7 +14,7 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  */
 /**
  * @typedef {Object} Network
- * @property {number} nodeCount     ids from here on are clients
+ * @property {number} nodeCount the number of nodes without clients, which have the higher ids
  * @property {number[]} correct   the honest nodes
  * @property {Links} links
  * @property {(tick: number) => Map<number, number[]>} inboxes  the messages that wait at a node
@@ -29,6 +29,7 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
 
 /**
+ * Builds the network queries for a trace.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @returns {Network}
@@ -72,7 +73,8 @@ function linksOf({ header, events }, kinds) {
 }
 
 /**
- * A message waits from its arrival until the receiver has processed it.
+ * Builds the inbox query. A message is in the inbox from its arrival until the receiver has
+ * processed it.
  * @param {Trace} trace
  * @returns {Network['inboxes']}
  */

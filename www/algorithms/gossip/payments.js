@@ -18,7 +18,8 @@ import { TAMPERED } from '../../trace/votes.js';
 /** @import { Groups } from '../../trace/binary-search.js' */
 
 /**
- * The versions by number: the first, the second, and one that a relay altered.
+ * The codes of a payment's versions: the first, the conflicting second, one that a relay has
+ * altered, and none.
  * @type {Readonly<Record<'a' | 'b' | 'tampered' | 'none', number>>}
  */
 export const VERSION = Object.freeze({
@@ -32,10 +33,10 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
 /**
  * @typedef {Object} Payment
- * @property {number} position in the order of creation
- * @property {number} id       its name in events and messages
+ * @property {number} position its index in the order of creation
+ * @property {number} id its id in events and messages
  * @property {number} client   who made it
- * @property {number} counter  the count of this client
+ * @property {number} counter the client's own sequence number for it
  * @property {number} tick     when the client made it
  * @property {number} record   the version that the client itself keeps, which is the last one
  * @property {Version[]} versions  one or two
@@ -44,22 +45,27 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @typedef {{value: number, amount: number, balance: number, hash: string}} Version  the amount of
  *   the payment, and the balance that the client claims afterwards; below 0 it is overdrawn
  */
-/** @typedef {{value: number, since: number, from: number | null, event: number}} Holding */
 /**
+ * @typedef {{value: number, since: number, from: number | null, event: number}} Holding the version
+ *   of a payment that a node holds, since which tick, and from which sender
+ */
+/**
+ * How a node first received a payment.
  * @typedef {Object} Receipt
  * @property {number} node
  * @property {number} tick
  * @property {number} value         the version of the payment
  * @property {number | null} from   null if the node made it itself
- * @property {number} hop           the number of messages that it took
+ * @property {number} hop the number of hops from the client
  */
 /**
- * @typedef {Payment & {by: (Receipt | null)[], order: Receipt[]}} Wave  `by` node;
- *   `order` in time, without clients
+ * @typedef {Payment & {by: (Receipt | null)[], order: Receipt[]}} Wave how a payment spread. `by`
+ *   has each node's receipt, indexed by node id; `order` lists the receipts chronologically,
+ *   without clients
  */
 /**
  * @typedef {Object} Payments
- * @property {number} nodeCount   ids from here on are clients
+ * @property {number} nodeCount the number of nodes without clients, which have the higher ids
  * @property {Payment[]} list    in the order of creation
  * @property {(tick: number) => number} madeBy  the number of payments made up to the tick
  * @property {(id: number) => Payment | null} payment
@@ -78,6 +84,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  */
 
 /**
+ * Builds the payment queries for a trace.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @returns {Payments}
@@ -155,12 +162,12 @@ function paymentAt(trace, position) {
 }
 
 /**
- * Finds the last event up to the tick of a node about a payment. The events are grouped by payment
- * and sorted by node inside, so two binary searches are enough.
+ * Builds a query for a node's last event about a payment up to a tick. Events are grouped by
+ * payment and sorted by node within each group, so the query needs only binary searches.
  * @param {Trace} trace
- * @param {Groups} byNode  events
- * @param {Uint32Array} about  the position of its payment, by event
- * @param {number} count  of payments
+ * @param {Groups} byNode the events, grouped by node
+ * @param {Uint32Array} about the position of each event's payment
+ * @param {number} count the number of payments
  * @returns {Payments['held']}
  */
 function holder({ events }, byNode, about, count) {
@@ -200,7 +207,7 @@ function holdings({ events }, byNode, list) {
   );
   return (now, node) => {
     const counts = sums.map((sum) => sum(now, node));
-    // No event says that a client stores its own payments.
+    // A client's own payments have no `store` events, so count them here.
     if (node === list[0]?.client)
       for (const { tick, record } of list) if (tick <= now) counts[record]++;
     return {

@@ -13,7 +13,10 @@ const prepare = memoizeWeak((/** @type {Trace} */ trace) => {
   return { payments: paymentsOf(trace, kinds), network: network(trace, kinds) };
 });
 
-/** @param {{ trace: Trace }} run or a scene */
+/**
+ * The payment and network queries for a run or scene; cached per trace.
+ * @param {{ trace: Trace }} run
+ */
 export const queriesOf = ({ trace }) => prepare(trace);
 
 /**

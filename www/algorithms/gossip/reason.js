@@ -6,7 +6,8 @@ import { paymentName, versionText } from './names.js';
 import { followedIn, queriesOf } from './queries.js';
 
 /**
- * If the stage follows no payment, the reason is about the last payment that the node received.
+ * Explains how a node got its version of the followed payment, or else of the last payment that it
+ * received.
  * @param {import('../../views/details/parts.js').Context} context
  * @param {number} node
  */

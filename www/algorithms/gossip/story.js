@@ -25,7 +25,8 @@ export const forgeriesIn = memoizeWeak((/** @type {Run['trace']} */ trace) =>
 );
 
 /**
- * The first payment, the first forgery that a node keeps, and the first one that a node rejects.
+ * Story entries for the first payment, the first forgery that a node stores, and the first that a
+ * node rejects.
  * @param {Run} run
  */
 export function paymentEntries(run) {
@@ -37,6 +38,7 @@ export function paymentEntries(run) {
   ];
 }
 
+/** The story of a gossip run; cached per run. */
 export const story = memoizeWeak((/** @type {Run} */ run) =>
   narrate(run, {
     start: sentences(participantsText(run), t('story-gossip')),
@@ -52,7 +54,8 @@ export function status(run, tick) {
 }
 
 /**
- * How the first payment spreads: when it has come half of its way, and all of it.
+ * Story entries for the spread of the first payment: when it has reached half of its eventual
+ * receivers, and all of them.
  * @param {Run} run
  * @returns {Entry[]}
  */
@@ -86,7 +89,8 @@ function gossipEndText(run) {
 }
 
 /**
- * Other algorithms can decide a contested payment of gossip: the followed one, or else the first.
+ * Renders buttons that open another algorithm to decide between the versions of a contested
+ * payment: the followed one, or else the first.
  * @type {NonNullable<AlgorithmUi['next']>}
  */
 export function decideButtons({ report: { payments = [] } }, { stage }, commands) {

@@ -1,5 +1,6 @@
-// The merchant's ledger: for every payment, when the merchant first saw it, how many blocks deep it
-// is, and whether goods were shipped and are still paid for. The core states the sales.
+// The merchant's ledger: for every payment, when the merchant first saw it, how many confirmations
+// it has, and whether goods were shipped and are still paid for. The core records the sales in the
+// trace.
 
 import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -9,32 +10,34 @@ import { chainOf } from './chain.js';
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Payment } from '../gossip/payments.js' */
 
-/** @typedef {{tick: number, value: number}} Moment  a tick and a version */
+/** @typedef {{tick: number, value: number}} Moment a tick, and the version of a payment */
 /**
- * The merchant has shipped, or its chain has lost or regained that payment. `head` is the end of its
- * last chain with the payment.
+ * A change in a sale: the merchant shipped the goods, or its chain lost or regained the payment.
+ * `head` is the tip of the merchant's last chain that contained the payment.
  * @typedef {Moment & {payment: number, isPaid: boolean, head: number}} Sale
  */
 /**
  * @typedef {Object} Entry one payment in the merchant's ledger at a tick
  * @property {Payment} payment
- * @property {Moment | null} seen the first version that it received
+ * @property {Moment | null} seen when the merchant first received the payment, and which version
  * @property {number} depth its confirmations now, 0 if the chain does not contain it
  * @property {Sale | null} shipped
- * @property {number} head the end of its chain; if unpaid, of its last chain with the payment
+ * @property {number} head the tip of the merchant's chain; if unpaid, of its last chain that
+ *   contained the payment
  * @property {boolean} unpaid goods were shipped, and their payment was reversed and is not
  *   back in the chain
  */
 /**
  * @typedef {Object} Ledger
- * @property {number} shop  the merchant
+ * @property {number} shop the merchant's node id
  * @property {number} confirmations  how many the merchant waits for before shipping
  * @property {Sale[]} sales  by time
  * @property {(tick: number) => Entry[]} entries  every payment made up to the tick
  */
 
 /**
- * @param {{ trace: Trace }} run or a scene
+ * The merchant's ledger for a run or scene; cached per trace.
+ * @param {{ trace: Trace }} run
  * @returns {Ledger | null} null if there is no merchant, or nobody who could pay
  */
 export const ledgerOf = ({ trace }) => buildLedger(trace);

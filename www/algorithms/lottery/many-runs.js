@@ -1,5 +1,5 @@
-// What Many runs offers for the lottery. With an attacker it begins with: what does its
-// computing power get it?
+// The options of the tab Many runs for the lottery. With an attacker, the initial chart shows the
+// attack's success against the attacker's mining power.
 
 import { formatPercent, t } from '../../i18n/index.js';
 import { attackerPower } from './controls.js';
@@ -8,21 +8,24 @@ import { attackerPower } from './controls.js';
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
- * So many blocks follow the confirmations. The formulas for attackers are about long chains, and
- * with the usual six confirmations, a number of blocks is a percentage.
+ * How many blocks a run mines beyond the confirmations. The formulas for attacks assume long
+ * chains. With the usual 6 confirmations, an attacked run has 100 blocks, so a count of blocks is
+ * also a percentage.
  */
 const FURTHER_BLOCKS = { attacked: 94, honest: 14 };
-/** The most decimal places of a share in a scenario. */
+/** The maximum number of decimal places for a fraction in a scenario. */
 const SHARE_DIGITS = 6;
 
-/** Beyond six, the confirmations double. */
+/** The values on the axis of confirmations. Beyond six, each is twice the previous. */
 const CONFIRMATIONS = [1, 2, 3, 4, 5, 6, 12, 24, 48, 96];
 const USUAL_CONFIRMATIONS = 6;
 
 /**
- * The axis of confirmations. It goes on until Rosenfeld's formula puts the risk below 1 %.
- * @param {number} power of the attacker
- * @param {number | null | undefined} safe the fewest confirmations with such a risk, if any
+ * The sweep axis for the number of confirmations. It extends until Rosenfeld's formula puts the
+ * risk of a double spend below 1 %.
+ * @param {number} power the attacker's share of the mining power
+ * @param {number | null | undefined} safe the fewest confirmations with a risk below 1 %, if there
+ *   is such a number
  * @param {(confirmations: number) => number} blocksFor
  * @returns {Axis}
  */

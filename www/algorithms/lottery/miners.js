@@ -1,5 +1,5 @@
-// Looks up what the core states about the miners of a lottery: their shares of the hash power, on
-// which block each of them mines, and which blocks are still secret or are the attacker's.
+// Looks up what the trace records about the miners of a lottery: their shares of the hash power,
+// the block that each mines on, and which blocks are secret or belong to the attacker.
 
 import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -9,28 +9,33 @@ import { chainOf, GENESIS } from './chain.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * A block that was mined in secret. `published` is a tick, and infinite if it stays secret.
+ * A block that was mined in secret. `published` is the tick of its publication, or Infinity if it
+ * stays secret.
  * @typedef {{ published: number, isInvalid: boolean }} Secret
  */
 /**
  * @typedef {object} Miners
  * @property {number[]} ids
- * @property {(tick: number, node: number) => number} share of the hash power, from 0 to 1
- * @property {(tick: number, node: number) => number} tip the block that it extends
- * @property {(tick: number, node: number) => boolean} isMining it has power and has not crashed
- * @property {(tick: number, node: number) => boolean} isRelay another member of its pool mines for it
- * @property {Map<number, Secret>} secrets by position
+ * @property {(tick: number, node: number) => number} share a miner's share of the hash power, from
+ *   0 to 1
+ * @property {(tick: number, node: number) => number} tip the block that a miner is extending
+ * @property {(tick: number, node: number) => boolean} isMining whether a miner has hash power and
+ *   has not crashed
+ * @property {(tick: number, node: number) => boolean} isRelay whether another member of the miner's
+ *   pool mines on its behalf
+ * @property {Map<number, Secret>} secrets the secretly mined blocks, by position
  * @property {(tick: number, position: number) => boolean} isSecret
- * @property {(block: Block) => boolean} isOfAttacker its miner was an attacker when it mined it
- * @property {(block: Block) => boolean} isHeadStart an attacker that spends twice gets this block
- *   without a draw when it starts, which a crash may delay
- * @property {(tick: number, secretAt?: number) => number} publicTip the last block of the longest
- *   valid chain that is not secret; of equally long chains the newest
+ * @property {(block: Block) => boolean} isOfAttacker whether the block's miner was an attacker when
+ *   mining it
+ * @property {(block: Block) => boolean} isHeadStart whether this is the free block that a
+ *   double-spending attacker gets when it starts
+ * @property {(tick: number, secretAt?: number) => number} publicTip the tip of the longest valid
+ *   public chain; on a tie, the newest
  */
 
 const MILLION = 1e6;
 
-/** @type {(run: Run) => Miners} of a run with blocks */
+/** @type {(run: Run) => Miners} builds the queries about a run's miners; cached per run */
 export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const { n, clients, settings } = trace.header;
   const { powers, tips, secrets: table } = trace;
@@ -61,7 +66,8 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     isRelay: (tick, node) => tips.relay[tipRow(tick, node)] === 1 && share(tick, node) === 0,
     secrets,
     isSecret,
-    // Within a tick, miners win before the schedule acts. Only the start is different.
+    // Check the previous tick, because within a tick mining happens before scheduled faults (except
+    // at tick 0).
     isOfAttacker: ({ tick, miner }) => faults.faulty(Math.max(0, tick - 1), miner),
     isHeadStart: ({ tick, miner }) =>
       settings.strategy === 'private' && (tick === 0 || faults.crashed(tick - 1, miner)),

@@ -15,7 +15,7 @@ import { ledgerOf } from './ledger.js';
 /** @import { Wave } from '../gossip/payments.js' */
 
 /**
- * A miner's chain, and the last time that it changed to another branch.
+ * Describes a miner's chain, and its most recent reorganisation.
  * @param {Run} run
  * @param {Chain} chain
  * @param {number} tick
@@ -34,8 +34,8 @@ function chainReason(run, chain, tick, node) {
 }
 
 /**
- * What the chain of a node has of a payment: the followed one, or one for which the merchant is
- * not paid, or the first.
+ * Describes the status of one payment in a node's chain: the payment that the stage follows, or
+ * else one that the merchant has lost, or else the first.
  * @param {Run} run
  * @param {Chain} chain
  * @param {number} tick
@@ -72,12 +72,14 @@ function paymentText(run, chain, tick, node, followed) {
 }
 
 /**
+ * Explains a miner's chain and its view of the merchant's payment, for the tab Details.
  * @param {import('../../views/details/parts.js').Context} context
  * @param {number} node
  */
 export function reasonOf({ run, state: { now: tick, stage } }, node) {
   const chain = chainOf(run);
-  // A miner that crashes while it sends may have changed its chain without any event.
+  // Give no explanation for a crashed miner: it may have changed its chain without a recorded
+  // event.
   if (run.index.faults.crashed(tick, node)) return '';
   const { tip, isSecret, isMining, isRelay } = minersOf(run);
   const own = tip(tick, node);

@@ -19,9 +19,13 @@ import { queriesOf } from '../gossip/queries.js';
 /** @import { Entry } from '../../views/story/entries.js' */
 /** @import { Block, Chain, Reorganisation } from './chain.js' */
 
-/** So many forks, publications and changes of chain are reported, from the start and after a fault. */
+/**
+ * How many forks, publications and reorganisations the story reports, at the start and again after
+ * each fault.
+ */
 const REPORTED_MAX = 2;
 
+/** The story of a lottery; cached per run. */
 export const story = memoizeWeak((/** @type {Run} */ run) =>
   narrate(run, {
     start: minersText(run),
@@ -35,7 +39,8 @@ export const status = (run, tick) =>
   t('story-status', { height: chainOf(run).heightOf(minersOf(run).publicTip(tick)) });
 
 /**
- * The miners at the start. Several attackers are one pool or rivals, depending on their strategy.
+ * The story's opening text, about the miners. Several attackers form one pool or are rivals,
+ * depending on their strategy.
  * @param {Run} run
  */
 function minersText(run) {
@@ -141,7 +146,7 @@ function publicationEntries(run, chain, secret) {
 }
 
 /**
- * The arguments of a sentence about a change to another branch.
+ * The translation arguments for a chain reorganisation.
  * @param {Chain} chain
  * @param {Reorganisation} change
  */
@@ -152,8 +157,9 @@ export const switchArguments = (chain, { old, head, depth }) => ({
 });
 
 /**
- * Correct miners leave a branch for another one. Those that give up the same blocks share an entry.
- * It stands at a violation among these changes, or else at the last of them.
+ * Story entries for reorganisations by correct miners. Miners that discard the same blocks share
+ * one entry. It is placed at a violation if one coincides with a switch, and otherwise at the last
+ * switch.
  * @param {Run} run
  * @param {Chain} chain
  * @returns {Entry[]}
@@ -186,7 +192,8 @@ function switchEntries(run, chain) {
 }
 
 /**
- * The first payment that the merchant loses, or else the first for which it ships.
+ * Story entries for one payment to the merchant: the first that it loses, or else the first for
+ * which it ships.
  * @param {Run} run
  * @param {Chain} chain
  * @returns {Entry[]}
@@ -227,7 +234,8 @@ function nameInStory({ list, payment }, id) {
 }
 
 /**
- * If the client sends two versions: the payment that took the most blocks until all kept one.
+ * With a client that sends conflicting versions: a story entry for the payment that took the most
+ * blocks until all miners agreed on one version.
  * @param {Run} run
  * @returns {Entry[]}
  */
@@ -245,6 +253,7 @@ function settlementEntries(run) {
 }
 
 /**
+ * A text that says how many blocks of the public chain are the attackers'.
  * @param {Run} run
  * @param {Chain} chain
  * @param {number} tick
@@ -259,8 +268,8 @@ export function attackersShareText(run, chain, tick) {
 }
 
 /**
- * How a lottery ends. The newest blocks may still be on their way, so whether the chains are the
- * same is the verdict of the core.
+ * The story's final text. The newest blocks may still be in transit, so the core's verdict decides
+ * whether the chains count as the same.
  * @param {Run} run
  */
 function chainsText(run) {

@@ -1,5 +1,5 @@
-// Shows why a forgery is rejected: the payment and its signature, on the way to the forger and on
-// the way from it.
+// Illustrates why a forgery is rejected, by labelling two arrows with the payment and its
+// signature: the genuine one that reaches the forger, and the altered one that leaves it.
 
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
@@ -13,11 +13,11 @@ import { rejectedCopies } from './links.js';
 /** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
 
 const LINE = 18;
-/** How far a label may be from the middle of its arrow, in px. */
+/** The distances from the middle of its arrow at which a label is tried, in px. */
 const GAPS = [4, 20, 40];
 
 /**
- * The first forgery that was rejected, and the payment that it was made from.
+ * The labels for the first rejected forgery and for the genuine payment that it was made from.
  * @param {DotFrame} frame
  */
 function paymentsOf(frame) {
@@ -54,6 +54,7 @@ function paymentsOf(frame) {
 }
 
 /**
+ * Draws the labels of the genuine and the forged payment.
  * @param {Pen} pen
  * @param {DotFrame} frame
  */

@@ -30,8 +30,8 @@ export function connectionStyle(scene, ends) {
 }
 
 /**
- * Draws from whom each node got the payment that the user follows. A small network has arrows,
- * also for rejected copies.
+ * Draws the links along which the followed payment has spread. In a small network they are arrows,
+ * and rejected copies are shown too.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -56,7 +56,8 @@ export function drawSpread(pen, frame) {
 
 /**
  * @param {Scene} scene
- * @returns {number[]} messages with the followed payment, in a small network
+ * @returns {number[]} the messages with the followed payment that were rejected so far; empty in a
+ *   large network
  */
 export function rejectedCopies(scene) {
   const { header, events, messages } = scene.trace;

@@ -1,5 +1,5 @@
-// What the nodes of gossip show: their version of the followed payment, or how
-// many payments they have. The tally counts the same.
+// How gossip's nodes are drawn: each shows its version of the followed payment, or else how many
+// payments it holds. The tally bar summarizes the same data.
 
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
@@ -20,7 +20,10 @@ import { followedIn, queriesOf } from '../queries.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { Wave } from '../payments.js' */
 
-/** How long a node that just got the payment has a ring, in milliseconds at normal speed. */
+/**
+ * How long a ripple is shown around a node that has just received the payment, in real milliseconds
+ * at speed 1x.
+ */
 const RIPPLE_MS = 900;
 /** How many straight lines approximate a circle. */
 const SEGMENTS = 40;
@@ -59,7 +62,7 @@ function countVersions(scene, ids) {
 export function contentOf(scene, id) {
   const { payments } = queriesOf(scene);
   const followed = followedIn(scene);
-  // A client that made two versions has neither.
+  // Leave a client's disc empty, unless it made exactly one version of the followed payment.
   if (id >= payments.nodeCount && followed?.versions.length !== 1) return {};
   if (followed) return { value: versionAt(scene, followed, id) };
   return { parts: countVersions(scene, [id]) };
@@ -115,10 +118,11 @@ function drawRipple(pen, { trace, layout, now }, receipt) {
 }
 
 /**
+ * Draws a pie chart of the payments that a node holds, by version, with their number in the middle.
  * @param {Pen} pen
  * @param {number} r
  * @param {[string, number][]} parts
- * @param {number} total
+ * @param {number} total the number of payments that fills the whole circle
  */
 export function drawPie(pen, r, parts, total) {
   pen.ellipse(0, 0, r).paint('mark');
@@ -155,6 +159,7 @@ function drawInbox(pen, r, count) {
 }
 
 /**
+ * The title and segments of the tally bar under the nodes.
  * @param {Scene} scene
  * @returns {{title: string, segments: Segment[]}}
  */

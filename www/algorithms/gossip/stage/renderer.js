@@ -1,5 +1,5 @@
-// The stage of gossip: the dots, with payments. A message is a flag with its version, or a row of
-// symbols for several payments.
+// The renderer for gossip, which extends the `dots` renderer with payments. A message is a flag
+// with its payment's version, or a row of symbols if it carries several payments.
 
 import { cross, glyph } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
@@ -24,7 +24,7 @@ import { drawPie, look, tallyOf } from './nodes.js';
 /** @import { DotFrame, DotLayout } from '../../../views/stage/dots/layout.js' */
 /** @import { Scene, Renderer } from '../../../views/stage/scene.js' */
 
-/** How many payments a message shows; a number stands for the rest. */
+/** A message shows at most this many payments, followed by a count of the rest. */
 const PAYMENTS_MAX = 4;
 
 /** @type {Renderer<DotLayout>} */
@@ -64,7 +64,8 @@ export const network = {
 };
 
 /**
- * While a payment is followed, only messages with it count as having content.
+ * Chooses how a message is drawn. While the user follows a payment, messages without that payment
+ * are drawn faintly.
  * @param {Scene} scene
  * @param {number} id
  */
@@ -100,7 +101,7 @@ function drawVersions(pen, { trace }, id) {
 }
 
 /**
- * The symbols of the legend by the id of their text.
+ * The symbols of the legend, by the translation key of their text.
  * @satisfies {Record<string, (pen: Pen) => void>}
  */
 const SYMBOLS = {

@@ -1,5 +1,5 @@
-// The table of nodes and payments as plain values: the visible cells, the sums, and the differences
-// between the stores of two nodes.
+// The data of the table of nodes by payments: the visible cells, the totals, and the differences
+// between the payment stores of two nodes.
 
 import { VERSION } from '../payments.js';
 import { versionLetter } from '../names.js';
@@ -13,11 +13,13 @@ import { sum } from '../../../views/stage/scene.js';
  * What the table shows.
  * @typedef {object} TableSettings
  * @property {'versions' | 'balances' | 'stores'} show
- * @property {'before' | 'after'} stage before or after a chain has confirmed versions
+ * @property {'before' | 'after'} stage whether to show the versions as first received, or as
+ *   confirmed by the chain
  * @property {[number, number] | null} stores the two nodes whose stores are compared
  * @property {number} column
- * @property {number} row where a table begins that is too large to show
- * @property {{ node: number, payment: number } | null} cell that is selected
+ * @property {number} row with `column`, the first visible cell of a table that is too large to show
+ *   at once
+ * @property {{ node: number, payment: number } | null} cell the selected cell
  */
 /** @type {TableSettings} */
 export const DEFAULT_TABLE = {
@@ -29,34 +31,43 @@ export const DEFAULT_TABLE = {
   cell: null,
 };
 
-/** More cells at once would be slow to draw, and nobody could read them. */
+/**
+ * The maximum number of columns (and below, rows) shown at once. More would be slow and unreadable.
+ */
 export const COLUMNS_MAX = 60;
 export const ROWS_MAX = 120;
 
-/** @typedef {'true' | 'false' | 'tampered' | 'none' | 'unmade'} Truth */
+/**
+ * @typedef {'true' | 'false' | 'tampered' | 'none' | 'unmade'} Truth how a node's version compares
+ *   with the client's own: the same, the other version, tampered, not received, or the payment is
+ *   not made yet
+ */
 /**
  * @typedef {object} Cell
  * @property {Truth} truth
- * @property {string | null} letter  of the version
- * @property {number | null} number  the balance, where the cell does not say a version
- * @property {boolean} short  below 0
+ * @property {string | null} letter the letter of the version
+ * @property {number | null} number the balance, when the table shows balances
+ * @property {boolean} short true if the balance is negative
  */
 /**
  * @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
- *   byzantine: boolean}} Row
+ *   byzantine: boolean}} Row a node's row. `falses` counts its wrong versions, and `nones` its
+ *   missing payments
  */
 /**
  * @typedef {{payment: Payment, falses: number, nones: number, made: boolean, overdraft: boolean}}
- *   Head
+ *   Head a payment's column. `falses` counts the nodes with a wrong version, and `nones` those
+ *   without the payment
  */
 /**
  * @typedef {object} TableModel
  * @property {Head[]} heads       of the visible columns
  * @property {Row[]} rows         of the visible nodes
- * @property {Cell[]} record      what the client itself holds of the visible columns
+ * @property {Cell[]} record the client's own versions, for the visible columns
  * @property {number} falses
  * @property {number} nones
- * @property {number} cells  over the whole table, of what is made
+ * @property {number} cells the number of cells in the whole table, counting only payments made so
+ *   far
  * @property {{from: number, to: number, all: number}} columns
  * @property {{from: number, to: number, all: number}} nodes
  */
@@ -72,6 +83,7 @@ function windowOf(from, all, most) {
 }
 
 /**
+ * Computes the visible part of the table at a tick, and the totals over the whole table.
  * @param {Run} run
  * @param {number} tick
  * @param {TableSettings} settings
@@ -132,7 +144,7 @@ export const balanceAt = (payments, tick, node, start) =>
   );
 
 /**
- * A version that was tampered with pays nobody.
+ * The amount that a version of a payment transfers; 0 for a tampered or missing one.
  * @param {Payment} payment
  * @param {number} [value]
  */
@@ -141,7 +153,7 @@ const paid = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 
 /** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
 
 /**
- * Counts false and empty cells over the whole table.
+ * Counts the wrong and the missing versions in each row and column of the whole table.
  * @param {Payments} payments
  * @param {Payments['held']} held
  * @param {number} tick
@@ -182,8 +194,8 @@ function truthOf(value, payment) {
 }
 
 /**
- * The visible cells of a row. A balance is what is left after the payments that the row has so
- * far.
+ * The visible cells of a row. A cell's balance is what remains after the row's payments up to that
+ * column.
  * @param {Scene} scene
  * @param {(payment: Payment) => number | undefined} versionOf
  * @returns {Cell[]}
@@ -207,8 +219,10 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  *   other store
  */
 /**
+ * The comparison of two nodes' stores. `both` counts the payments in both; `versions` and `places`
+ * count those that differ in version and in rank; `missing` counts those in only one.
  * @typedef {object} Stores
- * @property {[Marked | null, Marked | null][]} lines  by rank
+ * @property {[Marked | null, Marked | null][]} lines the entries of both stores, paired by rank
  * @property {number} both
  * @property {number} versions
  * @property {number} places
@@ -216,11 +230,12 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  */
 
 /**
+ * The payments that a node has stored up to a tick, in the order of arrival.
  * @param {Payments} payments
  * @param {number} tick
  * @param {number} node
- * @param {ArrayLike<number>} values of the rows
- * @param {ArrayLike<number>} times
+ * @param {ArrayLike<number>} values the trace's column `events.value`
+ * @param {ArrayLike<number>} times the trace's column `events.time`
  * @returns {Entry[]}
  */
 export function storeOf(payments, tick, node, values, times) {
@@ -253,6 +268,7 @@ function marked(store, other) {
 }
 
 /**
+ * Compares the payment stores of two nodes.
  * @param {Entry[]} one
  * @param {Entry[]} other
  * @returns {Stores}
@@ -274,7 +290,8 @@ export function compareStores(one, other) {
 }
 
 /**
- * The two nodes that are compared: at first 3 and 17.
+ * The two nodes whose stores are compared. The default is nodes 3 and 17, or the first and the last
+ * if those do not exist.
  * @param {{table: TableSettings, names: string[]}} state
  * @param {number} nodes
  * @returns {[number, number]}

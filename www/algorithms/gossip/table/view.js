@@ -33,7 +33,8 @@ import {
 /**
  * @typedef {import('../../../store/state.js').State & { table: TableSettings, names: string[],
  *   confirms: boolean,
- *   change: (settings: Partial<TableSettings>) => void }} State with that of the table
+ *   change: (settings: Partial<TableSettings>) => void }} State the page's state plus the table's
+ *   local settings
  */
 
 /** @param {State} state */
@@ -74,9 +75,9 @@ function pages({ change }, { columns, nodes }) {
 }
 
 /**
- * The entries of the legend. Which version is the true one differs from run to run.
+ * The entries of the legend. Which version is the client's own differs from run to run.
  * @param {TableModel} model
- * @returns {string[][]} style, letter, meaning
+ * @returns {string[][]} for each entry: its CSS classes, its letter and its meaning
  */
 function keysOf({ record, rows, heads }) {
   const recorded = record[0]?.letter ?? 'a';
@@ -175,6 +176,7 @@ function details(state, run) {
 }
 
 /**
+ * Renders the table, or the comparison of two stores, with its controls and legend.
  * @param {State} state
  * @param {Run} run
  */
@@ -195,8 +197,8 @@ export function view(state, run) {
 }
 
 /**
- * A key of everything that the table shows. In gossip it only changes with the time if a payment
- * was made or stored, or if a node has changed sides.
+ * A value that changes whenever the table's content does, to avoid re-rendering on every tick. In
+ * gossip that is when a payment is made or stored, or a fault happens.
  * @param {{ now: number }} state
  * @param {Store} store
  * @param {boolean} confirms
@@ -220,6 +222,7 @@ function nodeAt({ target }) {
 }
 
 /**
+ * Creates the view of the payment table.
  * @param {boolean} confirms whether the algorithm confirms payments, as a chain of blocks does
  * @returns {import('../../../store/algorithm-ui.js').View}
  */
@@ -239,7 +242,7 @@ export const paymentTable = (confirms) =>
       return id === null ? null : { kind: 'node', id };
     });
     /**
-     * A click on a payment lets the stage follow it.
+     * Handles a click. Clicking a payment makes the stage follow it.
      * @param {Event} event
      */
     function onClick(event) {
@@ -284,7 +287,7 @@ const unseen = (text) => html`<span class="unseen"> ${text}</span>`;
 
 /**
  * @param {Cell} cell
- * @param {boolean} numbers whether cells say numbers
+ * @param {boolean} numbers true if the table shows balances rather than versions
  */
 function inside({ truth, letter, number, short }, numbers) {
   if (truth === 'unmade') return null;
@@ -354,7 +357,7 @@ function columnHead(state, { payment, made, overdraft }) {
 }
 
 /**
- * Draws a share as a column inside the cell.
+ * Renders a fraction as a small bar with its percentage.
  * @param {number} share
  * @param {boolean} made
  */

@@ -1,5 +1,5 @@
-// How a block looks on its way from one miner to another: a small block with its name and an arrow,
-// or a speck where there is no room for that. Other messages are plain dots.
+// Draws a block that travels between miners: as a small labelled block with an arrow, or as a speck
+// where there is no room. Other messages are plain dots.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { kindOf } from '../../../trace/fields.js';
@@ -14,19 +14,22 @@ import { placeTree } from './layout.js';
 /** @import { Renderer, Scene } from '../../../views/stage/scene.js' */
 /** @import { LotteryFrame } from './layout.js' */
 
-/** The height of a block on its way, and how far its arrow reaches to either side, in px. */
+/** The height of a travelling block, and the length of its arrow, in px. */
 const CHIP = 22;
 const ARROW = 23;
-/** Half the side of a block on its way that has no room for its name. */
+/** Half the side of a travelling block that is drawn without its name, in px. */
 const SPECK = 4.5;
 
 /**
+ * The position of the block that a message carries.
  * @param {Scene} scene
- * @param {number} id a message with a block
+ * @param {number} id
  */
 const blockIn = (scene, id) => chainOf(scene).positionOf(scene.trace.messages.about[id]) ?? GENESIS;
 
-/** The messages that bring a block to a miner first, or would have if they were not lost. */
+/**
+ * The messages that are the first to bring a block to a miner, or would be if they were not lost.
+ */
 const newsOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const { from, to, about, arrived, outcome } = trace.messages;
   const { n, outcomes } = trace.header;

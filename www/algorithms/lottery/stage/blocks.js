@@ -1,4 +1,4 @@
-// Draws blocks: in the tree, and small, at a miner or on their way.
+// Draws blocks: full size in the block tree, and as small chips at a miner or in transit.
 
 import { glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -17,15 +17,18 @@ import { shop } from './figures.js';
 /** @import { Block } from '../chain.js' */
 /** @import { Placed } from './layout.js' */
 
-/** The values whose colours miners and branches have. A and B are last, as payments have them. */
+/**
+ * The values whose colours are used for miners and branches. A and B come last, because the
+ * versions of payments use them.
+ */
 const HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
 /** The least height in px at which a block has a second line below its name. */
 const TWO_LINES_FROM = 30;
-/** The distance between the signs of two payments. */
+/** The distance between the symbols of two payments in a block, in px. */
 const SIGN = 11;
 
 /**
- * Beside an attacker, all honest miners have one colour.
+ * The value whose colour a miner has. If there is an attacker, all honest miners share one colour.
  * @param {Placed} tree
  * @param {number} miner
  */
@@ -33,7 +36,8 @@ export const minerHue = ({ scene }, miner) =>
   scene.trace.header.byzantine.length > 0 ? HUES[0] : HUES[miner % HUES.length];
 
 /**
- * A block has the colour of its miner, or among dots that of its branch.
+ * The styles of a block. It has its miner's colour, or its branch's colour when miners are drawn as
+ * dots.
  * @param {Placed} tree
  * @param {number} position
  * @returns {{ plate: string, ink: string }} the styles of the block and of its texts
@@ -51,7 +55,7 @@ export function stylesOf(tree, position) {
 }
 
 /**
- * The box of a small block.
+ * The box of a chip, a small block that is just wide enough for its name.
  * @param {Point} at
  * @param {string} name
  * @param {number} height
@@ -60,6 +64,7 @@ export const chipBox = (at, name, height) =>
   boxAround(at, Math.max(height, textWidth(name, TEXT_MIN, 700) + 8) / 2, height / 2);
 
 /**
+ * Draws a block as a chip with its name.
  * @param {Pen} pen
  * @param {Placed} tree
  * @param {number} position
@@ -74,7 +79,8 @@ export function drawChip(pen, tree, position, box) {
 /**
  * @param {Placed} tree
  * @param {number} position
- * @returns {string} the end of its styles' names
+ * @returns {string} `honest`, `stale`, `secret` or `attacker`, which is the suffix of the block's
+ *   style names
  */
 function kindOf({ scene, chain, isStale, isSecret }, position) {
   if (position === GENESIS) return 'honest';
@@ -97,11 +103,11 @@ function connect(pen, from, to, half) {
 }
 
 /**
- * Draws the blocks. Each is joined to the last one of its chain that is shown. A number counts
- * those in between.
+ * Draws the block tree. Each block is linked to its nearest visible ancestor, and a number counts
+ * any hidden blocks between them.
  * @param {Pen} pen
  * @param {Placed} tree
- * @returns {Box[]} around the links
+ * @returns {Box[]} the bounding boxes of the links
  */
 export function drawTree(pen, tree) {
   const { chain, grid } = tree;
@@ -123,7 +129,8 @@ export function drawTree(pen, tree) {
     pen.text(t('blocks-more', { count: hidden }), x, at.y - 6, 'count');
   }
   for (const [position, at] of tree.blocks) {
-    // A branch whose end is folded away must not look as if it ended here.
+    // If the rest of a branch is hidden, draw a dotted stub, so that the branch does not seem to
+    // end here.
     const isLastShown =
       latestFirst.find(([other]) => chain.isAncestorOrSelf(position, other))?.[0] === position;
     if (isLastShown && chain.blocks[position]?.children[0] < tree.mined.length)
@@ -168,7 +175,7 @@ function drawBlock(pen, tree, position, at) {
 /**
  * @param {Placed} tree
  * @param {Block | null} block
- * @returns {string[]} from long to short
+ * @returns {string[]} the candidate texts for a block's second line, from long to short
  */
 function subtitlesOf({ scene }, block) {
   if (!block) return [t('blocks-genesis')];
@@ -177,13 +184,14 @@ function subtitlesOf({ scene }, block) {
 }
 
 /**
- * Whether the other version of a payment goes to the attacker.
+ * Whether the run is a double-spend attack, in which a payment's second version pays the attacker.
  * @param {{ trace: import('../../../trace/decode.js').Trace }} scene
  */
 export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === 'private';
 
 /**
- * The payment of a double spend shows who gets it. Other payments are signs of their versions.
+ * Draws the payments in a block. In a double spend it shows the payee; otherwise a symbol for each
+ * payment's version.
  * @param {Pen} pen
  * @param {Placed} tree
  * @param {Block} block
@@ -218,8 +226,9 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
 }
 
 /**
+ * Draws the symbol of a payee: a shop for the merchant, or a mask for the attacker.
  * @param {Pen} pen
- * @param {boolean} isMerchant or else the attacker
+ * @param {boolean} isMerchant
  */
 export function drawPayee(pen, isMerchant) {
   if (isMerchant) pen.group({ y: 10, scale: 0.42 }, () => shop(pen));

@@ -1,4 +1,4 @@
-// The figures of a lottery.
+// The small figures on the lottery's stage: die, pickaxe and shop.
 
 import { roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
@@ -13,8 +13,10 @@ const STAR =
 export const DIE_SIDE = 20;
 
 /**
+ * Draws a die at the pen's origin.
  * @param {Pen} pen
- * @param {number | 'win'} face any whole number from 0 on chooses one of the six
+ * @param {number | 'win'} face any non-negative integer selects one of the six faces; `win` draws a
+ *   star
  */
 export function die(pen, face) {
   roundedRect(pen, boxAround(ORIGIN, DIE_SIDE / 2), 4).paint(face === 'win' ? 'die-won' : 'scroll');
@@ -25,7 +27,7 @@ export function die(pen, face) {
 }
 
 /**
- * The sign of a miner, around the origin.
+ * Draws a pickaxe, the symbol of a miner, at the pen's origin.
  * @param {Pen} pen
  */
 export function pickaxe(pen) {

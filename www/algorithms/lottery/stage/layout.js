@@ -1,5 +1,5 @@
-// Where the parts of a lottery are: the miners above, and the block tree below. In the tree, heights
-// run from left to right, and branches lie in lanes.
+// The layout of the lottery's stage: the miners above, and the block tree below. In the tree, block
+// height increases from left to right, and each branch has its own horizontal lane.
 
 import { clamp } from '../../../trace/clamp.js';
 import { withoutClients } from '../../../trace/clients.js';
@@ -17,30 +17,35 @@ import { fold, lanesOf, steadyTick, treeOf } from './tree.js';
 /** @typedef {Frame<ReturnType<typeof layOut>>} LotteryFrame */
 /** @typedef {ReturnType<typeof placeTree>} Placed */
 /**
- * How the miners stand. `height` is that of their part of the stage. `panel` is the room of each
- * for its name, its dice and its block: three lines beside it in a ring, and below it in a row.
+ * The arrangement of the miners. `height` is the height of their part of the stage. `panel` is the
+ * space for each miner's name, dice and block: three lines, beside the miner in a ring or below it
+ * in a row.
  * @typedef {{ form: 'ring' | 'row' | 'dots', nodes: Point[], r: number, height: number,
  *   panel: { width: number, line: number } }} Miners
  */
 
-/** More miners are dots. */
+/** With more miners than this, they are drawn as dots. */
 const MINERS_MAX = 8;
-/** More dots stand in rows, and their messages are not drawn. */
+/** With more dots than this, they are arranged in a grid and their messages are not drawn. */
 const RING_DOTS_MAX = 40;
-/** A narrower stage has no room for panels beside the miners. */
+/** The minimum stage width, in px, for a ring with panels beside the miners. */
 const RING_FROM = 540;
 /** The least height of a miner in the ring, and of the whole row, in px. */
 const MINER_HEIGHT = { ring: 64, row: 104 };
-/** The share of the height for the miners: usually, above a merchant, and at most. */
+/** The miners' fraction of the stage height: by default, when there is a merchant, and at most. */
 const SHARE = { usual: 0.52, merchant: 0.42, most: 0.56 };
-/** The heights of a line of labels and of the merchant, and the widths of a label after a tip. */
+/**
+ * Sizes in px: the heights of a label line and of the merchant's row, and the long and short widths
+ * of a label after a chain tip.
+ */
 export const NOTE = { line: 17, merchant: 28, long: 110, short: 24 };
 const FIGURES_MAX = 60;
-/** How long the columns take to move after a new block, in milliseconds at normal speed. */
+/** How long the columns take to slide after a new block, in real milliseconds at speed 1x. */
 const SLIDE_MS = 300;
 
 /**
- * Two columns that bulge outwards, so that no link passes through a miner. Ids go clockwise.
+ * Arranges the miners in two columns that bulge outwards, so that no link passes through a miner.
+ * Ids increase clockwise.
  * @param {number} count
  * @param {Size} area
  * @returns {Miners}
@@ -87,7 +92,7 @@ function asDots(count, { width, height }) {
     const { nodes, r } = asSquares(count, { x: 10, y: 2, width: width - 20, height: height - 14 });
     return { ...common, nodes, r: 0.8 * r };
   }
-  // Two arcs with equal distances from left to right. The ends of an ellipse would be crowded.
+  // Use two arcs with even horizontal spacing, because the ends of an ellipse would be crowded.
   const columns = Math.ceil(count / 2);
   const r = Math.min(18, height / 9, (0.38 * width) / columns);
   const nodes = Array.from({ length: count }, (_, id) => {
@@ -129,6 +134,7 @@ function arcRoute(one, other, { nodes, r }) {
 }
 
 /**
+ * Lays out the miners and the grid of the block tree.
  * @param {Scene} scene
  * @param {Size} size
  */
@@ -155,17 +161,17 @@ export function layOut(scene, size) {
 }
 
 /**
- * The sizes of the tree. They are the same during a whole run.
+ * The dimensions of the block tree's grid, which stay the same throughout a run.
  * @param {Scene} scene
  * @param {Size} size
- * @param {number} start where the part of the miners ends
+ * @param {number} start the y at which the miners' part of the stage ends
  */
 function gridOf(scene, { width, height }, start) {
   const { publicLanes, secret, byHeight } = lanesOf(scene.run);
   const hasShop = ledgerOf(scene) !== null;
   const margin = width >= RING_FROM ? 20 : 10;
   const length = width - 2 * margin - (width >= RING_FROM ? NOTE.long : NOTE.short);
-  // A short chain has larger blocks.
+  // The distance between columns. A short chain gets larger blocks.
   const pitch = clamp(length / Math.min(byHeight.size + 1, 9), 45, 140);
   const top = start + (hasShop ? NOTE.merchant : 8);
   const free = Math.max(20, height - top - (secret > 0 ? NOTE.line : 0));
@@ -174,7 +180,8 @@ function gridOf(scene, { width, height }, start) {
   const between = Math.min(0.36 * row, 2 * NOTE.line);
   const side = Math.min(0.78 * pitch, 76);
   /**
-   * With secret lanes, the first public lane is next to them.
+   * The y of a lane. If there are secret lanes, the public lanes are reversed, so that the main one
+   * is next to them.
    * @param {number} lane
    */
   const y = (lane) => top + row * (0.5 + (secret > 0 ? publicLanes - 1 - lane : lane));
@@ -183,7 +190,8 @@ function gridOf(scene, { width, height }, start) {
 }
 
 /**
- * Folds the tree. While the run plays, its columns move from where they were.
+ * Chooses the visible blocks and their columns. During playback, the columns slide smoothly from
+ * their positions before the latest block.
  * @param {Scene} scene
  * @param {Tree} tree
  * @param {number} capacity
@@ -204,7 +212,7 @@ function foldAndSlide(scene, tree, capacity, now) {
   return folded;
 }
 
-/** Everything in one picture of the tree, with its place. */
+/** The block tree of a frame, with the position of every visible block; cached per frame. */
 export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
   const scene = { ...frame, now: steadyTick(frame) };
   const tree = treeOf(scene);
@@ -219,7 +227,7 @@ export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
     x: grid.margin + block.width / 2 + pitch * (columns.get(tree.chain.heightOf(position)) ?? NaN),
     y: grid.y(tree.lanes.of(position)),
   });
-  /** The middle of each block that is shown. */
+  /** The centre of each visible block, by position. */
   const blocks = new Map(shown.map((position) => [position, at(position)]));
   return { ...tree, scene, grid, blocks };
 });

@@ -1,5 +1,6 @@
-// Draws the miners. Each of a few has its share of the power, its dice, and the block on which it
-// builds. The dice only illustrate: their faces follow from the moment, and wins come from the core.
+// Draws the miners. If there are few, each has a panel with its share of the mining power, its
+// dice, and the block that it builds on. The dice are only an illustration: their faces are derived
+// from the tick, whereas the wins come from the trace.
 
 import { mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -20,13 +21,17 @@ import { chainOf } from '../chain.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { LotteryFrame, Placed } from './layout.js' */
 
-/** All miners together have about so many dice. */
+/** The approximate total number of dice, shared among the miners by mining power. */
 const DICE = 10;
-/** How long a throw lasts, and how long a win is shown, in milliseconds at normal speed. */
+/**
+ * How long a throw of the dice lasts, and how long a win is shown, in real milliseconds at speed
+ * 1x.
+ */
 const THROW_MS = 300;
 const WIN_MS = 1500;
 
 /**
+ * Draws all miners, with their panels unless they are dots.
  * @param {Pen} pen
  * @param {Placed} tree
  */
@@ -88,9 +93,10 @@ function minerStyles(tree, node) {
 }
 
 /**
+ * The box of a miner's panel.
  * @param {LotteryFrame['layout']} layout
  * @param {number} node
- * @returns {Box & { align: number }} its lines are aligned from 0, left, to 1, right
+ * @returns {Box & { align: number }} `align` is the text alignment, from 0 (left) to 1 (right)
  */
 export function panelBox({ form, nodes, r, size, panel: { width, line } }, node) {
   const { x, y } = nodes[node];
@@ -114,7 +120,7 @@ function drawPanel(pen, tree, node, hasWon) {
   const panel = panelBox(layout, node);
   const { line } = layout.panel;
   /**
-   * The left end of a line.
+   * The left end of a panel line with the given width, according to the panel's alignment.
    * @param {number} row
    * @param {number} width
    */
@@ -127,7 +133,7 @@ function drawPanel(pen, tree, node, hasWon) {
   const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
   const name = scene.names[node] || capitalize(nodeNamesOf(scene.trace.header).name(node));
   const room = panel.width - textWidth(` · ${percent}`, size, 700);
-  // In a row, the disc has the id.
+  // In a row, the name is omitted if it does not fit, because the disc already shows the id.
   const hasName = layout.form === 'ring' || textWidth(name, size, 700) <= room;
   const title = hasName ? `${fitted(name, room, size, 700)} · ${percent}` : percent;
   const titleWidth = textWidth(title, size, 700);
@@ -170,7 +176,7 @@ function drawDice(pen, { trace, now }, node, { count, pitch, hasWon }) {
 }
 
 /**
- * A miner, for screen readers.
+ * Describes a miner for screen readers.
  * @param {Scene} scene
  * @param {number} id
  */

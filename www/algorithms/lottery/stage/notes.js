@@ -16,18 +16,20 @@ import { attackersShareText } from '../story.js';
 /** @import { Purchase } from './tree.js' */
 
 /**
- * Writes the first text that has a free box, and says whether any has.
+ * Draws the first of several alternative texts that fits into a free box, and returns whether any
+ * did.
  * @typedef {(texts: string[], style: string, boxesFor: (width: number) => Box[]) => boolean} Write
  */
 
 const TEXT_SIZE = 13;
-/** The radius of the number of a confirmation. */
+/** The radius of the circle around a confirmation's number, in px. */
 const CONFIRMATION = 8;
 
 /**
+ * Draws the labels of the block tree.
  * @param {Pen} pen
  * @param {Placed} tree
- * @param {Box[]} links between blocks, which no label may cross
+ * @param {Box[]} links the boxes of the links between blocks, which labels must not cross
  */
 export function drawNotes(pen, tree, links) {
   const { scene, purchase, grid, blocks, teams, lanes } = tree;
@@ -83,8 +85,8 @@ const writeLine = (write, texts, style, at) =>
   write(texts, style, (width) => [{ ...at, width, height: TEXT_MIN }]);
 
 /**
- * How the secret chain, if there is only one, compares with the public chain, and how many blocks
- * attackers have there.
+ * The label about the attacker: the lead of the secret chain over the public one (if there is only
+ * one secret chain), and the attackers' share of the public chain.
  * @param {Placed} tree
  * @returns {string[]} from long to short
  */
@@ -106,7 +108,7 @@ function attackerTexts({ scene, teams, chain, best, purchase, isSecret }) {
  * @param {Pen} pen
  * @param {Placed} tree
  * @param {Purchase} purchase
- * @returns {Box[]} of the numbers
+ * @returns {Box[]} the boxes of the numbers
  */
 function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) {
   const needed = ledgerOf(scene)?.confirmations ?? 0;
@@ -126,6 +128,7 @@ function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) 
 }
 
 /**
+ * Draws a confirmation's number in a small circle at the pen's origin.
  * @param {Pen} pen
  * @param {number} count
  */
@@ -163,7 +166,7 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
 }
 
 /**
- * Joins the two blocks of different branches that spend the same coin.
+ * Draws a line between the two blocks on different branches that spend the same coin.
  * @param {Pen} pen
  * @param {Placed} tree
  * @param {Purchase} purchase

@@ -22,7 +22,7 @@ import { drawConfirmation, drawNotes } from './notes.js';
 /** @import { Renderer } from '../../../views/stage/scene.js' */
 /** @import { LotteryFrame } from './layout.js' */
 
-/** More links would hide the blocks on them. */
+/** With more links than this, none are drawn, because they would hide the travelling blocks. */
 const LINKS_MAX = 70;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */

@@ -1,5 +1,6 @@
-// What the block tree shows at a moment, without any sizes: the lane of each block, the miners by
-// the block that they extend, the payment that the merchant waits for, and the blocks that fit.
+// What the block tree shows at a tick, independent of pixel sizes: the lane of each block, the
+// miners grouped by the block that they extend, the merchant's payment, and which blocks are
+// visible.
 
 import { groupBy, upperBound } from '../../../trace/binary-search.js';
 import { chainOf, GENESIS } from '../chain.js';
@@ -18,19 +19,23 @@ import { faultOf, sum } from '../../../views/stage/scene.js';
 
 /** @typedef {{tip: number, share: number}} Team the miners that extend the same block */
 /**
- * The payment that is shown, the block that has it, and the end of the branch that confirms it.
+ * The merchant's payment that the tree highlights. `block` contains it, and `end` is the tip of the
+ * branch that confirms it.
  * @typedef {{entry: Entry, value: number, block: number | null, end: number}} Purchase
  */
 /** @typedef {ReturnType<typeof treeOf>} Tree */
 
-/** While the run plays, a state that lasts fewer milliseconds is skipped: it would only flicker. */
+/**
+ * During playback, a state that would last less than this in real time is skipped, to avoid
+ * flicker.
+ */
 const FLICKER_MS = 50;
-/** A reorganisation of so many blocks stays in the picture. */
+/** The latest reorganisation of at least this many blocks is kept visible. */
 const DEEP = 4;
 
 /**
- * Public lanes count from 0 upwards, those of secret blocks from -1 downwards. A block continues
- * the lane of its parent if it can. Its lane does not depend on later blocks.
+ * Assigns each block to a horizontal lane. Public lanes are numbered 0, 1, 2, and secret lanes -1,
+ * -2. A block stays in its parent's lane if that is free. Later blocks never change its lane.
  */
 export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = chainOf(run);
@@ -71,9 +76,10 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, events } })
 });
 
 /**
- * While the run plays, changes that follow each other quickly appear together.
+ * The tick at which to draw the tree. During playback it lags slightly, so that changes in quick
+ * succession appear together.
  * @param {Scene} scene
- * @returns {number} the tick to show
+ * @returns {number}
  */
 export function steadyTick({ run, now, paused, remarkedAt }) {
   if (paused) return now;
@@ -87,7 +93,10 @@ export function steadyTick({ run, now, paused, remarkedAt }) {
   return Math.max(shown, remarkedAt);
 }
 
-/** @param {Scene} scene */
+/**
+ * The state of the block tree at the scene's playhead.
+ * @param {Scene} scene
+ */
 export function treeOf(scene) {
   const chain = chainOf(scene);
   const lanes = lanesOf(scene.run);
@@ -121,7 +130,8 @@ export function treeOf(scene) {
 
 /**
  * @param {Scene} scene
- * @returns {Team[]} the highest first
+ * @returns {Team[]} the active miners grouped by the block that they extend, the highest block
+ *   first
  */
 function teamsOf(scene) {
   const { now } = scene;
@@ -138,7 +148,8 @@ function teamsOf(scene) {
 }
 
 /**
- * The followed payment; else one that is lost, the next to be shipped, or the last.
+ * The payment to highlight: the one that the user follows, or else one that was lost, the next to
+ * be shipped, or the last.
  * @param {Scene} scene
  * @returns {Purchase | null}
  */
@@ -161,8 +172,9 @@ function purchaseOf(scene) {
 }
 
 /**
- * The blocks with both versions of the merchant's payment, the end of its branch and of the branch
- * that has replaced it, and the end of the last long branch that was given up.
+ * The blocks to keep visible: those with the two versions of the merchant's payment, the tips of
+ * the payment's branch and of the branch that replaced it, and the tip of the last long orphaned
+ * branch.
  * @param {Scene} scene
  * @param {Purchase | null} purchase
  */
@@ -177,7 +189,7 @@ function pinnedBlocks(scene, purchase) {
 }
 
 /**
- * Where heights are left out, a gap takes half a column.
+ * Assigns columns to the visible block heights. A gap for hidden heights takes half a column.
  * @param {number[]} heights
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
@@ -193,8 +205,8 @@ function columnsOf(heights) {
 }
 
 /**
- * Chooses the blocks that fit into some columns: the pinned ones, then the latest. A block is shown
- * only together with the block at which its branch leaves the others.
+ * Chooses the blocks to show in `capacity` columns: the pinned ones first, then the latest. A block
+ * is shown only together with the fork point of its branch.
  * @param {Tree} tree
  * @param {number} capacity
  * @returns {{ shown: number[], columns: Map<number, number> }} the blocks in the order of mining
@@ -225,7 +237,7 @@ export function fold({ chain, lanes, mined, pinned }, capacity) {
   const addAll = (height) =>
     height === 0 ? add(GENESIS) : lanes.byHeight.get(height)?.forEach((one) => add(one.position));
   pinned.forEach(add);
-  // If there is room, no gap hides a single height.
+  // Fill gaps of a single height first, if there is room.
   for (const height of [-1, ...heights]) if (heights.has(height + 2)) addAll(height + 1);
   const top = Math.max(...heights);
   for (let height = top; height > top - capacity; height--) addAll(height);
