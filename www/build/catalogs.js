@@ -9,13 +9,16 @@ const PREFIX = 'virtual:catalog/';
 const ON_DEMAND = ['programs', 'lessons'];
 
 /**
- * The messages of the part `later`: those of All settings, How it works and checks. The part
- * `first` has only their values, which are titles and labels, and not their attributes.
+ * Matches the translation keys of the part `later`: those of All settings, How it works and checks.
+ * The part `first` has only their values (titles and labels), without their attributes.
  */
 const LATER =
   /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|exhaustive|unfinished|grade|story)$)/;
 
-/** The English part `first` is not among them, because the page always has it. */
+/**
+ * The lazy loaders for all parts of all languages, except English `first`, which is bundled with
+ * the page.
+ */
 const loaders = Object.keys(LANGUAGES)
   .flatMap((tag) => ['first', 'later', ...ON_DEMAND].map((part) => `${tag}_${part}`))
   .filter((name) => name !== 'en_first')
@@ -30,6 +33,7 @@ const FOR_BROWSERS = `
   export const reportBug = (message) => console.error(message);`;
 
 /**
+ * The parsed Fluent messages of one part of a language's catalog.
  * @param {string} language
  * @param {string} part a `Part`
  */

@@ -1,4 +1,5 @@
-// Writes www/pkg/cores.js, which tells the page the compiled cores that it has.
+// Writes www/pkg/cores.js, which gives the page the URL, size and worker script of each compiled
+// core.
 
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 
@@ -6,8 +7,9 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 
 const PKG = new URL('../pkg/', import.meta.url);
 
-/** The names of the two cores' files. */
+/** The base name of the full core's files. */
 export const WHOLE = 'bivouac_wasm';
+/** The base name of the small core's files. */
 export const SMALL = 'bivouac_small';
 
 /** @param {string} name */
@@ -30,7 +32,10 @@ async function smallVocabulary() {
   };
 }
 
-/** @param {{ hasSmall: boolean }} options */
+/**
+ * Writes www/pkg/cores.js, with or without the small core.
+ * @param {{ hasSmall: boolean }} options
+ */
 export async function writeCores({ hasSmall }) {
   const small = hasSmall ? `{ ...${SMALL}, ...${JSON.stringify(await smallVocabulary())} }` : null;
   const lines = [

@@ -1,5 +1,5 @@
-// The server of `cargo xtask dev`: node www/build/dev.js PORT. Vite serves the page from
-// its sources. What the build makes is built again when its sources have changed.
+// The development server behind `cargo xtask dev`: node www/build/dev.js PORT. Vite serves the page
+// from its sources, and generated files are rebuilt when their sources change.
 
 import { execFile } from 'node:child_process';
 import { builtinModules } from 'node:module';
@@ -10,16 +10,24 @@ import { page } from './vite.config.js';
 
 const ROOT = join(import.meta.dirname, '../..');
 const HOST = '127.0.0.1';
-/** The sources of www/pkg. The page needs it, so a change starts a build at once. */
+/**
+ * Matches the sources of www/pkg. The page depends on that folder, so a change triggers a build
+ * immediately.
+ */
 const PKG_SOURCES = /\.rs$|\.toml$|^crate\/(programs\/library|cli\/examples)\/|^www\/worker\//;
-/** Addresses that only the built site has. It is built when a browser asks for them. */
+/**
+ * Matches the URLs that exist only in the built site. The site is rebuilt when a browser requests
+ * one.
+ */
 const BUILT_URLS = /^\/(embed\.html|docs\/|[\w-]+\.txt)/;
 
-// `preview` would choose production for the whole process. Builds keep the caller's environment.
+// Set NODE_ENV now, or Vite's `preview` would set it to production for the whole process. Builds
+// get the original environment.
 const env = { ...process.env };
 process.env.NODE_ENV = 'development';
 
-// The first page needs no built site, so there is none at the start.
+// Whether the built site is out of date. It is not built at startup, because the page itself does
+// not need it.
 let isStale = true;
 let lastBuild = Promise.resolve(true);
 
@@ -67,7 +75,8 @@ const server = await createServer({
   configFile: false,
   clearScreen: false,
   plugins: [page.plugins, buildOnRequest],
-  // The scan for dependencies also reads a module for Node that a plugin replaces.
+  // Exclude Node's modules, because Vite's dependency scan also reads i18n/catalogs.js, which a
+  // plugin replaces for browsers.
   optimizeDeps: { entries: 'index.html', exclude: builtinModules.map((name) => `node:${name}`) },
   server: {
     host: HOST,
@@ -85,7 +94,7 @@ server.watcher.on('all', async (_, file) => {
   if (PKG_SOURCES.test(path)) {
     if (await buildIfStale()) reload();
   } else if (path.endsWith('.ftl')) {
-    // Vite does not know that a new file belongs to a catalog.
+    // Reload by hand, because Vite does not know that a new .ftl file belongs to a catalog.
     reload();
   }
 });

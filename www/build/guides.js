@@ -7,11 +7,14 @@ import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 
 const ROOT = new URL('../../', import.meta.url);
-/** The address in Markdown links to runs. On the site, these links open the site's own page. */
+/**
+ * The URL with which the guides link to runs. In the built site, it is replaced by the site's own
+ * page.
+ */
 const LOCAL_PAGE = 'http://127.0.0.1:5173/';
-/** What the guides link to or show. */
+/** The files in docs/ that the guides link to or embed. */
 const FILES = ['notebooks/agreement.ipynb', 'slides.html', 'speed.svg'];
-/** What the example deck needs of reveal.js. */
+/** The files of reveal.js that the example slide deck needs. */
 const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'dist/plugin/notes.js', 'LICENSE'];
 
 /** @typedef {{ name: string, title: string, about: string }} Entry */
@@ -45,7 +48,7 @@ export const idOf = (title) =>
     .replace(/\s/g, '-');
 
 /**
- * The list of README.md: each heading of the third level, with the guides below it.
+ * Reads the list of guides from README.md: each third-level heading with the guides below it.
  * @returns {Group[]}
  */
 export const groupsOfGuides = () =>
@@ -57,8 +60,9 @@ export const groupsOfGuides = () =>
   }));
 
 /**
+ * Converts a guide in docs/ to HTML, adapting its links and adding ids to its headings.
  * @param {string} name
- * @returns {string} as HTML
+ * @returns {string}
  */
 export const guide = (name) =>
   toHtml(read(`docs/${name}.md`))
@@ -116,7 +120,10 @@ ${body}
 </html>
 `;
 
-/** @param {URL} site the folder of the site */
+/**
+ * Writes the guides, their index and their assets into docs/ of the built site.
+ * @param {URL} site the folder of the site
+ */
 export function writeGuides(site) {
   const folder = new URL('docs/', site);
   const write = (/** @type {string} */ name, /** @type {string} */ text) =>

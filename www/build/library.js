@@ -1,5 +1,6 @@
-// Joins the folders of the library and the examples into files for the page. The page also needs a
-// part of the table of parameters, and the names of the trace's tables, without a worker.
+// Generates the JSON files that the page imports: the Python library, the examples, a summary of
+// the parameters, and the names of the trace's tables. The page needs these without waiting for a
+// worker.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { call, initSync } from '../pkg/bivouac_wasm.js';
@@ -8,7 +9,10 @@ const WWW = new URL('../', import.meta.url);
 const LIBRARY = new URL('../crate/programs/library/', WWW);
 const EXAMPLES = new URL('../crate/cli/examples/', WWW);
 
-/** @param {string} name of a folder */
+/**
+ * Reads one algorithm of the library.
+ * @param {string} name the name of its folder
+ */
 function algorithm(name) {
   const read = (/** @type {string} */ file) =>
     readFileSync(new URL(`${name}/${file}`, LIBRARY), 'utf8').replaceAll('\r\n', '\n');
@@ -16,7 +20,7 @@ function algorithm(name) {
   return { name, program: read('program.py'), sources, defaults, scenarios };
 }
 
-/** The parameters, without what only the settings need. */
+/** The parameter table as JSON, without the details that only the Settings dialog needs. */
 function params() {
   const rows = call({ describe: {} }).params.map(({ key, role, kind, overridden_by, ...rest }) =>
     JSON.stringify({

@@ -11,7 +11,10 @@ const www = new URL('../', import.meta.url);
 const ICON = readFileSync(new URL('icon.svg', www), 'base64');
 const CORE = new URL('pkg/bivouac_wasm_bg.wasm', www);
 
-/** Elements that name other files, or that describe the page to search engines. */
+/**
+ * Matches the elements to remove from index.html: those that load other files, and metadata for
+ * search engines.
+ */
 const OUTSIDE = [
   /^\s*<meta (?:property="og:|name="twitter:|name="description")[^>]*>\n/gm,
   /^\s*<link [^>]*>\n/gm,
@@ -20,15 +23,21 @@ const OUTSIDE = [
   /^\s*<p id="not-started".*\n/gm,
 ];
 
-/** It follows the script, so a slow download does not show it. */
+/**
+ * The message for when the script does not run. It comes after the script, so that a slow download
+ * does not show it.
+ */
 const NOT_STARTED =
   '<p id="not-started" class="not-started">The page has not started. Its host forbids scripts ' +
   'inside a page, or has changed this file. Save the file and open it from your disk, or ' +
   'publish the site in many files.</p>';
 
-/** The core is written in this many parts. */
+/** The core is split into this many script elements, so that a progress bar can follow each. */
 const CORE_PARTS = 20;
-/** The core's share of the download. The script follows it. */
+/**
+ * The core's fraction of the file's size, for the progress bar. The script makes up most of the
+ * rest.
+ */
 const CORE_SHARE = 0.6;
 
 /**
@@ -48,23 +57,26 @@ function coreWithProgress() {
 }
 
 /**
+ * Replaces every non-ASCII character with an escape sequence.
  * @param {string} text
- * @param {(hex: string) => string} escape of a character beyond ASCII
+ * @param {(hex: string) => string} escape builds the escape from the hexadecimal code point
  */
 const inAscii = (text, escape) =>
   text.replace(/\P{ASCII}/gu, (one) => escape(Number(one.codePointAt(0)).toString(16)));
 
-// Script and style sheet are written in ASCII. A server may name another encoding than UTF-8, and
-// with other characters they would then no longer have the hashes that the policy allows.
+// Escapes the script to pure ASCII, as `asciiStyle` does for the style sheet. If a server declared
+// an encoding other than UTF-8, other characters would change the hashes that the content security
+// policy allows.
 const asciiScript = (/** @type {string} */ code) =>
   inAscii(code, (hex) => (hex.length > 4 ? `\\u{${hex}}` : `\\u${hex.padStart(4, '0')}`));
 const asciiStyle = (/** @type {string} */ code) => inAscii(code, (hex) => `\\${hex} `);
 
 /**
+ * Makes code safe inside a `<script>` element, by escaping `</script` and `<!--`. The result is one
+ * line, because a host that strips indentation would change its hash. That is safe, since minified
+ * code has line breaks only in template literals.
  * @param {string} code
- * @returns {string} the same, without what would end a script element. It is one line, because a
- *   host that strips indentation would change its hash. Minified code has line breaks only in
- *   template literals.
+ * @returns {string}
  */
 const inElement = (code) =>
   code
@@ -79,7 +91,7 @@ const inElement = (code) =>
  */
 function together(page, { script, style }) {
   const bare = OUTSIDE.reduce((text, pattern) => text.replace(pattern, ''), page);
-  // A browser that finds no icon asks the server for one.
+  // Embed the icon, because a browser that finds none would request one from the server.
   const head =
     `  <link rel="icon" href="data:image/svg+xml;base64,${ICON}">\n` +
     `<style>${style}</style>\n</head>`;
@@ -94,7 +106,7 @@ function together(page, { script, style }) {
 /**
  * @param {Rolldown.OutputBundle} bundle
  * @param {string} ending
- * @returns {string | Uint8Array} what the only file with this ending holds
+ * @returns {string | Uint8Array} the content of the bundle's only file with this extension
  */
 function contents(bundle, ending) {
   const [file, ...more] = Object.values(bundle).filter(({ fileName }) => fileName.endsWith(ending));
@@ -105,7 +117,8 @@ function contents(bundle, ending) {
 }
 
 /**
- * @param {string} fileName of the one file
+ * Creates the plugin.
+ * @param {string} fileName the name of the resulting HTML file
  * @returns {Plugin}
  */
 export const oneFile = (fileName) => ({

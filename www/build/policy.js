@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
  * the page's, for the address of its worker. */
 const TRUSTED = "require-trusted-types-for 'script'; trusted-types lit-html bivouac";
 
-/** For the page in many files, on its own host. */
+/** The policy for the normal site, which loads its files from its own host. */
 const PAGE = [
   "default-src 'none'",
   "script-src 'self' 'wasm-unsafe-eval'",
@@ -28,9 +28,9 @@ const PAGE = [
 const hashOf = (text) => `'sha256-${createHash('sha256').update(text, 'utf8').digest('base64')}'`;
 
 /**
- * For the page in one file. It does not use 'self', because in a sandboxed frame WebKit would then
- * block the page's own script.
- * @param {string} script the only one that may run
+ * The policy for embed.html. It uses hashes rather than 'self', because in a sandboxed frame WebKit
+ * would block the page's own script.
+ * @param {string} script the only script that may run
  * @param {string} style the only style sheet
  */
 export const embedPolicy = (script, style) =>
@@ -49,9 +49,10 @@ export const embedPolicy = (script, style) =>
 const CHARSET = '<meta charset="utf-8">';
 
 /**
+ * Inserts a policy as a `<meta>` tag right after the charset, before anything that it governs.
  * @param {string} html
  * @param {string} policy
- * @returns {string} with the policy before everything that it governs
+ * @returns {string}
  */
 export function guarded(html, policy) {
   if (!html.includes(CHARSET)) throw new Error('the page does not begin with its charset');
@@ -60,8 +61,8 @@ export function guarded(html, policy) {
 }
 
 /**
- * The Vite plugin that writes the policy into the built page. Vite's server adds scripts that the
- * policy would stop, so the page has no policy there.
+ * The Vite plugin that writes the policy into the built page. The development server has no policy,
+ * because it injects scripts that the policy would block.
  * @type {import('vite').Plugin}
  */
 export const pagePolicy = {

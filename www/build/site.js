@@ -1,6 +1,5 @@
-// Builds the site from www/ into a folder: node www/build/site.js FOLDER. The compiled cores
-// must already be in www/pkg. Without a folder, it only adds the other files that the page imports
-// from there.
+// Builds the site from www/ into a folder: node www/build/site.js FOLDER. The compiled cores must
+// already be in www/pkg. Without a folder, it only generates the other files of www/pkg.
 
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
@@ -34,7 +33,7 @@ if (folder) {
   await bundle(worker(SMALL), PKG);
   await writeCores({ hasSmall: true });
   await bundle(page, site);
-  // embed.html and the server of `dev` have only the whole core.
+  // embed.html and the development server use only the full core.
   await writeCores({ hasSmall: false });
   await bundle(embed, site);
   writeGuides(site);

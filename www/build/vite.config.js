@@ -10,11 +10,17 @@ import { pagePolicy } from './policy.js';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const target = 'es2022';
 
-/** In a browser this package would read characters from markup, which the policy forbids. */
+/**
+ * Use this package's Node version. Its browser version decodes entities with `innerHTML`, which the
+ * content security policy forbids.
+ */
 const entities = 'decode-named-character-reference';
 const resolve = { alias: { [entities]: fileURLToPath(import.meta.resolve(entities)) } };
 
-/** Temml's style sheet names a font for the letters of `\mathscr`, which the page does without. */
+/**
+ * Removes `@font-face` rules. Temml's style sheet declares a font for `\mathscr`, which the page
+ * does not ship.
+ */
 const withoutFonts = {
   postcssPlugin: 'bivouac-without-fonts',
   /** @param {import('postcss').Root} sheet */
@@ -39,7 +45,8 @@ const scalableLengths = {
 const plugins = [withoutFonts, scalableLengths];
 
 /**
- * What the two forms of the page share. All its paths are relative, so it runs at any address.
+ * The configuration shared by the site and embed.html. All paths are relative, so the page works at
+ * any URL.
  * @type {UserConfig}
  */
 const shared = { root, base: './', resolve, css: { postcss: { plugins } } };
@@ -66,7 +73,7 @@ const preloadPage = {
 };
 
 /**
- * The page in many files.
+ * The configuration for the normal site, with code splitting.
  * @type {UserConfig}
  */
 export const page = {
@@ -75,13 +82,13 @@ export const page = {
   build: {
     emptyOutDir: true,
     target,
-    // Every browser that runs the page's modules preloads them itself.
+    // No polyfill is needed: every browser that can run the page supports module preloading.
     modulePreload: { polyfill: false },
-    // The build driver makes LICENSES.txt from this list.
+    // `cargo xtask` makes LICENSES.txt from this list.
     license: { fileName: 'packages.json' },
-    // The page starts with three chunks: `main` starts the engine, `i18n` has the English
-    // sentences, and `site` is the page. Without these groups the bundler makes about forty
-    // chunks, because the page shares modules with views that load later.
+    // The page starts with three chunks: `main` starts the worker, `i18n` has the English
+    // translations, and `site` is the page. Without these groups, the bundler would make about
+    // forty chunks, because the page shares modules with lazily loaded views.
     rollupOptions: {
       output: {
         codeSplitting: {
@@ -97,7 +104,7 @@ export const page = {
 };
 
 /**
- * The same page in one file, embed.html.
+ * The configuration for embed.html, which has the whole page in one file.
  * @type {UserConfig}
  */
 export const embed = {
@@ -108,15 +115,17 @@ export const embed = {
     modulePreload: false,
     cssCodeSplit: false,
     assetsInlineLimit: (path) => path.endsWith('.woff2') || undefined,
-    // One script: a module that is loaded later in the page runs later here, too.
+    // Bundle everything into one script. Lazily imported modules still run only when they are
+    // imported.
     rollupOptions: { output: { codeSplitting: false } },
     chunkSizeWarningLimit: Infinity,
   },
 };
 
 /**
- * The worker as one script that is no module. Each core has its own bindings.
- * @param {string} core the name of its files
+ * The configuration for a worker's script, as a classic script rather than a module. Each core has
+ * its own bindings.
+ * @param {string} core the base name of the core's files
  * @returns {UserConfig}
  */
 export const worker = (core) => ({

@@ -1,4 +1,5 @@
-// The open lesson beside the run: one step at a time, with its program, its question or its goal.
+// The lesson panel next to the run. It shows one step at a time, with the step's text, program, and
+// question or goal.
 
 import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -26,7 +27,7 @@ import { withRetry } from '../platform/loading.js';
 /** @import { Choice, Goal, Question, Setting, Step, Trial } from './parse.js' */
 /** @import { LessonControl } from './control.js' */
 
-/** A longer program is folded, so that the task stays in sight. */
+/** A program with more lines than this is collapsed, so that the task stays visible. */
 const LINES_SHOWN = 25;
 
 /** @param {string} text */
@@ -133,7 +134,7 @@ function rightNumber({ tolerance }, answer) {
 }
 
 /**
- * The explanation of the answer, after the run has shown it.
+ * Renders whether the guess was right, and the explanation, after the run has shown the answer.
  * @param {Question} question
  * @param {LessonState} lesson
  */
@@ -148,7 +149,7 @@ function verdictOn(question, { guess, answer }) {
 }
 
 /**
- * Small screens have no timeline to play a run with.
+ * A play and pause button, for small screens, which have no timeline.
  * @param {Store} store
  * @param {string} className
  */
@@ -166,7 +167,8 @@ const working = () =>
   html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
 
 /**
- * Shown while a run plays to its end, and after that while the answer is still computed.
+ * Renders the prompt to watch the run, and after its end a progress bar if the answer is still
+ * being computed.
  * @param {Store} store
  */
 function watchPart(store) {
@@ -258,11 +260,12 @@ function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tr
  * @param {Store} store
  * @param {LessonState} lesson
  * @param {LessonControl} control
- * @param {unknown} tools its program, or the buttons for faults
+ * @param {unknown} tools the step's program, or its buttons for faults
  */
 function goalPart(goal, store, lesson, control, tools) {
   const { preview, opened } = store.state();
-  // While its run plays, the user may still act at the nodes.
+  // An attempt on the stage counts only once its run has ended, because the user may still add
+  // actions.
   const hasActed = opened?.from === 'faults' && hasEnded(store.state());
   const tried = Object.keys(lesson.settings).length > 0 || hasActed;
   const valueOf = (/** @type {string} */ key) =>
@@ -277,8 +280,8 @@ function goalPart(goal, store, lesson, control, tools) {
 }
 
 /**
- * A row for each choice, with its button and its result in each world. The newest result appears
- * when its run has ended.
+ * Renders a trial: a row for each choice, with its button and its result in each side-by-side run.
+ * The latest result appears only when its run has ended.
  * @param {Trial} trial
  * @param {Store} store
  * @param {LessonState} lesson
@@ -350,7 +353,7 @@ function foot({ step, phase, guess }, steps, control, store) {
 }
 
 /**
- * The runs behind an answer. Their charts are loaded when they are needed.
+ * Renders the runs behind an answer about many runs. The chart code is loaded lazily.
  * @param {LessonState['runSets']} sets
  * @param {State} state
  * @param {LessonControl} control
@@ -364,7 +367,7 @@ function runsPart([runs], { opened }, { watch }) {
 }
 
 /**
- * Earlier remarks stay readable. A single one stands above the stage anyway.
+ * Lists the remarks so far, if there are several. A single remark is already shown above the stage.
  * @param {import('../views/story/entries.js').Entry[]} story
  * @param {Store} store
  */
@@ -410,21 +413,25 @@ export const mount = defineView(({ el, store }, control) => {
     dispose: lessonTimers(actions, store, control),
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
-      // After a step, the focus goes to the new heading. It does not move when the lesson opens.
+      // When the step changes, move the focus to the new heading, but not when the lesson first
+      // opens.
       if (step && shown && step !== shown) {
         el.scrollTo(0, 0);
-        // On a small screen the page scrolls, and the heading would stay behind the stage.
+        // On a small screen the whole page scrolls, so reset that too, or the stage would hide the
+        // heading.
         el.ownerDocument.scrollingElement?.scrollTo(0, 0);
         el.ownerDocument.getElementById('lesson-heading')?.focus();
       }
       shown = step;
       if (lesson?.runSets.length) {
         if (lesson === before?.lesson) return;
-        // On a small screen the page scrolls, and the explanation would end up behind the stage.
+        // Scroll only if the panel has its own scroll bar. Scrolling the whole page, as on a small
+        // screen, would move the explanation behind the stage.
         if (el.scrollHeight > el.clientHeight)
           el.querySelector('.lesson-runs')?.scrollIntoView({ block: 'nearest' });
       }
-      // The answer to a line of a program stands below the whole program.
+      // Scroll to the outcome when the step is done, or after a typed line of code, whose feedback
+      // is below the whole program.
       if (lesson?.phase !== 'done' && !el.querySelector('.missing-line')) return;
       el.querySelector('.outcome')?.scrollIntoView({ block: 'nearest' });
     },

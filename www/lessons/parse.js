@@ -1,5 +1,5 @@
-// Reads a lesson from its text: Markdown with directives for runs, questions and goals. The result
-// is plain data.
+// Parses a lesson: Markdown with directives for runs, questions and goals, as described in
+// docs/lessons.md. The result is plain data.
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
@@ -20,16 +20,16 @@ import { numberIn, stepsOf } from './tasks.js';
  * @property {string} title
  * @property {string} hook one or two sentences for the list of lessons
  * @property {Step[]} steps
- * @property {Formula[]} formulas all that are in its texts
+ * @property {Formula[]} formulas all formulas in the lesson's texts
  */
 /**
- * The page shows one step at a time.
+ * One step of a lesson, which begins at a second-level heading. The page shows one step at a time.
  * @typedef {object} Step
  * @property {string} heading
- * @property {number} line of the heading
+ * @property {number} line the source line of the heading
  * @property {RootContent[]} text
  * @property {string} scenario the run that it shows
- * @property {number} runLine where the run is named
+ * @property {number} runLine the source line of the `::run` directive
  * @property {Show} show
  * @property {Remark[]} remarks
  * @property {Question | null} question
@@ -40,43 +40,46 @@ import { numberIn, stepsOf } from './tasks.js';
  * A question that the core answers on the step's run, or whose answer the author gives.
  * @typedef {object} Question
  * @property {string} ask in the core's grammar of questions; empty if the author gives the answer
- * @property {string} right the author's answer: a number, or the place of a choice, from 1
+ * @property {string} right the author's answer: a number, or the index of a choice, counted from 1
  * @property {number} tolerance by how much a number may differ from the correct one
  * @property {number} line
  * @property {RootContent[]} text
- * @property {Choice[]} answers none if the user types a number
+ * @property {Choice[]} answers the choices; empty if the user types a number
  * @property {RootContent[]} explanation shown after any answer
  */
 /** @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[] }} Choice */
 /**
- * The user changes settings, or acts at the nodes, until the core answers a question with yes.
+ * A task in which the user changes settings, or acts on nodes, until the core answers `want` with
+ * yes.
  * @typedef {object} Goal
  * @property {string} want the question, in the core's grammar
  * @property {number} line
- * @property {string} solution settings that reach the goal, for the test that plays them
+ * @property {string} solution settings that reach the goal; used for validation and to reveal the
+ *   solution
  * @property {RootContent[]} text the task
  * @property {Setting[]} settings
  * @property {RootContent[]} reached shown when the goal is reached
- * @property {string} against the verdict that the user breaks by choosing the traitors' lies;
- *   empty where settings are changed
- * @property {number} [until] the last tick whose messages the user can make lies
- * @property {number} [tries] the goal cannot be reached, and the step ends after so many tries
+ * @property {string} against the property that the user must violate by choosing the traitors'
+ *   lies; empty for a goal with settings
+ * @property {number} [until] only messages sent up to this tick can be made lies
+ * @property {number} [tries] set for a goal that is deliberately unreachable: the step ends after
+ *   this many attempts
  */
 /**
- * The user tries every choice in all worlds of the step.
+ * A task in which the user tries every choice on all side-by-side runs of the step.
  * @typedef {{ text: RootContent[], choices: Choice[], reached: RootContent[] }} Trial
  */
 /**
- * A setting that the user changes: a number in a range, one of several choices, or the line that
- * is missing in the run's program, which has neither.
+ * A setting that the user can change in a goal: a number in a range, one of several choices, or the
+ * missing line of the run's program (which has neither range nor choices).
  * @typedef {object} Setting
  * @property {string} key
- * @property {string[] | null} range its steps
- * @property {PhrasingContent[]} label of a number
+ * @property {string[] | null} range the selectable values of a number
+ * @property {PhrasingContent[]} label the label of a number
  * @property {Choice[]} choices
  */
 
-/** What is wrong with a lesson's text, line by line. */
+/** The errors in a lesson's text, each with its line number. */
 export class LessonError extends Error {
   /** @param {Problem[]} problems */
   constructor(problems) {
@@ -88,9 +91,10 @@ export class LessonError extends Error {
 const STEPS_MAX = 99;
 
 /**
+ * Parses the Markdown text of a lesson.
  * @param {string} text
  * @returns {Lesson}
- * @throws {LessonError}
+ * @throws {LessonError} with all errors that were found
  */
 export function parseLesson(text) {
   const { markdown, scenarios, pictures, problems } = readSource(text);
@@ -123,7 +127,7 @@ export function parseLesson(text) {
 }
 
 /**
- * A step shows the run of the step before it, unless it names one.
+ * Creates a step for a heading. It inherits the previous step's run and display options.
  * @param {Heading} node
  * @param {Step} [before]
  * @returns {Step}
@@ -141,7 +145,7 @@ const emptyStep = (node, before) => ({
   trial: null,
 });
 
-/** Parts that give the user something to do. */
+/** The directives that give the user a task. A step can have at most one. */
 const TASKS = ['question', 'goal', 'lies', 'try'];
 
 /**
@@ -236,7 +240,7 @@ function questionOf(node, report) {
  * @param {ContainerDirective} node
  * @param {string} name
  * @param {Report} report
- * @returns {number} 0 if it is not given
+ * @returns {number} 0 if the attribute is missing
  */
 function numberAttribute(node, name, report) {
   const got = node.attributes?.[name] ?? '0';
@@ -313,7 +317,7 @@ function liesOf(node, report) {
 }
 
 /**
- * The task, and what is said at the end.
+ * Splits a task's content at `---` into the task's text and the text shown at its end.
  * @param {ContainerDirective} node
  */
 function textsOf({ children }) {
@@ -324,7 +328,7 @@ function textsOf({ children }) {
 }
 
 /**
- * The choices of a task are its last list before the line `---`.
+ * The list that holds a task's choices: the last list before the line `---`.
  * @param {ContainerDirective} node
  * @returns {List | undefined}
  */
@@ -343,7 +347,7 @@ function beforeList(node) {
 }
 
 /**
- * Each choice begins with a value in backticks.
+ * Parses a task's choices. Each list item begins with its value in backticks.
  * @param {ContainerDirective} node
  * @param {Report} report
  * @returns {Choice[]}
@@ -367,8 +371,8 @@ function choiceOf(item, report) {
 }
 
 /**
- * `n=3..7` is a number in a range; `rule=flat` is one of the choices for its key; `line` is a line
- * to write.
+ * Converts a goal's list items to settings: `n=3..7` is a number in a range, `rule=flat` is one
+ * choice for that key, and `line` is a line of code to write.
  * @param {Choice[]} items
  * @returns {Setting[]}
  */

@@ -1,10 +1,11 @@
-// The programs of the page's own lessons are files in lessons/content/programs. A lesson names one
-// in a scenario as `py=NAME.py`.
+// Inlines the Python programs of the built-in lessons. They are files in lessons/content/programs,
+// which a lesson's scenario names as `py=NAME.py`.
 
 /**
- * @param {string} text of a lesson
+ * Replaces each `py=NAME.py` in a lesson's text with the URL-encoded content of that file.
+ * @param {string} text
  * @param {(file: string) => string} read
- * @returns {string} the text with each program in place of its name
+ * @returns {string}
  */
 export const withPrograms = (text, read) =>
   text.replace(/(?<=&py=)[\w-]+\.py/g, (file) => encodeURIComponent(read(file)));

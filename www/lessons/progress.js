@@ -1,4 +1,4 @@
-// How far the user came in each lesson, and which one is open, for the next visit.
+// Saves the user's progress in each lesson, and which lesson is open, for the next visit.
 
 /** @import { Documents } from '../platform/documents.js' */
 /** @import { LessonState } from '../store/lesson-state.js' */
@@ -9,7 +9,10 @@
  */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
 
-/** @param {Documents} documents */
+/**
+ * Creates the functions that read and save lesson progress.
+ * @param {Documents} documents
+ */
 export function createProgress(documents) {
   /**
    * @param {string} name
@@ -38,10 +41,10 @@ export function createProgress(documents) {
     saveLine: (name, step, line) => update(name, { lines: { ...of(name).lines, [step]: line } }),
     /**
      * @param {LessonState} lesson
-     * @param {number} steps how many it has
+     * @param {number} steps the number of steps in the lesson
      */
     save({ name, packed, step, phase }, steps) {
-      // A lesson that is not one of the page's is only in its link, which also has its step.
+      // Custom lessons are not saved: they exist only in their link, which also holds the step.
       if (packed) return;
       const finished = of(name).finished || (phase === 'done' && step === steps - 1);
       update(name, { step, finished });

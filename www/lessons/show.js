@@ -1,4 +1,5 @@
-// What a step shows of its run: reads `::show`, `::world` and `::remark`.
+// Parses the directives that control what a lesson step displays: `::show`, `::world` and
+// `::remark`.
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
@@ -14,9 +15,9 @@ import { parseTime } from '../trace/time.js';
 /** @import { Step } from './parse.js' */
 
 const WORLDS_MAX = 3;
-/** The most characters of a remark. */
+/** The maximum length of a remark, in characters. */
 const REMARK_MAX = 200;
-/** The views of one run. */
+/** The views that a step can show, which are those about a single run. */
 const STEP_VIEWS = VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 'code');
 
 /** @type {Record<string, string[]>} */
@@ -67,6 +68,7 @@ function attributesOf(node, report) {
 }
 
 /**
+ * Parses a `::remark` directive.
  * @param {LeafDirective} node
  * @param {(problem: string) => void} report
  * @returns {Remark}
@@ -87,8 +89,8 @@ export function remarkOf(node, report) {
 }
 
 /**
- * Adds `::show` or `::world` to what a step shows. The first of them replaces what the step before
- * has shown.
+ * Applies a `::show` or `::world` directive to a step. The step's first such directive discards the
+ * display options inherited from the previous step.
  * @param {Step} step
  * @param {LeafDirective} node
  * @param {(problem: string) => void} report
@@ -115,10 +117,11 @@ export function withDirective(step, node, report) {
 }
 
 /**
- * An empty value removes a setting.
- * @param {string} scenario of the step
+ * The scenario of one side-by-side run: the step's scenario with the user's settings and the
+ * world's changes. An empty value removes a setting.
+ * @param {string} scenario the step's scenario
  * @param {Pick<World, 'changes'>} world
- * @param {Record<string, string>} [settings] those that the user has changed
+ * @param {Record<string, string>} [settings] the settings that the user has changed
  */
 export function worldScenario(scenario, { changes }, settings = {}) {
   const entries = Object.entries(paramsOf(changes)).map(([key, value]) => [key, value || null]);

@@ -1,5 +1,5 @@
-// Shows what a step chooses: its view in place of the animation, or beside it what the family of the
-// run shows there. views/worlds.js shows its worlds.
+// Shows the view that a lesson step asks for: either instead of the stage, or next to it if the
+// algorithm's UI supplies one. Side-by-side runs are drawn by views/worlds.js.
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
@@ -17,7 +17,8 @@ import { violationIn } from '../views/worlds.js';
 const ON_STAGE = ['stage', 'spacetime'];
 
 /**
- * A diagram of the whole run would answer an open question.
+ * The name of the view to show, `beside`, or empty for the stage alone. While a question is open,
+ * diagrams are withheld, because they would reveal the answer.
  * @param {State} state
  */
 function chosenView(state) {
@@ -44,14 +45,14 @@ function pictureNames(state) {
   const { lesson, ui } = state;
   if (chosenView(state) === 'beside')
     return [t('lesson-picture.stage'), t(`lesson-picture-${ui?.name}`)];
-  // Two worlds are stacked, so they need no choice.
+  // Two side-by-side runs fit when stacked, so only three need a switch.
   const worlds = lesson?.show.worlds ?? [];
   return worlds.length > 2 ? worlds.map((_, i) => t('worlds-number', { world: i + 1 })) : [];
 }
 
 /**
- * The picture that the sentence is about: the first world that has failed, or the followed node's
- * inbox once all its messages are there.
+ * The picture to show by default on a narrow stage: the first side-by-side run that has failed, or
+ * the followed node's inbox once the run has ended.
  * @param {Store} store
  * @returns {number} an index into `pictureNames`
  */
@@ -67,10 +68,13 @@ function mainPicture(store) {
   return lesson.show.follow !== null && now >= end ? 1 : 0;
 }
 
-/** The choice of one picture, for a narrow stage. style/step-view.css hides the others. */
+/**
+ * The switch between a step's pictures on a narrow stage. style/step-view.css hides the pictures
+ * that are not chosen.
+ */
 export const choice = defineView(({ el, store }) => ({
   reads: ['lesson', chosenView, () => mainPicture(store)],
-  // A world that was hidden must be painted.
+  // Fire `change`, so that a side-by-side run that was hidden gets painted.
   updated: () => void el.dispatchEvent(new Event('change', { bubbles: true })),
   render(state) {
     const main = mainPicture(store);
@@ -87,15 +91,17 @@ export const choice = defineView(({ el, store }) => ({
 }));
 
 /**
+ * Mounts the step's view in an element.
  * @param {HTMLElement} el
  * @param {Store} store
  * @param {Commands} commands
- * @returns {() => void} removes it
+ * @returns {() => void} unmounts the view
  */
 export function mount(el, store, commands) {
   const body = Object.assign(el.ownerDocument.createElement('div'), { tabIndex: 0, role: 'group' });
   el.append(body);
-  // The stage around this element would take the pointer for its own.
+  // Stop pointer events here, or the surrounding stage would treat them as hovering over its own
+  // canvas.
   el.addEventListener('pointermove', (event) => event.stopPropagation());
   function label() {
     const name = chosenView(store.state());

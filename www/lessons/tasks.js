@@ -9,14 +9,18 @@ import { parseTime, writeTime } from '../trace/time.js';
 /** @import { Goal, Question } from './parse.js' */
 /** @import { Core } from './check.js' */
 
-/** This setting is no key of a scenario. It replaces the first `pass` in the run's program. */
+/**
+ * A pseudo-setting that is not a scenario key. Its value replaces the first `pass` in the run's
+ * program.
+ */
 export const MISSING_LINE = 'line';
 const GAP = /^( *)pass$/m;
 
 /**
+ * Splits a program at its missing line, the first `pass`.
  * @param {string} program
- * @returns {[string, string, string]} what stands before the missing line, its indentation, and
- *   what stands after it
+ * @returns {[string, string, string]} the text before that line, its indentation, and the text
+ *   after it
  */
 export function aroundGap(program) {
   const gap = GAP.exec(program);
@@ -25,6 +29,7 @@ export function aroundGap(program) {
 }
 
 /**
+ * Applies the user's settings to a scenario, including a line typed into the program.
  * @param {string} scenario
  * @param {Record<string, string>} settings
  * @returns {string}
@@ -43,12 +48,14 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
 export const solutionTicksOf = (goal) =>
   listOf(paramsOf(goal?.solution ?? '').schedule).map(tickIn);
 
-/** The most steps from one end of a range to the other. */
+/** A range is divided into at most this many steps. */
 const STEPS_MAX = 20;
 
 /**
+ * Expands a range into the values that a stepper offers.
  * @param {string} text such as `3..7`, `0%..50%` or `10ms..2s`
- * @returns {string[] | null} its ends and round values between them; null if it is no range
+ * @returns {string[] | null} both ends and round values between them; null if the text is not a
+ *   range
  */
 export function stepsOf(text) {
   const ends = /^(\d[\w.%]*?)\.\.(\d[\w.%]*)$/.exec(text)?.slice(1) ?? [];
@@ -71,7 +78,7 @@ export function stepsOf(text) {
 }
 
 /**
- * Whether the user can set every value of the solution.
+ * Whether the user can set every value of a goal's solution with the controls that the goal offers.
  * @param {Pick<Goal, 'solution' | 'settings'>} goal
  */
 export function isWithinReach({ solution, settings }) {
@@ -87,10 +94,14 @@ export function isWithinReach({ solution, settings }) {
   });
 }
 
-/** A number with a decimal point or a decimal comma. It is also the `pattern` of a field. */
+/**
+ * The pattern for a number with a decimal point or comma. It also serves as the `pattern` of the
+ * input field.
+ */
 export const NUMBER = String.raw`\s*[\-−]?(?:\d{1,15}(?:[.,]\d{1,15})?|[.,]\d{1,15})\s*`;
 
 /**
+ * Parses a typed number with a decimal point or comma; null if it is not a number.
  * @param {string} text
  * @returns {number | null}
  */
@@ -105,14 +116,14 @@ export const numberIn = (text) =>
  */
 function isNear(text, answer, tolerance) {
   const number = numberIn(text);
-  // In binary, 0.4 - 0.3 is a little more than 0.1.
+  // Allow for floating-point error: 0.4 - 0.3 is slightly more than 0.1.
   const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
   return number !== null && Math.abs(number - Number(answer)) <= tolerance + rounding;
 }
 
 /**
- * The author's answer, or else the core's. A computed number becomes the nearest choice, if that
- * is within the tolerance.
+ * The correct answer to a question: the author's, or else the one that the core computes. A
+ * computed number is mapped to the nearest choice within the tolerance.
  * @param {Question} question
  * @param {string} scenario
  * @param {Pick<Core, 'ask'>} core
@@ -131,6 +142,7 @@ export async function answerTo({ ask, right, answers, tolerance }, scenario, cor
 }
 
 /**
+ * Whether the user's guess is correct: the right choice, or a number within the tolerance.
  * @param {Question} question
  * @param {string | null} given
  * @param {string | null} answer

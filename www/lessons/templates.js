@@ -5,7 +5,7 @@ import { classMap } from 'lit/directives/class-map.js';
 import * as icons from '../ui/icons.js';
 
 /**
- * An item in a list of `answers`.
+ * Renders one answer as a button in a list item.
  * @param {unknown} label
  * @param {{ value: string | number, isChosen: boolean, isRight?: boolean,
  *   disabled?: boolean }} state
@@ -17,7 +17,7 @@ export const answerButton = (label, { value, isChosen, isRight, disabled = false
     @click=${choose}>${label}</button></li>`;
 
 /**
- * Says how a task ended.
+ * Renders the outcome of a task, marked as right or wrong.
  * @param {boolean} isRight
  * @param {string} heading
  * @param {unknown} body

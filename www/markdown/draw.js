@@ -14,6 +14,7 @@ import { t } from '../i18n/index.js';
 const MATHML = 'http://www.w3.org/1998/Math/MathML';
 
 /**
+ * Renders Markdown nodes as Lit templates.
  * @param {readonly Nodes[]} nodes
  * @returns {unknown[]}
  */
@@ -27,7 +28,7 @@ function mathElement(node) {
   if (typeof node === 'string') return node;
   const element = document.createElementNS(MATHML, node.tag);
   for (const [name, value] of Object.entries(node.attributes)) element.setAttribute(name, value);
-  // A browser without MathML gives its elements no style.
+  // In a browser without MathML, these elements have no `style` property.
   Object.assign(element.style ?? {}, node.style);
   element.append(...node.children.map(mathElement));
   return element;
@@ -50,7 +51,8 @@ function drawTable({ align, children: [head, ...body] }) {
 }
 
 /**
- * `readMarkdown` has checked all addresses.
+ * Renders one Markdown node. The URLs of links and images are safe, because `readMarkdown` has
+ * validated them.
  * @param {Nodes | Formula} node
  * @returns {unknown}
  */
@@ -102,7 +104,7 @@ function drawNode(node) {
 }
 
 /**
- * The mistakes in a text.
+ * Renders the errors of a lesson or task, with their line numbers.
  * @param {readonly Problem[]} problems
  */
 export const problemList = (problems) =>

@@ -17,13 +17,13 @@ import { shortened } from './source.js';
 
 const LIMITS = { characters: 1000, depth: 8 };
 const REFUSED = [
-  // A few macros can expand to gigabytes.
+  // Macro definitions: a few of them can expand to gigabytes.
   /\\(?:[egx]?def|let|futurelet|(?:new|renew|provide)command)(?![a-z])/i,
-  // So can these if they are nested, because they copy their argument.
+  // Commands that copy their argument, and so grow exponentially when nested.
   /\\(?:cancelto|(?:math)?llap|equilibrium(?:Left|Right))/,
-  // The name of an environment is plain, and `alignat` has at most nine columns.
+  // Environments with anything but a plain name, and `alignat` with more than nine columns.
   /\\begin(?!group|\s*\{[a-z]+\*?\})|\\begin\s*\{align(?:ed)?at\*?\}(?!\{\d\})/i,
-  // These reach outside the formula.
+  // Commands that reach outside the formula, such as links, images and HTML attributes.
   /\\(?:href|url|(?:eq)?ref|label|includegraphics|class|id|style|data)(?![a-z])/i,
 ];
 /**
@@ -46,8 +46,9 @@ function depthOf(tex) {
 }
 
 /**
- * Temml can make elements itself, but it sets attributes `style`, which the policy forbids.
- * @param {any} node of Temml's tree
+ * Converts Temml's tree to plain data. Temml could create the DOM elements itself, but it sets
+ * `style` attributes, which the content security policy forbids.
+ * @param {any} node
  * @returns {(MathElement | string)[]}
  */
 function plain(node) {
@@ -62,9 +63,9 @@ function plain(node) {
 }
 
 /**
- * Gives a formula its MathML.
+ * Converts a formula to MathML, and stores the result in `formula.mathml`.
  * @param {Formula} formula
- * @returns {Problem[]}
+ * @returns {Problem[]} the errors in the formula
  */
 export function typesetFormula(formula) {
   const { value, isDisplayed, line } = formula;

@@ -1,5 +1,6 @@
-// The Markdown of lessons and assignments: CommonMark with tables, formulas and directives. HTML
-// stays text. A link leads to a web page or a mail address, and a picture is stored in the text.
+// Parses the Markdown of lessons and assignments: CommonMark with tables, formulas and directives.
+// HTML is treated as text. Links must be web or mail addresses, and images must be embedded as data
+// URLs.
 
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { directiveFromMarkdown } from 'mdast-util-directive';
@@ -19,25 +20,33 @@ import { withRetry } from '../platform/loading.js';
  * @typedef {object} Formula
  * @property {'formula'} type
  * @property {string} value in TeX
- * @property {boolean} isDisplayed it has a line of its own
+ * @property {boolean} isDisplayed true for a display formula (`$$…$$`), which has its own line
  * @property {number} line
  * @property {import('./formulas.js').MathElement} [mathml] once `typeset` has run
  */
 /** @typedef {{ position?: import('unist').Position }} Positioned */
 /** @typedef {(node: Positioned, problem: string) => void} Report */
 
-/** Indentation belongs to lists, and `---` divides a task. */
+/**
+ * Disables HTML, indented code (indentation is for lists) and underlined headings (`---` divides a
+ * task).
+ */
 const PLAIN = { disable: { null: ['codeIndented', 'htmlFlow', 'htmlText', 'setextUnderline'] } };
 
 const LINK = /^(?:https?:\/\/|mailto:)\S/i;
 const PICTURE = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
-/** A value in its colour: `:a[attack]`. Any other colon before a word, as in 3:1, is text. */
+/**
+ * Matches a coloured value, such as `:a[attack]`. Any other text directive, as in 3:1, stays text.
+ */
 const VALUE = /^:[a-hr]\[/;
-/** As in Pandoc, a formula has no space just inside its signs. So "$5 and $10" is text. */
+/** As in Pandoc, a formula has no space just inside its dollar signs, so "$5 and $10" is text. */
 const DOLLARS = /^\$\s|\s\$$/;
 const OF_A_STEP = ['run', 'show', 'world', 'remark'];
 
-/** @param {Positioned} node */
+/**
+ * The source line on which a Markdown node begins.
+ * @param {Positioned} node
+ */
 export const lineOf = ({ position }) => position?.start.line ?? 1;
 
 /**
@@ -52,10 +61,10 @@ const definitionsIn = (node) =>
       : [];
 
 /**
- * Reads Markdown. In the tree, each link and picture has its address, and each formula is a
- * `Formula`.
+ * Parses Markdown into a syntax tree, with the URLs of links and images resolved and validated, and
+ * with each formula as a `Formula`.
  * @param {string} markdown
- * @param {Map<string, string>} pictures the addresses that `readSource` has shortened
+ * @param {Map<string, string>} pictures the data URLs that `readSource` replaced with placeholders
  * @param {Report} report
  * @returns {{ tree: Root, formulas: Formula[] }}
  */
@@ -64,7 +73,7 @@ export function readMarkdown(markdown, pictures, report) {
     extensions: [directive(), gfmTable(), math(), PLAIN],
     mdastExtensions: [directiveFromMarkdown(), gfmTableFromMarkdown(), mathFromMarkdown()],
   });
-  // The first definition of a name counts.
+  // Reversed, so that the first definition of a link label wins.
   const definitions = new Map(
     definitionsIn(tree)
       .reverse()
@@ -110,7 +119,7 @@ export function readMarkdown(markdown, pictures, report) {
 }
 
 /**
- * Gives the formulas of a text their MathML.
+ * Converts the formulas of a text to MathML, loading the converter if there are any.
  * @param {{ formulas: Formula[] }} text
  * @returns {Promise<Problem[]>} the mistakes in the formulas
  */

@@ -1,14 +1,15 @@
-// The limits of a text in Markdown. The time of the parser grows much faster than the depth of
-// nesting and the size of a paragraph, so these are checked first, in linear time.
+// Checks the size limits of a Markdown text before it is parsed. The parser's time grows much
+// faster than the nesting depth and the size of a paragraph, so these are checked first, in linear
+// time.
 
 import { t } from '../i18n/index.js';
 import { clipped } from '../trace/fields.js';
 
 /** @import { Problem } from '../store/lesson-state.js' */
 
-/** The most characters of a lesson with all its runs. */
+/** The maximum length of a lesson, including its scenarios and images, in characters. */
 const LESSON_MAX = 750_000;
-/** These limits are for the Markdown, which does not include long scenarios and pictures. */
+/** The limits for the Markdown itself, after long scenarios and images are taken out. */
 const TEXT_MAX = { characters: 32 * 1024, lines: 2000, items: 1000, markup: 3000 };
 const PARAGRAPH_MAX = { characters: 5000, lines: 100, items: 100, markup: 200 };
 /** The last column in which the marker of a list or a quote may end. This limits their depth. */
@@ -16,18 +17,19 @@ const LIST_COLUMN_MAX = 12;
 const SHOWN_MAX = 60;
 
 const LONG_RUN = /^\s*::run\{scenario="([^"]{200}[^"]*)"\}\s*$/;
-/** The data of a picture, as the address of `![…](…)` or of a definition `[…]: …`. */
+/** Matches a long data URL of an image, in `![…](…)` or in a definition `[…]: …`. */
 const LONG_PICTURE = /(\]\(|\]: *)(data:image\/[a-z+]{3,7};base64,)([a-z\d+/=]{100}[a-z\d+/=]*)/gi;
 
 /**
  * @param {string} line
- * @returns {string} its start, up to the last marker of a list or a quote
+ * @returns {string} the start of the line, up to its last list or quote marker
  */
 const markersOf = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.exec(line)?.[0] ?? '';
 
 /**
+ * Truncates a text for quoting in an error message.
  * @param {string} text
- * @returns {string} short enough for an error
+ * @returns {string}
  */
 export const shortened = (text) => clipped(text, SHOWN_MAX);
 
@@ -35,8 +37,9 @@ export const shortened = (text) => clipped(text, SHOWN_MAX);
 const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
 
 /**
+ * Whether a line closes a container directive.
  * @param {string} line
- * @param {string} fence the colons that opened a part
+ * @param {string} fence the colons that opened the directive
  */
 const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line);
 
@@ -78,7 +81,8 @@ function problemsOfParagraphs(lines) {
 }
 
 /**
- * A part is never inside a list or another part.
+ * Checks that lists are not nested too deeply, and that `:::` directives are closed and not inside
+ * a list or each other.
  * @param {string[]} lines
  * @returns {Problem[]}
  */
@@ -118,11 +122,11 @@ function problemsOfNesting(lines) {
 }
 
 /**
- * Takes the long scenarios and the pictures out of a text, and checks the limits of the rest.
+ * Replaces the long scenarios and the images of a text with placeholders, and checks the size
+ * limits of the rest.
  * @param {string} text
  * @returns {{ markdown: string, scenarios: Map<number, string>, pictures: Map<string, string>,
- *   problems: Problem[] }} the scenarios are listed by their line, and the addresses of pictures by
- *   what stands in their place
+ *   problems: Problem[] }} `scenarios` is keyed by line number, and `pictures` by placeholder
  */
 export function readSource(text) {
   const scenarios = new Map();
@@ -139,7 +143,8 @@ export function readSource(text) {
   }
   const lines = linesOf(text).map((content, index) => {
     const [, scenario] = LONG_RUN.exec(content) ?? [];
-    // Pandoc and Quarto allow a space before the name of a part. The parser does not.
+    // Remove the space that Pandoc and Quarto allow after `:::`, because the parser does not accept
+    // it.
     if (!scenario) return content.replace(/^(:{3,})[ \t]+/, '$1').replace(LONG_PICTURE, shorten);
     scenarios.set(index + 1, scenario.replaceAll('&amp;', '&'));
     return content.replace(scenario, '…');

@@ -11,7 +11,10 @@ import {
 
 /** @import { Valid } from '../pkg/types.js' */
 
-/** With more, a program whose messages grow exponentially runs out of steps. */
+/**
+ * The maximum number of nodes in the control. With more, a program with exponentially many messages
+ * runs out of steps.
+ */
 const NODES_MAX = 7;
 const FAULTY_MAX = 3;
 const CLIENTS_MAX = 8;

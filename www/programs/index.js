@@ -43,7 +43,8 @@ export default {
       const facts = commandsOf(run, node, now).map((command) =>
         fact(timeText(command.requested), commandText(command, now)),
       );
-      // Clients and a replicated log are about commands, not about values and decisions.
+      // Runs with clients or a replicated log have no values or decisions to explain, so they only
+      // list commands.
       const hasLog = header.settings.problem === 'log' || isReplicatedLog(run.trace);
       return header.clients > 0 || hasLog ? { facts } : { reason: programReason(run, now, node) };
     },

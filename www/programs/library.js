@@ -6,26 +6,32 @@ import folders from '../pkg/library.json' with { type: 'json' };
 
 /**
  * @typedef {object} LibraryAlgorithm
- * @property {string} name of its folder, and in links
+ * @property {string} name the name of its folder, which is also its name in scenarios
  * @property {string} program
  * @property {string[]} sources
- * @property {Record<string, string>} defaults settings that differ from those of any program
+ * @property {Record<string, string>} defaults the settings whose defaults differ from those of a
+ *   user's program
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 
 /** How every scenario with a user's program starts. */
 export const PROGRAM = 'v=2&alg=program';
-/** The scenario of a program that has none of its own. */
+/** The scenario for a program that comes without one. */
 export const DEFAULT_SCENARIO = `${PROGRAM}&n=4`;
 
+/** All algorithms of the library, as the build collected them. */
 export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */ (folders));
 
-/** @param {string} [name] */
+/**
+ * Finds a library algorithm by name.
+ * @param {string} [name]
+ */
 export const libraryAlgorithm = (name) => LIBRARY.find((algorithm) => algorithm.name === name);
 
 /**
  * @param {string} scenario
- * @returns {string} the program that it contains or names, or nothing
+ * @returns {string} the Python source that the scenario contains, or that of its library algorithm;
+ *   otherwise empty
  */
 export const programIn = (scenario) =>
   paramsOf(scenario).py || (libraryAlgorithm(paramsOf(scenario).alg)?.program ?? '');

@@ -13,10 +13,11 @@ import { cardOf, formatOf, hueOf } from './cards/content.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 
-/** The table has the first nodes, and the newest entries. */
+/** The table shows at most the first 25 nodes and the latest 100 entries. */
 const MOST = { nodes: 25, entries: 100 };
 
 /**
+ * Renders the logs of all nodes at the playhead.
  * @param {State} state
  * @param {Run} run
  */
@@ -32,7 +33,7 @@ export function logTable(state, { trace, index }) {
 
   /**
    * @param {number} node
-   * @param {number} at from 1
+   * @param {number} at the log index, from 1
    */
   function cell(node, at) {
     const { log, committed } = cards[node];

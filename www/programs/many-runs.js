@@ -1,5 +1,5 @@
-// What Many runs offers for a program. It begins with: how many nodes tolerate how many faulty
-// ones?
+// The options of the tab Many runs for a program. The initial chart shows how many nodes are needed
+// to tolerate how many faulty ones.
 
 import { t } from '../i18n/index.js';
 import { lossAxis } from '../store/controls.js';
@@ -8,7 +8,8 @@ import { lossAxis } from '../store/controls.js';
 /** @import { ManyRuns } from '../store/algorithm-ui.js' */
 
 /**
- * A crash at a random moment often comes too late to matter, and the same lie to all is harmless.
+ * Replaces default strategies with harder ones for sweeps. A crash at a random moment often comes
+ * too late to matter, and telling everybody the same lie is harmless.
  * @type {Record<string, string | undefined>}
  */
 const HARDER = { crash: 'silent', random: 'equivocate' };
@@ -35,7 +36,8 @@ export function manyRuns({ properties, values, given }) {
       lossAxis(),
       { key: 'delay', label: t('runs-setting-delay'), values: [1, 10, 50, 100, 200], unit: 'ms' },
     ],
-    // A log without requests stays empty, and without a deadline it is never too late.
+    // A log needs requests to have any entries, and a deadline for lateness to count as a
+    // violation.
     fixed: values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
     runs: 20,
   };

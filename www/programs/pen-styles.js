@@ -3,7 +3,7 @@
 import { addStyles } from '../draw/styles.js';
 
 addStyles({
-  // cards
+  // Styles for node cards and the messages between them.
   card: { fill: 'surface', stroke: 'ink-2', width: 1 },
   'card-leader': { fill: 'surface', stroke: 'value', width: 2.6 },
   'card-crashed': { fill: 'line', stroke: 'ink-2', width: 1, dash: [4, 4] },

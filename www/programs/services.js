@@ -16,6 +16,8 @@ import { createEditProgram, editedScenario } from './editor/commands.js';
 /** @import { DraftServices } from './drafts/view.js' */
 
 /**
+ * Creates the services for Python programs: the editor's commands, assignments, the checker and
+ * drafts.
  * @param {ProgramParts} parts
  * @param {DraftServices} storage
  */

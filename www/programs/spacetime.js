@@ -15,7 +15,7 @@ import { countText } from './cards/tallies.js';
 /** @import { Card } from './cards/content.js' */
 
 const CAPTIONS_MAX = 2;
-/** The most characters of a caption. */
+/** Captions are truncated to this many characters. */
 const CAPTION_MAX = 18;
 
 /**
@@ -33,7 +33,7 @@ function kept(known, key, make) {
 /** @type {(trace: Trace) => Map<number, ReturnType<typeof contentOf>>} */
 const contentsOf = memoizeWeak(() => new Map());
 
-/** For each node, the ticks at which its card changes, and the notes that were asked for. */
+/** For each node: the ticks at which its card changes, and a cache of its notes by tick. */
 const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
   Array.from({ length: trace.header.n }, (_, node) => {
     const changes = changesOf(trace, Infinity, node)
@@ -52,7 +52,8 @@ const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
 );
 
 /**
- * The first tally that has a new answer, and more than the node's own.
+ * The first tally on a card that has gained an answer, and that has answers from other nodes than
+ * its own.
  * @param {Card} card
  * @param {Card} before
  * @param {number} node
@@ -78,8 +79,8 @@ function changedTally(card, before, node) {
 }
 
 /**
- * The changed fields that have a value, and a decision. Without these, a changed number, or
- * with clients any changed field.
+ * Captions for what changed on a card: fields with a value, and a decision. If there are none, one
+ * changed numeric field, or any changed field in a run with clients.
  * @param {Card} card
  * @param {Card} before
  * @param {number} tick
@@ -95,14 +96,15 @@ function changedLines(card, before, tick, hasClients) {
     const value = card.value ?? 'u';
     captions.push({ text: t('spacetime-decides', { value: valueStyle(value).letter }), value });
   }
-  // The names of the phases have the epoch.
+  // Skip the epoch, because the names of the phases already show it.
   const line = changed.find(({ text, isEpoch }) => (hasClients || /^\d+$/.test(text)) && !isEpoch);
   if (captions.length > 0 || !line || tick === 0) return captions;
   return [{ text: `${line.name} ${line.text}`, value: 'u' }];
 }
 
 /**
- * Of a Byzantine node, only its role is told: its state says nothing about what it does.
+ * The note for a node's lifeline at a tick. A Byzantine node gets only its role, because its state
+ * says nothing about its behaviour.
  * @param {Run} run
  * @param {number} node
  * @param {number} tick
@@ -129,7 +131,8 @@ function noteAt({ trace, index }, node, tick) {
 const messageOf = (trace, id) => kept(contentsOf(trace), id, () => contentOf(trace, id));
 
 /**
- * A message is too late if its receiver has sent one of a later epoch, and gives it no answer.
+ * The special label for a message that carries a proof or is outdated. A message is outdated if its
+ * receiver has already sent one of a later epoch, and does not answer it.
  * @type {SpacetimeParts['keyLabel']}
  */
 function keyLabel({ trace, index }, id, tick) {

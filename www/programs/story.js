@@ -1,5 +1,6 @@
-// The story of a program. What its messages mean, only the program knows. So the story has only its
-// decisions, and the changes of the fields that docs/programs.md lists.
+// The story of a Python program's run. The page cannot know what the program's messages mean, so
+// the story covers only lies, decisions, client commands, and changes of the conventional fields
+// that docs/programs.md lists.
 
 import { t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
@@ -32,13 +33,14 @@ import { committedBy, isReplicatedLog } from './cards/logs.js';
 
 /** How many leaders a sentence names. */
 const LEADERS_MAX = 2;
-/** How many changes of one kind are told, from the start and after each fault. */
+/** How many changes of one kind the story reports, at the start and again after each fault. */
 const CHANGES_MAX = 2;
-/** How many commands that a violation names are told. */
+/** The story reports at most this many of the commands involved in a violation. */
 const COMMANDS_MAX = 6;
-/** The most characters of a role, an operation or a result. */
+/** Roles, operations and results are truncated to this many characters. */
 const TEXT_MAX = 32;
 
+/** The story of a program's run; cached per run. */
 export const story = memoizeWeak((/** @type {Run} */ run) =>
   narrate(run, {
     start: startText(run),
@@ -75,7 +77,7 @@ function startText(run) {
 }
 
 /**
- * The changes of a field, without the value with which each node begins.
+ * The changes of a field in all nodes, excluding each node's initial value.
  * @param {Run} run
  * @param {string} name
  * @returns {Change[]}
@@ -91,7 +93,7 @@ function changesOf({ trace }, name) {
 }
 
 /**
- * The changes that give a field a higher number than it has had in any node.
+ * The changes that set a field to a new maximum across all nodes.
  * @param {Run} run
  * @param {string} name
  */
@@ -105,7 +107,8 @@ function recordsOf(run, name) {
 }
 
 /**
- * A node takes a role that stands out, or is the first to reach a term, view or ballot.
+ * Story entries for when a node takes a special role, or is the first to reach a term, view or
+ * ballot.
  * @param {Run} run
  * @returns {Entry[]}
  */
@@ -141,7 +144,7 @@ function roleEntries(run) {
 }
 
 /**
- * A node is the first to commit an entry.
+ * Story entries for when a node is the first to commit a log entry.
  * @param {Run} run
  * @returns {Entry[]}
  */
@@ -155,7 +158,8 @@ function commitEntries(run) {
 }
 
 /**
- * The requests and answers of the commands that a violation names. Without these, the first answers.
+ * Story entries for the requests and answers of the commands involved in a violation. Without a
+ * violation, for the first few answers.
  * @param {Run} run
  * @returns {Entry[]}
  */
@@ -185,8 +189,9 @@ function commandEntries(run) {
 }
 
 /**
- * Who acts as leader and how many nodes it reaches, and how many entries are committed.
- * @param {Run} run of a replicated log
+ * Summarizes a replicated log at a tick: who is leader, how many nodes the leader can reach, and
+ * how many entries are committed.
+ * @param {Run} run
  * @param {number} tick
  */
 function logText(run, tick) {

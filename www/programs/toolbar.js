@@ -1,4 +1,4 @@
-// The toolbar of the stage: the choice of the nodes or of space-time.
+// The toolbar of the stage, which switches between the nodes and the space-time diagram.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -13,7 +13,7 @@ export const mount = defineView(({ store }) => ({
     if (!header?.has_messages) return nothing;
     const [usual, other] = header.clients > 0 ? ['spacetime', 'nodes'] : ['nodes', 'spacetime'];
     const chosen = stage.layout === other ? other : usual;
-    // A link need not name the usual picture.
+    // Store the default layout as undefined, to keep it out of the URL.
     const choose = (/** @type {string} */ name) =>
       store.dispatch({
         type: 'stage',

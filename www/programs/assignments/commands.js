@@ -15,6 +15,7 @@ import { EXERCISE } from '../editor/commands.js';
 /** @import { OpenRun } from '../../store/commands/open-run.js' */
 
 /**
+ * Creates the commands that list, open and restart assignments.
  * @param {Store} store
  * @param {{ client: Client, openRun: OpenRun, drafts: Drafts,
  *   program: ReturnType<typeof createEditProgram> }} parts
@@ -25,7 +26,7 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
   /**
    * @param {string} address
    * @returns {Promise<OpenAssignment>}
-   * @throws {Error} with a sentence for the user
+   * @throws {Error} with a message for the user
    */
   async function read(address) {
     const names = (await shippedAssignments()).map(([name]) => name);
@@ -47,7 +48,8 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
   /** @param {Error} error */
   const report = ({ message }) => store.dispatch(showNotice('E_ASSIGNMENT', message));
 
-  // A reload, a draft or a shared run brings its assignment with it.
+  // Load the assignment that a newly opened scenario names, as after a reload or from a draft or
+  // link.
   store.subscribe((state, before) => {
     const address = state.preview !== before.preview && addressInRun(state);
     if (!address || address === state.program.assignment?.address) return;
@@ -59,7 +61,7 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
   });
 
   /**
-   * Opens the starting code as a new document.
+   * Opens the assignment's starting code as a new draft.
    * @param {OpenAssignment} assignment
    * @param {Opened['from']} [from]
    */

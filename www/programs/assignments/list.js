@@ -1,15 +1,16 @@
-// The assignments that come with Bivouac, as the dialog of the lessons lists them.
+// The list of built-in assignments in the dialog of lessons.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { translated } from './address.js';
 
 /**
+ * Renders a button for each built-in assignment.
  * @param {ReturnType<typeof import('./commands.js').createAssignments>} assignments
  * @param {() => void} onOpened
  */
 export async function assignmentList({ shippedAssignments, openAssignment }, onOpened) {
-  // If the worker is broken, the lessons are listed all the same.
+  // Ignore a broken worker here, so that the dialog still lists the lessons.
   const all = await shippedAssignments().catch(() => []);
   return html`<h3>${t('assignment-list')}</h3>
     <p class="dialog-intro">${t('assignment-list.intro')}</p>

@@ -22,7 +22,8 @@ import { resultLine } from '../checker/view.js';
 /** @import { Store } from '../../store/store.js' */
 
 /**
- * A task with mistakes stays readable, as plain text below them.
+ * Renders an assignment's task. If its Markdown has errors, it shows them, followed by the plain
+ * text.
  * @param {string} text in Markdown
  */
 function taskText(text) {
@@ -42,7 +43,8 @@ function taskText(text) {
 }
 
 /**
- * For the lecturer, who has the file. The link has none of their code and settings.
+ * Copies a link to the assignment, for a lecturer who opened its file. The link omits the
+ * lecturer's own code and settings.
  * @param {string} address
  * @param {Store} store
  */
@@ -53,6 +55,7 @@ async function copyLink(address, { dispatch }) {
 }
 
 /**
+ * Renders the task of an assignment, with the buttons to restart it and to copy its link.
  * @param {OpenAssignment} assignment
  * @param {Store} store
  * @param {Programs} programs
@@ -83,6 +86,7 @@ function resultText({ result, runs, unjudged, report, errors }, { budget }) {
 }
 
 /**
+ * Renders the total points of a graded assignment, or the message about why grading ended early.
  * @param {OpenAssignment} assignment
  * @param {Check} check
  */
@@ -95,7 +99,8 @@ export function points({ content }, { grades, message }) {
 }
 
 /**
- * A click on the result of a failed case opens its counterexample.
+ * Renders an assignment's test cases with their results. Clicking a failed result opens its
+ * counterexample.
  * @param {OpenAssignment} assignment
  * @param {Store} store
  * @param {Programs} programs

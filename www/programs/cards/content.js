@@ -1,5 +1,6 @@
-// What cards and messages show, from the states and the fields that a program recorded. It knows no
-// algorithm, only the names of fields that docs/programs.md lists.
+// Derives the content of node cards and message labels from the states and fields that a Python
+// program recorded. It knows no particular algorithm, only the conventional field names that
+// docs/programs.md lists, such as `role`, `term` and `log`.
 
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -17,30 +18,35 @@ import { valueName } from '../../trace/votes.js';
 /** @typedef {ReturnType<typeof cardOf>} Card */
 /** @typedef {ReturnType<typeof tallyOf>} Tally */
 /**
- * @typedef {string | boolean | null | undefined} Answer of a node: a value, yes or no, nothing in
- *   particular, or none yet
+ * @typedef {string | boolean | null | undefined} Answer a node's answer in a tally: a value, yes or
+ *   no, null for an answer without content, or undefined for none yet
  */
 
 /** The usual names of an epoch: the number that grows with each new leader. */
 const EPOCHS = ['term', 'view', 'ballot'];
 /** The usual names of the role of a leader. */
 const LEADERS = ['leader', 'primary', 'coordinator'];
-/** These fields have their own place on a card. */
+/** Fields that have a dedicated place on a card, rather than an ordinary line. */
 const PLACED = ['role', 'value', 'log', 'committed', 'quorum'];
 export const TALLIES_MAX = 2;
-/** A longer name of a timer would run into the field beside it. */
+/**
+ * The maximum length of a timer's name on a card. A longer one would overlap the field beside it.
+ */
 const TIMER_MAX = 9;
-/** Epochs take the colours of these values in turn. */
+/** The values whose colours are used for successive epochs. */
 const HUES = 'abcdeg';
 
 /**
  * @param {number | null} epoch
- * @returns {string} the value whose colour it has
+ * @returns {string} the value whose colour represents the epoch
  */
 export const hueOf = (epoch) =>
   epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
 
-/** @param {Data} role */
+/**
+ * Whether the value of a node's field `role` names a leader.
+ * @param {Data} role
+ */
 export const isLeader = (role) => LEADERS.includes(shortText(role).toLowerCase());
 
 /**
@@ -61,7 +67,8 @@ const letterIn = ({ header }, data) =>
   typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
 
 /**
- * An entry is a command, or a tuple or an object that ends in one and may begin with an epoch.
+ * Parses a log entry. An entry is a plain command, or a tuple or object whose last item is the
+ * command and whose first may be the epoch.
  * @param {Data} data
  */
 export function entryOf(data) {
@@ -74,16 +81,18 @@ export function entryOf(data) {
 }
 
 /**
+ * A log entry as text: its epoch and its command, such as "2 x".
  * @param {LogEntry} entry
  * @returns {string}
  */
 export const entryText = ({ epoch, command }) => `${epoch ?? ''} ${command}`.trim();
 
 /**
- * A tally is a dictionary from nodes to their answers. Beside a quorum, a set of nodes is one too.
+ * Interprets a field as a tally: a dictionary from nodes to their answers, or, if the program has a
+ * field `quorum`, a set of nodes.
  * @param {Trace} trace
  * @param {Data} data
- * @returns {Map<Data, Data> | null} null if it is none
+ * @returns {Map<Data, Data> | null} null if the field is not a tally
  */
 function answersIn(trace, data) {
   const { set, dict } = /** @type {Tagged | null} */ (data) ?? {};
@@ -100,7 +109,8 @@ function answersIn(trace, data) {
 }
 
 /**
- * Answers with different values do not add up.
+ * Summarizes a tally field. Its `count` includes only the most common value, because different
+ * values do not add up to a quorum.
  * @param {Trace} trace
  * @param {Map<string, Data>} fields
  * @param {string} name
@@ -121,7 +131,7 @@ function tallyOf(trace, fields, name) {
 }
 
 /**
- * The entry of the log that a name such as `copies of entry 3` speaks of.
+ * The log entry that a tally's name refers to, as in `copies of entry 3`; null if there is none.
  * @param {string} name
  * @param {Map<string, Data>} fields
  */
@@ -140,7 +150,7 @@ function entryNamed(name, fields) {
 }
 
 /**
- * A field as a line of a card. A pair such as `(3, 'a')` is a value with its epoch.
+ * Formats a field as a line of a card. A pair such as `(3, 'a')` is read as an epoch and a value.
  * @param {Trace} trace
  * @param {string} name
  * @param {Data | undefined} data
@@ -155,7 +165,10 @@ function lineOf(trace, name, data) {
   return { name, text, value, isEpoch: EPOCHS.includes(name) };
 }
 
-/** What all cards of a run have in common, so that nothing on them moves. */
+/**
+ * The format that all cards of a run share, derived from the whole run so that the cards' layout
+ * does not change during playback.
+ */
 export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const history = fieldHistory(trace);
   const free = [...history.keys()].filter((name) => !PLACED.includes(name));
@@ -177,21 +190,24 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     /** The fields that get a line, the epoch first. */
     names: others.sort((a, b) => Number(EPOCHS.includes(b)) - Number(EPOCHS.includes(a))),
     epochName: others.find((name) => EPOCHS.includes(name)),
-    /** How many of `names` need a line. Lists that appear later, such as a leader's, do not. */
+    /**
+     * How many of `names` need a line. Lists that appear only later, such as a leader's
+     * bookkeeping, do not count.
+     */
     needed: others.filter((name) => first.has(name) || history.get(name)?.[0].json[0] !== '[')
       .length,
     tallies,
     /** How many tallies a card has space for. */
     slots: Math.min(TALLIES_MAX, mostAtOnce(trace, tallies)),
-    /** The name of a timer that stands in the legend, and not on the cards. */
+    /** The name of a timer that is too long for the cards, and is shown in the legend instead. */
     longTimer: Array.from({ length: trace.header.n }, (_, id) => stateAt(trace, 0, id))
       .map((state) => state?.timers[0]?.name ?? '')
       .find((name) => name.length > TIMER_MAX),
     hasQuorum: history.has('quorum'),
     hasRole: history.has('role'),
-    /** The role in which most nodes start. All others stand out. */
+    /** The role in which most nodes start. Other roles are emphasized. */
     usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
-    /** With logs, colours stand for epochs. Otherwise they stand for values. */
+    /** If the nodes have logs, colours represent epochs. Otherwise they represent values. */
     hasLog: history.has('log'),
     hasFoot:
       history.has('log') || (history.has('value') && trace.header.settings.problem !== 'custom'),
@@ -200,8 +216,9 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
+ * The content of a node's card at the playhead.
  * @param {Pick<Scene, 'trace' | 'index' | 'now'>} scene
- * @param {number} id a node
+ * @param {number} id
  */
 export function cardOf({ trace, index, now }, id) {
   const { names, usualRole, hasLog, tallies, slots } = formatOf(trace);
@@ -228,7 +245,7 @@ export function cardOf({ trace, index, now }, id) {
     hasDecided: decision !== null,
     log: itemsOf(fields.get('log') ?? []).map(entryOf),
     committed: Number(fields.get('committed')) || 0,
-    /** The next timer, and the share of its time that is left. */
+    /** The next timer, and the fraction of its duration that remains. */
     timer: timer && {
       name: timer.name,
       left: Math.max(0, timer.due - now) / Math.max(1, timer.due - timer.since),
@@ -237,7 +254,7 @@ export function cardOf({ trace, index, now }, id) {
 }
 
 /**
- * The value that all messages inside a field have, if there are any.
+ * If a field contains signed messages that all have the same value (a proof), returns that value.
  * @param {Trace} trace
  * @param {Field} field
  */
@@ -250,7 +267,8 @@ function provenIn(trace, [, data]) {
 }
 
 /**
- * A field such as `accepted_ballot` says that the value of a message is from an earlier epoch.
+ * Detects a field such as `accepted_ballot`, which says that a message's value comes from an
+ * earlier epoch.
  * @param {Field[]} fields
  * @returns {{name: string, epoch: number} | null}
  */
@@ -264,8 +282,9 @@ function earlierIn(fields) {
 }
 
 /**
+ * What a message's label shows: its epoch, value, colour, yes-or-no answer and log entries.
  * @param {Trace} trace
- * @param {number} id a message
+ * @param {number} id
  */
 export function contentOf(trace, id) {
   const { hasLog } = formatOf(trace);

@@ -1,5 +1,5 @@
-// Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them show
-// most. Ids go clockwise. A route bends round the cards between its ends.
+// Lays out the node cards on an ellipse, in two rows or in two columns, whichever lets them show
+// the most. Ids increase clockwise. Routes curve around the cards between their ends.
 
 import { distanceBetween } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
@@ -14,8 +14,8 @@ import { formatOf, TALLIES_MAX } from './content.js';
 /** @typedef {Frame<CardLayout>} CardFrame */
 
 /**
- * The measures of a card, in px. The first lines stand `beside` the disc with its name and timer.
- * `gap` is the least space between two cards.
+ * The dimensions of a card, in px. `beside` is the number of lines next to the disc that has the
+ * node's name and timer. `gap` is the minimum space between two cards.
  */
 const LARGE = {
   width: 200,
@@ -37,14 +37,17 @@ const MEDIUM = {
 };
 const SMALL = { ...MEDIUM, width: 140, gap: { x: 36, y: 20 } };
 const TINY = { ...MEDIUM, width: 112, gap: { x: 16, y: 14 } };
-/** The height of a tally with its chips, and without them. */
+/** The height of a tally in px, with and without its row of chips. */
 export const TALLY = { full: 38, short: 17 };
-/** More nodes are dots. */
+/** With more nodes than this, the stage uses the `dots` renderer instead of cards. */
 export const CARDS_MAX = 9;
 const LINES = { least: 2, most: 5 };
 /** The room for the tags on the upper and the lower edge of a card, in px. */
 export const TAG = 15;
-/** From low to high: how far the control point of a route may lie beside the straight line. */
+/**
+ * The sideways offsets in px to try for a route's control point, from the straightest to the most
+ * curved.
+ */
 const BOWS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
 const SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 const FIGURES_MAX = 150;
@@ -57,7 +60,7 @@ const contains = (box, { x, y }) =>
   box.x <= x && x <= box.x + box.width && box.y <= y && y <= box.y + box.height;
 
 /**
- * The cards with the tags on their upper and lower edges.
+ * The boxes of the cards, enlarged by the space for tags on their upper and lower edges.
  * @param {{boxes: Box[]}} layout
  * @returns {Box[]}
  */
@@ -74,7 +77,7 @@ function onEllipse(n) {
 }
 
 /**
- * An odd node stands above both columns.
+ * Arranges the nodes in two columns. With an odd number, node 0 is centred above them.
  * @param {number} n
  * @returns {Point[]}
  */
@@ -112,8 +115,8 @@ function stretch(points, area, card) {
 }
 
 /**
- * The first shape in which the cards keep their distance. A flat ellipse has little space in its
- * middle, so it is first tried with larger gaps.
+ * Returns the first arrangement in which the cards keep their minimum distance. The ellipse is
+ * first tried with larger gaps, because a flat one has little space in its middle.
  * @param {number} n
  * @param {Box} area
  * @param {Size} card
@@ -132,7 +135,7 @@ function arrange(n, area, card, gap) {
             Math.abs(a.y - b.y) >= card.height + gaps * gap.y,
         ),
     );
-  // Between four high cards on an ellipse, labels would have no space.
+  // Four tall cards go in columns, because on an ellipse they would leave no space for labels.
   const first = n === 4 && card.height > 0.8 * card.width ? inColumns : onEllipse;
   return [first, inColumns, inRows, onEllipse]
     .map((shape) => stretch(shape(n), area, card))
@@ -184,9 +187,10 @@ function routeBetween(from, to, nodes, card, size) {
 }
 
 /**
- * The lines and tallies that a card has, and those for which there is room around it. A fault can
- * keep some from ever appearing. So that no card moves then, a program with a quorum gets room for
- * all, or beside a log for one tally.
+ * The numbers of lines and tallies that a card has (`own`), and that the layout reserves space for
+ * (`room`). A fault can prevent some fields from ever appearing. To keep the cards from moving
+ * then, a program with a quorum always gets the maximum space, or space for one tally if it has a
+ * log.
  * @param {Scene['trace']} trace
  */
 function contentsOf(trace) {
@@ -205,8 +209,8 @@ function contentsOf(trace) {
 }
 
 /**
- * The forms of a card, from the one that shows most to the one that shows least.
- * @param {number} most lines
+ * The card formats to try, from the most detailed to the most compact.
+ * @param {number} most the maximum number of lines
  */
 function formsOf(most) {
   const { full, short } = TALLY;
@@ -227,7 +231,8 @@ function formsOf(most) {
 }
 
 /**
- * Cards with as much as fits. Their texts never shrink.
+ * Chooses the most detailed card format that fits the area. Content is dropped rather than text
+ * shrunk.
  * @param {Scene['trace']} trace
  * @param {Box} area
  */
@@ -252,6 +257,7 @@ function fit(trace, area) {
 }
 
 /**
+ * Lays out the cards and their routes on a stage of the given size.
  * @param {Scene} scene
  * @param {Size} size
  */

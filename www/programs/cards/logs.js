@@ -1,5 +1,5 @@
-// What the states of a replicated log say about a run: which entries are committed, and what became
-// of a client's command.
+// Queries about a replicated log, derived from the nodes' states: which entries are committed, and
+// what became of a client's command.
 
 import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -11,12 +11,15 @@ import { entryOf } from './content.js';
 /** @import { Data } from '../../trace/fields.js' */
 /** @import { Run } from '../../trace/run.js' */
 
-/** @param {Trace} trace */
+/**
+ * Whether the program has the fields `log` and `committed`.
+ * @param {Trace} trace
+ */
 export const isReplicatedLog = (trace) =>
   ['log', 'committed'].every((name) => fieldHistory(trace).has(name));
 
 /**
- * The fields of each node that is not Byzantine, after each tick in which one of them changes.
+ * Yields the named fields of each non-Byzantine node, after each tick in which one of them changes.
  * @param {Run} run
  * @param {string[]} names
  */
@@ -33,12 +36,12 @@ function* statesOf({ trace, index }, names) {
 
 const logHistory = memoizeWeak((/** @type {Run} */ run) => {
   /**
-   * By index: the entry that was committed first.
+   * For each log index, the first entry that any node committed there.
    * @type {{tick: number, command: string}[]}
    */
   const commits = [];
   /**
-   * When each command first stood in a log.
+   * The tick at which each command first appeared in a log.
    * @type {Map<string, number>}
    */
   const appended = new Map();
@@ -61,10 +64,11 @@ export const committedBy = (run, tick) =>
   logHistory(run).commits.filter((one) => one.tick <= tick).length;
 
 /**
+ * The status of a client's command at a tick.
  * @param {Run} run
  * @param {number} tick
  * @param {string} command
- * @returns {'committed' | 'lost' | 'open'} lost: it stood in a log, and now no log has it
+ * @returns {'committed' | 'lost' | 'open'} `lost` if it was in a log but no log has it any more
  */
 export function fateOf(run, tick, command) {
   const { commits, appended } = logHistory(run);

@@ -24,25 +24,28 @@ import { drawEntry, tagBoxes } from './nodes.js';
 /** @import { Scene } from '../../views/stage/scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
-/** The measures of a label. */
+/** The dimensions of a message label, in px. */
 const LABEL = { height: 22, size: 12, start: 5, answer: 14, entry: 29 };
 const ENTRIES_MAX = 2;
-/** From this width of the stage on, a label names its epoch in words. */
+/** The minimum stage width, in px, for writing the epoch's name in a label, as in "term 2". */
 const WORDS_FROM = 800;
 /** The radius of the mark of a lost message. */
 const LOSS = 7.5;
-/** How far such a mark may move along its route to find room, as shares of the route. */
+/** The offsets to try when placing a loss mark, as fractions of its route. */
 const LOSS_SHIFTS = [0, 0.04, -0.04, 0.08, -0.08, 0.16, -0.16, 0.3];
 const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
-/** On a shorter share of its route a label would seem to stand still. */
+/**
+ * The minimum fraction of its route that a label travels. On less, it would seem to stand still.
+ */
 const SPAN_MIN = 0.1;
-/** With more messages in flight, arrows are faint. */
+/** With more messages in flight than this, arrows are drawn faintly. */
 const ARROWS_MAX = 12;
-/** How long a loss is marked after the message would have arrived, in ms at normal speed. */
+/** How long a loss stays marked after the message would have arrived, in real ms at speed 1x. */
 const LOSS_MS = 600;
 
 /**
- * The parts of a label. With logs, the colour already tells the epoch.
+ * Computes the text and width of a message's label. If the nodes have logs, the epoch is omitted,
+ * because the colour already shows it.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @param {number} id
@@ -73,7 +76,7 @@ function createLabel({ trace, index, names }, { size }, id) {
 }
 
 /**
- * What is computed once for each message.
+ * The cached label and free span of each message, per layout.
  * @type {(layout: CardLayout) => {labels: ReturnType<typeof createLabel>[], spans: number[][]}}
  */
 const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
@@ -87,6 +90,7 @@ const labelOf = (scene, layout, id) =>
   (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
 
 /**
+ * The box of a message's label, kept within the stage's width.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @param {Pick<Message, 'id' | 'x' | 'y'>} message
@@ -94,7 +98,7 @@ const labelOf = (scene, layout, id) =>
  */
 export function messageBox(scene, layout, { id, x, y }) {
   const half = labelOf(scene, layout, id).width / 2;
-  // A message that a partition stops leaves space for its cross.
+  // Shift the label of a message that a partition stops, to leave space for its cross.
   const aside = reachOf(scene, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
   const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + aside };
   return boxAround(center, half, LABEL.height / 2);
@@ -118,7 +122,8 @@ function freeSpan(scene, layout, id) {
 }
 
 /**
- * A message crosses its free span at a constant speed, unless a partition stops it.
+ * How far along its route a message is drawn, from 0 to 1. It crosses the part that is free of
+ * cards at constant speed, unless a partition stops it.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @param {number} id
@@ -139,6 +144,7 @@ function isStopped(scene, layout, id) {
 }
 
 /**
+ * Draws an envelope at the pen's origin, for a message whose label does not fit.
  * @param {Pen} pen
  * @param {string} hue
  * @param {boolean} [hasFlap]
@@ -158,6 +164,7 @@ function drawAnswer(pen, isYes) {
 }
 
 /**
+ * Draws a message's label, with its log entries and its yes-or-no answer.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {Message} message
@@ -180,8 +187,8 @@ export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
 }
 
 /**
- * An envelope shows the answer or the value, if there is one. Where a label or another envelope
- * would cover it, the arrow must do.
+ * Draws envelopes for the messages that have no label. An envelope shows the answer or value, if
+ * any. One that would overlap a label or another envelope is omitted, leaving only its arrow.
  * @param {Pen} pen
  * @param {CardFrame} frame
  */
@@ -202,7 +209,8 @@ export function drawDots(pen, frame) {
 }
 
 /**
- * An arrow ends where its message will stop. The route of a lost message is dotted up to there.
+ * Draws the arrows of the messages in flight, each up to where its message will stop, and dotted
+ * routes for lost messages.
  * @param {Pen} pen
  * @param {CardFrame} frame
  */
@@ -221,15 +229,18 @@ export function drawRoutes(pen, frame) {
   }
 }
 
-/** @param {Pen} pen */
+/**
+ * Draws the mark of a lost message at the pen's origin.
+ * @param {Pen} pen
+ */
 export function drawLoss(pen) {
   pen.ellipse(0, 0, LOSS).paint('plate.t');
   cross(pen, 3).paint('sign-light');
 }
 
 /**
- * The marks of the messages that were just lost, or that a crashed node has just missed. They keep
- * clear of each other, and of the tags of a card.
+ * Places the marks for messages that were just lost, or missed by a crashed node. The marks avoid
+ * each other and the cards' tags.
  * @param {Scene} scene
  * @param {CardLayout} layout
  */
@@ -259,6 +270,7 @@ export function lossesOf(scene, layout) {
 }
 
 /**
+ * Draws the marks of the messages that were just lost.
  * @param {Pen} pen
  * @param {CardFrame} frame
  */

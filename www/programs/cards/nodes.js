@@ -1,5 +1,6 @@
-// Draws a node as a card: its name in the ring of its next timer, its role and other fields, and at
-// the foot its log or its value. All measures are from the upper left corner.
+// Draws a node as a card: its name inside a ring that shows its next timer, then its role and other
+// fields, and at the bottom its log or its value. Coordinates are relative to the card's upper left
+// corner.
 
 import { crown, glyph, mask, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -26,31 +27,32 @@ import { drawTally } from './tallies.js';
 
 /** @typedef {CardLayout['form']} Form */
 
-/** The longest name that takes the place of the id. */
+/** A custom name replaces the id in the disc only if it has at most this many characters. */
 const NAME_MAX = 2;
-/** The width of a cell of a log with short entries, and with longer ones. */
+/** The width of a log cell in px, for short and for long entries. */
 const CELL = { short: 32, long: 46 };
-/** The space for the word before the entries of a log. */
+/** The width reserved for the log's title, in px. */
 const LOG_TITLE = 24;
 /** How many straight lines approximate a circle. */
 const SEGMENTS = 48;
-/** How long a card tells what the schedule did to it, in milliseconds at normal speed. */
+/** How long a card shows a tag for a scheduled event, such as a restart, in real ms at speed 1x. */
 const EVENT_MS = 2500;
 const EVENTS = ['request', 'fire_early', 'restart'];
 
 /**
- * The middle of the disc.
+ * The centre of the disc with the node's name.
  * @param {Form} form
  */
 const discOf = ({ padding, disc }) => ({ x: padding + 1.25 * disc, y: padding + disc });
 
 /**
- * Where the lines beside the disc begin.
+ * The x at which the lines beside the disc begin.
  * @param {Form} form
  */
 const indentOf = ({ padding, disc }) => padding + 3 * disc;
 
 /**
+ * Draws the cards of all nodes.
  * @param {Pen} pen
  * @param {CardFrame} frame
  */
@@ -87,7 +89,7 @@ function drawCard(pen, frame, id) {
     drawLowerPart(pen, frame, card);
   });
   if (crashed) {
-    // Without a role, the first line belongs to a field.
+    // If cards have no role, their first line holds a field, so put the "crashed" label above it.
     const y = formatOf(frame.trace).hasRole ? 0 : -form.line;
     pen.group({ y, data: { crashed: id } }, () =>
       drawRole(pen, form, t('stage-crashed'), 'plate.t'),
@@ -117,7 +119,7 @@ function drawLowerPart(pen, frame, card) {
       drawTally(pen, one, width, tally === TALLY.full),
     );
   });
-  // Without a foot, a decision lies on the lower edge.
+  // If the card has no footer, a decision is drawn on its lower edge.
   const isInside = hasFoot && foot > 0;
   const size = { width, height: isInside ? foot - 4 : 18 };
   pen.group({ x: padding, y: isInside ? bottom + 4 : height - 8 }, () => {
@@ -127,7 +129,7 @@ function drawLowerPart(pen, frame, card) {
 }
 
 /**
- * The card of a client has its latest command.
+ * Draws a client's card, which shows its latest command.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {number} id
@@ -143,10 +145,10 @@ function drawCommand(pen, { run, now, layout: { form } }, id) {
 }
 
 /**
- * A ring that runs down.
+ * Draws a timer as a ring that empties as its time runs out.
  * @param {Pen} pen
  * @param {number} r
- * @param {number} left 0 to 1
+ * @param {number} left the remaining fraction, from 0 to 1
  */
 export function drawTimer(pen, r, left) {
   const width = r / 4.5;
@@ -169,7 +171,7 @@ export function drawTimer(pen, r, left) {
 function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
   const name = nodeName(names, id);
   const isShort = name.length <= NAME_MAX;
-  // A longer name stands above the card, to the right of a crown.
+  // A longer name goes above the card, leaving space for a leader's crown.
   if (!isShort)
     pen.text(fitted(name, form.width - indentOf(form), TEXT_MIN), indentOf(form), -4, 'note');
   pen.group(discOf(form), () => {
@@ -187,7 +189,7 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
  * @param {Pen} pen
  * @param {Form} form
  * @param {string} text
- * @param {string} plate its style
+ * @param {string} plate the style name of the background
  */
 function drawRole(pen, form, text, plate, ink = 'entry-text') {
   const x = indentOf(form);
@@ -213,7 +215,7 @@ function drawRoleOf(pen, form, { role, isLeader, standsOut, hue }) {
 }
 
 /**
- * The role takes the first line.
+ * Draws a card's fields, one per line, below the role if there is one.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {Card} card
@@ -230,7 +232,7 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
       return;
     }
     const space = right - left - 4;
-    // A word that fits only without its name, such as a phase, is clearer whole.
+    // If a long word, such as a phase, fits only without the field's name, show just the word.
     const isCrowded = textWidth(name, TEXT_MIN) + textWidth(text, TEXT_MIN, 700) > space;
     if (isCrowded && /^\p{L}[\p{L}-]{7,}$/u.test(text) && textWidth(text, TEXT_MIN, 700) <= space) {
       pen.text(text, right, y, 'card-field.u');
@@ -244,6 +246,7 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
 }
 
 /**
+ * Draws a log entry in its epoch's colour: filled if committed, and outlined otherwise.
  * @param {Pen} pen
  * @param {Box} box
  * @param {LogEntry} entry
@@ -260,7 +263,8 @@ export function drawEntry(pen, box, entry, isCommitted) {
 }
 
 /**
- * Draws a card's log. Of a long one the end is shown, after the number of earlier entries.
+ * Draws a card's log. If it is too long, only its end is shown, after a count of the earlier
+ * entries.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {Card} card
@@ -308,8 +312,9 @@ function drawValue(pen, { value, hasDecided }, { width, height }) {
 }
 
 /**
+ * The command of a request event, without quotes.
  * @param {CardFrame} frame
- * @param {number} event of a request
+ * @param {number} event
  */
 const commandIn = ({ index }, event) =>
   index.faults.detail(event)?.payload.replace(/["']/g, '') ?? '';
@@ -324,7 +329,8 @@ const requestTo = ({ trace, index, now }, id) =>
   index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.tick <= now);
 
 /**
- * The edges of cards that have a tag: events above, and commands of clients or decisions below.
+ * The boxes of the tags that the cards currently show: scheduled events above a card, and client
+ * commands or decisions below it.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @returns {Box[]}
@@ -343,7 +349,7 @@ export function tagBoxes(scene, { boxes }) {
 }
 
 /**
- * A tag on the lower edge tells what became of the last command that a client sent to the node.
+ * Draws the tag on a card's lower edge that shows the status of the last command sent to the node.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {number} id
@@ -365,7 +371,8 @@ function drawClient(pen, frame, id) {
 }
 
 /**
- * What the schedule has just done to a node. A request to a replicated log has the lower tag.
+ * The scheduled event that has just affected a node, for its upper tag. Requests to a replicated
+ * log are excluded, because the lower tag shows them.
  * @param {Scene} scene
  * @param {number} id
  */
@@ -378,7 +385,7 @@ function eventAt({ trace, index, now }, id) {
 }
 
 /**
- * A tag on the upper edge tells of a request, an early timer or a restart.
+ * Draws the tag on a card's upper edge for a request, an early timer or a restart.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {number} id

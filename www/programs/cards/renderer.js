@@ -32,7 +32,7 @@ import { tallyText } from './tallies.js';
 /** @import { Scene, Renderer } from '../../views/stage/scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
-/** How many entries of a log a screen reader gets, from its end. */
+/** Screen readers get at most this many of a log's latest entries. */
 const SPOKEN_MAX = 6;
 
 /** @type {Renderer<CardLayout>} */

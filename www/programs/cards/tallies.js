@@ -10,7 +10,7 @@ import { t } from '../../i18n/index.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Answer, Tally } from './content.js' */
 
-/** A chip up to this width has no room for a colon, in px. */
+/** A chip up to this width, in px, omits the colon between the node and its answer. */
 const NARROW_CHIP_MAX = 28;
 
 /**
@@ -36,6 +36,7 @@ export function tallyText(tally) {
 }
 
 /**
+ * Draws a tally: its name and count, and optionally a chip for each node's answer.
  * @param {Pen} pen
  * @param {Tally} tally
  * @param {number} width
@@ -47,7 +48,8 @@ export function drawTally(pen, tally, width, hasChips) {
   const fits = (/** @type {string} */ text) => spaceBeside(text) >= textWidth(name, TEXT_MIN);
   const needed = quorum === null ? '' : ` ${count < quorum ? '<' : '≥'} ${quorum}`;
   const short = (fits(countText(tally) + needed) ? countText(tally) : count) + needed;
-  // Why enough copies do not commit an entry matters more than the name of the tally.
+  // Prefer the explanation of why enough copies do not commit an entry, even if that truncates the
+  // tally's name.
   const isExplained = entry?.earlier && !entry.isCommitted;
   const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : short;
   const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
@@ -61,7 +63,8 @@ export function drawTally(pen, tally, width, hasChips) {
 }
 
 /**
- * A chip about an entry of the log looks like that entry.
+ * Draws one node's answer as a chip. In a tally about a log entry, the chip is styled like that
+ * entry.
  * @param {Pen} pen
  * @param {number} node
  * @param {Answer} answer

@@ -26,10 +26,11 @@ import { latest } from '../../store/commands/task.js';
  */
 
 /**
+ * Runs the search for a counterexample, and stores its report.
  * @param {Work} work
  * @param {string} text
- * @param {Series[]} series those so far; it adds its own
- * @param {number} from the number of its first run
+ * @param {Series[]} series the batches of random runs so far; the new ones are appended
+ * @param {number} from the number of the first new run
  */
 async function search({ pool, signal, update }, text, series, from) {
   series.push(...(await pool.request({ check_plan: { from } })));
@@ -44,7 +45,7 @@ async function search({ pool, signal, update }, text, series, from) {
 }
 
 /**
- * The counterexample is that of the first case that fails.
+ * Grades a program on all cases of an assignment. The report is that of the first failing case.
  * @param {Work} work
  * @param {OpenAssignment} assignment
  * @param {string} program
@@ -70,13 +71,14 @@ async function grade({ pool, signal, update }, assignment, program) {
     grades = grades.with(index, result);
     update({ grades, report: grades.find((one) => one?.report)?.report ?? null });
   }
-  // If a worker fails at one case, the others go on.
+  // If a worker fails on one case, let the other cases finish before throwing.
   const outcomes = await Promise.allSettled(cases.map((_, index) => gradeCase(index)));
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
 }
 
 /**
- * @param {any} failure of a worker
+ * The message for a check that was stopped or whose worker failed.
+ * @param {any} failure
  * @returns {string}
  */
 function failureText({ code, message, errors = /** @type {InputError[]} */ ([]) }) {
@@ -85,6 +87,7 @@ function failureText({ code, message, errors = /** @type {InputError[]} */ ([]) 
 }
 
 /**
+ * Creates the commands that start and stop a check, and show its counterexample.
  * @param {Store} store
  * @param {Pool} pool
  * @param {EditQueue} queue
@@ -109,10 +112,12 @@ export function createCheck(
     }
     const last = story.findLast(({ node }) => violation.nodes.includes(node));
     const id = last?.node ?? violation.nodes.at(-1);
-    // Only a program shows the steps of the checker, which the violation follows.
+    // For a program, the story is the checker's steps followed by the violation, so select that
+    // last entry.
     const entry = state().preview?.valid?.has_program ? story.length : undefined;
     dispatch({ type: 'seek', now: tickOf(violation), entry });
-    // The workbench shows the lines and the variables of the selected node.
+    // In the tab Code, also select the violating node, so that the editor shows its lines and
+    // variables.
     if (state().view === 'code' && id !== undefined)
       dispatch({ type: 'select', target: { kind: 'node', id } });
   }
@@ -120,12 +125,12 @@ export function createCheck(
   /** @type {Series[]} */
   let series = [];
   const check = latest(async (signal) => {
-    // The check is about the scenario with all edits that were made before it.
+    // Wait for all queued edits, so that the check applies to the latest scenario.
     await afterRun(() => {});
     const from = nextRun(state());
     if (from === 0) series = [];
     set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
-    // An edited program runs first, so that the stage is about the program that is checked.
+    // Run an edited program first, so that the stage shows the program that is being checked.
     if (programOf(state()) && programOf(state()) !== state().program.text) await runProgram();
     const text = checkText(state());
     const assignment = assignmentOf(state());
@@ -135,7 +140,8 @@ export function createCheck(
       ? grade(work, assignment, state().program.text)
       : search(work, text, series, from);
     set({ message: await result.then(() => '', failureText), isBusy: false });
-    // The user may have opened another run, or be writing again.
+    // Show the counterexample only if the user has not opened another run or edited the program
+    // meanwhile.
     if (isChecked(state())) await showCounterexample();
   });
 

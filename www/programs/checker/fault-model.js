@@ -1,6 +1,7 @@
-// What Check checks: the text in the editor, in the fault model of its first line, such as
-// `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`. Other settings, such as the
-// graph, come from the run on the page. A built-in algorithm has its model among those settings.
+// Builds the scenario for the checker. For a Python program, it uses the text in the editor and the
+// fault model in that text's first line, such as `# bivouac: n=3 f=1 faults=crash timing=sync
+// problem=consensus`. Other settings, such as the graph, come from the displayed run. A built-in
+// algorithm has its fault model among those settings.
 
 import { libraryAlgorithm } from '../library.js';
 import {
@@ -17,12 +18,16 @@ import { programOf } from '../../store/state.js';
 
 /** @import { State } from '../../store/state.js' */
 
-/** The menus follow the editor without waiting for the core, so the page must find this line, too. */
+/**
+ * Matches the first line with the fault model. The page parses it itself, so that the menus can
+ * follow the editor without waiting for the core.
+ */
 export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
 
 /**
  * @param {string} program
- * @returns {Record<string, string> | null} what its first line states
+ * @returns {Record<string, string> | null} the settings in the program's `# bivouac:` line; null if
+ *   it has none
  */
 export function firstLineOf(program) {
   const line = FIRST_LINE.exec(program)?.[1];
@@ -31,12 +36,13 @@ export function firstLineOf(program) {
 
 /**
  * @param {State} state
- * @returns {Record<string, string>} what the first line states, or without one, the scenario
+ * @returns {Record<string, string>} the explicit fault model: from the program's first line, or
+ *   else from the scenario
  */
 function statedModel(state) {
   const stated = programOf(state) && firstLineOf(state.program.text);
   if (stated) return stated;
-  // The checker chooses the deadline and the requests.
+  // Omit the deadline and the requests, which the checker chooses itself.
   const given = Object.entries(paramsOf(baseScenario(state)));
   return Object.fromEntries(
     given.filter(
@@ -47,7 +53,7 @@ function statedModel(state) {
 
 /**
  * @param {State} state
- * @returns {Record<string, string>} the model, with defaults
+ * @returns {Record<string, string>} the fault model, with defaults filled in
  */
 export function modelOf(state) {
   const { values = {}, faulty = [] } = state.preview?.valid ?? {};
@@ -65,7 +71,8 @@ export function modelOf(state) {
 }
 
 /**
- * The edit of the program that states values in its first line. A new `f` also replaces `t`.
+ * The editor change that writes new settings into the program's first line. A new `f` also removes
+ * `t`.
  * @param {State} state
  * @param {Record<string, string>} changes
  */
@@ -92,7 +99,8 @@ export function checkText(state) {
   const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, ...program });
   const { inputs = '', values = '', power = '' } = paramsOf(base);
   const { t, ...model } = modelOf(state);
-  // Without a list of values, only the inputs say which numbers or texts the program works with.
+  // Let the checker choose the inputs, unless they are the only place that says which numbers or
+  // strings the program works with.
   const hasList = !/^\d*$/.test(values);
   const choosesInputs = hasList || /^[a-h,]*$/.test(inputs);
   const chosen =
@@ -101,7 +109,8 @@ export function checkText(state) {
       : choosesInputs
         ? ['inputs']
         : [];
-  // A single number is the share of nodes that the checker has yet to choose.
+  // A single `power` number refers to the faulty nodes, which the checker has yet to choose, so
+  // drop it.
   if (!power.includes(',')) chosen.push('power');
   const ofOneRun = keysOf('faulty', 'fault', 'seed', 'label', 'model');
   const settings = withoutParams(base, [
@@ -117,13 +126,14 @@ export function checkText(state) {
 
 /**
  * @param {State} state
- * @returns {boolean} whether the last check is about what is on the page
+ * @returns {boolean} whether the last check applies to the current scenario and program
  */
 export const isChecked = (state) =>
   state.check.text !== '' && sameRun(state.check.text, checkText(state));
 
 /**
  * @param {State} state
- * @returns {number} the run with which Check begins: it goes on if the last check is undecided
+ * @returns {number} the number of the run at which the next check starts: 0, or where an undecided
+ *   check left off
  */
 export const nextRun = (state) => (isChecked(state) && state.check.report?.next_run) || 0;

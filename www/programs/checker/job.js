@@ -1,17 +1,20 @@
-// Advances the core's job of a check in a pool of workers. The result does not depend on their
-// number, and is the same as that of `bivouac check`.
+// Runs a check in a pool of workers. The result does not depend on the number of workers, and is
+// the same as that of `bivouac check`.
 
 /** @import { CheckProgress, CheckReport, Series } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
 
-/** How often progress is reported. Drawing it takes as long as many runs. */
+/**
+ * The minimum interval between progress reports, because drawing one takes as long as many runs.
+ */
 const PROGRESS_MS = 500;
 
 /**
- * If it is stopped, it returns the result so far.
+ * Runs the batches of a check in parallel, then asks the core for the final report. If aborted, it
+ * returns the result so far.
  * @param {Pick<Pool, 'request'>} pool
  * @param {string} text a scenario with a fault model
- * @param {Series[]} series of the check; each is replaced as it advances
+ * @param {Series[]} series the batches of random runs; each is replaced in place as it advances
  * @param {AbortSignal} signal
  * @param {(progress: CheckProgress) => void} onProgress
  * @returns {Promise<CheckReport>}
@@ -41,7 +44,7 @@ export async function runCheck(pool, text, series, signal, onProgress) {
     series[index] = await pool.request({ check_series: { text, series: one } }, options);
     return series[index].finding;
   });
-  // The job ignores the series after a finding. They are stopped, which is no error.
+  // Batches after the first finding are aborted, so swallow their rejections.
   Promise.allSettled(findings);
   try {
     for (const finding of findings) if (await finding) break;

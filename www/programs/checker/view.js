@@ -11,7 +11,8 @@ import * as icons from '../../ui/icons.js';
 /** @import { Check, State } from '../../store/state.js' */
 
 /**
- * The progress bar of a check. Screen readers do not announce it: it changes all the time.
+ * Renders the progress bar of a check. It is not a live region, because it changes too often to
+ * announce.
  * @param {Check} check
  */
 export const progress = ({ isBusy, message, done }) =>
@@ -21,7 +22,7 @@ export const progress = ({ isBusy, message, done }) =>
     : nothing;
 
 /**
- * A green or a red line.
+ * Renders a result in green or red, with its icon.
  * @param {boolean} isGood
  * @param {string} text
  */
@@ -79,7 +80,7 @@ function headline({ result, heading, runs, unjudged, model, exhaustive }) {
 }
 
 /**
- * The line opens to say what was searched.
+ * Renders the result of a check as one line, which expands to say what was searched.
  * @param {Check} check
  */
 export function result({ report, message }) {
@@ -99,8 +100,9 @@ export function result({ report, message }) {
 }
 
 /**
+ * The label of the button that starts, continues or stops a check.
  * @param {State} state
- * @param {string} start the id of the sentence for a new check
+ * @param {string} start the translation key for starting a new check
  */
 export const buttonText = (state, start) =>
   t(state.check.isBusy ? 'check-stop' : nextRun(state) ? 'check-go-on' : start);

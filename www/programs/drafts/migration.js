@@ -1,5 +1,5 @@
-// Lets the core convert the drafts that version 1 has stored: their scenario, and the settings in
-// the first line of their program.
+// Migrates drafts that version 1 stored. The core converts their scenario, and the settings in
+// their program's first line.
 
 import { FIRST_LINE } from '../checker/fault-model.js';
 import { DEFAULT_SCENARIO } from '../library.js';
@@ -15,7 +15,8 @@ import { decodeValue, encodeValue, isEditable } from '../../trace/scenario.js';
  * @returns {Promise<Draft>}
  */
 async function converted(draft, client) {
-  // The rest of a draft may have errors, and then the core would not keep it.
+  // Convert the first line with a stub program, because the core would reject a draft that has
+  // errors.
   const py = `${FIRST_LINE.exec(draft.text)?.[0] ?? ''}\ndef start(me):\n    pass\n`;
   const [{ valid }, ofLine] = await Promise.all(
     [draft.base, `v=1&alg=program&n=1&py=${encodeValue(py)}`].map((text) => client.parse(text)),
@@ -29,7 +30,7 @@ async function converted(draft, client) {
 }
 
 /**
- * If the worker is broken, the drafts wait for the next visit.
+ * Converts and saves all old drafts. If the worker is broken, they are left for the next visit.
  * @param {Draft[]} drafts
  * @param {Documents} documents
  * @param {Pick<Client, 'parse'>} client

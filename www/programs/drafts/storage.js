@@ -8,8 +8,9 @@ import { attempt } from '../../platform/browser.js';
  * @typedef {object} Draft a program that the user typed
  * @property {string} id changes whenever the draft is saved
  * @property {string} text
- * @property {string} base the scenario that the page showed beside it
- * @property {boolean} [isFromLink] it began as the program of a link, perhaps another person's
+ * @property {string} base the scenario that was displayed when the draft was saved
+ * @property {boolean} [isFromLink] true if it began as the program in a link, which may be somebody
+ *   else's
  * @property {number} time when it was saved, in ms since 1970
  */
 /** @typedef {ReturnType<typeof createDrafts>} Drafts */
@@ -19,7 +20,7 @@ const SELECTED_KEY = 'bivouac/python';
 
 /**
  * @param {Documents} documents
- * @param {string[]} [ids] of some of them
+ * @param {string[]} [ids] the drafts to read; all by default
  * @returns {Draft[]} the newest first
  */
 const draftsOf = (documents, ids = documents.ids('python')) =>
@@ -29,9 +30,9 @@ const draftsOf = (documents, ids = documents.ids('python')) =>
     .sort((one, other) => other.time - one.time);
 
 /**
- * Saves the draft that is in the editor of this tab. `localStorage` has no locks, so a draft is
- * never overwritten: each version gets a new id, and the version before is removed. If two tabs
- * change the same version, there are two drafts afterwards.
+ * Creates the draft storage for this tab. `localStorage` has no locks, so a draft is never
+ * overwritten: each version gets a new id, and the previous one is removed. If two tabs edit the
+ * same version, both results are kept as separate drafts.
  * @param {Pick<Window, 'sessionStorage'> | null} scope
  * @param {Documents} documents
  */
@@ -39,7 +40,7 @@ export function createDrafts(scope, documents) {
   const kind = 'python';
   let id = attempt(() => scope?.sessionStorage.getItem(SELECTED_KEY)) ?? '';
   /**
-   * The draft in the editor, also after a reload.
+   * The draft in this tab's editor. It is remembered across reloads.
    * @returns {Draft | null}
    */
   const current = () => draftsOf(documents, [id])[0] ?? null;
@@ -65,7 +66,7 @@ export function createDrafts(scope, documents) {
   }
 
   /**
-   * The draft of this tab if it matches, else the newest that does.
+   * Finds a matching draft: this tab's if it matches, or else the newest.
    * @param {(draft: Draft) => boolean} matches
    */
   const find = (matches) =>
@@ -73,13 +74,13 @@ export function createDrafts(scope, documents) {
 
   return {
     all: () => draftsOf(documents),
-    /** The drafts that the browser did not store. */
+    /** The drafts that the browser refused to store. */
     unsaved: () => draftsOf(documents, documents.unsavedIds(kind)),
     select,
     save,
     find,
     /**
-     * Notes what the page shows now beside the draft, if there is one.
+     * Updates the scenario that is stored with the current draft, if there is one.
      * @param {string} base
      */
     rebase(base) {
@@ -87,7 +88,7 @@ export function createDrafts(scope, documents) {
       if (draft && draft.base !== base) save(draft.text, base);
     },
     /**
-     * Prefers the drafts that the user began.
+     * Like `find`, but prefers drafts that did not come from a link.
      * @param {(draft: Draft) => boolean} [matches]
      */
     findOwn: (matches = () => true) =>

@@ -19,8 +19,8 @@ import { paramsOf } from '../../trace/scenario.js';
 const TITLE_MAX = 80;
 
 /**
- * The title of its assignment. Else its first line that is no fault model, which is usually a
- * comment.
+ * A draft's title: that of its assignment, or else its first line after the fault model, which is
+ * usually a comment.
  * @param {Draft} draft
  */
 function titleOf({ text, base }) {
@@ -40,6 +40,7 @@ const nameOf = (draft) => `${fileName(titleOf(draft))}.py`;
 const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
 
 /**
+ * Creates the dialog that lists the drafts, with buttons to open, save and delete them.
  * @param {Store} store
  * @param {DraftServices} services
  * @param {(draft: Draft) => void} openDraft
@@ -48,7 +49,7 @@ const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
  */
 export function draftList(store, { documents, drafts }, openDraft, redraw) {
   /**
-   * The deleted drafts, the last one first.
+   * The deleted drafts, most recent first, for Undo.
    * @type {Draft[]}
    */
   const removed = [];
@@ -84,7 +85,7 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
   });
   return () => {
     const all = drafts.all();
-    // The rows have keys. Without them, a focused button could act on the wrong draft.
+    // Key the rows by id, so that a focused button cannot end up acting on another draft.
     const rows = repeat(all, ({ id }) => id, row);
     return html`<p class="dialog-intro">${t('drafts-intro')}</p>
       ${all.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
@@ -98,8 +99,8 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
 }
 
 /**
- * Offers what is not stored as files. Until the user has them, the browser asks before it leaves
- * the page.
+ * Shows a warning when the browser refuses to store drafts, and offers them as files. Until the
+ * user has downloaded them, the browser asks for confirmation before leaving the page.
  * @param {HTMLElement} el
  * @param {DraftServices} services
  */
@@ -124,7 +125,7 @@ export function mountWarning(el, { documents, drafts }) {
       el,
     );
   });
-  // A frame must not keep the user on the page around it.
+  // An iframe must not stop the user from leaving the page around it.
   if (isFramed()) return;
   window.addEventListener('beforeunload', (event) => {
     if (unsaved.some(({ text }) => !textsInFiles.has(text))) event.preventDefault();

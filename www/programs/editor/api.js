@@ -1,10 +1,10 @@
-// What a program can use: the one list for completion, help and the reference. A test compares it
-// with the core, and with the types in the package for Python.
+// The API that Python programs can use, as one list for completion and the reference. A test
+// compares it with the core, and with the type stubs in the Python package.
 
 import { t } from '../../i18n/index.js';
 
 /**
- * For each name of the interface, its parameters as text. A name that is no function has none.
+ * Each API name with its parameter list as text; empty for attributes.
  * @satisfies {Record<string, Record<string, string>>}
  */
 export const API = {
@@ -46,6 +46,7 @@ export const API = {
 /** @typedef {{ name: string, parameters: string, code: string, help: string }} Member */
 
 /**
+ * The members of an API group, with their signatures and translated help texts.
  * @param {Group} group
  * @returns {Member[]}
  */

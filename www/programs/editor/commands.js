@@ -1,5 +1,6 @@
-// The text in the editor for programs. It follows the program of the run on the page. What the
-// user types is saved as a draft, which comes back whenever that program is on the page.
+// The commands for the program editor. The editor's text follows the program of the displayed run.
+// What the user types is saved as a draft, which is restored whenever that program is displayed
+// again.
 
 import { unpack } from '../../platform/packed-text.js';
 import { baseScenario } from '../../store/counterexample.js';
@@ -19,18 +20,18 @@ import { DEFAULT_SCENARIO, programIn } from '../library.js';
 /** @import { Draft, Drafts } from '../drafts/storage.js' */
 /** @import { EditQueue } from '../../store/commands/edit-queue.js' */
 
-/** What a user without a draft begins with. */
+/** The scenario of the introductory exercise, which a user without a draft starts with. */
 export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 
 /**
- * The exercise keeps its task as long as it keeps its first comment.
+ * Whether a program is the introductory exercise, recognized by its first comment.
  * @param {string} program
  */
 export const isExercise = (program) => program.includes(programIn(EXERCISE).split('\n')[1]);
 
 /**
- * The title of an example does not fit another program. A new problem in the first line
- * replaces that of the scenario, unless an assignment sets it.
+ * Puts a program into a scenario. A changed program loses an example's title. If its first line
+ * states a new `problem`, the scenario's is removed, unless an assignment sets it.
  * @param {string} scenario
  * @param {string} py
  */
@@ -58,9 +59,10 @@ export function editedScenario(state) {
 }
 
 /**
- * A new size in the first line replaces that of the scenario.
+ * Applies `n` and `f` from the program's first line to the scenario, if the user has changed them
+ * there.
  * @param {string} scenario
- * @param {string} text of the program
+ * @param {string} text the program
  */
 function withSizeOf(scenario, text) {
   const [after, before] = [text, programIn(scenario)].map((one) => firstLineOf(one) ?? {});
@@ -72,18 +74,20 @@ function withSizeOf(scenario, text) {
 }
 
 /**
+ * Keeps the editor's text in step with the displayed run, restoring a matching draft when the
+ * program changes.
  * @param {Store} store
  * @param {Drafts} drafts
  */
 function followRuns(store, drafts) {
-  /** The last run with a program. */
+  /** The scenario and the program of the most recent run that had a program. */
   let scenario = '';
   let program = '';
   /** @type {Opened | null} */
   let openedByEditor = null;
 
   /**
-   * Puts another document into the editor.
+   * Replaces the editor's text with a draft, or with the run's program if `draft` is null.
    * @param {Draft | null} draft
    */
   function show(draft, text = draft?.text ?? program, isFromLink = false) {
@@ -105,7 +109,8 @@ function followRuns(store, drafts) {
   }
 
   /**
-   * The core leaves out a program with an error. Its sender may be asking for help with it.
+   * Shows the broken program of a link in the editor. The core drops such a program, but the link's
+   * sender may be asking for help with it.
    * @param {State} state
    */
   async function showRefused({ opened, preview }) {
@@ -128,7 +133,7 @@ function followRuns(store, drafts) {
     show,
     scenario: () => scenario || DEFAULT_SCENARIO,
     /**
-     * Opens a run, and leaves the text as it is.
+     * Opens a run without replacing the editor's text.
      * @param {() => Promise<boolean>} openRun
      */
     async open(openRun) {
@@ -141,6 +146,7 @@ function followRuns(store, drafts) {
 }
 
 /**
+ * Creates the commands that open, edit, check and run the program in the editor.
  * @param {Store} store
  * @param {Client} client
  * @param {EditQueue} queue
@@ -152,10 +158,10 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
   const update = (change) => store.dispatch({ type: 'editProgram', change });
   /**
    * @param {string} scenario
-   * @returns {Promise<InputError | null>} of its program
+   * @returns {Promise<InputError | null>} the error in the scenario's program, if any
    */
   async function errorIn(scenario) {
-    // If the worker is broken, the run says so.
+    // Ignore a broken worker here: opening the run will report the failure.
     const preview = await client.parse(scenario, true).catch(() => null);
     return preview?.errors.find(({ key }) => key === 'py') ?? null;
   }
@@ -176,7 +182,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
   }
 
   /**
-   * Opens a program as a new document, and runs it unless it has an error.
+   * Opens a program as a new draft, and runs it unless it has an error.
    * @param {string} text
    * @param {string} [scenario]
    * @param {Opened['from']} [from]
@@ -212,7 +218,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       showEditor();
     },
     showEditor,
-    /** Shows the program of the run in place of the draft, which stays stored. */
+    /** Shows the run's program instead of the draft. The draft remains stored. */
     closeProgramDraft: () => runs.show(null),
     /** @param {string} text what the editor holds now */
     typeProgram(text) {
@@ -222,7 +228,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       update({ text, isRestored: before.isRestored && before.text !== programOf(store.state()) });
     },
     /**
-     * Finds out why the text of the editor cannot run, without running it.
+     * Checks the editor's text for errors without running it.
      * @returns {Promise<InputError | null>}
      */
     async lintProgram() {
@@ -233,7 +239,10 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       if (store.state().program.text === text) update({ error });
       return error;
     },
-    /** Runs the text of the editor. It keeps the size of the run if its own does not fit. */
+    /**
+     * Runs the editor's text. If the size in its first line gives an invalid scenario, the current
+     * size is kept.
+     */
     runProgram() {
       const { text } = store.state().program;
       return afterEdits(async (open) => {

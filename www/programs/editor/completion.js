@@ -17,8 +17,8 @@ const isInText = (state, position) =>
   TEXTS.includes(syntaxTree(state).resolveInner(position, -1).name);
 
 /**
- * What stands before the dot of the name that begins at a position. A program may have its own
- * names for the parameters of `receive`.
+ * Finds out whether the name at a position is an attribute of `me` or of `message`. A program may
+ * use its own names for these parameters of `receive`.
  * @param {EditorState} state
  * @param {number} position
  * @returns {{ group: 'me' | 'message', variable: string } | null}
@@ -32,7 +32,7 @@ function ownerAt({ doc }, position) {
 }
 
 /**
- * The attributes of a variable that the program names elsewhere than at a position.
+ * The attributes of a variable that the program uses, apart from the one being typed at `position`.
  * @param {EditorState} state
  * @param {string} variable
  * @param {number} position
@@ -43,7 +43,8 @@ const attributesOf = (state, variable, position) =>
     .map(([name]) => name);
 
 /**
- * The keywords in calls of `send` and `broadcast`.
+ * The keyword arguments that the program passes to `send` and `broadcast`, which become message
+ * fields.
  * @param {EditorState} state
  */
 function sentFields(state) {
@@ -76,7 +77,8 @@ const missingHandlers = (state) =>
     }));
 
 /**
- * The program's own names come first.
+ * The CodeMirror completion source for handlers and for attributes of `me` and `message`. The
+ * program's own names are listed first.
  * @param {CompletionContext} context
  * @returns {CompletionResult | null}
  */

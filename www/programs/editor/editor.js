@@ -1,5 +1,5 @@
-// The editor for programs: CodeMirror with Python. It stands in a shadow root, where its styles
-// keep to the page's policy. Loaded only when the view is opened.
+// The program editor: CodeMirror with Python support, loaded only when the tab Code is opened. It
+// lives in a shadow root, where its styles comply with the page's content security policy.
 
 import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
@@ -29,7 +29,10 @@ import { complete } from './completion.js';
 
 /** @import { Diagnostic } from '@codemirror/lint' */
 /** @import { InputError } from '../../pkg/types.js' */
-/** @typedef {{ ran: number[], failed: number | null }} Marks lines, from 1 */
+/**
+ * @typedef {{ ran: number[], failed: number | null }} Marks the line numbers to highlight, counted
+ *   from 1: those that ran, and the one that failed
+ */
 /** @typedef {ReturnType<typeof createEditor>} Editor */
 
 const COLOURS = HighlightStyle.define([
@@ -87,10 +90,11 @@ const LOOK = EditorView.theme({
 const LINT_DELAY_MS = 600;
 
 /**
- * The position nearest to a line and a column. Both begin at 1, and a column counts characters.
+ * The document offset nearest to a line and column. Both count from 1, and columns count
+ * characters.
  * @param {EditorState} state
  * @param {number} line
- * @param {number} [column] the default is the first one that is not indentation
+ * @param {number} [column] by default, the first character after the indentation
  */
 function positionOf({ doc }, line, column) {
   const { from, text } = doc.line(Math.max(1, Math.min(line, doc.lines)));
@@ -131,7 +135,9 @@ function decorations({ doc }, { ran, failed }) {
   );
 }
 
-/** The marked lines move with the text. */
+/**
+ * The editor state for the highlighted lines. The highlights move with the text as it is edited.
+ */
 const marked = StateField.define({
   create: () => Decoration.none,
   update: (before, transaction) =>
@@ -143,12 +149,14 @@ const marked = StateField.define({
 });
 
 /**
+ * Creates the editor in an element.
  * @param {HTMLElement} el
  * @param {object} options
  * @param {string} options.label
  * @param {() => Promise<void>} options.run
  * @param {(text: string) => void} options.typed
- * @param {() => Promise<InputError | null>} options.lint why the text cannot run
+ * @param {() => Promise<InputError | null>} options.lint returns the error that prevents the text
+ *   from running, if any
  */
 export function createEditor(el, { label, run, typed, lint }) {
   const root = el.shadowRoot ?? el.attachShadow({ mode: 'open' });
@@ -162,7 +170,7 @@ export function createEditor(el, { label, run, typed, lint }) {
     indentOnInput(),
     syntaxHighlighting(COLOURS),
     autocompletion({ override: [complete], icons: false }),
-    // The panel cuts off what is outside the editor.
+    // Keep tooltips inside the editor, because the panel clips anything outside it.
     tooltips({ position: 'absolute', tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }),
     linter(async ({ state }) => diagnosticsOf(state, await lint()), { delay: LINT_DELAY_MS }),
     EditorState.phrases.of({
@@ -174,7 +182,7 @@ export function createEditor(el, { label, run, typed, lint }) {
     EditorView.lineWrapping,
     EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-    // The page opens a dropped file. CodeMirror would also insert it into this document.
+    // Ignore dropped files: the page opens them, and CodeMirror would also insert their text.
     EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
     EditorView.updateListener.of(({ docChanged, state }) => {
       if (docChanged) typed(state.doc.toString());
@@ -198,7 +206,7 @@ export function createEditor(el, { label, run, typed, lint }) {
       view.scrollDOM.scrollTop = top - 0.6 * view.scrollDOM.clientHeight;
     },
     /**
-     * Puts the cursor there.
+     * Moves the cursor to a line and column, and focuses the editor.
      * @param {number} line
      * @param {number} [column]
      */
@@ -208,12 +216,13 @@ export function createEditor(el, { label, run, typed, lint }) {
       view.focus();
     },
     /**
-     * An edit that can be undone.
+     * Applies an edit that the user can undo.
      * @param {{ from: number, to: number, insert: string }} changes
      */
     change: (changes) => view.dispatch({ changes }),
     /**
-     * Shows another document. Undo must not write the one before into it.
+     * Replaces the whole document and resets the undo history, so that Undo cannot bring back the
+     * previous one.
      * @param {string} doc
      */
     replace: (doc) => view.setState(EditorState.create({ doc, extensions })),

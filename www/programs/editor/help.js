@@ -31,6 +31,7 @@ const meanings = (key) =>
     ]),
   );
 
+/** Renders the two collapsible references: the API for programs, and the fault model. */
 export const help = () => html`<details class="program-help">
   <summary>${t('editor-help.title')}</summary><p>${t('editor-keys')}</p>
   ${/** @type {Group[]} */ (Object.keys(API)).map(members)}<p>${t('editor-help.own')}</p>

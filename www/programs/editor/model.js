@@ -1,4 +1,4 @@
-// The fault model in one row of menus. They show the first line of the program, and change it.
+// A row of menus for the fault model. They display and edit the program's first line.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -8,16 +8,19 @@ import { paramsOf } from '../../trace/scenario.js';
 import { inputValue } from '../../ui/view.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @typedef {[pairs: string, label: string]} Choice the pairs are such as `f=1&faults=crash` */
+/**
+ * @typedef {[pairs: string, label: string]} Choice a menu option: its settings, such as
+ *   `f=1&faults=crash`, and its label
+ */
 
-/** The menus offer no more nodes. The first line may. */
+/** The menus offer at most this many nodes. The user can type more into the first line. */
 const NODES_MAX = 10;
 
 /**
  * @param {number} from
  * @param {number} to
  * @param {string} given
- * @returns {number[]} the numbers between them, and the given one
+ * @returns {number[]} the integers from `from` to `to`, plus the current value `given`
  */
 const numbers = (from, to, given) =>
   [
@@ -28,7 +31,8 @@ const numbers = (from, to, given) =>
 const valuesOf = (key) => suffixesOf(`check-model-${key}.`);
 
 /**
- * The model is never guessed: a menu stays empty until the user chooses.
+ * Renders the menus. A setting that the program does not state stays empty until the user chooses
+ * one.
  * @param {State} state
  * @param {(changes: Record<string, string>) => void} change
  */
@@ -37,7 +41,7 @@ export function modelRow(state, change) {
   const faulty = model.t ?? model.f;
   /**
    * @param {string} key
-   * @param {string} current the pairs of the model
+   * @param {string} current the model's current settings for this menu, such as `n=3`
    * @param {Choice[]} choices
    */
   const menu = (key, current, choices) => html`<select class="field" name="check-${key}" required

@@ -19,13 +19,13 @@ import { hasCome } from '../../trace/timeline.js';
 
 /**
  * @param {InputError | null | undefined} error
- * @returns its line, column and traceback
+ * @returns the line, column and traceback of an error in a program; null for other errors
  */
 export const locationOf = (error) =>
   error?.allowed.type === 'program_error' ? error.allowed : null;
 
 /**
- * Why a text cannot run.
+ * Renders the error that prevents the editor's text from running, with a link to its line.
  * @param {InputError} error
  * @param {Editor | null} editor
  */
@@ -41,7 +41,8 @@ export function refusal(error, editor) {
 }
 
 /**
- * The error with which a run ended, and the ways to its lines, its node and its moment.
+ * Renders the runtime error that ended a run, with links to its moment and to the lines of its
+ * traceback.
  * @param {RunError} failed
  * @param {Run} run
  * @param {Store} store
@@ -53,7 +54,8 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
   const tick = tickOf({ ms });
   const program = programOf(store.state());
   const source = program.split('\n');
-  // It comes back after each corrected typing error, and must not be announced each time.
+  // Announce the error only for the unedited program. Otherwise it would be announced again after
+  // every corrected typo.
   const role = store.state().program.text === program ? 'alert' : nothing;
   const where = { who: nodeNamesOf(header).name(node), when: timeText(tick) };
   const goToMoment = () => {
@@ -76,14 +78,15 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
 }
 
 /**
- * `me.disk` has the program's own data.
+ * Whether a variable of `me` belongs to the API. `me.disk` counts as the program's own, because it
+ * holds its data.
  * @param {{ name: string }} variable
  */
 const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
 
 /**
- * The program's own variables come first. They are those at the end of a tick, in which rounds
- * without messages can pass, so `me.round` is left out.
+ * Renders a node's variables, the program's own first. The values are those at the end of a tick.
+ * `me.round` is omitted, because rounds without messages can pass within one tick.
  * @param {ProgramCall} call
  * @param {Run} run
  */

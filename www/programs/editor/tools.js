@@ -1,4 +1,5 @@
-// What stands above the editor: the task, the fault model, Run and Check, and the result.
+// The area above the editor: the task, the fault model, the buttons Run and Check, and the check's
+// result.
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
@@ -34,7 +35,7 @@ export function howItWorks(store, services) {
 }
 
 /**
- * A program without a task has “How it works” in its place.
+ * Renders the task of the assignment or exercise, or “How it works” for a program without a task.
  * @param {Store} store
  * @param {ViewServices} services
  * @param {Programs} programs
@@ -66,8 +67,9 @@ function isSolved(state) {
 }
 
 /**
- * The exercise leads to the first of the page's assignments, and each of these to the next.
- * @param {string | undefined} address of the solved assignment
+ * Renders the button for the next built-in assignment. After the introductory exercise, that is the
+ * first one.
+ * @param {string | undefined} address the address of the solved assignment
  * @param {Programs} programs
  */
 async function nextButton(address, { shippedAssignments, openAssignment }) {
@@ -101,6 +103,7 @@ function status(state) {
 }
 
 /**
+ * Renders everything above the editor.
  * @param {Store} store
  * @param {ViewServices} services
  * @param {Programs} programs
@@ -116,7 +119,7 @@ export function tools(store, services, programs, editor, run) {
     programs.runProgram();
   }
   /**
-   * One button starts and stops, so that it keeps the focus.
+   * Starts or stops the check. One button does both, so that it keeps the keyboard focus.
    * @param {Event} event
    */
   function check(event) {

@@ -25,8 +25,8 @@ import { tools } from './tools.js';
 /** @import { Editor } from './editor.js' */
 
 /**
- * What is wrong with the text, or went wrong in its run. It stands below the editor, because
- * nothing may move the text while the user types.
+ * Renders the errors in the editor's text or in its run. They appear below the editor, so that they
+ * do not move the text while the user types.
  * @param {Store} store
  * @param {Programs} programs
  * @param {Editor | null} editor
@@ -63,7 +63,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
   let editor = /** @type {Editor | null} */ (null);
   let call = /** @type {ProgramCall | null} */ (null);
   let hideCounterexample = /** @type {(() => void) | null} */ (null);
-  /** The text that the editor has. */
+  /** The text currently in the editor. */
   let shown = '';
   let marks = '';
 
@@ -88,15 +88,15 @@ export const mount = defineView(({ store, update, signal }, services) => {
   }
 
   /**
-   * Marks the lines that ran, and the one with an error. While somebody writes, the marks move
-   * with the text.
+   * Highlights the lines that ran, and the line with an error. This is skipped while the text
+   * differs from the run's program; the old highlights then move with the text.
    * @param {State} state
    */
   function markLines(state) {
     if (!editor || state.program.text !== programOf(state)) return;
     const report = store.run()?.report;
     const error = (report?.output?.error ?? report?.property_error)?.error;
-    // The properties of an assignment are another text.
+    // Mark only errors in the program. An assignment's properties are a separate source text.
     const failed = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
     const lines = { ran: call?.lines ?? [], failed };
     if (JSON.stringify(lines) === marks) return;
@@ -107,7 +107,8 @@ export const mount = defineView(({ store, update, signal }, services) => {
   }
 
   /**
-   * Beside the editor, a counterexample takes the place of the stage.
+   * Shows or hides the counterexample's space-time diagram, which replaces the stage while the
+   * editor is open.
    * @param {boolean} isShown
    */
   function showCounterexample(isShown) {
@@ -115,17 +116,19 @@ export const mount = defineView(({ store, update, signal }, services) => {
     if (isShown === (hideCounterexample !== null)) return;
     hideCounterexample?.();
     hideCounterexample = isShown ? spacetime.mount(place, store, services) : null;
-    // On a phone, the stage is above the visible part of the page.
+    // Scroll to it, because on a phone the stage is above the visible part of the page.
     if (isShown) place.scrollIntoView({ block: 'nearest' });
   }
 
   /**
-   * Asks for the last call of the selected node's program, or of any node's.
+   * Asks the core for the last handler call before the playhead: of the selected node, or else of
+   * any node.
    * @param {State} state
    */
   function loadCall({ now, ticks, selection }) {
     const node = selection?.kind === 'node' ? selection.id : null;
-    // The timeline ends with the last event, and a timer may fail after that.
+    // At the end of the timeline, look ahead to the error, because a timer may fail after the last
+    // event.
     const failed = now < ticks ? 0 : tickOf(store.run()?.report.output?.error ?? { ms: 0 });
     call = ask({ program_call: { tick: Math.max(now, failed), node } });
   }
