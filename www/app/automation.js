@@ -36,9 +36,10 @@ export function automation(store, commands) {
 
   return {
     /**
+     * Opens a run and renders one of its figures.
      * @param {{ scenario: string, at: string | null, view: string, node: number | null,
      *   answers: boolean }} request
-     * @returns {Promise<string>} the SVG that Share saves
+     * @returns {Promise<string>} the same SVG that the Share dialog saves
      */
     async figure({ scenario, at, view, node, answers }) {
       const run = await open(scenario, at);
@@ -50,8 +51,9 @@ export function automation(store, commands) {
     },
 
     /**
+     * Converts a figure to PNG.
      * @param {string} svg
-     * @returns {Promise<string | undefined>} the PNG that Share saves, as a data URL
+     * @returns {Promise<string | undefined>} a data URL
      */
     png: async (svg) => (await asPng(svg))?.toDataURL(),
 
@@ -66,7 +68,10 @@ export function automation(store, commands) {
       return { start: store.state().now, end: now };
     },
 
-    /** @param {{ end: number, speed: number }} request `end` is a tick */
+    /**
+     * Plays the prepared run up to the tick `end`.
+     * @param {{ end: number, speed: number }} request
+     */
     play({ end, speed }) {
       const stop = end < store.state().ticks ? { now: end } : undefined;
       store.dispatch({ type: 'speed', speed });

@@ -71,7 +71,7 @@ export function syncHistory(store, { href, write, setTimer }) {
   let waiting = false;
   /** The value of `state.opened` when the displayed scenario was parsed. */
   let { opened } = store.state();
-  /** The scenario that the address names. */
+  /** The scenario that was last written to the URL. */
   let written = '';
   /** Whether the current history entry came from an edit. Consecutive edits share one entry. */
   let isChanged = false;
@@ -88,7 +88,7 @@ export function syncHistory(store, { href, write, setTimer }) {
     try {
       write({ href: link ?? href().split('#', 1)[0], text: link ? null : text, isNew });
     } catch {
-      // A sandbox or a browser's own limit may refuse; the next change tries again.
+      // A sandbox or the browser's rate limit may refuse the update. The next change tries again.
     }
   }
 

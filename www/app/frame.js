@@ -30,8 +30,9 @@ export const FRAME_CHOICES = { ...FRAME_PARAMETERS, view: VIEW_NAMES };
 const GOT_MAX = 40;
 
 /**
+ * Whether the URL parameter `controls` hides some of the controls.
  * @param {URLSearchParams} query
- * @returns {boolean} whether the address hides some controls
+ * @returns {boolean}
  */
 const hasFewControls = (query) => ['basic', 'none'].includes(query.get('controls') ?? '');
 

@@ -155,8 +155,9 @@ function letterOf({ key, code }) {
 }
 
 /**
+ * The name of a key press with its modifiers, such as "Ctrl+z". The Command key counts as Ctrl.
  * @param {KeyboardEvent} event
- * @returns {string} such as "Ctrl+z"
+ * @returns {string}
  */
 export function chordOf(event) {
   const { ctrlKey, metaKey, shiftKey } = event;
@@ -183,15 +184,16 @@ export function listen(store, commands, lessons) {
 }
 
 /**
+ * Translates a key combination into the labels on the user's keyboard.
  * @param {string} chord
- * @returns {string} as the user's keyboard labels it
+ * @returns {string}
  */
 const labelOf = (chord) =>
   chord
     .replace(' ', 'Space')
     .replace(/\w+/g, (key) => (key.length > 1 ? t(`keyboard-key.${key}`) : key.toUpperCase()));
 
-/** The list of shortcuts. */
+/** Renders the list of keyboard shortcuts for the help dialog. */
 export function help() {
   const rows = NAMES.map(
     (name) => html`<div><dt>${SHORTCUTS[name].map((key) => html`<kbd>${labelOf(key)}</kbd>`)}</dt>

@@ -28,8 +28,9 @@ const CHARACTER_MS = 45;
 const ENTRY_MS_MIN = 2000;
 
 /**
+ * The time to read a story entry, in ms at speed 1x.
  * @param {Entry | undefined} entry
- * @returns {number} in ms at 1x
+ * @returns {number}
  */
 function readingTime(entry) {
   if (!entry) return 0;

@@ -76,7 +76,7 @@ export const guide = (name) =>
 
 /**
  * @param {Group[]} groups
- * @param {string} tag of each list
+ * @param {string} tag the HTML tag of each list
  * @param {(entry: Entry) => string} item
  */
 const lists = (groups, tag, item) =>

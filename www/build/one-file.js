@@ -41,8 +41,8 @@ const CORE_PARTS = 20;
 const CORE_SHARE = 0.6;
 
 /**
- * No script runs before the file is complete. So each part of the core is followed by a progress
- * bar, and the style sheet shows the last bar that has arrived.
+ * Embeds the core with progress bars. No script can run before the file has arrived, so each part
+ * of the core is followed by a `<progress>` element, and the style sheet shows the last one so far.
  */
 function coreWithProgress() {
   const core = gzipSync(readFileSync(CORE), { level: 9 }).toString('base64');

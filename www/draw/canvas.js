@@ -80,8 +80,9 @@ export function canvasPen(context, palette) {
 const known = new Map();
 
 /**
+ * Returns a cached Path2D for an SVG path string.
  * @param {string} outline
- * @returns {Path2D} the same object for the same outline
+ * @returns {Path2D}
  */
 function shapeOf(outline) {
   const made = known.get(outline) ?? new Path2D(outline);

@@ -13,7 +13,7 @@ const MASK_EYES =
   'M -7.5 -2 Q -4.5 -5 -2 -1.5 Q -5 0 -7.5 -2 Z ' + 'M 7.5 -2 Q 4.5 -5 2 -1.5 Q 5 0 7.5 -2 Z';
 const MASK_MOUTH = 'M -4.5 5.5 Q 0 2.5 4.5 5.5';
 
-/** The least scale at which a flag has room for its letter. */
+/** The minimum scale at which a flag has room for its letter. */
 export const FLAG_SCALE_MIN = 0.72;
 /**
  * Between this scale and `FLAG_SCALE_MIN`, a flag is enlarged so that its letter fits. Below it,

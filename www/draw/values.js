@@ -139,7 +139,7 @@ export function fittedValue(value, width, size) {
 }
 
 /**
- * How often a value occurs: "A ×3".
+ * Formats a value with its count, such as "A ×3".
  * @param {string} value
  * @param {number | string} count
  * @param {string} [label]
@@ -167,7 +167,7 @@ export function messageLabel(trace, id, value = trace.messages.value[id]) {
   return `${clipped(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
 }
 
-/** Attack always comes before retreat, whatever their numbers are. */
+/** Attack is always shown before retreat, whatever their value codes are. */
 const ORDER = ['a', 'r'];
 
 /**

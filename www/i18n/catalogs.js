@@ -17,8 +17,9 @@ import { FluentResource } from '@fluent/bundle';
 const I18N = fileURLToPath(new URL('.', import.meta.url));
 
 /**
+ * The sorted paths of a folder's entries.
  * @param {string} folder
- * @returns {string[]} the paths of what it contains
+ * @returns {string[]}
  */
 const pathsIn = (folder) =>
   readdirSync(folder)
@@ -36,15 +37,19 @@ const FEATURES = [
 ];
 
 /**
+ * The paths of all Fluent files of a language.
  * @param {string} language
- * @returns {string[]} the paths of its Fluent files
+ * @returns {string[]}
  */
 export const catalogFiles = (language) => [
   ...pathsIn(join(I18N, language)).filter((path) => path.endsWith('.ftl')),
   ...FEATURES.map((folder) => join(folder, `${language}.ftl`)).filter(existsSync),
 ];
 
-/** @param {string[]} paths of Fluent files */
+/**
+ * Parses Fluent files into one catalog.
+ * @param {string[]} paths
+ */
 export const readCatalog = (paths) =>
   new FluentResource(
     paths.map((path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n')).join('\n'),

@@ -27,14 +27,16 @@ export const fieldsOf = (record) =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, fieldText(value)]));
 
 /**
+ * Describes the allowed values of a setting, such as "a whole number from 1 to 9".
  * @param {Allowed} allowed
- * @returns {string} such as "a whole number from 1 to 9"
+ * @returns {string}
  */
 export const allowedText = (allowed) => t(`core-allowed.${allowed.type}`, fieldsOf(allowed));
 
 /**
+ * Translates an input error from the core: what is wrong, and what would be allowed.
  * @param {InputError} error
- * @returns {string} what is wrong, and what would be allowed
+ * @returns {string}
  */
 export function errorText(error) {
   const text = t(`core-errors.${error.reason}`, fieldsOf(error));
@@ -78,8 +80,9 @@ export const storyText = (step) =>
   t(`core-story.${step.code}`, { ...fieldsOf(step), round: step.round });
 
 /**
+ * Describes how a property is violated, and by when.
  * @param {Violation} violation
- * @returns {string} how the property is violated, and by when
+ * @returns {string}
  */
 export function violationText({ property, ms, reason, nodes, values, end, error }) {
   const text = t(`core-violation.${reason}`, {
@@ -96,9 +99,10 @@ export function violationText({ property, ms, reason, nodes, values, end, error 
 }
 
 /**
- * @param {string} text the reason of a violation
+ * Appends the reason why the run ended to a violation's text, if the violation has one.
+ * @param {string} text
  * @param {Pick<Violation, 'end' | 'ms'>} violation
- * @returns {string} followed by why the run has ended, if the violation says it
+ * @returns {string}
  */
 export const withEnd = (text, { end, ms }) =>
   end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
@@ -118,9 +122,10 @@ export const builtInName = (algorithm) =>
   has(`about-${algorithm}`) && !has(`core-algorithms.${algorithm}`) ? 'program' : algorithm;
 
 /**
+ * The help text of a parameter, in the algorithm's own wording if it has one.
  * @param {string} algorithm
  * @param {string} key
- * @returns {string} what the parameter means
+ * @returns {string}
  */
 export function helpOf(algorithm, key) {
   const own = `${builtInName(algorithm)}-help.${key}`;

@@ -13,8 +13,8 @@ import { ENGLISH, loadCatalog, reportBug } from './catalogs.js';
 /** @import { Part } from './catalogs.js' */
 
 /**
- * Numbers are formatted by the locale. A boolean selects [true] or [false]. Null and undefined
- * count as missing.
+ * The arguments of a translation. Numbers are formatted for the locale, a boolean selects the
+ * variant [true] or [false], and null or undefined counts as missing.
  * @typedef {Record<string, string | number | boolean | null | undefined>} Arguments
  */
 
@@ -113,8 +113,9 @@ function toVariables(args) {
 }
 
 /**
+ * Whether a translation key exists.
  * @param {string} id
- * @returns {boolean} whether there is such a translation
+ * @returns {boolean}
  */
 export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== null);
 
@@ -201,8 +202,9 @@ export function formatNumber(value, options) {
 }
 
 /**
+ * Joins items into a list in the user's language, such as "1, 5 and 6".
  * @param {string[]} items
- * @returns {string} such as "1, 5 and 6"
+ * @returns {string}
  */
 export const formatList = (items) =>
   items.length < 2
@@ -223,8 +225,9 @@ export function rounded(value, places, ends = [0, 1, 1000]) {
 }
 
 /**
+ * Formats a fraction as a percentage, such as "33.3 %" or "99.98 %".
  * @param {number} share from 0 to 1
- * @returns {string} such as "33.3 %" or "99.98 %"
+ * @returns {string}
  */
 export function formatPercent(share) {
   const value = formatNumber(rounded(100 * share, 1, [0, 100]), { maximumFractionDigits: 20 });

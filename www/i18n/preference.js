@@ -50,6 +50,7 @@ export function translateMarkup(document) {
  */
 
 /**
+ * Creates the data for the language menu in the header.
  * @param {Window} scope
  * @param {() => string} href the address of what is shown now
  * @returns {LanguageMenu}
@@ -63,8 +64,8 @@ export function languageMenuOf(scope, href) {
 }
 
 /**
- * Reloads the page in another language. The address names the language only if the browser cannot
- * store it, or if the address named one before.
+ * Reloads the page in another language. The language is put in the URL only if the browser cannot
+ * store it, or if the URL already had one.
  * @param {Window} scope
  * @param {string} language
  * @param {string} href the address of what is shown now

@@ -192,8 +192,9 @@ export async function readLesson(text, core) {
 }
 
 /**
- * @param {unknown} cause an error of the core
- * @returns {string} its message for the user
+ * The message for the user about an error from the core.
+ * @param {unknown} cause
+ * @returns {string}
  */
 export function reasonOf(cause) {
   const { errors, message } = /** @type {{ errors?: InputError[], message: string }} */ (cause);

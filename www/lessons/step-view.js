@@ -13,7 +13,7 @@ import { violationIn } from '../views/worlds.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
-/** The stage itself draws these views. */
+/** The views that the stage draws itself, so that no separate view is mounted. */
 const ON_STAGE = ['stage', 'spacetime'];
 
 /**

@@ -12,7 +12,7 @@ const LESSON_MAX = 750_000;
 /** The limits for the Markdown itself, after long scenarios and images are taken out. */
 const TEXT_MAX = { characters: 32 * 1024, lines: 2000, items: 1000, markup: 3000 };
 const PARAGRAPH_MAX = { characters: 5000, lines: 100, items: 100, markup: 200 };
-/** The last column in which the marker of a list or a quote may end. This limits their depth. */
+/** The last column in which a list or quote marker may end, which limits the nesting depth. */
 const LIST_COLUMN_MAX = 12;
 const SHOWN_MAX = 60;
 

@@ -110,5 +110,5 @@ export function fileName(title) {
   return plain.replace(/^-+|-+$/g, '').slice(0, 48) || 'run';
 }
 
-/** Whether the user wants less motion. */
+/** Whether the user has asked the system for reduced motion. */
 export const reducesMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;

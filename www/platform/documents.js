@@ -64,6 +64,7 @@ export function createDocuments(scope) {
   scope?.addEventListener('storage', notify);
   return {
     /**
+     * Reads a stored document.
      * @param {Kind} kind
      * @param {string} id
      * @returns {any} null if it is missing or damaged

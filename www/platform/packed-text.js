@@ -7,8 +7,9 @@ const base64url = (bytes) =>
   btoa(strFromU8(bytes, true)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 
 /**
+ * Compresses a text with raw deflate, and encodes it as base64url.
  * @param {string} text
- * @returns {string} raw deflate, as base64url
+ * @returns {string}
  */
 export const pack = (text) => base64url(deflateSync(strToU8(text)));
 

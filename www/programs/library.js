@@ -14,7 +14,7 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 
-/** How every scenario with a user's program starts. */
+/** The beginning of every scenario that runs a user's program. */
 export const PROGRAM = 'v=2&alg=program';
 /** The scenario for a program that comes without one. */
 export const DEFAULT_SCENARIO = `${PROGRAM}&n=4`;

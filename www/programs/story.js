@@ -31,7 +31,7 @@ import { committedBy, isReplicatedLog } from './cards/logs.js';
 
 /** @typedef {{ tick: number, node: number, value: Data }} Change */
 
-/** How many leaders a sentence names. */
+/** The summary of a replicated log names at most this many leaders. */
 const LEADERS_MAX = 2;
 /** How many changes of one kind the story reports, at the start and again after each fault. */
 const CHANGES_MAX = 2;

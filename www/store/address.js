@@ -16,8 +16,9 @@ export const LINK_MAX = 1024 * 1024;
 /** @typedef {{ text: string, tooLong: boolean }} LinkText */
 
 /**
+ * Extracts the scenario text from a URL's fragment, or from its query parameter `s`.
  * @param {string} href
- * @returns {LinkText} the text of the scenario, empty if the address contains none
+ * @returns {LinkText} `text` is empty if the URL has none, or if it is too long
  */
 export function readLink(href) {
   const hash = href.indexOf('#');
@@ -47,9 +48,10 @@ function queryText(address) {
 }
 
 /**
+ * The URL fragment, without #, that reproduces the current run and playhead, or the current step of
+ * a lesson.
  * @param {State} state
- * @returns {string} the fragment without #, which reproduces the run and the moment, or the step
- *   of a lesson
+ * @returns {string}
  */
 export function linkText(state) {
   const { phase, scenario, preview, lesson } = state;
@@ -102,7 +104,7 @@ export function addressOf(href, text, options = {}) {
 }
 
 /**
- * Whether a link works only on this machine, because it names a file or a loopback address.
+ * Whether a link works only on this machine, because it is a `file:` URL or has a loopback address.
  * @param {string} link
  */
 export function isLocal(link) {
@@ -156,8 +158,10 @@ export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
 /** @typedef {{ view?: string, layout?: string, follow?: string, node?: string }} ViewOptions */
 
 /**
+ * The view options for the URL: the open tab, the stage's options and the selected node. Defaults
+ * are omitted.
  * @param {State} state
- * @returns {ViewOptions} the options that differ from the default
+ * @returns {ViewOptions}
  */
 export function viewOptionsOf({ view, selection, stage: { layout, follow } }) {
   return {
@@ -169,8 +173,9 @@ export function viewOptionsOf({ view, selection, stage: { layout, follow } }) {
 }
 
 /**
+ * Reads the open tab, the stage's options and the selected node from a URL.
  * @param {string} href
- * @returns {Pick<State, 'view' | 'stage' | 'selection'>} the options in an address
+ * @returns {Pick<State, 'view' | 'stage' | 'selection'>}
  */
 export function readViewOptions(href) {
   const asked = new URL(href).searchParams;

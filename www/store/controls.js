@@ -39,8 +39,9 @@ export const wholeNumbers = (first, last) =>
   Array.from({ length: last - first + 1 }, (_, index) => String(first + index));
 
 /**
+ * Formats a duration from a scenario in the user's language.
  * @param {string} time such as `250ms`
- * @returns {string} in the user's language
+ * @returns {string}
  */
 export function durationText(time) {
   const ticks = amountOf(time);

@@ -11,9 +11,9 @@ import { sameRun, withParams } from '../trace/scenario.js';
  * @typedef {object} Example
  * @property {string} name
  * @property {string} algorithm
- * @property {string} family
+ * @property {string} family the group of algorithms that the core reports, which selects the UI
  * @property {string} title
- * @property {string} sentence what to look for
+ * @property {string} sentence a sentence that says what to look for in the run
  * @property {string} text the scenario
  */
 

@@ -18,8 +18,8 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
 /** @typedef {{ run: Run, scenario: string, valid: Valid, now: number }} RunMoment */
 /**
- * An entry of the fault schedule. `message` is an id in the trace. `value` is the number of ticks,
- * the name of the new value, or the command of a request.
+ * A fault to add to the schedule. `message` is a message id in the trace. `value` is a delay in
+ * ticks, the name of a new value, or the command of a request, depending on `kind`.
  * @typedef {{ kind: 'heal' }
  *   | { kind: 'corrupt' | 'restore' | 'crash' | 'restart' | 'timeout', node: number }
  *   | { kind: 'isolate', nodes: number[] }
@@ -113,13 +113,15 @@ export function withoutLies(text, node) {
 }
 
 /**
+ * The tick at which a schedule entry takes effect; null for an entry that targets a message.
  * @param {string} entry
- * @returns {number | null} the tick at which the entry acts; null if it acts on messages
+ * @returns {number | null}
  */
 export const tickIn = (entry) => parseTime(/-at-([\w.]+)/.exec(entry)?.[1]);
 
 /**
- * The entries that have already taken effect, and all lies of the nodes that are Byzantine now.
+ * The schedule entries that survive an edit at the playhead: those that have already taken effect,
+ * and all lies of the nodes that are Byzantine now.
  * @param {RunMoment} moment
  */
 const keptEntries = ({ run, now }) =>
@@ -153,8 +155,9 @@ function tickFor(moment, fault) {
 }
 
 /**
+ * How many later schedule entries an edit at the playhead discards.
  * @param {RunMoment} moment
- * @returns {number} how many entries an edit at this moment drops
+ * @returns {number}
  */
 const countDropped = (moment) =>
   (moment.run.report.schedule?.length ?? 0) - keptEntries(moment).length;
@@ -196,6 +199,7 @@ export function toggleCrashed(moment, node) {
 }
 
 /**
+ * Ends all partitions and cuts at the playhead.
  * @param {RunMoment} moment
  * @returns {EditedRun | null} null if the network is not partitioned
  */
@@ -203,8 +207,9 @@ export const heal = (moment) =>
   moment.run.index.faults.partitioned(moment.now) ? addFault(moment, { kind: 'heal' }) : null;
 
 /**
+ * Removes an entry from the fault schedule.
  * @param {RunMoment} moment
- * @param {string} entry as the run's report writes it
+ * @param {string} entry the entry's text, as in the run's report
  * @returns {EditedRun | null} null if the schedule does not have the entry
  */
 export function removeFault({ run, scenario }, entry) {
@@ -235,7 +240,7 @@ export function nextCommand({ run: { index }, now }) {
 }
 
 /**
- * Whether a fault can still change a message.
+ * Whether a message is queued or in flight at a tick, so that a fault can still change it.
  * @param {Run} run
  * @param {number} message
  * @param {number} tick

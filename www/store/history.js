@@ -15,7 +15,7 @@ import { paramsOf, withoutParams } from '../trace/scenario.js';
  * @property {boolean} madeHere true if the user produced the scenario by editing, rather than by
  *   opening a link, file or example
  */
-/** @typedef {{ steps: Step[], at: number }} History `at` is the position of the current step */
+/** @typedef {{ steps: Step[], at: number }} History `at` is the index of the current step */
 
 /** @type {History} */
 export const NO_HISTORY = Object.freeze({ steps: [], at: -1 });
@@ -35,14 +35,16 @@ export const current = ({ steps, at }) => steps[at] ?? null;
 export const newestScenario = ({ history }) => current(history)?.text ?? '';
 
 /**
+ * The step that Undo would return to, or null.
  * @param {History} history
- * @returns {Step | null} where an undo goes
+ * @returns {Step | null}
  */
 export const undoStep = ({ steps, at }) => steps[at - 1] ?? null;
 
 /**
+ * The step that Redo would go to, or null.
  * @param {History} history
- * @returns {Step | null} where a redo goes
+ * @returns {Step | null}
  */
 export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
 

@@ -124,7 +124,8 @@ export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.
 export const ACTING_PARTS = ['actions', 'timeouts'];
 
 /**
- * Whether a step lets the user act at the nodes now. A question must be answered first.
+ * Whether the lesson step currently lets the user act on nodes. Any question must be answered
+ * first.
  * @param {Pick<State, 'lesson'>} state
  */
 export const invitesActions = ({ lesson }) =>
@@ -183,7 +184,7 @@ export const isFiltered = ({ followedNode: node, trace }) =>
  */
 export const changedLesson = (lesson, change) => ({ ...OPENING, ...lesson, ...change });
 
-/** Actions that show more of a run than its start. */
+/** The actions that could reveal the answer to a lesson's question. */
 const REVEALING = ['play', 'seek', 'tick', 'select'];
 
 /**

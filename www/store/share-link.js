@@ -42,12 +42,13 @@ export function shareText({ scenario, now }) {
   const rest = withoutParams(atTick(scenario, now), keysOf('text'));
   const plain = `${scenarioWith({ c: checksum(rest) })}&${rest}`;
   if (plain.length <= PACK_FROM) return plain;
-  // The checksum comes last here: base64url may end with punctuation, which chat tools leave out.
+  // The checksum comes last here, because base64url may end in punctuation, which chat tools strip
+  // from links.
   const packed = scenarioWith({ z: pack(rest), c: checksum(rest) });
   return packed.length <= PACKED_SHARE * plain.length ? packed : plain;
 }
 
-/** How many characters of the digest a link has. */
+/** A link includes this many characters of the run's digest. */
 const DIGEST_SHARED = 8;
 
 /**

@@ -5,10 +5,10 @@
 
 /**
  * @typedef {object} Source
- * @property {boolean} [isExternal] another person may have written the text, so the page compares
- *   the run with the digest in it and warns of differences
- * @property {boolean} [isEdit] it changes the run on the page. Consecutive edits share one entry
- *   of the browser's history, and keep a comparison
+ * @property {boolean} [isExternal] somebody else may have written the text, so the page checks the
+ *   run against its digest and warns of differences
+ * @property {boolean} [isEdit] the scenario is an edit of the displayed run. Consecutive edits
+ *   share one browser history entry, and keep a comparison open
  * @property {boolean} [isMadeHere] the user made the scenario, so Undo is offered
  * @property {boolean} [isSeamless] the old run stays on the stage while the new one is computed,
  *   unless that takes long

@@ -221,15 +221,17 @@ export const INITIAL_STATE = Object.freeze({
 const NO_WORLDS = [];
 
 /**
+ * The runs that are shown side by side, for a lesson step or a comparison; empty otherwise.
  * @param {State} state
- * @returns the runs that are shown side by side: those of a lesson's step or of a comparison
+ * @returns
  */
 export const worldRuns = ({ lesson, comparison }) =>
   lesson?.runs ?? (comparison?.runs.length === 2 ? comparison.runs : NO_WORLDS);
 
 /**
+ * The longest of the displayed runs, which determines the playback speed.
  * @param {Pick<import('./store.js').Store, 'state' | 'run'>} store
- * @returns the longest of the runs that are shown, which sets the playback speed
+ * @returns
  */
 export const longestRun = (store) =>
   worldRuns(store.state()).reduce(
@@ -238,8 +240,9 @@ export const longestRun = (store) =>
   );
 
 /**
+ * The Python source of the current scenario; empty if it has no program.
  * @param {{ preview: Preview | null }} state
- * @returns {string} the program of the run, empty if it has none
+ * @returns {string}
  */
 export const programOf = ({ preview }) =>
   preview?.valid?.has_program ? decodeValue(preview.valid.values.py ?? '') : '';
@@ -253,9 +256,10 @@ export const usableSettings = ({ phase, preview }) =>
   (phase !== 'invalid' && preview?.valid) || null;
 
 /**
+ * Creates the action that shows a notice above the run.
  * @param {string} code
  * @param {string} message
- * @returns {Action} shows a notice above the run
+ * @returns {Action}
  */
 export const showNotice = (code, message) => ({
   type: 'notice',
@@ -271,9 +275,10 @@ export function sameTarget(a, b) {
 }
 
 /**
+ * Rounds a tick, and clamps it to the range of the run.
  * @param {State} state
  * @param {number} tick
- * @returns {number} the nearest tick of the run
+ * @returns {number}
  */
 export function clampTick(state, tick) {
   return clamp(Math.round(tick), 0, state.ticks);

@@ -71,8 +71,9 @@ export const commandsOf = (run, client, tick) =>
 export const resultText = ({ answered, result }, tick) => `→ ${answered <= tick ? result : '?'}`;
 
 /**
+ * A client command with its result at a tick, such as `get x → None`.
  * @param {Command} command
  * @param {number} tick
- * @returns {string} such as `get x → None`
+ * @returns {string}
  */
 export const commandText = (command, tick) => `${command.operation} ${resultText(command, tick)}`;

@@ -12,8 +12,9 @@ import { reportedValue } from './votes.js';
 const LINES = 4000;
 
 /**
+ * Converts the events of a trace to CSV.
  * @param {Trace} trace
- * @returns {Generator<string, void>} the heading, then some lines at a time
+ * @returns {Generator<string, void>} the header line, then the rows in chunks
  */
 export function* csvOf(trace) {
   const { events, fields, fields_utf8: bytes } = trace;
@@ -50,8 +51,8 @@ function writerOf({ header }, key, column) {
 }
 
 /**
- * Writes a cell, in quotes if it contains a separator. A text that a spreadsheet would take for a
- * formula gets an apostrophe in front.
+ * Formats a CSV cell, quoting it if it contains a separator. Text that a spreadsheet would treat as
+ * a formula is prefixed with an apostrophe.
  * @param {string | number | null} cell
  * @returns {string}
  */

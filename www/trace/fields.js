@@ -1,4 +1,4 @@
-// The kind and the named fields of a message, and the value of a field as text.
+// Reads the kind and the named fields of a message, and formats field values as text.
 
 import { textAt } from './decode.js';
 
@@ -66,16 +66,18 @@ export function valueFieldOf(trace, id) {
 }
 
 /**
+ * Formats fields as text, such as `term=2, last=(1, 3)`.
  * @param {Field[]} fields
- * @returns {string} such as `term=2, last=(1, 3)`
+ * @returns {string}
  */
 export function fieldsText(fields) {
   return fields.map(([name, data]) => `${name}=${dataText(data)}`).join(', ');
 }
 
 /**
+ * Formats a field's value in Python notation.
  * @param {Data} data
- * @returns {string} in the notation of Python
+ * @returns {string}
  */
 export function dataText(data) {
   const list = (/** @type {Data[]} */ items) => items.map(dataText).join(', ');

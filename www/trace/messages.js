@@ -38,7 +38,8 @@ export function indexMessages(trace, kinds, faults) {
   const { header, messages } = trace;
   const { queued, departed, arrived } = messages;
   const sent = kinds.messages('send');
-  // Without messengers a message departs when it is sent, so there is no second event.
+  // If there are no messenger queues, a message departs when it is sent, and the trace has no
+  // `depart` events.
   const departures = kinds.messages('depart').length > 0 ? kinds.messages('depart') : sent;
   const delivered = kinds.messages('arrive');
   const silences = kinds.messages('withhold');

@@ -94,7 +94,7 @@ function stateAfter(all, past) {
   /** @type {Map<string, string>} */
   const fields = new Map();
   /**
-   * The timers of each name, the next one first.
+   * The pending timers by name, the earliest first.
    * @type {Map<string, NodeState['timers']>}
    */
   const timers = new Map();

@@ -133,9 +133,10 @@ function playbackSectionAt(trace, tick) {
 }
 
 /**
+ * The playback speed at a tick, in ticks per real millisecond at 1x.
  * @param {Trace} trace
  * @param {number} tick
- * @returns {number} ticks per millisecond at 1x
+ * @returns {number}
  */
 export const playbackSpeedAt = (trace, tick) => playbackSectionAt(trace, tick).pace;
 

@@ -32,8 +32,9 @@ export function listenerOf({ trace: { header }, index }, preferred = []) {
 }
 
 /**
+ * All edges of the network, each with its lower id first. For a complete graph they are generated.
  * @param {import('../pkg/types.js').Header} header
- * @returns {number[][]} all edges, also those of a complete graph, each with its lower id first
+ * @returns {number[][]}
  */
 export function edgesOf({ n, complete, edges }) {
   if (!complete) return edges;

@@ -99,7 +99,8 @@ export const amountOf = (value) =>
   parseTime(value) ?? (value.endsWith('%') ? Number(`${value.slice(0, -1)}e-2`) : Number(value));
 
 /**
- * Changes a scenario. A key keeps its position, and a new key comes last.
+ * Applies changes to a scenario's text. Existing keys keep their position, and new keys are
+ * appended.
  * @param {string} text
  * @param {Changes} changes
  * @returns {string}
@@ -126,8 +127,9 @@ export const withoutParams = (text, keys) =>
   withParams(text, Object.fromEntries(keys.map((key) => [key, null])));
 
 /**
+ * Builds a new scenario text from settings.
  * @param {Changes} params
- * @returns {string} a new scenario
+ * @returns {string}
  */
 export const scenarioWith = (params) => withParams('v=2', params);
 
@@ -177,7 +179,10 @@ export function shortened(text) {
   return text.split('&').map(short).join('&');
 }
 
-/** The types of the parameters that name nodes, count them, or have an item for each. */
+/**
+ * The parameter types that depend on the number of nodes: they name nodes, count them, or have an
+ * item per node.
+ */
 const ABOUT_NODES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'numbers'];
 
 /**

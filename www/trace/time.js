@@ -33,7 +33,7 @@ export const writeTime = (ticks) =>
   ticks >= SECOND && ticks % MS === 0 ? `${ticks / SECOND}s` : `${ticks / MS}ms`;
 
 /**
- * A comparator for `sort`.
+ * A comparator for `sort` that orders items by their tick.
  * @param {{ tick: number }} a
  * @param {{ tick: number }} b
  */

@@ -39,10 +39,10 @@ export function indexTrace(trace) {
 const EVENTS_AT_ONCE = 20_000;
 
 /**
- * Builds the index of a trace in slices, so that the page can react in between. A slice takes
- * about 10 ms for 325,000 events.
+ * Builds the index of a trace in slices, so that the page stays responsive. A slice takes about 10
+ * ms for 325,000 events.
  * @param {Trace} trace
- * @param {() => Promise<unknown>} pause  lets the page react
+ * @param {() => Promise<unknown>} pause awaited between two slices
  * @returns {Promise<Index>}
  */
 export async function indexInSlices(trace, pause) {

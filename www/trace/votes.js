@@ -45,7 +45,7 @@ export function reportedValue({ values }, value) {
   return value === UNSURE ? 'u' : (values[value ?? -1] ?? null);
 }
 
-/** The names of values in a scenario. */
+/** The letters that name the values in a scenario. */
 export const LETTERS = 'abcdefgh';
 
 /**
@@ -186,9 +186,10 @@ function byRound({ header, events }, list) {
 }
 
 /**
+ * Builds a lookup for the round in which each node first decided.
  * @param {Trace} trace
- * @param {Uint32Array} list  events
- * @param {ArrayLike<number>} roundOf  by event
+ * @param {Uint32Array} list the decision events
+ * @param {ArrayLike<number>} roundOf the round of each event
  * @returns {(node: number) => number | null}
  */
 function decisionRounds({ header, events }, list, roundOf) {

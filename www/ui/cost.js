@@ -64,14 +64,14 @@ export const conditionList = ({ conditions, has_program }) =>
   html`<ul class="conditions">${conditions.map(has_program ? aim : condition)}</ul>`;
 
 /**
- * How many messages a run sends.
+ * A sentence that says how many messages a run sends, exactly or as an estimate.
  * @param {Valid['cost']} cost
  */
 export const messageCount = ({ exact, messages }) =>
   t(exact ? 'cost-exact' : 'cost-estimate', countArgs(messages));
 
 /**
- * Why a scenario cannot run.
+ * A sentence that explains why a scenario cannot run.
  * @param {Preview | null} preview
  * @returns {string}
  */

@@ -75,7 +75,7 @@ export const applyFault = ({ run, editRun, dispatch }, fault) =>
 const note = (text) => html`<p class="small quiet">${text}</p>`;
 
 /**
- * A titled group of buttons. It takes the focus when the focused button is removed.
+ * Renders a titled group of buttons. The group takes the focus if the focused button is removed.
  * @param {string} name
  * @param {string} title
  * @param {unknown} body
@@ -191,7 +191,7 @@ function requestForm(menu, node) {
 }
 
 /**
- * The value of a message, or its type if it has no value.
+ * Renders the value of a message, or its kind if it has no value.
  * @param {Run} run
  * @param {number} id
  */

@@ -6,7 +6,7 @@ import { has, t } from '../i18n/index.js';
 import { setting } from '../store/controls.js';
 
 /** @import { Valid } from '../pkg/types.js' */
-/** @typedef {{ family?: string }} Named a scenario or an algorithm */
+/** @typedef {{ family?: string }} Named the scenario or algorithm whose wording is used */
 
 /**
  * Looks up the label of a setting or option. Tries the algorithm-specific translation first, then

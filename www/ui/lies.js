@@ -49,7 +49,8 @@ export function subjectOf({ trace: { header, hops } }, { path, kinds }) {
 }
 
 /**
- * The toggle of one message, or of several. It shows a value only if all of them have it.
+ * Renders the toggle button for one message or several. It shows a value only if all the messages
+ * have it.
  * @param {Run} run
  * @param {string} label
  * @param {FaultyMessage[]} lines
@@ -66,7 +67,7 @@ function lieButton({ trace: { header } }, label, lines, toggle) {
 }
 
 /**
- * The toggles of one group of messages.
+ * Renders a toggle button for each message of a group.
  * @param {Run} run
  * @param {string} legend
  * @param {MessageGroup} group

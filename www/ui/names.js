@@ -38,9 +38,10 @@ export const nodeNamesOf = (header) => ({
 export const LISTED_MAX = 7;
 
 /**
+ * Names a set of nodes for a sentence, such as "node 1", "nodes 1 and 2" or "20 nodes".
  * @param {Header} header
  * @param {number[]} nodes
- * @returns {string} such as "node 1", "nodes 1 and 2" or "20 nodes"
+ * @returns {string}
  */
 export function nodesText(header, nodes) {
   if (nodes.length === 1) return nodeNamesOf(header).name(nodes[0]);
@@ -81,9 +82,10 @@ export function titleOf(state) {
 }
 
 /**
+ * Names a message by its sender and receiver, such as "Node 1 to node 2".
  * @param {Trace} trace
  * @param {number} id
- * @returns {string} such as "Node 1 to node 2"
+ * @returns {string}
  */
 export function messageName({ header, messages }, id) {
   const { name } = nodeNamesOf(header);

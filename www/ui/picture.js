@@ -87,7 +87,7 @@ function isReadable(context) {
  */
 export async function asPng(svg) {
   const image = new Image();
-  // In a sandbox, an image from a Blob would make the canvas unreadable.
+  // Use a data URL, because in a sandbox an image from a Blob would make the canvas unreadable.
   image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
   await image.decode();
   const canvas = document.createElement('canvas');

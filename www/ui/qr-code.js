@@ -9,6 +9,7 @@ export const QR_MAX = 1000;
 const MARGIN = 4;
 
 /**
+ * Encodes a text as a QR code.
  * @param {string} text
  * @returns {{ size: number, path: string }} the number of squares on a side, and their SVG path
  */

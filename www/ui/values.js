@@ -92,7 +92,7 @@ export function valueLabel(header, value) {
 }
 
 /**
- * How often each value occurs, in the order of values.
+ * Counts how often each value occurs, in the run's order of values.
  * @param {Header} header
  * @param {(number | null)[]} values
  */

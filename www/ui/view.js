@@ -236,7 +236,8 @@ export function paintCanvas(canvas, { size, draw }, scale = roomOf(canvas).scale
 }
 
 /**
- * Reads `data-node` or `data-message` under the pointer.
+ * The node or message of an event's target, read from the nearest `data-node` or `data-message`
+ * attribute.
  * @param {Pick<Event, 'target'>} event
  * @returns {Target | null}
  */

@@ -32,7 +32,8 @@ const COMPLETE_MAX = 100;
 const SENTENCES_MAX = 2;
 
 /**
- * The settings that are long lists. A title names only the items that the other run lacks.
+ * The settings that are long lists, each with a function that lists its items. A caption names only
+ * the items that the other run lacks.
  * @type {Record<string, (side: Side) => string[]>}
  */
 const LISTS = {

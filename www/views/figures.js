@@ -109,8 +109,9 @@ function comparisonFigure(state, hasAnswers) {
  * @param {Run} run
  * @param {State} state
  * @param {Commands} commands
- * @returns {Record<string, (hasAnswers: boolean) => Picture | Promise<Picture>>} without answers, a
- *   figure leaves out decisions, vote results, verdicts, and the marks of lies and stale blocks
+ * @returns {Record<string, (hasAnswers: boolean) => Picture | Promise<Picture>>} a function for
+ *   each figure. If `hasAnswers` is false, as for an exam, the figure omits decisions, vote
+ *   results, verdicts, and the marks of lies and stale blocks
  */
 export function figuresOf(run, state, commands) {
   /** @type {Record<string, Figure>} */

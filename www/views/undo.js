@@ -27,7 +27,8 @@ export const mount = defineView((_, { commands }) => ({
   render({ history, comparison }) {
     const compare = html`<button data-action="compare" aria-pressed=${comparison !== null}
       @click=${commands.toggleComparison}>${t('comparison-toggle')}</button>`;
-    // Shown once the user has changed something. The keyboard also undoes opening a scenario.
+    // Show the buttons only once the user has made an edit. The keyboard shortcut can also undo
+    // opening a scenario.
     const hasChanges = current(history)?.madeHere || redoStep(history);
     const steps = html`${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
       ${button('redo', redoStep(history) !== null, commands.redo, 'Control+Shift+Z')}`;

@@ -61,7 +61,7 @@ function worldsOf(state) {
   const { lesson } = state;
   const tick = lesson?.phase === 'asking' ? 0 : state.now;
   return worldRuns(state).map((run, i) => {
-    // Only the second run of a comparison is also in the panel, so only it has a selection.
+    // Only the second run of a comparison has a selection, because the panel shows only that run.
     const selection = !lesson && i === 1 ? state.selection : null;
     const picked = selection && state.picked;
     const scene = sceneOf(run, { ...state, now: tick, selection, picked, hover: null });

@@ -42,6 +42,7 @@ async function followProgress({ body }, bytes) {
 }
 
 /**
+ * Downloads and compiles a core, showing the progress.
  * @param {Core} core
  * @param {RequestCache} cache
  * @returns {Promise<WebAssembly.Module>}
@@ -51,7 +52,7 @@ async function download({ url, bytes }, cache) {
   const response = await fetch(url, { cache });
   if (!response.ok) throw new MissingFile(url);
   const downloading = followProgress(response.clone(), bytes);
-  // Some servers send the file with another type, which compileStreaming refuses.
+  // Some servers send a wrong content type, which `compileStreaming` rejects.
   const compiling =
     response.headers.get('Content-Type') === 'application/wasm'
       ? WebAssembly.compileStreaming(response)
@@ -71,6 +72,7 @@ async function download({ url, bytes }, cache) {
 const EMPTY_MODULE = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
 
 /**
+ * Compiles a core: the one embedded in embed.html, or else a downloaded one.
  * @param {Core} core
  * @returns {Promise<WebAssembly.Module>}
  * @throws {TypeError | EngineError} if the download fails, or WebAssembly is forbidden

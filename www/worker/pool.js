@@ -13,8 +13,9 @@ const TRIES_MAX = 3;
 const WORKERS_MAX = 8;
 
 /**
+ * The number of workers to start: one per processor core, up to `WORKERS_MAX`.
  * @param {{ hardwareConcurrency?: number }} machine
- * @returns {number} how many workers to start
+ * @returns {number}
  */
 export function workerCountFor({ hardwareConcurrency }) {
   return clamp(Math.floor(hardwareConcurrency || 1), 1, WORKERS_MAX);

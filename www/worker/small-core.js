@@ -1,5 +1,5 @@
-// Decides whether the small core is enough for a scenario. It has the built-in algorithms, but no
-// Python, checks, sweeps or questions.
+// Decides whether the small build of the core is enough for a scenario. That build has the built-in
+// algorithms, but no Python, checks, sweeps or questions.
 
 import { unpack } from '../platform/packed-text.js';
 import { paramsOf } from '../trace/scenario.js';

@@ -28,7 +28,7 @@ const decisionLetter = (letter) =>
 
 /**
  * @param {{ n: number, faulty: number[], names: string[] }} generals
- * @param {Orders[] | null} heard by general
+ * @param {Orders[] | null} heard the orders that each general received, indexed by id
  * @param {{ flat?: RuleResult, recursive?: RuleResult }} results
  */
 function table(generals, heard, { flat, recursive }) {

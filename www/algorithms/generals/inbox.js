@@ -31,8 +31,9 @@ export function valueChip(value, { isWord = false, remark = false } = {}) {
 }
 
 /**
+ * Renders a general's decision, such as "so it attacks".
  * @param {string} value
- * @returns {unknown} such as "so it attacks"
+ * @returns {unknown}
  */
 export const decisionText = (value) =>
   html`${t('inbox-so')} <b class="value value-${value}">${t(`inbox-so.${value}`)}</b>`;

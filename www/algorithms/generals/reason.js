@@ -54,8 +54,9 @@ function recursiveTexts({ trace, index }, tick, node) {
 }
 
 /**
+ * Explains how a lieutenant reached its decision in OM(m).
  * @param {Run} run
- * @param {number} tick of the decision
+ * @param {number} tick the tick of the decision
  * @param {number} node
  */
 function decisionReason(run, tick, node) {

@@ -43,7 +43,7 @@ function treePart(scene, tree, height) {
   const isTraced = tracedGeneral(scene) !== null;
   const legend = isTraced ? 'tree-legend.traced' : 'tree-legend';
   const hidden = tree && !isTraced ? tree.levels.length - shownLevels(tree, height).length : 0;
-  // The majorities about each general, for screen readers.
+  // The majority about each other general's order, as text for screen readers.
   const direct = tree?.levels[1];
   const votes = direct?.from.flatMap((from, i) =>
     direct.complete[i] === '1' && !isFlat(scene)

@@ -32,9 +32,10 @@ const MARGIN = { x: 24, y: 4, right: 76 };
 const TRACED = { levels: 3, row: 36, right: 96 };
 
 /**
+ * The height of the tree in px.
  * @param {Level[]} levels
  * @param {number} row the height of a leaf
- * @returns {number} in px
+ * @returns {number}
  */
 function heightOf(levels, row) {
   const counts = levels.map(({ from }) => from.length);
@@ -238,7 +239,8 @@ function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, 
     pen.text(votes, x + r + 24, y + 4, 'count-start');
     return;
   }
-  // The majority at the root is the decision, and no message of the commander.
+  // The root gets no sender label, because its majority is the decision rather than the commander's
+  // message.
   if (branch !== COMMANDER || !isMajority) pen.text(sender, x, y + r + 14, 'twig');
   pen.text(votes, x, y - r - 4, 'count-strong');
 }

@@ -11,7 +11,7 @@ import { queriesOf } from './queries.js';
 
 /** @import { Context } from '../../views/details/parts.js' */
 
-/** The most payments of a message that are listed. */
+/** At most this many payments of a message are listed. */
 const PAYMENTS_MAX = 12;
 
 /**

@@ -25,7 +25,8 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
   const payment = queriesOf(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
-  // A client with one link can send only one version.
+  // The wording for conflicting versions applies only if the client has several links, because one
+  // link gets only one version.
   const hasSeveralLinks = kind === 'produce' && neighboursOf(header, node).length > 1;
   const waited = message === null ? 0 : tick - messages.arrived[message];
   return {

@@ -1,4 +1,5 @@
-// What Many runs offers for gossip. Its first chart shows how long a payment takes to spread.
+// The options of the tab Many runs for gossip. The initial chart shows how long a payment takes to
+// spread.
 
 import { t } from '../../i18n/index.js';
 import { lossAxis } from '../../store/controls.js';

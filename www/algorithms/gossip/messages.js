@@ -10,8 +10,9 @@ import { memoizeWeak } from '../../trace/memoize.js';
 /** @typedef {{payment: number, value: number}} Version */
 
 /**
+ * Whether a message only requests or announces payments, or keeps a connection alive.
  * @param {Trace} trace
- * @param {number} id a message
+ * @param {number} id
  */
 export const isControlMessage = ({ header, messages }, id) =>
   header.message_kinds[messages.kind[id]]?.class === 'control';
@@ -43,9 +44,10 @@ export function carriedBy(trace, id) {
 }
 
 /**
+ * The ids of the payments that a message carries, requests or announces.
  * @param {Trace} trace
- * @param {number} id  a message
- * @returns {number[]}  the payments that it carries, asks for or announces
+ * @param {number} id
+ * @returns {number[]}
  */
 export function paymentsIn(trace, id) {
   const { messages, contents } = trace;

@@ -42,8 +42,9 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {Version[]} versions  one or two
  */
 /**
- * @typedef {{value: number, amount: number, balance: number, hash: string}} Version  the amount of
- *   the payment, and the balance that the client claims afterwards; below 0 it is overdrawn
+ * @typedef {{value: number, amount: number, balance: number, hash: string}} Version one version of
+ *   a payment: its amount, and the balance that the client claims afterwards, which is negative if
+ *   overdrawn
  */
 /**
  * @typedef {{value: number, since: number, from: number | null, event: number}} Holding the version

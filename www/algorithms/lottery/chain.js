@@ -220,8 +220,9 @@ function mostOf(heads, heightOf) {
 }
 
 /**
+ * The blocks that contain each payment, by payment id.
  * @param {Block[]} blocks
- * @returns {Map<number, Placement[]>} by payment
+ * @returns {Map<number, Placement[]>}
  */
 function placementsOf(blocks) {
   /** @type {Map<number, Placement[]>} */

@@ -32,7 +32,7 @@ import { neighbours } from './stage/renderer.js';
 
 /** A pointer that moves less than this, in px, counts as a click rather than a drag. */
 const DRAG_MIN = 5;
-/** The radius of the brush, as a share of the field's side. */
+/** The radius of the brush, as a fraction of the field's side. */
 const BRUSH_RADIUS = 0.04;
 /** How close to a node a dragged edge must start or end, in px. */
 const REACH = 10;

@@ -1,5 +1,5 @@
-// The UI of the majority among neighbours. The majority among all nodes is the case in which
-// everybody is a neighbour. Ben-Or builds on this folder.
+// The UI of the majority vote among neighbours. It also serves the majority among all nodes, which
+// is the case in which everybody is a neighbour. Ben-Or's UI extends it.
 
 import { t } from '../../i18n/index.js';
 import { plainText } from '../../ui/values.js';

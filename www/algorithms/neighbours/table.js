@@ -40,7 +40,7 @@ export const NOTE = { width: 170, height: 32 };
  * @param {number} rounds
  */
 export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
-/** Notes are beside the table only if that leaves columns of this width. */
+/** The note goes beside the table only if the columns remain at least this wide, in px. */
 const COLUMN_MIN = 20;
 const LATER_OPACITY = 0.25;
 /** The minimum stage height, in px, for placing the table below the network. */
@@ -301,10 +301,11 @@ function endingOf({ run, trace, index, now, hasAnswers }) {
 }
 
 /**
+ * Marks the rows since which the vote has been in agreement, at a fixed point or in a cycle.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Table} table
- * @param {number[]} rounds shown
+ * @param {number[]} rounds the visible rounds
  */
 function drawEnding(pen, scene, { nodes, cell, left, top, beside }, rounds) {
   const ending = endingOf(scene);

@@ -115,7 +115,8 @@ export function mount(el, store, services) {
 
   onLeaving(el, () => shown, close);
   store.subscribe((state, before) => {
-    // If a dialog was closed and opened again within one frame, the state looks the same.
+    // Also compare with the element, because the state looks unchanged if a dialog was closed and
+    // reopened within one frame.
     const agrees = (state.dialog !== null) === el.open;
     if (state.dialog !== before.dialog || !agrees) show();
     else if (READS.some((key) => state[key] !== before[key])) draw();

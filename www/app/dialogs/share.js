@@ -21,12 +21,13 @@ import { exportPart } from './export.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 
-/** Some mail and chat programs cut longer links. */
+/** The dialog warns about longer links, because some mail and chat programs truncate them. */
 const MAIL_MAX = 2000;
 
 /**
+ * The URL fragment to share: the lesson step, or the run with its digest and any comparison.
  * @param {Store} store
- * @returns {string} the fragment of the link
+ * @returns {string}
  */
 function fragmentOf(store) {
   const state = store.state();

@@ -96,7 +96,7 @@ function inColumns(n) {
 const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
 
 /**
- * Stretches points so that their cards fill an area.
+ * Stretches an arrangement of points so that the cards centred on them fill an area.
  * @param {Point[]} points
  * @param {Box} area
  * @param {Size} card
@@ -143,11 +143,12 @@ function arrange(n, area, card, gap) {
 }
 
 /**
+ * The route between two cards: the straightest curve that avoids all other cards.
  * @param {Point} from
  * @param {Point} to
  * @param {Point[]} nodes
  * @param {Size} card
- * @param {Size} size of the stage
+ * @param {Size} size the size of the stage
  * @returns {Route}
  */
 function routeBetween(from, to, nodes, card, size) {

@@ -56,9 +56,10 @@ const logHistory = memoizeWeak((/** @type {Run} */ run) => {
 });
 
 /**
+ * The number of log entries that at least one node has committed by a tick.
  * @param {Run} run
  * @param {number} tick
- * @returns {number} how many entries any node has committed
+ * @returns {number}
  */
 export const committedBy = (run, tick) =>
   logHistory(run).commits.filter((one) => one.tick <= tick).length;

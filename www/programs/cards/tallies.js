@@ -14,8 +14,9 @@ import { t } from '../../i18n/index.js';
 const NARROW_CHIP_MAX = 28;
 
 /**
+ * A tally's counts as text, such as "2×A 1×B", or "3" for answers without a value.
  * @param {Tally} tally
- * @returns {string} such as "2×A 1×B", or "3" for answers without a value
+ * @returns {string}
  */
 export function countText({ values, count }) {
   const byValue = values.map(([value, times]) => `${times}×${valueStyle(value).letter}`);
@@ -23,8 +24,9 @@ export function countText({ values, count }) {
 }
 
 /**
+ * A tally's counts with its quorum, such as "2×A 1×B, needs 3".
  * @param {Tally} tally
- * @returns {string} such as "2×A 1×B, needs 3"
+ * @returns {string}
  */
 export function tallyText(tally) {
   const { count, quorum, entry } = tally;

@@ -29,7 +29,7 @@ import { latest } from '../../store/commands/task.js';
  * Runs the search for a counterexample, and stores its report.
  * @param {Work} work
  * @param {string} text
- * @param {Series[]} series the batches of random runs so far; the new ones are appended
+ * @param {Series[]} series the series (batches of random runs) so far; the new ones are appended
  * @param {number} from the number of the first new run
  */
 async function search({ pool, signal, update }, text, series, from) {

@@ -88,11 +88,13 @@ export function firstLineEdit(state, changes) {
 }
 
 /**
+ * The scenario to send to the checker: the program and its fault model, without the settings that
+ * the checker chooses itself.
  * @param {State} state
- * @returns {string} the scenario for the checker
+ * @returns {string}
  */
 export function checkText(state) {
-  // An assignment has its own models.
+  // An assignment defines its own fault models, so only the program matters.
   if (addressInRun(state)) return scenarioWith({ py: state.program.text });
   const given = paramsOf(baseScenario(state));
   const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};

@@ -10,11 +10,11 @@
 const PROGRESS_MS = 500;
 
 /**
- * Runs the batches of a check in parallel, then asks the core for the final report. If aborted, it
- * returns the result so far.
+ * Runs the series (batches of random runs) of a check in parallel, then asks the core for the final
+ * report. If aborted, it returns the result so far.
  * @param {Pick<Pool, 'request'>} pool
  * @param {string} text a scenario with a fault model
- * @param {Series[]} series the batches of random runs; each is replaced in place as it advances
+ * @param {Series[]} series each is replaced in place as it advances
  * @param {AbortSignal} signal
  * @param {(progress: CheckProgress) => void} onProgress
  * @returns {Promise<CheckReport>}
@@ -44,7 +44,7 @@ export async function runCheck(pool, text, series, signal, onProgress) {
     series[index] = await pool.request({ check_series: { text, series: one } }, options);
     return series[index].finding;
   });
-  // Batches after the first finding are aborted, so swallow their rejections.
+  // The series after the first finding are aborted, so swallow their rejections.
   Promise.allSettled(findings);
   try {
     for (const finding of findings) if (await finding) break;

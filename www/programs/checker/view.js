@@ -32,8 +32,9 @@ export const resultLine = (isGood, text) =>
   } ${text}</b>`;
 
 /**
+ * Describes the fault model of a check in words.
  * @param {ModelReport} model
- * @returns {string} the fault model of a check
+ * @returns {string}
  */
 export function modelText(model) {
   const fields = {
@@ -57,8 +58,9 @@ export function modelText(model) {
 }
 
 /**
+ * Describes what an exhaustive search has covered, or why it could not try every run.
  * @param {ExhaustiveReport} report
- * @returns {string[]} what an exhaustive search has covered, or why it has not tried every run
+ * @returns {string[]}
  */
 export function exhaustiveTexts(report) {
   const { reason, sentences, states, node_states } = report;

@@ -47,7 +47,10 @@ export function createDrafts(scope, documents) {
 
   let isFromLink = current()?.isFromLink;
 
-  /** @param {Draft | null} draft null: the next text that is saved is a new draft */
+  /**
+   * Makes a draft the current one in this tab.
+   * @param {Draft | null} draft null makes the next saved text a new draft
+   */
   function select(draft, fromLink = false) {
     [id, isFromLink] = [draft?.id ?? '', draft ? draft.isFromLink : fromLink];
     attempt(() => scope?.sessionStorage.setItem(SELECTED_KEY, id));

@@ -48,9 +48,9 @@ function withProgramText(scenario, py) {
 }
 
 /**
+ * The current scenario with the editor's text as its program, even if that text cannot run.
  * @param {State} state
- * @returns {string | null} the scenario with the text of the editor, even if that text cannot run;
- *   null if the editor holds the program of the run
+ * @returns {string | null} null if the editor holds the run's own program
  */
 export function editedScenario(state) {
   const { text } = state.program;

@@ -21,7 +21,10 @@ const members = (group) =>
     membersOf(group).map(({ code, help }) => [html`<code>${code}</code>`, help]),
   );
 
-/** @param {string} key of the model */
+/**
+ * Renders the meanings of the values of one setting of the fault model.
+ * @param {string} key
+ */
 const meanings = (key) =>
   section(
     t(`check-model-${key}`),

@@ -15,7 +15,7 @@ import { withoutParams } from '../../trace/scenario.js';
 
 /**
  * @param {Comparison | null} comparison
- * @param {string} [message] for the user
+ * @param {string} [message] the text of a notice to show, if any
  * @returns {Result}
  */
 const resultOf = (comparison, message) => ({

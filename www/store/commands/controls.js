@@ -124,9 +124,10 @@ export function createChangeControl(store, client, { afterEdits }) {
   let lastSeen = '';
 
   /**
+   * Applies a control's changes to the scenario `base`, and repairs any conflicts.
    * @param {string} base
    * @param {ChangesOf} changesOf
-   * @returns {Promise<string | null>} null if nothing is to change
+   * @returns {Promise<string | null>} the new scenario; null if nothing changes
    */
   async function changed(base, changesOf) {
     const { scenario, preview, history } = store.state();

@@ -11,7 +11,10 @@
 
 /** @param {ReturnType<typeof createOpenRun>} runs */
 export function createEditQueue(runs) {
-  /** `end` resolves when the last task has had its turn. Replacing the object drops all tasks. */
+  /**
+   * `end` resolves when the last queued task has had its turn. Replacing this object drops all
+   * waiting tasks.
+   */
   let queue = { end: Promise.resolve() };
   const clear = () => (queue = { end: Promise.resolve() });
 

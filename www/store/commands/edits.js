@@ -12,8 +12,9 @@ import { showNotice } from '../state.js';
 /** @import { Client } from '../../worker/client.js' */
 
 /**
+ * The displayed run with its scenario and the playhead, as the input for an edit.
  * @param {Pick<Store, 'state' | 'run'>} store
- * @returns {RunMoment | null} the run on the page at the playhead; null if there is no run
+ * @returns {RunMoment | null} null if there is no run
  */
 export function momentOf(store) {
   const { scenario, preview, now } = store.state();

@@ -29,7 +29,7 @@ import { runSweep } from '../../worker/sweep.js';
  * Creates the `commands` object that views receive.
  * @param {object} parts
  * @param {Store} parts.store
- * @param {Client} parts.client runs the scenario on the page and answers questions about it
+ * @param {Client} parts.client runs the displayed scenario and answers queries about it
  * @param {Client} parts.otherClient computes the runs that lessons show side by side
  * @param {Pool} parts.pool runs many scenarios
  * @param {(text: string) => unknown} parts.openLesson
@@ -43,7 +43,7 @@ export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, loadUi, loadPrograms } = parts;
   /** @type {Promise<Programs> | undefined} */
   let loading;
-  /** @type {() => Promise<Programs>} loads the services for programs, once */
+  /** @type {() => Promise<Programs>} Loads the services for Python programs on first use. */
   const programs = () =>
     (loading ??= loadPrograms({ store, client, pool, queue }).then((programs) => {
       store.dispatch({ type: 'programsLoaded', programs });

@@ -405,7 +405,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     newest.controller.abort();
   }
 
-  /** Takes the run off the page, because another one is about to be opened. */
+  /** Removes the current run from the page, because another one is about to be opened. */
   function closeRun() {
     newest.controller.abort();
     store.setRun(null);

@@ -1,4 +1,4 @@
-// Asks the core about the run on the page, for details that are not in its trace.
+// Queries to the core about the displayed run, for details that are not in its trace.
 
 import { latest } from './task.js';
 

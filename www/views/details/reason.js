@@ -49,7 +49,7 @@ export function votesText(header, votes, namesOf = nodesText) {
 export function liesText({ trace: { header, messages }, index }, ids) {
   /**
    * @param {string} key
-   * @param {number[]} some messages
+   * @param {number[]} some message ids
    */
   function sendersText(key, some) {
     const senders = [...new Set(some.map((id) => messages.from[id]))];

@@ -250,8 +250,9 @@ function legendOf({ axes, baseline, sweep }, cells) {
 }
 
 /**
+ * The finished cells of a sweep, with their positions and numbers.
  * @param {Plan} plan
- * @param {(RunSet | undefined)[]} results by cell
+ * @param {(RunSet | undefined)[]} results one for each cell; undefined while it is pending
  * @returns {Cell[]}
  */
 const cellsOf = ({ axes }, results) =>

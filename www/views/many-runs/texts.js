@@ -27,9 +27,10 @@ export const factName = (fact) =>
 export const letterOf = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() : '');
 
 /**
+ * Describes the result of one run in words.
  * @param {string} fact
  * @param {string} value
- * @returns {string} what happened in a run
+ * @returns {string}
  */
 export function resultText(fact, value) {
   if (has(`runs-fact-${fact}.is-${value}`)) return t(`runs-fact-${fact}.is-${value}`);
@@ -58,9 +59,10 @@ export function axisValue({ values, unit }, position) {
 }
 
 /**
+ * Names a cell by its settings, such as "Generals: 7, traitors: 2".
  * @param {Axis[]} axes
  * @param {number[]} position
- * @returns {string} "Generals: 7, traitors: 2"
+ * @returns {string}
  */
 export function cellName(axes, position) {
   const part = (/** @type {Axis} */ axis, /** @type {number} */ i) =>
@@ -138,8 +140,9 @@ export function summaryOf(runs) {
 }
 
 /**
+ * The result that the theoretical formula predicts, formatted; empty if there is no formula.
  * @param {RunSet} runs
- * @returns {string} what the formula expects; empty without one
+ * @returns {string}
  */
 export function expectedText({ formula, statistic }) {
   if (!formula) return '';

@@ -19,7 +19,7 @@ const TEXT = { size: 12, line: 13 };
  * enough for its text.
  */
 const THICKNESS = { sideways: 20, downward: 84 };
-/** The share of its lane that a bar may fill. */
+/** The fraction of its lane's width that a bar may fill. */
 const LANE_SHARE = 0.94;
 const CORNER = 4;
 /** A bar narrower than this, in px, is drawn without text. */

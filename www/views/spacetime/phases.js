@@ -1,5 +1,6 @@
-// The phases of a run. A phase is a series of messages of one kind and one epoch that follow each
-// other without a pause. Only programs give kinds to their messages; other runs have rounds.
+// Divides a run into phases for the space-time diagram. A phase is a burst of messages with the
+// same kind and epoch (term, view or ballot). Only Python programs give kinds to their messages;
+// other runs have rounds instead.
 
 import { KIND_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
@@ -17,7 +18,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @property {number} from the departure tick of its median message
  * @property {number} until the arrival tick of its median message
  * @property {number[]} [ids] its messages
- * @property {boolean} [isLow] true if only nodes in the lower half of the lanes take part
+ * @property {boolean} [isLow] true if only the nodes with the higher half of the ids take part
  */
 
 /**

@@ -71,9 +71,10 @@ export const focused = ({ selection, hover }, kind) =>
   [selection, hover].flatMap((target) => (target?.kind === kind ? target.id : []));
 
 /**
+ * The last tick to draw: the end of the window, but on the stage no later than the playhead.
  * @param {SpacetimeScene} scene
  * @param {{ until: number }} layout
- * @returns {number} the last tick that is drawn
+ * @returns {number}
  */
 export const lastDrawn = ({ isOnStage, now }, { until }) =>
   isOnStage ? Math.min(now, until) : until;

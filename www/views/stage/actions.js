@@ -53,7 +53,7 @@ const SPLIT = {
   name: 'split',
   edit(moment, picked) {
     const groups = moment.run.index.faults.groups(moment.now);
-    // A client that reaches all nodes is in no group.
+    // Ignore clients that can reach all nodes, because they belong to no group.
     const nodes = picked.filter((id) => groups.some((group) => group.includes(id)));
     const isPicked = (/** @type {number} */ id) => nodes.includes(id);
     const divides = groups.some((group) => group.some(isPicked) && !group.every(isPicked));

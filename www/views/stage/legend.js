@@ -28,7 +28,7 @@ import { sum } from './scene.js';
  *   shortened
  */
 
-/** A stage is narrow below this width. */
+/** A stage counts as narrow below this width, in px. */
 export const NARROW = 640;
 /** The height of the legend in px, enough for two rows. */
 export const LEGEND_HEIGHT = 40;
@@ -102,7 +102,7 @@ export function legendOf(frame) {
 }
 
 /**
- * Draws as many entries as fit.
+ * Draws a legend, shortening or dropping entries that do not fit.
  * @param {Pen} pen
  * @param {Entry[]} entries
  * @param {Size} size

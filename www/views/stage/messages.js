@@ -84,6 +84,7 @@ export function locateMessages(scene, layout, renderer) {
 }
 
 /**
+ * How much of its transit time a message has used at the playhead.
  * @param {Scene} scene
  * @param {number} id
  * @returns {number} 0 at departure, 1 at arrival
@@ -94,9 +95,10 @@ export function progress({ trace, now }, id) {
 }
 
 /**
+ * The fraction of its route that a message travels: 1, unless a cut link stops it.
  * @param {Scene} scene
  * @param {number} id
- * @returns {number} the share of its route that a message travels
+ * @returns {number}
  */
 export function reachOf({ trace: { header, messages }, index }, id) {
   const { outcome, departed, from, to } = messages;

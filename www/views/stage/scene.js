@@ -139,9 +139,10 @@ export function highlightOf({ selection, hover, remarked, picked }, kind, id) {
 }
 
 /**
+ * How a node is faulty at the playhead; null if it is not.
  * @param {Scene} scene
  * @param {number} id
- * @returns {'byzantine' | 'crash' | null} how a node is faulty
+ * @returns {'byzantine' | 'crash' | null}
  */
 export function faultOf(scene, id) {
   if (!scene.index.faults.faulty(scene.now, id)) return null;

@@ -86,7 +86,7 @@ export function narrate(run, { start, events, end }) {
 /**
  * Merges short entries of one moment, and removes those that only repeat the entry before them.
  * @param {Entry[]} entries
- * @returns {Entry[]} by time
+ * @returns {Entry[]} sorted by time
  */
 function joined(entries) {
   /** @type {Entry[]} */
@@ -267,7 +267,7 @@ export const firstEvent = (run, events, names) =>
   Array.from(events.subarray(0, 1), (event) => ({ ...eventEntry(run, event), names }));
 
 /**
- * How many nodes take part, and which are Byzantine.
+ * Sentences that say how many nodes take part, and which are Byzantine.
  * @param {Run} run
  */
 export function participantsText({ trace: { header } }) {

@@ -273,7 +273,7 @@ function drawTable(pen, graph) {
   /**
    * @param {'heard' | 'votes'} name
    * @param {number} left
-   * @param {(number[] | null)[]} rows counts by value
+   * @param {(number[] | null)[]} rows for each row, the counts by value code
    */
   function drawCounts(name, left, rows) {
     pen.text(t(`graph-column.${name}`), left + COLUMN[name], -LINE - 4, 'graph-name');

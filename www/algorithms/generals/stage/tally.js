@@ -73,8 +73,8 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
  * @param {Scene} scene
  * @param {Ring} layout
  * @param {number} id
- * @param {string} text  the longest that a camp may show
- * @param {number} width  for the text, in px
+ * @param {string} text the longest text that a camp may show
+ * @param {number} width the available width, in px
  * @returns {boolean}
  */
 function hasNumbers(scene, { scale }, id, text, width) {
@@ -168,8 +168,9 @@ export function drawScrolls(pen, count) {
 }
 
 /**
+ * Rounds up to the next of 1, 2, 5, 10, 20, and so on.
  * @param {number} least
- * @returns {number} the first of 1, 2, 5, 10, 20, ... that is not smaller
+ * @returns {number}
  */
 function niceStep(least) {
   let step = 1;

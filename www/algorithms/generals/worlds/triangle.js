@@ -22,13 +22,13 @@ import { straightRoute } from '../../../views/stage/route.js';
 
 /** The tents of a group have merged after this fraction of the run. */
 const MERGE = 0.3;
-/** How far apart the tents of a group stand, at scale 1. */
+/** The distance between the tents of a group, in px at scale 1. */
 const SPACING = 50;
 /** The minimum picture width, in px, for writing names and values as words. */
 const WORDS_FROM = 250;
 /** If groups are closer than this to the middle, in px, the arrows between them run below them. */
 const ARROW_ROOM_MIN = 26;
-/** An arrow up to this length has no room for a word, in px. */
+/** An arrow up to this length, in px, gets a letter instead of a word. */
 const SHORT_ARROW_MAX = 80;
 /** The arrows of the triangle, as pairs of sending and receiving corner. */
 const SIDES = [

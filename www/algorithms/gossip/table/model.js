@@ -215,8 +215,8 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
 /** @typedef {{rank: number, payment: Payment, value: number, since: number}} Entry */
 /** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
 /**
- * @typedef {Entry & {differs: Difference, there: number | null}} Marked `there` is its rank in the
- *   other store
+ * @typedef {Entry & {differs: Difference, there: number | null}} Marked a store entry with how it
+ *   differs from the other store. `there` is its rank in that store
  */
 /**
  * The comparison of two nodes' stores. `both` counts the payments in both; `versions` and `places`

@@ -93,7 +93,7 @@ function kindOf({ scene, chain, isStale, isSecret }, position) {
  * @param {Pen} pen
  * @param {Point} from
  * @param {Point} to
- * @param {number} half a block's width
+ * @param {number} half half the width of a block
  */
 function connect(pen, from, to, half) {
   const start = from.x + half;

@@ -151,7 +151,8 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
   const state = unpaid ? 'lost' : shipped ? 'shipped' : isDown ? 'down' : 'waits';
   const name =
     payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
-  // A merchant that catches up may get more confirmations at once than it needs.
+  // Use the actual depth at shipment, because a merchant that catches up may get more confirmations
+  // at once than it needs.
   const atShipment = shipped && chain.depthIn(payment.id, shipped.head)?.depth;
   const args = { depth, confirmations: atShipment ?? ledger?.confirmations };
   const short = t(`blocks-merchant-${state}.short`, args);

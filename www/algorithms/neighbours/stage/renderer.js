@@ -118,7 +118,8 @@ function layOut(scene, size) {
   const top = LINE * lines + 4;
   // The table takes the place of the tally.
   const network = layOutDots(scene, rest, { top, hasTally: false });
-  // Among neighbours, a flag for each message would hide what one node hears.
+  // Limit the flags in a vote among neighbours, because they would hide the arrows of what one node
+  // hears.
   const figuresMax = isNeighbourVote(scene) ? FLAGS_MAX : network.figuresMax;
   return { ...network, figuresMax, size, rest, table, lines, hasBubble };
 }

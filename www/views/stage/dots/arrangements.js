@@ -112,9 +112,10 @@ function byForces(n, edges) {
 export const gridWidth = (n, edges) => edges.find(([one, two]) => one === 0 && two > 1)?.[1] ?? n;
 
 /**
+ * The positions of a grid graph's nodes, row by row.
  * @param {number} n
  * @param {[number, number][]} edges
- * @returns {Point[]} row by row
+ * @returns {Point[]}
  */
 function lattice(n, edges) {
   const width = gridWidth(n, edges);

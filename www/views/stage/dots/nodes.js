@@ -105,7 +105,7 @@ export function drawDisc(pen, r, value, isSquare = false) {
 
 /**
  * @param {Pen} pen
- * @param {number} r of the disc
+ * @param {number} r the radius of the node's disc
  */
 const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
 
