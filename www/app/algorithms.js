@@ -25,6 +25,9 @@ export const UIS = {
     (await Promise.all([import('../programs/index.js'), loadTranslations('programs')]))[0],
 };
 
-/** @type {import('../store/commands/open-run.js').LoadUi} */
+/**
+ * Loads the UI for an algorithm.
+ * @type {import('../store/commands/open-run.js').LoadUi}
+ */
 export const loadUi = async ({ algorithm, family }) =>
   (await withRetry(UIS[algorithm] ?? UIS[family])).default;

@@ -10,6 +10,7 @@
  */
 
 /**
+ * Creates the frame scheduler.
  * @param {(callback: (now: number) => void) => unknown} request such as requestAnimationFrame
  * @returns {Scheduler}
  */

@@ -13,6 +13,7 @@ import { sentenceOf } from '../views/story/sentence.js';
 /** @import { Store } from '../store/store.js' */
 
 /**
+ * Creates the functions that `window.automate()` returns.
  * @param {Store} store
  * @param {Commands} commands
  */

@@ -13,6 +13,7 @@ import { openFile } from '../ui/open-file.js';
 const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].includes('Files');
 
 /**
+ * Installs the drag-and-drop handlers on the document.
  * @param {HTMLElement} el the overlay
  * @param {Store} store
  * @param {{ commands: Commands, announce: (text: string) => void }} services

@@ -8,6 +8,7 @@ import { memoizeWeak } from '../trace/memoize.js';
 /** @import { Style } from './styles.js' */
 
 /**
+ * Creates a pen that draws on a canvas context, in the colours of a palette.
  * @param {CanvasRenderingContext2D} context
  * @param {Palette} palette
  * @returns {Pen}

@@ -3,7 +3,10 @@
 
 /** @typedef {Record<string, string>} Palette */
 
-/** @type {Palette} */
+/**
+ * The light theme's tokens, which are also the fallback for tokens that the page does not define.
+ * @type {Palette}
+ */
 export const LIGHT = Object.freeze({
   paper: '#faf7f1',
   surface: '#fffdf9',

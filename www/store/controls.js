@@ -118,7 +118,10 @@ export const sizeControls = (valid, { most, faultyMost = most - 1 }) => [
   },
 ];
 
-/** @param {Valid} valid */
+/**
+ * The slider for the probability that a message is lost.
+ * @param {Valid} valid
+ */
 export const lossControl = (valid) =>
   setting(valid, 'loss', {
     form: 'slider',
@@ -128,6 +131,7 @@ export const lossControl = (valid) =>
   });
 
 /**
+ * The slider for the message delay. Moving it replaces any delays by region.
  * @param {Valid} valid
  * @returns {Control}
  */

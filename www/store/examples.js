@@ -17,7 +17,10 @@ import { sameRun, withParams } from '../trace/scenario.js';
  * @property {string} text the scenario
  */
 
-/** @type {Example[]} */
+/**
+ * All examples, with their translated titles.
+ * @type {Example[]}
+ */
 export const EXAMPLES = suffixesOf('example-').flatMap((name) =>
   SCENARIOS.filter((scenario) => scenario.name === name).map((scenario) => ({
     ...scenario,

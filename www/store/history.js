@@ -23,6 +23,7 @@ export const NO_HISTORY = Object.freeze({ steps: [], at: -1 });
 const STEPS_MAX = 60;
 
 /**
+ * The current step of the undo history; null if the history is empty.
  * @param {History} history
  * @returns {Step | null}
  */

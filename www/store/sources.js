@@ -37,7 +37,10 @@ const fromChange = ({ edit, reducesMotion }, { lesson }) => ({
 /** @type {Source} */
 const CHANGE = { isEdit: true, isMadeHere: true, keeps: ['node'], start: fromChange };
 
-/** @type {Record<SourceName, Source>} */
+/**
+ * How the page treats a scenario from each source.
+ * @type {Record<SourceName, Source>}
+ */
 export const SOURCES = {
   link: { isExternal: true },
   file: { isExternal: true },

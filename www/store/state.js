@@ -167,7 +167,10 @@ import { clamp } from '../trace/clamp.js';
 /** The playback speeds that the user can choose, as multiples of the normal speed. */
 export const SPEEDS = Object.freeze([0.25, 1, 4]);
 
-/** @type {Check} */
+/**
+ * The state of the checker before any check.
+ * @type {Check}
+ */
 export const NO_CHECK = Object.freeze({
   text: '',
   isBusy: false,
@@ -267,6 +270,7 @@ export const showNotice = (code, message) => ({
 });
 
 /**
+ * Whether two selections are the same node or message, or both null.
  * @param {Target | null} a
  * @param {Target | null} b
  */

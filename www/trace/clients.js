@@ -27,6 +27,7 @@ import { tickOf } from './time.js';
 export const withoutClients = ({ n, clients }) => n - clients;
 
 /**
+ * Whether a node is a client.
  * @param {Pick<Header, 'n' | 'clients'>} header
  * @param {number} node
  */

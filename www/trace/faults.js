@@ -57,6 +57,7 @@ const KINDS = [
 ];
 
 /**
+ * Builds the fault queries of a run's index.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @returns {Faults}

@@ -120,6 +120,7 @@ export function withParams(text, changes) {
 }
 
 /**
+ * Removes keys from a scenario's text.
  * @param {string} text
  * @param {readonly string[]} keys
  */

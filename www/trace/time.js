@@ -3,6 +3,7 @@
 
 /** The number of ticks in a millisecond. One tick is a microsecond of simulated time. */
 export const MS = 1000;
+/** The number of ticks in a second. */
 export const SECOND = 1000 * MS;
 
 /** @type {Record<string, number>} */

@@ -30,6 +30,7 @@ const OPEN = { verdict: 'open' };
 export const hasCome = ({ ticks }, moment, tick) => Math.min(tickOf(moment), ticks) <= tick;
 
 /**
+ * Builds the timeline queries of a run's index.
  * @param {Trace} trace
  * @returns {Timeline}
  */

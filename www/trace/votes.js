@@ -84,6 +84,7 @@ export function valueCode(header, name) {
 }
 
 /**
+ * Builds the vote queries of a run's index.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @returns {VoteHistory}

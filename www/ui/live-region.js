@@ -5,6 +5,7 @@
 export const READING_MS = 1500;
 
 /**
+ * Creates the function that announces a text to screen readers.
  * @param {{ textContent: string | null }} region a polite live region
  * @param {(task: () => void, ms: number) => unknown} setTimer
  * @returns {(text: string) => void}

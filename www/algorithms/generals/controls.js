@@ -155,6 +155,7 @@ const messengerControls = (valid) => [
 ];
 
 /**
+ * The controls for OM(m), or for the two generals problem.
  * @param {Valid} valid
  * @returns {Control[]}
  */

@@ -42,6 +42,7 @@ function onLeaving(el, isShown, close) {
 }
 
 /**
+ * Mounts the dialog, and opens or closes it as `state.dialog` changes.
  * @param {HTMLDialogElement} el
  * @param {Store} store
  * @param {{ commands: Commands, href: () => string,

@@ -129,6 +129,7 @@ const objections = ({ errors, notices }) => [
 ];
 
 /**
+ * Creates the Settings dialog. `open` is called when it opens, and `body` renders it.
  * @param {Store} store
  * @param {{ commands: Commands }} services
  * @param {() => void} redraw

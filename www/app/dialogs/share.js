@@ -49,6 +49,7 @@ const section = (name, content) => html`<details name="share">
   <summary data-action=${name}>${t(`share-part.${name}`)}</summary>${content}</details>`;
 
 /**
+ * Creates the Share dialog. `open` is called when it opens, and `body` renders it.
  * @param {Store} store
  * @param {{ href: () => string, commands: import('../../store/commands/index.js').Commands }} services
  * @param {() => void} redraw

@@ -28,6 +28,7 @@ const EPOCHS = ['term', 'view', 'ballot'];
 const LEADERS = ['leader', 'primary', 'coordinator'];
 /** Fields that have a dedicated place on a card, rather than an ordinary line. */
 const PLACED = ['role', 'value', 'log', 'committed', 'quorum'];
+/** A card shows at most this many tallies. */
 export const TALLIES_MAX = 2;
 /**
  * The maximum length of a timer's name on a card. A longer one would overlap the field beside it.

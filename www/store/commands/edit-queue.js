@@ -9,7 +9,10 @@
 
 /** @typedef {ReturnType<typeof createEditQueue>} EditQueue */
 
-/** @param {ReturnType<typeof createOpenRun>} runs */
+/**
+ * Creates the edit queue around the commands that open runs.
+ * @param {ReturnType<typeof createOpenRun>} runs
+ */
 export function createEditQueue(runs) {
   /**
    * `end` resolves when the last queued task has had its turn. Replacing this object drops all

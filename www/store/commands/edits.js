@@ -26,6 +26,7 @@ export function momentOf(store) {
 export const outdatedEdit = () => showNotice('OUTDATED', t('notice-outdated-edit'));
 
 /**
+ * Creates the commands `undo`, `redo`, `editRun` and `toggleComparison`.
  * @param {Store} store
  * @param {Client} client
  * @param {EditQueue} queue

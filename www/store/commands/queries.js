@@ -10,6 +10,7 @@ import { latest } from './task.js';
 const THROTTLE_MS = 120;
 
 /**
+ * Creates the commands `createQuery` and `query`.
  * @param {Store} store
  * @param {Client} client
  * @param {(ms: number) => Promise<void>} sleep

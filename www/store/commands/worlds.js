@@ -15,6 +15,7 @@ const drawnAs = (header) =>
     : header;
 
 /**
+ * Creates the command `computeRuns`, which simulates several scenarios without displaying them.
  * @param {Client} client a separate client from the one that holds the displayed run
  * @param {import('./open-run.js').LoadUi} loadUi
  */

@@ -8,6 +8,7 @@ import { labelOf, optionName } from '../../ui/fields.js';
 /** @import { RunSet } from '../../pkg/types.js' */
 /** @import { Axis } from '../../store/algorithm-ui.js' */
 
+/** The factor that converts the core's per-mille values (suffix `_pm`) to fractions. */
 export const PER_MILLE = 1e-3;
 
 /** @param {number} value */

@@ -24,6 +24,7 @@ import { phasesOf } from './phases.js';
  *   line with the texts
  */
 
+/** The maximum zoom, as a power of two. */
 export const ZOOM_MAX = 7;
 /**
  * The length in px of one step of each time scale, without zoom. The scale "time" has a single

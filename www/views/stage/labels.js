@@ -17,6 +17,7 @@ const LABELS_MAX = 40;
 const GAPS = [2, 9];
 
 /**
+ * Places and draws the labels of the messages in a frame.
  * @param {Pen} pen
  * @param {Frame} frame
  */

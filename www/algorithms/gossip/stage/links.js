@@ -18,7 +18,10 @@ const ARROWS_MAX = 24;
 /** How long an undelivered message is marked, in milliseconds at normal speed. */
 const UNDELIVERED_MS = 700;
 
-/** @type {typeof linkStyle} */
+/**
+ * The style name of a gossip link, which shows whether its ends listen to each other.
+ * @type {typeof linkStyle}
+ */
 export function connectionStyle(scene, ends) {
   const { links } = queriesOf(scene).network;
   const ways = links.recorded ? links.ways(scene.now, ...ends) : 2;

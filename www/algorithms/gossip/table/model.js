@@ -31,10 +31,9 @@ export const DEFAULT_TABLE = {
   cell: null,
 };
 
-/**
- * The maximum number of columns (and below, rows) shown at once. More would be slow and unreadable.
- */
+/** The maximum number of columns shown at once. More would be slow and unreadable. */
 export const COLUMNS_MAX = 60;
+/** The maximum number of rows shown at once. */
 export const ROWS_MAX = 120;
 
 /**

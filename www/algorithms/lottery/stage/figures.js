@@ -10,6 +10,7 @@ import { boxAround } from '../../../draw/text-layout.js';
 const FACES = [[4], [0, 8], [0, 4, 8], [0, 2, 6, 8], [0, 2, 4, 6, 8], [0, 2, 3, 5, 6, 8]];
 const STAR =
   'M 0 -8 L 2 -2.6 L 7.6 -2.4 L 3.2 1.1 L 4.7 6.6 L 0 3.4 L -4.7 6.6 L -3.2 1.1 L -7.6 -2.4 L -2 -2.6 Z';
+/** The side of a die at scale 1, in px. */
 export const DIE_SIDE = 20;
 
 /**
