@@ -1,5 +1,6 @@
 // What the site downloads and when, and what happens if the network fails.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { run } from '../page/support/core.js';
@@ -31,6 +32,7 @@ test('a link loads only the core that it needs', async ({ page }) => {
     [FOUR, 'small'],
     [`v=2&z=${pack('alg=lottery&n=4')}`, 'small'],
     ['v=2&alg=raft&n=3', 'whole'],
+    ["v=2&alg=gossip&n=5&schedule=request-5-at-6ms('b')", 'whole'],
     [`v=2&z=${pack('alg=paxos&n=3')}`, 'whole'],
   ]) {
     await page.goto('about:blank');
@@ -39,6 +41,38 @@ test('a link loads only the core that it needs', async ({ page }) => {
     await page.locator('[data-action=settings]').click();
     await expect(page.locator('#note-seed')).toContainText('random');
     expect(cores.splice(0), text).toEqual([core]);
+  }
+});
+
+/** The source modules of each script and style sheet of the site, by its path. */
+const CHUNKS = new URL('../../www/pkg/chunks.json', import.meta.url);
+
+test('only a program loads www/programs, and only a lesson loads www/lessons', async ({ page }) => {
+  /** @type {Record<string, string[]>} */
+  const chunks = JSON.parse(readFileSync(CHUNKS, 'utf8'));
+  /** @type {string[]} */
+  const sources = [];
+  page.on('request', (request) => {
+    const [path] = request.url().match(/assets\/.*\.(js|css)$/) ?? [];
+    if (path) sources.push(...chunks[path]);
+  });
+  for (const [address, expected] of [
+    [`./#${FOUR}`, []],
+    ['./#v=2&alg=neighbours&n=9&t=1', []],
+    ['./#v=2&alg=lottery&n=4&t=1&strategy=private', []],
+    ['./#v=2&alg=raft&n=3', ['programs']],
+    ['./#lesson=three-generals.1', ['lessons']],
+  ]) {
+    await page.goto('about:blank');
+    await page.goto(String(address));
+    await shown(page).waitFor({ state: 'attached' });
+    // The page fetches its fonts last.
+    await page.locator('[data-fonts]').waitFor();
+    const loaded = sources.splice(0).join('\n');
+    const features = ['programs', 'lessons'].filter((name) =>
+      new RegExp(`/www/${name}/|catalog/\\w+_${name}`).test(loaded),
+    );
+    expect(features, String(address)).toEqual(expected);
   }
 });
 

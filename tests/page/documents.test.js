@@ -109,9 +109,11 @@ test('the build driver and Cargo have every command that the documents name', ()
     verbs.filter((verb) => !help.includes(`\ncargo xtask ${verb} `)),
     [],
   );
-  const tests = found(/cargo test --test core (\w+)/g).map(({ part }) => `tests/core/${part}.rs`);
+  const tests = found(/cargo test --test core ([\w:]+)/g).map(
+    ({ part }) => `tests/core/${part.replace(/::$/, '').replaceAll('::', '/')}`,
+  );
   assert.deepEqual(
-    tests.filter((path) => !existsSync(new URL(path, ROOT))),
+    tests.filter((path) => ![path, `${path}.rs`].some((name) => existsSync(new URL(name, ROOT)))),
     [],
   );
 });

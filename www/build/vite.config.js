@@ -1,5 +1,6 @@
 // What Vite builds: the page, the same page in one file, and the script of the engine's worker.
 
+import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { catalogs } from './catalogs.js';
 import { oneFile } from './one-file.js';
@@ -66,12 +67,30 @@ const preloadPage = {
 };
 
 /**
+ * Records the source modules of each chunk in www/pkg/chunks.json. With that list,
+ * tests/browser/loading.spec.js checks which sources a link downloads.
+ * @type {import('vite').Plugin}
+ */
+const listChunks = {
+  name: 'bivouac-list-chunks',
+  generateBundle(_, bundle) {
+    const sources = Object.values(bundle).flatMap((chunk) => {
+      if (chunk.type !== 'chunk') return [];
+      const styles = chunk.moduleIds.filter((id) => id.endsWith('.css'));
+      const sheets = [...(chunk.viteMetadata?.importedCss ?? [])];
+      return [[chunk.fileName, chunk.moduleIds], ...sheets.map((sheet) => [sheet, styles])];
+    });
+    writeFileSync(`${root}/pkg/chunks.json`, JSON.stringify(Object.fromEntries(sources)));
+  },
+};
+
+/**
  * The page in many files.
  * @type {UserConfig}
  */
 export const page = {
   ...shared,
-  plugins: [catalogs, preloadPage, pagePolicy],
+  plugins: [catalogs, preloadPage, pagePolicy, listChunks],
   build: {
     emptyOutDir: true,
     target,

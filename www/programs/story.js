@@ -5,7 +5,6 @@ import { t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
 import { historyOf, withoutClients } from '../trace/clients.js';
 import { clipped, shortText } from '../trace/fields.js';
-import { memoizeWeak } from '../trace/memoize.js';
 import { fieldHistory, stateAt } from '../trace/node-state.js';
 import { earlierFirst } from '../trace/time.js';
 import { sentences } from '../ui/events.js';
@@ -19,7 +18,7 @@ import {
   inputsText,
   lieEntries,
 } from '../views/story/decisions.js';
-import { firstAfterEachFault, participantsText, narrate } from '../views/story/entries.js';
+import { firstAfterEachFault, participantsText, defineStory } from '../views/story/entries.js';
 import { cardOf, formatOf, isLeader } from './cards/content.js';
 import { committedBy, isReplicatedLog } from './cards/logs.js';
 
@@ -39,19 +38,17 @@ const COMMANDS_MAX = 6;
 /** The most characters of a role, an operation or a result. */
 const TEXT_MAX = 32;
 
-export const story = memoizeWeak((/** @type {Run} */ run) =>
-  narrate(run, {
-    start: startText(run),
-    events: [
-      ...lieEntries(run, run.index.lies),
-      ...roleEntries(run),
-      ...commitEntries(run),
-      ...commandEntries(run),
-      ...decisionEntries(run, decisionsOf(run)),
-    ],
-    end: endText(run),
-  }),
-);
+export const story = defineStory((run) => ({
+  start: startText(run),
+  events: [
+    ...lieEntries(run, run.index.lies),
+    ...roleEntries(run),
+    ...commitEntries(run),
+    ...commandEntries(run),
+    ...decisionEntries(run, decisionsOf(run)),
+  ],
+  end: endText(run),
+}));
 
 /** @param {Run} run */
 function endText(run) {

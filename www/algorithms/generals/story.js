@@ -4,7 +4,6 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { present } from '../../trace/decode.js';
-import { memoizeWeak } from '../../trace/memoize.js';
 import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../ui/names.js';
@@ -16,7 +15,7 @@ import {
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { eventEntry, participantsText, narrate } from '../../views/story/entries.js';
+import { eventEntry, participantsText, defineStory } from '../../views/story/entries.js';
 import { COMMANDER, isFlat, isOral, reportOf, silencesOf } from './orders.js';
 import { votesOf } from './votes.js';
 
@@ -24,13 +23,11 @@ import { votesOf } from './votes.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
-export const story = memoizeWeak((/** @type {Run} */ run) =>
-  narrate(run, {
-    start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
-    events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
-    end: endText(run),
-  }),
-);
+export const story = defineStory((run) => ({
+  start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
+  events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
+  end: endText(run),
+}));
 
 /**
  * How many of the lieutenants that are loyal and running at a tick have decided.

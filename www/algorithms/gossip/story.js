@@ -8,7 +8,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
-import { firstEvent, participantsText, narrate } from '../../views/story/entries.js';
+import { firstEvent, participantsText, defineStory } from '../../views/story/entries.js';
 import { countPayments, shareHeld } from './counts.js';
 import { paymentName } from './names.js';
 import { queriesOf } from './queries.js';
@@ -37,13 +37,11 @@ export function paymentEntries(run) {
   ];
 }
 
-export const story = memoizeWeak((/** @type {Run} */ run) =>
-  narrate(run, {
-    start: sentences(participantsText(run), t('story-gossip')),
-    events: [...paymentEntries(run), ...spreadEntries(run)],
-    end: gossipEndText(run),
-  }),
-);
+export const story = defineStory((run) => ({
+  start: sentences(participantsText(run), t('story-gossip')),
+  events: [...paymentEntries(run), ...spreadEntries(run)],
+  end: gossipEndText(run),
+}));
 
 /** @type {NonNullable<AlgorithmUi['status']>} */
 export function status(run, tick) {

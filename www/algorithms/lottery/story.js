@@ -5,9 +5,8 @@ import { groupBy } from '../../trace/binary-search.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf, nodesText } from '../../ui/names.js';
-import { firstAfterEachFault, narrate } from '../../views/story/entries.js';
+import { firstAfterEachFault, defineStory } from '../../views/story/entries.js';
 import { sum } from '../../views/stage/scene.js';
-import { memoizeWeak } from '../../trace/memoize.js';
 import { paymentEntries } from '../gossip/story.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
@@ -22,13 +21,11 @@ import { queriesOf } from '../gossip/queries.js';
 /** So many forks, publications and changes of chain are reported, from the start and after a fault. */
 const REPORTED_MAX = 2;
 
-export const story = memoizeWeak((/** @type {Run} */ run) =>
-  narrate(run, {
-    start: minersText(run),
-    events: [...paymentEntries(run), ...chainEntries(run, chainOf(run))],
-    end: chainsText(run),
-  }),
-);
+export const story = defineStory((run) => ({
+  start: minersText(run),
+  events: [...paymentEntries(run), ...chainEntries(run, chainOf(run))],
+  end: chainsText(run),
+}));
 
 /** @type {(run: Run, tick: number) => string} */
 export const status = (run, tick) =>

@@ -2,7 +2,6 @@
 
 import { t } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
-import { memoizeWeak } from '../../trace/memoize.js';
 import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
@@ -14,7 +13,7 @@ import {
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { firstEvent, narrate } from '../../views/story/entries.js';
+import { firstEvent, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
 import { roundsOver } from './turns.js';
 
@@ -24,11 +23,8 @@ import { roundsOver } from './turns.js';
 /** Of the rounds in which values change, the story reports these, and the last one. */
 const REPORTED = [1, 2, 3, 10, 100, 1000];
 
-/**
- * The Story of a majority vote or of Ben-Or.
- * @type {(run: Run) => Entry[]}
- */
-export const story = memoizeWeak((run) => {
+/** The Story of a majority vote or of Ben-Or. */
+export const story = defineStory((run) => {
   const { header, events } = run.trace;
   const { algorithm, settings } = header;
   const kinds = byKind(run.trace);
@@ -36,7 +32,7 @@ export const story = memoizeWeak((run) => {
   const decides = settings.stop !== 'agreed';
   const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
-  return narrate(run, {
+  return {
     start: inputsText(run),
     events: [
       { tick: 0, text: t(`story-rule.${algorithm}`, { rule: settings.rule }) },
@@ -55,7 +51,7 @@ export const story = memoizeWeak((run) => {
       agreementText(run),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
-  });
+  };
 });
 
 /**

@@ -6,6 +6,7 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { withoutClients } from '../../trace/clients.js';
 import { byKind } from '../../trace/events-by-kind.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { eventText, failureText, sentences } from '../../ui/events.js';
 import { nodesText } from '../../ui/names.js';
@@ -38,14 +39,23 @@ const FAULTS_MAX = 6;
 const JOINED_MAX = 150;
 
 /**
- * @param {Run} run
- * @param {object} told what the family tells
- * @param {string} told.start
- * @param {Entry[]} told.events in any order; those of one tick stay in this one
- * @param {string} told.end without the violations and the limit
- * @returns {Entry[]} by time
+ * What an algorithm's UI narrates about a run.
+ * @typedef {object} Narrative
+ * @property {string} start the text of the first entry
+ * @property {Entry[]} events in any order; entries with the same tick keep their order
+ * @property {string} end the text of the last entry, without the violations and the limit
  */
-export function narrate(run, { start, events, end }) {
+
+/**
+ * Makes the `story` of an algorithm's UI. The story adds the faults, the violations and the limit to
+ * the algorithm's narrative, is sorted by time, and is cached for each run.
+ * @param {(run: Run) => Narrative} narrate
+ */
+export const defineStory = (narrate) =>
+  memoizeWeak((/** @type {Run} */ run) => completed(run, narrate(run)));
+
+/** @type {(run: Run, narrative: Narrative) => Entry[]} */
+function completed(run, { start, events, end }) {
   const { ticks, settings } = run.trace.header;
   const faults = faultsOf(run);
   // Within a tick, a message is sent before a fault hits it, and a crash ends what its node does.
