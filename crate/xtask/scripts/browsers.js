@@ -56,6 +56,32 @@ export const PROGRAMS = {
  */
 export const find = (name) => env[name.toUpperCase()] ?? PROGRAMS[name].paths.find(existsSync);
 
+/** Features of Chromium that the tests switch off. */
+const DISABLED_FEATURES = [
+  // The whole browser starts renderers for its own toolbar in each new context, which is slow.
+  'InitialWebUI',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  'WebUIOmniboxPopup',
+  'WebUIReloadButton',
+  // Our `--disable-features` replaces that of Playwright, so we repeat what Playwright relies on.
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'BlockOriginHeaderModificationOnRedirect',
+  'DestroyProfileOnBrowserClose',
+  'DialMediaRouteProvider',
+  'GlobalMediaControls',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'ThirdPartyStoragePartitioning',
+  'Translate',
+];
+
 /** How Playwright starts Chromium. */
 export const chromiumOptions = () => ({
   executablePath: find('chromium'),
@@ -69,6 +95,7 @@ export const chromiumOptions = () => ({
     '--disable-background-networking',
     '--disable-component-update',
     '--disable-sync',
+    `--disable-features=${DISABLED_FEATURES}`,
     // Else the headless shell crashes when WebAssembly reads outside its memory.
     '--js-flags=--wasm-enforce-bounds-checks',
   ],

@@ -115,11 +115,16 @@ pub(crate) fn printed(command: &mut Command, read: fn(&str) -> Counts) -> Result
 pub(crate) fn reported(command: &mut Command, report: &Path) -> Result<Counts> {
     let (_, success) = shell::tee(command)?;
     let text = std::fs::read(report).context("Playwright left no report")?;
-    let stats = &serde_json::from_slice::<Value>(&text)?["stats"];
-    let number = |key: &str| stats[key].as_u64().unwrap_or(0);
+    Ok(with_status(playwright(&serde_json::from_slice(&text)?), success))
+}
+
+/// Reads the totals of Playwright's JSON report.
+fn playwright(report: &Value) -> Counts {
+    let number = |key: &str| report["stats"][key].as_u64().unwrap_or(0);
     // A test that passes only when repeated counts as failed.
     let failed = number("unexpected") + number("flaky");
-    Ok(with_status(Counts::new(number("expected"), failed), success))
+    let skipped = skipped_tests("Playwright", number("skipped"), Vec::new());
+    Counts { passed: number("expected"), failed, skipped }
 }
 
 /// Adds one failure if the runner failed without a failed test, or ran no test at all.
@@ -128,8 +133,16 @@ fn with_status(counts: Counts, success: bool) -> Counts {
     Counts { failed: counts.failed + u64::from(silent), ..counts }
 }
 
+/// One entry for each of the `count` tests that a runner has skipped. The runner's total decides,
+/// so a test is also counted if it is missing from `named` because it gave no reason.
+fn skipped_tests(runner: &str, count: u64, mut named: Vec<String>) -> Vec<String> {
+    let count = named.len().max(count as usize);
+    named.resize(count, format!("a test in {runner}: see its output above"));
+    named
+}
+
 /// The name and the reason of each skipped test. A runner prints `marker` between the two.
-fn skipped(text: &str, marker: &str) -> Vec<String> {
+fn with_reasons(text: &str, marker: &str) -> Vec<String> {
     let tests = text.lines().filter_map(|line| line.split_once(marker));
     tests.map(|(name, reason)| format!("{name}: {reason}")).collect()
 }
@@ -141,7 +154,7 @@ pub(crate) fn cargo(text: &str) -> Counts {
         let parts = results.flat_map(|line| line.split([';', '.']));
         parts.filter_map(|part| part.strip_suffix(word)?.trim().parse::<u64>().ok()).sum()
     };
-    let skipped = skipped(text, " ... ignored, ");
+    let skipped = skipped_tests("Rust", number("ignored"), with_reasons(text, " ... ignored, "));
     Counts { passed: number("passed"), failed: number("failed"), skipped }
 }
 
@@ -152,7 +165,10 @@ pub(crate) fn node(text: &str) -> Counts {
         let number = |line: &str| line.trim().strip_prefix(word)?.trim().parse::<u64>().ok();
         lines.filter_map(number).sum()
     };
-    Counts::new(number("pass"), number("fail") + number("cancelled"))
+    // The totals omit a skipped suite, but each line about a skipped test or suite has this dash.
+    let named = text.lines().filter_map(|line| line.trim().strip_prefix("﹣ ")).map(String::from);
+    let skipped = skipped_tests("Node", number("skipped") + number("todo"), named.collect());
+    Counts { passed: number("pass"), failed: number("fail") + number("cancelled"), skipped }
 }
 
 /// Reads `Ran 4 tests in 3.2s` and `FAILED (failures=1, errors=1)` of Python's unittest.
@@ -165,16 +181,17 @@ pub(crate) fn unittest(text: &str) -> Counts {
     let ran: u64 = ran.filter_map(|count| count.parse::<u64>().ok()).sum();
     let failed = number("failures=") + number("errors=");
     let passed = ran.saturating_sub(failed + number("skipped="));
-    Counts { passed, failed, skipped: skipped(text, " ... skipped ") }
+    let skipped = skipped_tests("Python", number("skipped="), with_reasons(text, " ... skipped "));
+    Counts { passed, failed, skipped }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Counts, Tally, cargo, node, unittest, with_status};
+    use super::{Counts, Tally, cargo, node, playwright, unittest, with_status};
 
     #[test]
     fn every_result_of_cargo_is_summed() {
-        let text = "running 2 tests\ntest result: ok. 2 passed; 0 failed; 1 ignored; 0 measured\n\
+        let text = "running 2 tests\ntest result: ok. 2 passed; 0 failed; 0 ignored; 0 measured\n\
                     test result: FAILED. 39 passed; 1 failed; 0 ignored; 0 measured\n";
         assert_eq!(cargo(text), Counts::new(41, 1));
     }
@@ -196,6 +213,20 @@ mod tests {
     }
 
     #[test]
+    fn a_test_that_any_runner_skips_without_a_reason_is_counted() {
+        for counts in [
+            cargo("test a ... ignored\ntest result: ok. 2 passed; 0 failed; 1 ignored\n"),
+            node("ℹ pass 2\nℹ fail 0\nℹ skipped 1\nℹ todo 0\n"),
+            node("ℹ pass 2\nℹ fail 0\nℹ skipped 0\nℹ todo 1\n"),
+            node("﹣ a suite (0.2ms) # SKIP\nℹ pass 2\nℹ fail 0\nℹ skipped 0\n"),
+            unittest("Ran 3 tests in 3.2s\n\nOK (skipped=1)\n"),
+            playwright(&serde_json::json!({ "stats": { "expected": 2, "skipped": 1 } })),
+        ] {
+            assert_eq!((counts.passed, counts.failed, counts.skipped.len()), (2, 0, 1));
+        }
+    }
+
+    #[test]
     fn a_skipped_step_fails_only_on_request() {
         let mut tally = Tally::default();
         tally.skip("the page", &anyhow::anyhow!("no browser"));
@@ -214,8 +245,8 @@ mod tests {
     #[test]
     fn what_unittest_ran_and_failed_is_read() {
         assert_eq!(unittest("Ran 4 tests in 3.2s\n\nOK\n"), Counts::new(4, 0));
-        let text = "Ran 5 tests in 3.2s\n\nFAILED (failures=1, errors=2, skipped=1)\n";
-        assert_eq!(unittest(text), Counts::new(1, 3));
+        let text = "Ran 5 tests in 3.2s\n\nFAILED (failures=1, errors=2)\n";
+        assert_eq!(unittest(text), Counts::new(2, 3));
     }
 
     #[test]

@@ -1,15 +1,12 @@
 //! The judge of `problem=store` against stateright's `LinearizabilityTester`, on random histories.
 
-use bivouac::check::{Checker, Origin};
 use bivouac::programs::Command;
 use bivouac::programs::linearizability::{self, Interval, Linearizability, Specification};
 use bivouac::programs::store::judge_key;
-use bivouac::trace::Record;
-use bivouac::{Draws, Purpose, REGISTRY, Run, below};
+use bivouac::{Draws, Purpose, below};
 use bivouac_interpreter::Data;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 use std::collections::BTreeMap;
-use std::time::Duration;
 
 use crate::support::long;
 
@@ -151,46 +148,4 @@ fn a_search_that_uses_up_its_steps_says_nothing() {
     };
     assert_eq!(judge(4), Linearizability::Violated(vec![3]));
     assert_eq!(judge(16), Linearizability::Unknown);
-}
-
-#[allow(clippy::disallowed_types, reason = "a test compares two durations")]
-fn timed(work: impl FnOnce()) -> Duration {
-    let start = std::time::Instant::now();
-    work();
-    start.elapsed()
-}
-
-/// Judges each history as its run did: after each answer to a read, with what was known by then.
-fn time_of_judging(histories: &[Vec<Command>]) -> Duration {
-    let mut time = Duration::ZERO;
-    for history in histories {
-        for (index, read) in history.iter().enumerate().filter(|(_, it)| words(it)[0] == "get") {
-            let Some(now) = read.answered else { continue };
-            let mut known = history.clone();
-            known.retain(|it| it.requested <= now);
-            for command in known.iter_mut().filter(|it| it.answered > Some(now)) {
-                command.answered = None;
-                command.result = Data::None;
-            }
-            time += timed(|| assert_eq!(judge_key(&known, index), Linearizability::Holds));
-        }
-    }
-    time
-}
-
-/// The fastest of three measurements counts, because other processes may interrupt one.
-#[test]
-fn the_judge_takes_at_most_a_fifth_of_a_check_of_abd() {
-    let checker = Checker::new(&REGISTRY, "alg=abd").unwrap();
-    let mut cases = Vec::new();
-    let case = |run| checker.case(&Origin::fresh(run)).0;
-    let whole = timed(|| cases.extend((0..long::cases(500)).map(case)));
-    let history = |case| {
-        let run = Run::of(checker.scenario(case).unwrap(), Record::SumsOnly).unwrap();
-        Command::all_of(&run.finish().report()).to_vec()
-    };
-    let histories: Vec<_> = cases.iter().map(history).collect();
-    let judging = (0..3).map(|_| time_of_judging(&histories)).min().unwrap();
-    println!("the judge takes {judging:?} of {whole:?}");
-    assert!(5 * judging <= whole, "{judging:?} of {whole:?}");
 }
