@@ -85,15 +85,22 @@ const oldLinks = (name) =>
     .map((line) => line.split('\t'))
     .map(([old, scenario]) => ({ old, link: shareText({ scenario, now: 0 }) }));
 
-test('links of version 2 to OM(m), Ben-Or, gossip and programs open as they did', async () => {
-  const links = oldLinks('version-2/unchanged');
-  assert.equal(links.length, 100);
-  for (const { old, link } of links) {
-    const { store, openRun } = page();
-    await openRun(link, { from: 'link' });
-    assert.deepEqual([store.run()?.report.digest, store.state().notices], [old, []], link);
-  }
-});
+/** Some scenarios are random, and get a notice because a fault or an attack has no effect. */
+const NO_EFFECT = ['E_MISSED', 'ATTACK_OBSTACLE'];
+
+// The links of version 2 are to OM(m), Ben-Or, gossip and programs. The others cover all algorithms.
+for (const version of [2, 3, 4]) {
+  test(`100 links of ${version}.0.0 open with their digests and without a warning`, async () => {
+    const links = oldLinks(`version-${version}/unchanged`);
+    assert.equal(links.length, 100);
+    for (const { old, link } of links) {
+      const { store, openRun } = page();
+      await openRun(link, { from: 'link' });
+      const notices = store.state().notices.filter(({ code }) => !NO_EFFECT.includes(code));
+      assert.deepEqual([store.run()?.report.digest, notices], [old, []], link);
+    }
+  });
+}
 
 test('a link of version 2 whose run has changed says so', async () => {
   const changed = oldLinks('version-2/others').filter(
@@ -102,16 +109,6 @@ test('a link of version 2 whose run has changed says so', async () => {
   assert.ok(changed.length >= 10);
   for (const { link } of changed)
     assert.ok((await opened({ text: link })).codes.includes('CHANGED'), link);
-});
-
-test('links of 3.0.0 to all algorithms open with their digest and without a notice', async () => {
-  const links = oldLinks('version-3/unchanged');
-  assert.equal(links.length, 100);
-  for (const { old, link } of links) {
-    const { store, openRun } = page();
-    await openRun(link, { from: 'link' });
-    assert.deepEqual([store.run()?.report.digest, store.state().notices], [old, []], link);
-  }
 });
 
 test('a link of 3.0.0 whose run has changed says so', async () => {
