@@ -85,8 +85,8 @@ const oldLinks = (name) =>
     .map((line) => line.split('\t'))
     .map(([old, scenario]) => ({ old, link: shareText({ scenario, now: 0 }) }));
 
-/** Some scenarios are random, and get a notice because a fault or an attack has no effect. */
-const NO_EFFECT = ['E_MISSED', 'ATTACK_OBSTACLE'];
+/** Random scenarios can get these notices, about faults, attacks or graphs that make little sense. */
+const ADVICE = ['E_MISSED', 'ATTACK_OBSTACLE', 'GROUPS', 'APART'];
 
 // The links of version 2 are to OM(m), Ben-Or, gossip and programs. The others cover all algorithms.
 for (const version of [2, 3, 4]) {
@@ -96,7 +96,7 @@ for (const version of [2, 3, 4]) {
     for (const { old, link } of links) {
       const { store, openRun } = page();
       await openRun(link, { from: 'link' });
-      const notices = store.state().notices.filter(({ code }) => !NO_EFFECT.includes(code));
+      const notices = store.state().notices.filter(({ code }) => !ADVICE.includes(code));
       assert.deepEqual([store.run()?.report.digest, notices], [old, []], link);
     }
   });
