@@ -116,11 +116,13 @@ test('a link opens a view in its tab, and keys lead away from it and back', asyn
   await expect(page.locator('svg.tree')).toBeVisible();
 });
 
-test('Share shows the digest of the run', async ({ page }) => {
+test('Share shows the digest of the run, and a QR code', async ({ page }) => {
   await open(page);
   const digest = await page.locator('[data-digest]').getAttribute('data-digest');
   await page.keyboard.press('s');
   await expect(page.getByRole('dialog')).toContainText(`Digest of the run: ${digest}`);
+  await page.locator('[data-action=qr]').click();
+  await expect(page.locator('img.qr')).not.toHaveJSProperty('naturalWidth', 0);
 });
 
 test('in a wide frame, time runs from left to right, and the diagram scrolls that way', async ({

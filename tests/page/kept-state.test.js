@@ -1,5 +1,4 @@
-// What the reader must not lose: the contents of an error report, and the view and the QR code of a
-// link.
+// What the user must not lose: the contents of an error report, and the view of a link.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,7 +6,6 @@ import { isolateName } from '../../www/i18n/given-name.js';
 import { plainText } from '../../www/ui/values.js';
 import { addressOf, viewOptionsOf, readViewOptions } from '../../www/store/address.js';
 import { reportOf } from '../../www/views/notices.js';
-import { qrPath } from '../../www/ui/qr-code.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 
@@ -77,12 +75,4 @@ test('a name written from the right does not turn its sentence, and its braces a
   assert.equal(isolateName('שלום'), '\u2068שלום\u2069');
   const told = plainText(`${isolateName('{a:surrender}')} says {a}.`);
   assert.match(told, /^\{\u2060a:surrender\} says \w+\.$/);
-});
-
-test('a QR code has the three squares that a camera looks for', () => {
-  const { size, path } = qrPath(`https://host.example/#${LINK}`);
-  assert.ok(size >= 25 && (size - 17) % 4 === 0);
-  for (const corner of ['M0 0h7', `M${size - 7} 0h7`, `M0 ${size - 1}h7`]) {
-    assert.ok(path.includes(corner), corner);
-  }
 });

@@ -132,7 +132,7 @@ export function createPage(options) {
   // before each one, so that it hits up-to-date buttons and handlers.
   for (const type of ['keydown', 'pointerdown'])
     window.addEventListener(type, scheduler.flush, { capture: true });
-  const notice = { code: 'QUIET', key: null, message: t('notice-stalled') };
+  const notice = { code: 'QUIET', message: t('notice-stalled') };
   client.onStall = (stalled) => store.dispatch({ type: stalled ? 'notice' : 'dismiss', notice });
   applyTheme(store);
   allowTranslation();

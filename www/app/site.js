@@ -61,7 +61,7 @@ async function openAddress({ openRun, programs }, lessons) {
   const name = named || tooLong ? null : lessons.current();
   if (name) return lessons.openAddress({ name });
   const notice = tooLong
-    ? { code: 'E_LONG', key: null, message: t('notice-link-too-long', { max: LINK_MAX }) }
+    ? { code: 'E_LONG', message: t('notice-link-too-long', { max: LINK_MAX }) }
     : null;
   return openRun(named || FIRST_RUN, { from: 'link', notice });
 }

@@ -40,7 +40,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
    * @param {string} message
    */
   async function refuse(message) {
-    const notice = { code: 'E_LESSON', key: null, message };
+    const notice = { code: 'E_LESSON', message };
     await commands.openRun(firstRun, { from: 'link', notice });
   }
 

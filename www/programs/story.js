@@ -8,7 +8,7 @@ import { clipped, shortText } from '../trace/fields.js';
 import { fieldHistory, stateAt } from '../trace/node-state.js';
 import { earlierFirst } from '../trace/time.js';
 import { sentences } from '../ui/events.js';
-import { nodeNamesOf } from '../ui/names.js';
+import { nodeNamer, nodeText } from '../ui/names.js';
 import { valueText } from '../ui/values.js';
 import {
   agreementText,
@@ -109,7 +109,7 @@ function recordsOf(run, name) {
 function roleEntries(run) {
   const { trace, index } = run;
   const { epochName = '', usualRole } = formatOf(trace);
-  const { name } = nodeNamesOf(trace.header);
+  const name = nodeNamer(trace.header);
   const roles = changesOf(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
   const places = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
   const epochs = recordsOf(run, epochName).filter((one) => !places.has(`${one.tick} ${one.node}`));
@@ -143,7 +143,7 @@ function roleEntries(run) {
  * @returns {Entry[]}
  */
 function commitEntries(run) {
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   const commits = recordsOf(run, 'committed');
   return firstAfterEachFault(run, commits, CHANGES_MAX, ({ tick, node, value }) => ({
     tick,
@@ -157,7 +157,7 @@ function commitEntries(run) {
  * @returns {Entry[]}
  */
 function commandEntries(run) {
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   /**
    * @param {'requested' | 'answered'} moment
    * @returns {(command: Command) => Entry}
@@ -198,7 +198,7 @@ function logText(run, tick) {
       const { epoch } = cardOf({ trace, index, now: tick }, id);
       const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
       return t('story-leader', {
-        node: nodeNamesOf(trace.header).name(id),
+        node: nodeText(trace.header, id),
         epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
         reach: count === n ? 'all' : 2 * count > n ? 'majority' : 'minority',
         count,

@@ -11,7 +11,7 @@ import { sameRun } from '../trace/scenario.js';
  * @param {State} state
  * @returns {string}
  */
-export const baseScenario = ({ scenario, check: { opened } }) =>
+export const baseScenario = ({ scenario: shown, check: { opened } }, scenario = shown) =>
   opened && sameRun(opened.scenario, scenario) ? opened.base : scenario;
 
 /**

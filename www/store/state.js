@@ -40,7 +40,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {{ nodes: number[], value: string }} [stroke] the inputs that the user is painting
  * @property {import('../draw/pen.js').Point[]} [edge] the ends of the edge that the user is drawing
  */
-/** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
+/** @typedef {{ code: string, key?: string | null, message: string, detail?: string }} Notice */
 
 /**
  * The scenario that was opened last. Its run may not be shown yet.
@@ -259,7 +259,7 @@ export const usableSettings = ({ phase, preview }) =>
  */
 export const showNotice = (code, message) => ({
   type: 'notice',
-  notice: { code, key: null, message },
+  notice: { code, message },
 });
 
 /**

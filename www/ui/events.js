@@ -10,7 +10,7 @@ import { present } from '../trace/decode.js';
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
 import { valueName } from '../trace/votes.js';
-import { nodeNamesOf, nodesText, timeText } from './names.js';
+import { nodeNamer, nodeText, nodesText, timeText } from './names.js';
 import { coloredText, markedValue, shape } from './values.js';
 import { tickOf } from '../trace/time.js';
 
@@ -105,7 +105,7 @@ function variantsOf({ trace, index }, { id, node, peer, message }, own) {
  * @returns {string} empty if nobody signed it
  */
 export function signersText({ trace, index }, message) {
-  const names = index.signers(message).map(nodeNamesOf(trace.header).name);
+  const names = index.signers(message).map(nodeNamer(trace.header));
   if (names.length === 0) return '';
   const signers = names.reduce((earlier, next) => t('event-signed.chain', { earlier, next }));
   return t('event-signed', { signers });
@@ -119,7 +119,7 @@ export function signersText({ trace, index }, message) {
 function argumentsOf(run, event) {
   const { trace, index } = run;
   const { id, kind, node, peer, message, held } = event;
-  const { name } = nodeNamesOf(trace.header);
+  const name = nodeNamer(trace.header);
   const letter = kind === 'withhold' ? held : event.letter;
   const data = ['send', 'depart', 'arrive'].includes(kind) && valueFieldOf(trace, message);
   const value = markedValue(trace.header, data ? `${letter?.[0] ?? 'u'}:${data}` : letter);
@@ -200,7 +200,7 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
  * @param {number} event
  */
 export function eventWithOutput(run, event) {
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   const printed = printedByEvent(run).get(event) ?? [];
   return sentences(
     eventText(run, event),
@@ -250,7 +250,7 @@ export function eventButton(store, run, event, { classes = {}, isCurrent = false
 export function failureText({ report, trace }) {
   const failure = report.output?.error;
   if (!failure) return '';
-  const node = capitalize(nodeNamesOf(trace.header).name(failure.node));
+  const node = capitalize(nodeText(trace.header, failure.node));
   const time = timeText(tickOf(failure));
   return `${t('notice-program-failed', { node, time })} ${errorText(failure.error)}`;
 }

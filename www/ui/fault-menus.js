@@ -20,7 +20,7 @@ import { isClient, withoutClients } from '../trace/clients.js';
 import { kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
-import { nodeNamesOf, nodesText } from './names.js';
+import { nodeNamer, nodesText } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
 import { defineView, onSubmit } from './view.js';
@@ -51,7 +51,7 @@ const IN_TRANSIT_MAX = 8;
 export function menuOf(store, { editRun }) {
   const moment = momentOf(store);
   if (!moment) return null;
-  const { name } = nodeNamesOf(moment.run.trace.header);
+  const name = nodeNamer(moment.run.trace.header);
   return { ...moment, dispatch: store.dispatch, editRun, name };
 }
 
@@ -138,7 +138,7 @@ export function editText(
   { kind, node = 0, peer = 0, nodes = [node], count = nodes.length, value },
   run,
 ) {
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   return tFor(run.trace.header, `fault-edited.${kind}`, {
     node: name(node),
     peer: name(peer),

@@ -17,22 +17,23 @@ export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }
 );
 
 /**
- * Returns `{ name }`, where `name(node)` gives a node's name for use in a sentence, such as “node
- * 5”. A custom name replaces the number. An algorithm may have a special word for node 0, such as
- * “the commander”.
+ * A node's name for use in a sentence, such as “node 5”. A custom name replaces the number. An
+ * algorithm may have a special word for node 0, such as “the commander”.
  * @param {Pick<Header, 'family' | 'n' | 'clients' | 'names'>} header
+ * @param {number} node
  */
-export const nodeNamesOf = (header) => ({
-  /** @param {number} node */
-  name(node) {
-    const given = namesIn(header)[node];
-    const id = idFor(header, 'node-name');
-    if (node === 0 && !given && has(`${id}.first`)) return t(`${id}.first`);
-    return t(isClient(header, node) ? 'node-client' : id, {
-      name: given || String(node),
-    });
-  },
-});
+export function nodeText(header, node) {
+  const given = namesIn(header)[node];
+  const id = idFor(header, 'node-name');
+  if (node === 0 && !given && has(`${id}.first`)) return t(`${id}.first`);
+  return t(isClient(header, node) ? 'node-client' : id, { name: given || String(node) });
+}
+
+/**
+ * `nodeText` for one run, to name several of its nodes.
+ * @type {(header: Header) => (node: number) => string}
+ */
+export const nodeNamer = (header) => (node) => nodeText(header, node);
 
 /** A list of more nodes than this is replaced by a count, such as “20 nodes”. */
 export const LISTED_MAX = 7;
@@ -43,7 +44,7 @@ export const LISTED_MAX = 7;
  * @returns {string} such as "node 1", "nodes 1 and 2" or "20 nodes"
  */
 export function nodesText(header, nodes) {
-  if (nodes.length === 1) return nodeNamesOf(header).name(nodes[0]);
+  if (nodes.length === 1) return nodeText(header, nodes[0]);
   if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
   const [first, ...others] = nodes.toSorted((a, b) => a - b);
   if (first === 0 && has(`${idFor(header, 'node-name')}.first`))
@@ -59,7 +60,7 @@ export function nodesText(header, nodes) {
  */
 export function fullName({ preview }, node) {
   const valid = preview?.valid;
-  return valid ? capitalize(nodeNamesOf({ ...valid, n: valid.n + valid.clients }).name(node)) : '';
+  return valid ? capitalize(nodeText({ ...valid, n: valid.n + valid.clients }, node)) : '';
 }
 
 /**
@@ -86,7 +87,7 @@ export function titleOf(state) {
  * @returns {string} such as "Node 1 to node 2"
  */
 export function messageName({ header, messages }, id) {
-  const { name } = nodeNamesOf(header);
+  const name = nodeNamer(header);
   return t('name-message', { from: name(messages.from[id]), to: name(messages.to[id]) });
 }
 

@@ -151,7 +151,7 @@ export function coloredText(sentence) {
  * Renders a sentence about a scenario key. If the sentence begins with the key, the key is shown as
  * code.
  * @param {string} sentence
- * @param {string | null} key
+ * @param {string | null} [key]
  */
 export function withKeyAsCode(sentence, key) {
   if (!key || !sentence.startsWith(key) || !' :'.includes(sentence[key.length])) return sentence;

@@ -9,7 +9,7 @@ import { memoizeLast } from '../trace/memoize.js';
 import { decodeValue, keysOf } from '../trace/scenario.js';
 import { faultText } from '../ui/fault-menus.js';
 import { labelOf, optionName } from '../ui/fields.js';
-import { nodeNamesOf, nodesText, timeText } from '../ui/names.js';
+import { nodeNamer, nodesText, timeText } from '../ui/names.js';
 import { markedValue, plainText } from '../ui/values.js';
 import { SENTENCE_END } from './story/sentence.js';
 import { badges, summaryOf } from './verdicts.js';
@@ -42,7 +42,7 @@ const LISTS = {
       trace: { header },
     },
   }) {
-    const { name } = nodeNamesOf(header);
+    const name = nodeNamer(header);
     return header.inputs.map((value, node) =>
       t('comparison-input', {
         node: name(node),

@@ -9,9 +9,8 @@ import { worldRuns } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
 import { defineView, paintCanvas, pointIn, roomOf } from '../ui/view.js';
-import { spacetime } from './spacetime/renderer.js';
 import { sideOf } from './comparison.js';
-import { describeNode, drawFrame, frameOf, hitTest, layOut } from './stage/frame.js';
+import { describeNode, drawFrame, frameOf, hitTest, layoutCache } from './stage/frame.js';
 import { sceneOf } from './stage/scene.js';
 import { chooseOnStage } from './stage/view.js';
 import { definitionText, reasonText } from './verdicts.js';
@@ -22,7 +21,6 @@ import { definitionText, reasonText } from './verdicts.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Picture } from '../ui/picture.js' */
-/** @import { Arrangement } from './stage/frame.js' */
 /** @import { Frame, Scene } from './stage/scene.js' */
 
 /** @typedef {{ run: Run, tick: number, groupSize: number, scene: Scene }} World */
@@ -125,27 +123,9 @@ function card(state, world, i) {
 export const mount = defineView(({ el, store, update, signal }) => {
   // On a narrow stage, the user chooses which world is shown.
   el.closest('.stage')?.addEventListener('change', update, { signal });
-  /**
-   * Caches the layout of each run's small stage, for its most recent size.
-   * @type {WeakMap<Run, Arrangement>}
-   */
-  const arrangements = new WeakMap();
-
-  /**
-   * @param {World} world
-   * @param {Size} size
-   * @returns {Frame}
-   */
-  function stageOf({ run, scene }, size) {
-    const known = arrangements.get(run);
-    const fits =
-      known?.layout.size.width === size.width &&
-      known.layout.size.height === size.height &&
-      (known.renderer === spacetime) === scene.isSpacetime;
-    const arrangement = fits ? known : layOut(scene, size);
-    arrangements.set(run, arrangement);
-    return frameOf(scene, arrangement);
-  }
+  const layoutOf = layoutCache();
+  /** @type {(world: World, size: Size) => Frame} */
+  const stageOf = ({ scene }, size) => frameOf(scene, layoutOf(scene, size));
 
   /**
    * Handles a click. In the second run of a comparison it selects as on the stage.

@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { nodeNamesOf } from '../../ui/names.js';
+import { nodeNamer } from '../../ui/names.js';
 import { fact, section } from '../../views/details/parts.js';
 import { countsAt } from './counts.js';
 import { isOral } from './orders.js';
@@ -31,7 +31,7 @@ export const details = {
 
   message({ run: { trace, index } }, id) {
     const { header, messages } = trace;
-    const { name } = nodeNamesOf(header);
+    const name = nodeNamer(header);
     const path = [...index.path(id), messages.to[id]].map((node) => html`<li>${name(node)}</li>`);
     return {
       subtitle: t('details-message.round', { round: messages.round[id] }),

@@ -6,7 +6,7 @@ import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../draw/values.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
-import { nodeNamesOf } from '../../ui/names.js';
+import { nodeText } from '../../ui/names.js';
 import { coloredText, markedValue } from '../../ui/values.js';
 import { COMMANDER, isFlat, isOral } from './orders.js';
 import { votesOf } from './votes.js';
@@ -61,7 +61,7 @@ export function inboxTable(run, tick, node) {
     const how = { isWord: true, remark: run.index.isFalse(id) && remark };
     return html`<tr data-message=${id < 0 ? nothing : id}>
       <th scope="row" class=${classMap({ 'inbox-traitor': isTraitor })}
-        >${capitalize(nodeNamesOf(header).name(from))}${isTraitor ? traitor : nothing}</th>
+        >${capitalize(nodeText(header, from))}${isTraitor ? traitor : nothing}</th>
       <td>${isMissing ? t('stage-missing.short') : valueChip(header.values[vote?.value ?? -1], how)}</td></tr>`;
   }
   return html`<table><tbody>${senders.filter((from) => from !== node).map(row)}</tbody></table>`;
@@ -98,6 +98,6 @@ export function inboxSummary(run, tick, node) {
       t('stage-receipt', { number: messages.round[events.message[event]] - 1 }),
     ).join(', ');
   return html`<div class="inbox">
-    <b>${t('inbox-of', { node: nodeNamesOf(header).name(node) })}</b>
+    <b>${t('inbox-of', { node: nodeText(header, node) })}</b>
     ${isOral(run) ? resultLine(run, tick, node) : html`<p>${receipts() || '…'}</p>`}</div>`;
 }

@@ -5,7 +5,7 @@ import { html, noChange, nothing } from 'lit';
 import { ORIGIN } from '../../draw/points.js';
 import { t, tFor } from '../../i18n/index.js';
 import { listenerOf } from '../../trace/run.js';
-import { nodeNamesOf } from '../../ui/names.js';
+import { nodeText } from '../../ui/names.js';
 import { defineView, paint, roomOf, selectClicked, textScale, trackHover } from '../../ui/view.js';
 import { shownNode } from '../../views/details/parts.js';
 import { entry, falseKeyOf, lineSymbol, withLegend } from '../../views/stage/legend.js';
@@ -48,7 +48,7 @@ function treePart(scene, tree, height) {
   const votes = direct?.from.flatMap((from, i) =>
     direct.complete[i] === '1' && !isFlat(scene)
       ? t('tree-vote', {
-          node: nodeNamesOf(scene.trace.header).name(from),
+          node: nodeText(scene.trace.header, from),
           value: t(`value-${direct.answer[i]}.inline`),
         })
       : [],
@@ -67,7 +67,7 @@ function treePart(scene, tree, height) {
  */
 export function inboxContent(scene, node, tree, height) {
   const { header } = scene.trace;
-  return html`<b>${t('inbox-of', { node: nodeNamesOf(header).name(node) })}</b>
+  return html`<b>${t('inbox-of', { node: nodeText(header, node) })}</b>
     ${Number(header.settings.m) > 1 ? treePart(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
 }
 
@@ -91,7 +91,7 @@ export async function figure(scene, commands) {
   return withLegend(
     treePicture(scene, tree, FIGURE_TREE),
     [
-      { text: `${t('inbox-of', { node: nodeNamesOf(header).name(node) })}.` },
+      { text: `${t('inbox-of', { node: nodeText(header, node) })}.` },
       { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
       hidden > 0 && { text: t('tree-hidden', { count: hidden }) },
       symbol('a'),

@@ -6,7 +6,7 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { present } from '../../trace/decode.js';
 import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
-import { nodeNamesOf, nodesText } from '../../ui/names.js';
+import { nodeNamer, nodeText, nodesText } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import {
   decidedText,
@@ -120,7 +120,7 @@ function voteText(run, event) {
   const node = events.node[event];
   const [retreat, attack] = votesOf(run.trace).tally(events.time[event], node);
   const args = {
-    node: nodeNamesOf(header).name(node),
+    node: nodeText(header, node),
     attack,
     retreat,
     a: markedValue(header, 'a'),
@@ -173,7 +173,7 @@ function commanderOf(run, decision) {
  */
 export function event({ trace: { header }, index }, { node, message, letter }) {
   const sources = message === null ? [] : index.path(message).slice(0, -1);
-  const names = sources.map(nodeNamesOf(header).name);
+  const names = sources.map(nodeNamer(header));
   const value = markedValue(header, letter);
   const claim = names.reduce(
     (said, source) =>

@@ -4,7 +4,7 @@ import { formatPercent, t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { sentences } from '../../ui/events.js';
-import { nodeNamesOf, nodesText } from '../../ui/names.js';
+import { nodeNamer, nodeText, nodesText } from '../../ui/names.js';
 import { firstAfterEachFault, defineStory } from '../../views/story/entries.js';
 import { sum } from '../../views/stage/scene.js';
 import { paymentEntries } from '../gossip/story.js';
@@ -47,7 +47,7 @@ function minersText(run) {
     count,
     t(`story-lottery.${kind}`, {
       nodes: nodesText(header, attackers),
-      node: nodeNamesOf(header).name(attackers[0]),
+      node: nodeText(header, attackers[0]),
       share: formatPercent(sum(attackers.map((node) => share(0, node)))),
       strategy: header.settings.strategy,
     }),
@@ -64,7 +64,7 @@ function chainEntries(run, chain) {
   const secret = chain.blocks.filter(({ position }) => secrets.has(position));
   const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
   const open = chain.blocks.filter(({ position }) => !secrets.has(position));
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   /**
    * @param {string} id
    * @returns {(block: Block) => Entry}
@@ -96,7 +96,7 @@ function chainEntries(run, chain) {
  * @returns {Entry[]}
  */
 function forkEntries(run, chain, open) {
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   const siblings = [...groupBy(open, ({ parent }) => parent).values()];
   const forks = siblings
     .flatMap(([first, second]) => (second ? { ...second, first } : []))
@@ -128,7 +128,7 @@ function publicationEntries(run, chain, secret) {
   return firstAfterEachFault(run, publications, REPORTED_MAX, ({ tick, blocks }) => {
     const { miner, position } = blocks[blocks.length - 1];
     const text = t('story-publication', {
-      node: nodeNamesOf(run.trace.header).name(miner),
+      node: nodeText(run.trace.header, miner),
       name: chain.nameOf(position),
       height: chain.heightOf(publicTip(tick, tick - 1)),
       isInvalid: Boolean(secrets.get(position)?.isInvalid),
@@ -199,7 +199,7 @@ function merchantEntries(run, chain) {
   const block = chain.blocks[found.block];
   const args = {
     payment: nameInStory(payments, subject),
-    merchant: nodeNamesOf(run.trace.header).name(ledger.shop),
+    merchant: nodeText(run.trace.header, ledger.shop),
     confirmations: found.depth,
     name: chain.nameOf(block.position),
   };

@@ -2,6 +2,8 @@
 // for embedding. The link is copied to the clipboard when the dialog opens, if the browser allows
 // it.
 
+import { generate } from 'lean-qr';
+import { toSvgDataURL } from 'lean-qr/extras/svg';
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
@@ -14,12 +16,24 @@ import {
   withComparison,
 } from '../../store/address.js';
 import { scenarioToShare, shareText, withDigest } from '../../store/share-link.js';
-import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
 import { embedPart } from './embed.js';
 import { exportPart } from './export.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
+
+/** The longest link with a QR code. Beyond it, the squares are too small for a phone's camera. */
+const QR_MAX = 1000;
+
+/**
+ * Renders a link as a QR code, which is black on white in every theme.
+ * @param {string} link
+ */
+function qrCode(link) {
+  if (link.length > QR_MAX) return html`<p>${t('share-no-code')}</p>`;
+  const picture = toSvgDataURL(generate(link), { off: 'white' });
+  return html`<img class="qr" alt=${t('share-code')} src=${picture}>`;
+}
 
 /** Some mail and chat programs cut longer links. */
 const MAIL_MAX = 2000;
@@ -90,7 +104,7 @@ export function shareDialog(store, { href, commands }, redraw) {
     ${copyField(link, t('share-link'), 'share-link')}
     ${isLocal(link) ? html`<p data-share-local>${t('share-local')}</p>` : nothing}
     ${link.length > MAIL_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : nothing}
-    ${section('qr', link.length > QR_MAX ? html`<p>${t('share-no-code')}</p>` : qrPicture(link, t('share-code')))}`;
+    ${section('qr', qrCode(link))}`;
 
   return {
     open: () => copy(linkOf(store.state())),

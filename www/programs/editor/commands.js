@@ -238,7 +238,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       const { text } = store.state().program;
       return afterEdits(async (open) => {
         const state = store.state();
-        const base = baseScenario({ ...state, scenario: newestScenario(state) });
+        const base = baseScenario(state, newestScenario(state));
         const sized = withProgramText(withSizeOf(base, text), text);
         const fits = (await client.parse(sized, true).catch(() => null))?.ok;
         const withProgram = fits ? sized : withProgramText(base, text);

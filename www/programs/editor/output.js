@@ -6,7 +6,7 @@ import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { programOf } from '../../store/state.js';
-import { nodeNamesOf, timeText } from '../../ui/names.js';
+import { nodeNamer, nodeText, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
 import { hasCome } from '../../trace/timeline.js';
@@ -55,7 +55,7 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
   const source = program.split('\n');
   // It comes back after each corrected typing error, and must not be announced each time.
   const role = store.state().program.text === program ? 'alert' : nothing;
-  const where = { who: nodeNamesOf(header).name(node), when: timeText(tick) };
+  const where = { who: nodeText(header, node), when: timeText(tick) };
   const goToMoment = () => {
     store.dispatch({ type: 'seek', now: tick });
     store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
@@ -91,7 +91,7 @@ export function variables({ node, variables: all }, run) {
   const sorted = all
     .filter(({ name }) => name !== 'round')
     .sort((one, other) => Number(isBuiltIn(one)) - Number(isBuiltIn(other)));
-  return html`<h3>${t('editor-variables', { who: nodeNamesOf(run.trace.header).name(node) })}</h3>
+  return html`<h3>${t('editor-variables', { who: nodeText(run.trace.header, node) })}</h3>
     <dl class="program-variables">${sorted.map(
       ({ name, value, changed }) => html`<div class=${classMap({ changed })}><dt>me.${name}</dt>
         <dd>${value}${changed ? html` <b>${t('editor-changed')}</b>` : nothing}</dd></div>`,
@@ -106,7 +106,7 @@ export function variables({ node, variables: all }, run) {
 export function printed({ now }, run) {
   const lines = run.report.output?.printed.filter((line) => hasCome(run.trace.header, line, now));
   if (!lines?.length) return nothing;
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   const items = () =>
     lines.map(({ node, text }) => html`<li><b>${name(node)}</b> <code>${text}</code></li>`);
   return html`<h3>${t('editor-printed')}</h3><div class="program-printed" tabindex="0">

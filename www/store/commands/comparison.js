@@ -20,7 +20,7 @@ import { withoutParams } from '../../trace/scenario.js';
  */
 const resultOf = (comparison, message) => ({
   comparison,
-  notices: message ? [{ code: 'COMPARISON', key: null, message }] : [],
+  notices: message ? [{ code: 'COMPARISON', message }] : [],
 });
 
 /**

@@ -75,7 +75,7 @@ function removalNotice(before, after) {
   if (count > 0) gone.push('schedule');
   if (gone.length === 0) return null;
   const what = gone.map((key) => t(`control-removed.${key}`, { count })).join(', ');
-  return { code: 'REMOVED', key: null, message: t('control-removed', { what }) };
+  return { code: 'REMOVED', message: t('control-removed', { what }) };
 }
 
 /**
@@ -151,7 +151,7 @@ export function createChangeControl(store, client, { afterEdits }) {
   return (changesOf) =>
     afterEdits(async (open) => {
       const state = store.state();
-      const base = baseScenario({ ...state, scenario: newestScenario(state) });
+      const base = baseScenario(state, newestScenario(state));
       if (!state.isOpening || state.opened?.from !== 'controls') lastSeen = base;
       // Ignore a broken worker here: opening the run will report the failure.
       const text = await changed(base, changesOf).catch(() => base);

@@ -58,7 +58,7 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
       const error = preview?.errors.find(({ code }) => code !== 'E_COST');
       if (error) return store.dispatch(showNotice(error.code, errorText(error)));
       const message = t('fault-dropped', { count: dropped });
-      const notice = dropped > 0 && !lesson ? { code: 'REMOVED', key: null, message } : null;
+      const notice = dropped > 0 && !lesson ? { code: 'REMOVED', message } : null;
       await open(scenario, { from: 'faults', edit, notice, confirmed: true });
     });
   }

@@ -65,7 +65,7 @@ const HARMLESS = [
 ];
 
 /** @returns {Notice} */
-const mismatch = () => ({ code: 'MISMATCH', key: null, message: t('notice-not-shared') });
+const mismatch = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
 
 /**
  * The sentence that tells the user which value is used instead of an invalid setting, in an array
@@ -155,7 +155,7 @@ function failureOf(cause) {
   if (code === 'STOPPED') return { type: 'stop' };
   const detail = cause instanceof Error ? cause.message : String(cause);
   const message = t(`notice-failure.${has(`notice-failure.${code}`) ? code : 'other'}`, { detail });
-  return { type: 'failed', notice: { code, key: null, detail, message } };
+  return { type: 'failed', notice: { code, detail, message } };
 }
 
 /**

@@ -20,7 +20,7 @@ import { neighboursOf } from '../../trace/run.js';
 import { valueName } from '../../trace/votes.js';
 import { MS } from '../../trace/time.js';
 import { clamp } from '../../trace/clamp.js';
-import { messageName, namesIn, nodeName, nodeNamesOf, timeText } from '../../ui/names.js';
+import { messageName, namesIn, nodeName, nodeNamer, nodeText, timeText } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { sentences, signersText } from '../../ui/events.js';
 import { faultList, menuOf, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
@@ -57,7 +57,7 @@ const LISTED_NODES_MAX = 1000;
  */
 function nodeChoice({ store, run }, node) {
   const { header } = run.trace;
-  const { name } = nodeNamesOf(header);
+  const name = nodeNamer(header);
   /** @param {Event} event */
   const choose = (event) => {
     const id = clamp(Math.round(Number(inputValue(event))), 0, header.n - 1);
@@ -249,7 +249,7 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
   let status = outcome;
   if (REACHED.includes(outcome) && now < handled[id]) status = 'unread';
   if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : 'in-transit';
-  const to = nodeNamesOf(header).name(messages.to[id]);
+  const to = nodeText(header, messages.to[id]);
   const text = tFor(header, `details-outcome.${status}`, { to });
   return section(t('details-times'), facts(times), html`<p class="small">${text}</p>`);
 }

@@ -4,7 +4,7 @@
 
 import { cross } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { nodeNamesOf, nodesText } from '../../ui/names.js';
+import { nodeText, nodesText } from '../../ui/names.js';
 import { wordOf } from '../../ui/values.js';
 import { spacetime } from '../spacetime/renderer.js';
 import { drawLabels } from './labels.js';
@@ -34,6 +34,19 @@ const REACH = { message: 9, node: 20 };
 export function layOut(scene, size) {
   const renderer = scene.isSpacetime ? spacetime : scene.run.ui.renderer(scene);
   return { renderer, layout: renderer.layOut(scene, size) };
+}
+
+/** Returns a version of `layOut` that reuses a run's last layout until one of its inputs changes. */
+export function layoutCache() {
+  /** @type {WeakMap<Scene['run'], Arrangement & { key: string }>} */
+  const cache = new WeakMap();
+  return (/** @type {Scene} */ scene, /** @type {Size} */ size) => {
+    const { run, isSpacetime, hasIds, followedNode } = scene;
+    const key = [isSpacetime, hasIds, followedNode, size.width, size.height].join();
+    let last = cache.get(run);
+    if (last?.key !== key) cache.set(run, (last = { key, ...layOut(scene, size) }));
+    return last;
+  };
 }
 
 /**
@@ -167,7 +180,7 @@ export function describeNode(scene, id) {
   const { count } = scene.index.waiting(scene.now, id);
   const group = groupsOf(scene).find((ids) => ids.includes(id));
   return [
-    capitalize(nodeNamesOf(header).name(id)),
+    capitalize(nodeText(header, id)),
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
     ...scene.run.ui.describe(scene, id),

@@ -6,7 +6,7 @@ import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
 import { stepShows } from '../../store/lesson-state.js';
 import { defineView, paintCanvas, pointIn, roomOf, switchView, trackHover } from '../../ui/view.js';
-import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
+import { describeNode, drawFrame, frameOf, hitTest, layOut, layoutCache } from './frame.js';
 import { drawLegend, LEGEND_HEIGHT, legendOf, withLegend } from './legend.js';
 import { sceneOf } from './scene.js';
 
@@ -89,20 +89,6 @@ export const mount = defineView((host) => {
 function currentScene(store) {
   const run = store.run();
   return run && sceneOf(run, store.state());
-}
-
-/** Returns a version of `layOut` that recomputes only when an input of the layout changes. */
-function layoutCache() {
-  /** @type {{inputs: unknown[], arrangement: ReturnType<typeof layOut>} | undefined} */
-  let last;
-  return (/** @type {Scene} */ scene, /** @type {Size} */ size) => {
-    const { run, isSpacetime, hasIds, followedNode } = scene;
-    const { width, height } = size;
-    const inputs = [run, isSpacetime, hasIds, followedNode, width, height];
-    if (!last?.inputs.every((input, i) => input === inputs[i]))
-      last = { inputs, arrangement: layOut(scene, size) };
-    return last.arrangement;
-  };
 }
 
 /**

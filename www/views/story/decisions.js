@@ -6,7 +6,7 @@ import { present } from '../../trace/decode.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { runningHonest } from '../../trace/votes.js';
 import { eventText, sentences } from '../../ui/events.js';
-import { nodeNamesOf } from '../../ui/names.js';
+import { nodeNamer } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
 import { eventEntry, firstEvent, participantsText } from './entries.js';
 
@@ -40,7 +40,7 @@ export function inputsText(run) {
  */
 export function lieEntries(run, lies) {
   const { header, messages } = run.trace;
-  const { name } = nodeNamesOf(header);
+  const name = nodeNamer(header);
   const count = header.settings.strategy === 'honest' ? CHOSEN_LIES_MAX : 1;
   return Array.from(lies.subarray(0, count), (id) => ({
     // A message that departs at tick 0 is not visible yet, so show it halfway.

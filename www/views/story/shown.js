@@ -9,7 +9,7 @@ import { followedNode, isFiltered } from '../../store/lesson-state.js';
 import { worldRuns } from '../../store/state.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
-import { nodeNamesOf } from '../../ui/names.js';
+import { nodeText } from '../../ui/names.js';
 import { labelOf } from '../verdicts.js';
 import { wrongText } from './entries.js';
 
@@ -77,7 +77,7 @@ const compose = memoizeLast(
  */
 function followedText({ trace }, node) {
   if (node === null || !isFiltered({ followedNode: node, trace })) return null;
-  return t('story-followed', { node: nodeNamesOf(trace.header).name(node) });
+  return t('story-followed', { node: nodeText(trace.header, node) });
 }
 
 /**

@@ -7,7 +7,7 @@ import { t } from '../../../i18n/index.js';
 import { absent } from '../../../trace/decode.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
-import { nodeNamesOf } from '../../../ui/names.js';
+import { nodeText } from '../../../ui/names.js';
 import { decisionText, inboxSummary, valueChip } from '../inbox.js';
 import { COMMANDER, isOral, orderHeld } from '../orders.js';
 import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
@@ -135,7 +135,7 @@ function sameInboxes(worlds, follow) {
       );
     return nodes.filter(isSame).map((node) => {
       const { header } = run.trace;
-      const name = hasInboxes ? roleName(node) : nodeNamesOf(header).name(node);
+      const name = hasInboxes ? roleName(node) : nodeText(header, node);
       const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
       const names = { node: name, count, one: i + 1, other: i + 2 };
       return html`<li data-column=${hasInboxes ? 2 * i + node : nothing}>

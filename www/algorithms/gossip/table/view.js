@@ -9,7 +9,7 @@ import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js'
 import { upperBound } from '../../../trace/binary-search.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { queriesOf } from '../queries.js';
-import { namesIn, nodeName, nodeNamesOf, timeText } from '../../../ui/names.js';
+import { namesIn, nodeName, nodeText, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
 import { choiceButtons } from '../../../ui/fields.js';
 import * as icons from '../../../ui/icons.js';
@@ -123,7 +123,7 @@ function cellSentence({ table, now }, run, payment) {
   const { payments } = queriesOf(run);
   if (!table.cell || table.cell.payment !== payment.id) return null;
   const { node } = table.cell;
-  const who = capitalize(nodeNamesOf(run.trace.header).name(node));
+  const who = capitalize(nodeText(run.trace.header, node));
   const name = paymentName(payment);
   const held = payments.held(now, node, payment.position);
   const from = held?.from ?? null;
@@ -135,7 +135,7 @@ function cellSentence({ table, now }, run, payment) {
         since: timeText(held.since),
         delay: timeText(held.since - payment.tick),
         hasSender: from !== null,
-        sender: from === null ? '' : nodeNamesOf(run.trace.header).name(from),
+        sender: from === null ? '' : nodeText(run.trace.header, from),
       })
     : t('table-cell-none', { who, payment: name });
   return html`<p>${coloredText(received)}</p>`;

@@ -7,7 +7,7 @@ import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
-import { nodeNamesOf } from '../../../ui/names.js';
+import { nodeNamer } from '../../../ui/names.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { versionLetter } from '../../gossip/names.js';
@@ -172,7 +172,7 @@ function drawBlock(pen, tree, position, at) {
  */
 function subtitlesOf({ scene }, block) {
   if (!block) return [t('blocks-genesis')];
-  const { name } = nodeNamesOf(scene.trace.header);
+  const name = nodeNamer(scene.trace.header);
   return [name(block.miner), t('blocks-by', { name: String(block.miner) })];
 }
 

@@ -7,7 +7,7 @@ import { ORIGIN } from '../../../draw/points.js';
 import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
-import { nodeNamesOf } from '../../../ui/names.js';
+import { nodeText } from '../../../ui/names.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { highlightOf } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
@@ -125,7 +125,7 @@ function drawPanel(pen, tree, node, hasWon) {
 
   const size = Math.max(TEXT_MIN, Math.min(0.55 * line, panel.width / 10));
   const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
-  const name = scene.names[node] || capitalize(nodeNamesOf(scene.trace.header).name(node));
+  const name = scene.names[node] || capitalize(nodeText(scene.trace.header, node));
   const room = panel.width - textWidth(` · ${percent}`, size, 700);
   // In a row, the disc has the id.
   const hasName = layout.form === 'ring' || textWidth(name, size, 700) <= room;

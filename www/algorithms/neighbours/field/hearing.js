@@ -8,7 +8,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { capitalize, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { neighboursOf } from '../../../trace/run.js';
-import { nodeNamesOf } from '../../../ui/names.js';
+import { nodeText } from '../../../ui/names.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawVote } from '../stage/figures.js';
 
@@ -62,7 +62,7 @@ export function hearingText(run, tick, node) {
  */
 export function drawHearing(pen, { run, trace: { header }, now, layout }, node) {
   const { hearing: box, nodes } = layout;
-  pen.text(capitalize(nodeNamesOf(header).name(node)), box.x, box.y + 13, 'heading');
+  pen.text(capitalize(nodeText(header, node)), box.x, box.y + 13, 'heading');
   const neighbours = neighboursOf(header, node);
   const lines = wrapText(hearingText(run, now, node), box.width, 12.5);
   // Reserve two lines for the sentence, so that the figure does not move when the text changes.
