@@ -9,8 +9,8 @@ import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 const ROOT = new URL('../../', import.meta.url);
 /** The address in Markdown links to runs. On the site, these links open the site's own page. */
 const LOCAL_PAGE = 'http://127.0.0.1:5173/';
-/** What the guides link to or show. */
-const FILES = ['notebooks/agreement.ipynb', 'slides.html', 'speed.svg'];
+/** The files that the guides link to. Their pictures are found in their HTML. */
+const FILES = ['notebooks/agreement.ipynb', 'slides.html'];
 /** What the example deck needs of reveal.js. */
 const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'dist/plugin/notes.js', 'LICENSE'];
 
@@ -121,6 +121,8 @@ export function writeGuides(site) {
   const folder = new URL('docs/', site);
   const write = (/** @type {string} */ name, /** @type {string} */ text) =>
     writeFileSync(new URL(name, folder), text);
+  const copy = (/** @type {string} */ path) =>
+    cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
   const groups = groupsOfGuides();
   const index = lists(
     groups,
@@ -131,11 +133,13 @@ export function writeGuides(site) {
   mkdirSync(folder, { recursive: true });
   write('index.html', page(groups, 'Guides', `<h1>Guides</h1>\n${index}`));
   for (const { name, title } of groups.flatMap(({ entries }) => entries)) {
-    write(`${name}.html`, page(groups, title, guide(name), name));
+    const body = guide(name);
+    write(`${name}.html`, page(groups, title, body, name));
+    for (const [, picture] of body.matchAll(/<img src="([^"]+)"/g)) copy(picture);
   }
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
   write('icon.svg', read('www/icon.svg'));
-  for (const path of FILES) cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
+  for (const path of FILES) copy(path);
   for (const path of REVEAL) {
     cpSync(
       new URL(`node_modules/reveal.js/${path}`, ROOT),

@@ -1,39 +1,135 @@
-// Takes the screenshots of the site in dist/: the checker in README.md, and the preview of shared
-// links. pictures.py makes the other pictures of the README.
+// Takes screenshots of the site in dist/: the checker in README.md, the pictures of the guides, and
+// the preview of shared links. pictures.py makes the pictures that are figures or animations.
 
 import { readFileSync } from 'node:fs';
 import sharp from 'sharp';
 import { inBrowser } from '../../../tests/bench/support/browser.js';
 import { serve } from '../../../tests/browser/support/site.js';
 
+/** @import { Page } from '@playwright/test' */
+
+/**
+ * @typedef {object} Screenshot
+ * @property {string} path where the picture is written
+ * @property {string} address relative to the site
+ * @property {{ width: number, height: number }} [viewport]
+ * @property {(page: Page) => Promise<void>} [prepare] operates the page before the picture is taken
+ * @property {string} [element] the selector of the part to show, if not the whole window
+ */
+
+const WINDOW = { width: 1200, height: 720 };
 const check = new URL(readFileSync('README.md', 'utf8').split('\n[check]: ')[1].split('\n')[0]);
 
+/**
+ * Opens a guide's first code block in the given language, as if the user had saved it as a file.
+ * @param {Page} page
+ * @param {string} guide
+ * @param {string} language
+ * @param {string} name of the file
+ */
+async function openExample(page, guide, language, name) {
+  const [, block] = readFileSync(`docs/${guide}.md`, 'utf8').split(`\`\`\`${language}\n`);
+  const buffer = Buffer.from(block.split('```')[0]);
+  await page.locator('[data-action=more]').click();
+  await page.locator('#more input[type=file]').setInputFiles({ name, mimeType: '', buffer });
+}
+
+/** @param {Page} page */
+async function findCounterexample(page) {
+  await page.locator('[data-action=check]').click();
+  await page.locator('#counterexample .story').waitFor();
+}
+
+/** @type {Screenshot[]} */
 const SCREENSHOTS = [
   {
     path: 'docs/check.png',
     address: check.search + check.hash,
     viewport: { width: 1440, height: 900 },
+    prepare: findCounterexample,
   },
   {
     path: 'www/preview.png',
     address: 'embed.html?controls=none#v=2&alg=om&n=7&t=2&at=154ms',
     viewport: { width: 1200, height: 630 },
   },
+  {
+    path: 'docs/pictures/details.png',
+    address: '?view=details&node=1#v=2&alg=om&n=4&t=1&at=9s',
+  },
+  {
+    path: 'docs/pictures/teaching.png',
+    address: '#lesson=three-generals',
+  },
+  {
+    path: 'docs/pictures/frame.png',
+    address: '#controls=basic&v=2&alg=om&n=4&faulty=2&at=first-lie',
+    viewport: { width: 720, height: 480 },
+  },
+  {
+    path: 'docs/pictures/share.png',
+    address: '?view=diagram#v=2&alg=om&n=4&t=1&at=9s',
+    async prepare(page) {
+      await page.locator('[data-action=share]').click();
+      await page.locator('[data-action=export]').click();
+      await page.locator('.export-figure [type=checkbox]').check();
+    },
+    element: '#dialog details[open]',
+  },
+  {
+    path: 'docs/pictures/lesson.png',
+    address: '#v=2&alg=om&n=4',
+    async prepare(page) {
+      await openExample(page, 'lessons', 'markdown', 'believe.md');
+      await page.getByText('What will General 1 do?').waitFor();
+    },
+  },
+  {
+    path: 'docs/pictures/assignment.png',
+    address: '#v=2&alg=om&n=4',
+    viewport: { width: 1440, height: 900 },
+    async prepare(page) {
+      await openExample(page, 'assignments', 'toml', 'minimum.toml');
+      await page.locator('[data-action=assignment-link]').waitFor();
+      await findCounterexample(page);
+      await page.locator('.assignment-cases > li').last().scrollIntoViewIfNeeded();
+    },
+  },
+  {
+    path: 'docs/pictures/many-runs.png',
+    address: '?view=many-runs#v=2&alg=om&n=4&t=1',
+    prepare: (page) => page.locator('[data-sweep=done]').waitFor(),
+    viewport: { width: 1440, height: 912 },
+    element: '#panel',
+  },
+  {
+    path: 'docs/pictures/cards.png',
+    address: '#v=2&alg=program&n=3',
+    async prepare(page) {
+      await openExample(page, 'programs', 'python', 'my-algorithm.py');
+      await page.getByText('missing').first().waitFor();
+      await page.locator('body').press('End');
+    },
+  },
+  {
+    path: 'docs/pictures/history.png',
+    address:
+      '#controls=basic&view=spacetime&v=2&alg=abd&n=3&constants=WRITE_BACK:0&commands=1' +
+      '&schedule=delay-0-to-1-msg-2-by-150ms,delay-0-to-2-msg-2-by-150ms&seed=4984&at=9s',
+    viewport: { width: 900, height: 560 },
+  },
 ];
 
 const site = await serve();
 await inBrowser(async (browser) => {
-  for (const { path, address, viewport } of SCREENSHOTS) {
+  for (const { path, address, viewport = WINDOW, prepare, element } of SCREENSHOTS) {
     const page = await browser.newPage({ viewport, locale: 'en-US' });
     await page.goto(site.url + address);
     await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
-    if (address.includes('view=code')) {
-      await page.locator('[data-action=check]').click();
-      await page.locator('#counterexample .story').waitFor();
-    }
+    await prepare?.(page);
     // A view is loaded when it is first shown.
     await page.waitForLoadState('networkidle');
-    await sharp(await page.screenshot())
+    await sharp(await (element ? page.locator(element) : page).screenshot())
       .png({ palette: true })
       .toFile(path);
     await page.close();

@@ -1,6 +1,6 @@
-"""Makes the animation and the pictures of single views in README.md, with the package for Python.
+"""Makes the animation and the figures of README.md and docs/figures.md, with the Python package.
 
-Each shows the run of the link around it. pictures.js takes those that show the whole page.
+Each picture of the README shows the run that it links to. pictures.js takes the screenshots.
 """
 
 import io
@@ -12,6 +12,13 @@ import bivouac
 from PIL import Image
 
 GIF_BYTES_MAX = 2_000_000
+
+
+def save_png(figure, path, shrink=1):
+    """Writes a figure with a palette, which keeps the file small, at 1/shrink of its size."""
+    image = Image.open(io.BytesIO(figure.png)).convert("RGB").reduce(shrink)
+    image.quantize(method=Image.Quantize.MAXCOVERAGE).save(path, optimize=True)
+
 
 readme = Path("README.md").read_text(encoding="utf-8")
 for path, link in re.findall(r"\((docs/\w+\.(?:png|gif))\)\]\[(\w+)\]", readme):
@@ -25,6 +32,10 @@ for path, link in re.findall(r"\((docs/\w+\.(?:png|gif))\)\]\[(\w+)\]", readme):
         size = run.animation(path, size=(820, 600)).stat().st_size
         assert size <= GIF_BYTES_MAX, f"{path} has {size} bytes"
     else:
-        image = Image.open(io.BytesIO(run.figure(view, at=at).png)).convert("RGB")
-        image.quantize(method=Image.Quantize.MAXCOVERAGE).save(path, optimize=True)
+        save_png(run.figure(view, at=at), path)
+    print(path)
+
+for name, answers in [("question", False), ("solution", True)]:
+    path = f"docs/pictures/exam-{name}.png"
+    save_png(bivouac.run("om", n=4, t=1).figure("diagram", answers=answers), path, shrink=2)
     print(path)
