@@ -451,32 +451,31 @@ core-measures =
     .winner = Der Wert, den am Ende die meisten korrekten Knoten haben. Es gibt keinen, wenn mehrere
         gleich häufig sind.
     .winner_pm = Der Anteil der korrekten Knoten, die am Ende den häufigsten Wert haben.
-    .lost_rounds = Nachdem alle ehrlichen Knoten denselben Wert hatten: in wie vielen späteren Runden
+    .lost_rounds = Nachdem alle korrekten Knoten denselben Wert hatten: in wie vielen späteren Runden
         nicht.
     .stuck_period = Wenn die Knoten sich nie einigen: nach wie vielen Runden dieselben Werte
         wiederkehren. 1 heißt, dass sich kein Wert mehr ändert.
     .stuck_since = Die Runde, nach der diese Werte zum ersten Mal vorkamen. 0 heißt, dass es die
         Werte am Start sind.
-    .wrong_stops = Wie viele ehrliche Knoten mit einem anderen Wert aufhörten, als die meisten
-        ehrlichen Knoten am Ende hatten.
-    .tosses = Wie viele Münzen ehrliche Knoten warfen.
-    .received = Wie viele Nachrichten ehrliche Knoten bekamen.
+    .wrong_stops = Wie viele korrekte Knoten mit einem anderen Wert aufhörten, als die meisten
+        korrekten Knoten am Ende hatten.
+    .tosses = Wie viele Münzen korrekte Knoten warfen.
+    .received = Wie viele Nachrichten korrekte Knoten bekamen.
     .bytes = Wie viele Byte diese Nachrichten hatten.
     .payments = Wie viele Zahlungen Clients machten.
     .overdraft = Wie viel Geld ein Client höchstens ausgab, das er nicht hatte.
-    .true_pm = Welchen Teil aller Zahlungen die ehrlichen Knoten in der Version haben, die der Client
+    .true_pm = Welchen Teil aller Zahlungen die korrekten Knoten in der Version haben, die der Client
         notiert hat.
-    .false_pm = Welchen Teil aller Zahlungen die ehrlichen Knoten in einer anderen Version haben.
-    .none_pm = Welchen Teil aller Zahlungen die ehrlichen Knoten nicht haben.
-    .coverage_pm = Von den Zahlungen bis zwei Sekunden vor dem Ende: welchen Teil die ehrlichen
+    .false_pm = Welchen Teil aller Zahlungen die korrekten Knoten in einer anderen Version haben.
+    .none_pm = Welchen Teil aller Zahlungen die korrekten Knoten nicht haben.
+    .coverage_pm = Von den Zahlungen bis zwei Sekunden vor dem Ende: welchen Teil die korrekten
         Knoten haben.
-    .full_pm = Wie viele dieser Zahlungen jeder ehrliche Knoten hat.
+    .full_pm = Wie viele dieser Zahlungen jeder korrekte Knoten hat.
     .unanimous_pm = Bei wie vielen dieser Zahlungen alle Knoten, die sie haben, dieselbe Version
         haben.
-    .holders_true_pm = Von den ehrlichen Knoten, die eine solche Zahlung haben: wie viele die Version
+    .holders_true_pm = Von den korrekten Knoten, die eine solche Zahlung haben: wie viele die Version
         haben, die der Client notiert hat.
-    .tampered_pm = Von den ehrlichen Knoten, die eine solche Zahlung haben: wie viele eine gefälschte
-        Version haben.
+    .tampered_pm = Von den Kopien aller Zahlungen bei korrekten Knoten: wie viele gefälscht sind.
     .seen_pm = Wie viele Kopien einer Zahlung ein Knoten bekommt, im Durchschnitt.
     .duration_ms = Wann das letzte Ereignis des Laufs geschah, gerundet. Bei om, majority und
         neighbours nur, wenn --measures es nennt.
@@ -487,14 +486,14 @@ core-measures =
     .height = Wie viele Blöcke die längste Kette hat.
     .forks = Auf wie vielen Höhen es zwei oder mehr Blöcke gibt, ohne die letzte Höhe.
     .stale = Wie viele Blöcke nicht zur längsten Kette gehören, ohne die letzte Höhe.
-    .heads = In wie vielen verschiedenen Blöcken die Ketten der ehrlichen Knoten enden.
+    .heads = In wie vielen verschiedenen Blöcken die Ketten der korrekten Knoten enden.
     .faulty_blocks = Wie viele Blöcke der längsten Kette fehlerhafte Knoten schürften. Liegt ein
         eigennütziger Miner am Ende vorn, zählt seine Kette, bis zur Höhe der öffentlichen.
     .shipped = Für wie viele Zahlungen der Händler die Ware lieferte.
     .shipped_lost = Wie viele dieser Zahlungen am Ende nicht in der Kette des Händlers stehen.
     .settled = Bei wie vielen Zahlungen alle korrekten Knoten am Ende dieselbe Version haben.
     .missed_entries = Wie viele Einträge des Fehlerplans nichts änderten.
-    .last_heard_ms = Wie lange eine Zahlung bis zum letzten ehrlichen Knoten braucht. Es zählen nur
+    .last_heard_ms = Wie lange eine Zahlung bis zum letzten korrekten Knoten braucht. Es zählen nur
         Zahlungen, die alle erreichen, und davon die langsamste.
     .settled_blocks = Wie viele Blöcke nach einer Zahlung geschürft wurden, bis alle korrekten
         Miner eine Version behielten. Es zählen nur Zahlungen, die alle bestätigt haben, und davon die

@@ -416,29 +416,29 @@ core-measures =
     .winner = The value that most correct nodes hold at the end. There is none if several are
         equally common.
     .winner_pm = The share of the correct nodes that hold the most common value at the end.
-    .lost_rounds = After all honest nodes had the same value: in how many later rounds they did not.
+    .lost_rounds = After all correct nodes had the same value: in how many later rounds they did not.
     .stuck_period = If the nodes never agree: after how many rounds the same values return. 1 means
         that no value changes any more.
     .stuck_since = The round after which these values came up first. 0 means that they are the
         values at the start.
-    .wrong_stops = How many honest nodes stopped with another value than most honest nodes had in
+    .wrong_stops = How many correct nodes stopped with another value than most correct nodes had in
         the end.
-    .tosses = How many coins honest nodes tossed.
-    .received = How many messages honest nodes received.
+    .tosses = How many coins correct nodes tossed.
+    .received = How many messages correct nodes received.
     .bytes = How many bytes these messages had.
     .payments = How many payments clients made.
     .overdraft = How much money a client spent that it did not have, at most.
-    .true_pm = How much of all payments the honest nodes have in the version that the client
+    .true_pm = How much of all payments the correct nodes have in the version that the client
         recorded.
-    .false_pm = How much of all payments the honest nodes have in another version.
-    .none_pm = How much of all payments the honest nodes do not have.
-    .coverage_pm = Of the payments made at least two seconds before the end: how much the honest
+    .false_pm = How much of all payments the correct nodes have in another version.
+    .none_pm = How much of all payments the correct nodes do not have.
+    .coverage_pm = Of the payments made at least two seconds before the end: how much the correct
         nodes have.
-    .full_pm = How many of these payments every honest node has.
+    .full_pm = How many of these payments every correct node has.
     .unanimous_pm = For how many of these payments all nodes that have it have the same version.
-    .holders_true_pm = Of the honest nodes that have such a payment: how many have the version that
+    .holders_true_pm = Of the correct nodes that have such a payment: how many have the version that
         the client recorded.
-    .tampered_pm = Of the honest nodes that have such a payment: how many have a forged version.
+    .tampered_pm = Of the copies of all payments that correct nodes hold: how many are forged.
     .seen_pm = How many copies of a payment a node receives, on average.
     .duration_ms = When the last event of the run happened, rounded. A sweep of om, majority or
         neighbours has it only if --measures names it.
@@ -449,14 +449,14 @@ core-measures =
     .height = How many blocks the longest chain has.
     .forks = At how many heights there are two or more blocks, the last height excluded.
     .stale = How many blocks are not part of the longest chain, the last height excluded.
-    .heads = In how many different blocks the chains of the honest nodes end.
+    .heads = In how many different blocks the chains of the correct nodes end.
     .faulty_blocks = How many blocks of the longest chain faulty nodes mined. If a selfish miner
         is ahead in the end, its chain counts, up to the height of the public one.
     .shipped = For how many payments the merchant shipped the goods.
     .shipped_lost = How many of these payments are not in the merchant's chain in the end.
     .settled = For how many payments all correct nodes end with the same version.
     .missed_entries = How many entries of the schedule changed nothing.
-    .last_heard_ms = How long a payment needs to reach the last honest node. Only payments that
+    .last_heard_ms = How long a payment needs to reach the last correct node. Only payments that
         reach all of them count, and of these the slowest one.
     .settled_blocks = How many blocks were mined from a payment until all correct miners kept
         one version of it. Only payments that all have confirmed count, and of these the slowest one.

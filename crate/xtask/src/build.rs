@@ -42,7 +42,7 @@ pub(crate) fn dev(port: u16) -> Result<()> {
     shell::run(&["node", "www/build/dev.js", &port.to_string()])
 }
 
-/// `cargo xtask pictures`: takes the pictures of the README from a new site.
+/// `cargo xtask pictures`: takes the pictures of the README and the guides from a new site.
 pub(crate) fn pictures() -> Result<()> {
     site(Profile::Preview, None)?;
     shell::run(&["cargo", "build", "--bin=bivouac"])?;

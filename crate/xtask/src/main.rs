@@ -33,7 +33,7 @@ cargo xtask test                 tests the core, the command, the package and th
 cargo xtask release              packs the site, the command and the wheel for Python into
                                  target/release-files/, and tests them as people install them
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
-cargo xtask pictures             takes the pictures of the README again
+cargo xtask pictures             takes the pictures of the README and the guides again
 cargo xtask types                writes the types of the core's data, for `npm run typecheck`
 cargo xtask sabotage             builds a core that fails on purpose, for the tests of recovery";
 

@@ -56,6 +56,7 @@ fn the_commands_of_the_guides_print_their_output() {
     follow("check", include_str!("../../../docs/check.md"));
     follow("clients", include_str!("../../../docs/clients.md"));
     follow("sweeps", include_str!("../../../docs/sweeps.md"));
+    follow("origins", include_str!("../../../docs/origins.md"));
     follow("scenarios", include_str!("../../../docs/scenarios.md"));
 }
 
