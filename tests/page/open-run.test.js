@@ -85,15 +85,21 @@ const oldLinks = (name) =>
     .map((line) => line.split('\t'))
     .map(([old, scenario]) => ({ old, link: shareText({ scenario, now: 0 }) }));
 
-test('links of version 2 to OM(m), Ben-Or, gossip and programs open as they did', async () => {
-  const links = oldLinks('version-2/unchanged');
-  assert.equal(links.length, 100);
-  for (const { old, link } of links) {
-    const { store, openRun } = page();
-    await openRun(link, { from: 'link' });
-    assert.deepEqual([store.run()?.report.digest, store.state().notices], [old, []], link);
-  }
-});
+// The links of version 2 are to OM(m), Ben-Or, gossip and programs. The others cover all algorithms.
+for (const version of [2, 3, 4]) {
+  test(`100 links of ${version}.0.0 open with their digests`, async () => {
+    const links = oldLinks(`version-${version}/unchanged`);
+    assert.equal(links.length, 100);
+    for (const { old, link } of links) {
+      const { store, openRun } = page();
+      await openRun(link, { from: 'link' });
+      assert.equal(store.run()?.report.digest, old, link);
+      // The scenarios of version 4 are random, and many get advice about settings without an effect.
+      const notices = store.state().notices.map(({ code }) => code);
+      assert.ok(version === 4 ? !notices.includes('E_DIGEST') : notices.length === 0, link);
+    }
+  });
+}
 
 test('a link of version 2 whose run has changed says so', async () => {
   const changed = oldLinks('version-2/others').filter(
@@ -102,16 +108,6 @@ test('a link of version 2 whose run has changed says so', async () => {
   assert.ok(changed.length >= 10);
   for (const { link } of changed)
     assert.ok((await opened({ text: link })).codes.includes('CHANGED'), link);
-});
-
-test('links of 3.0.0 to all algorithms open with their digest and without a notice', async () => {
-  const links = oldLinks('version-3/unchanged');
-  assert.equal(links.length, 100);
-  for (const { old, link } of links) {
-    const { store, openRun } = page();
-    await openRun(link, { from: 'link' });
-    assert.deepEqual([store.run()?.report.digest, store.state().notices], [old, []], link);
-  }
 });
 
 test('a link of 3.0.0 whose run has changed says so', async () => {

@@ -12,8 +12,8 @@ const ROOT = new URL('../../', import.meta.url);
  * page.
  */
 const LOCAL_PAGE = 'http://127.0.0.1:5173/';
-/** The files in docs/ that the guides link to or embed. */
-const FILES = ['notebooks/agreement.ipynb', 'slides.html', 'speed.svg'];
+/** The files that the guides link to. Their pictures are found in their HTML. */
+const FILES = ['notebooks/agreement.ipynb', 'slides.html'];
 /** The files of reveal.js that the example slide deck needs. */
 const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'dist/plugin/notes.js', 'LICENSE'];
 
@@ -128,6 +128,8 @@ export function writeGuides(site) {
   const folder = new URL('docs/', site);
   const write = (/** @type {string} */ name, /** @type {string} */ text) =>
     writeFileSync(new URL(name, folder), text);
+  const copy = (/** @type {string} */ path) =>
+    cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
   const groups = groupsOfGuides();
   const index = lists(
     groups,
@@ -138,11 +140,13 @@ export function writeGuides(site) {
   mkdirSync(folder, { recursive: true });
   write('index.html', page(groups, 'Guides', `<h1>Guides</h1>\n${index}`));
   for (const { name, title } of groups.flatMap(({ entries }) => entries)) {
-    write(`${name}.html`, page(groups, title, guide(name), name));
+    const body = guide(name);
+    write(`${name}.html`, page(groups, title, body, name));
+    for (const [, picture] of body.matchAll(/<img src="([^"]+)"/g)) copy(picture);
   }
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
   write('icon.svg', read('www/icon.svg'));
-  for (const path of FILES) cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
+  for (const path of FILES) copy(path);
   for (const path of REVEAL) {
     cpSync(
       new URL(`node_modules/reveal.js/${path}`, ROOT),

@@ -6,11 +6,10 @@ import { t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
 import { historyOf, withoutClients } from '../trace/clients.js';
 import { clipped, shortText } from '../trace/fields.js';
-import { memoizeWeak } from '../trace/memoize.js';
 import { fieldHistory, stateAt } from '../trace/node-state.js';
 import { earlierFirst } from '../trace/time.js';
 import { sentences } from '../ui/events.js';
-import { nodeNamesOf } from '../ui/names.js';
+import { nodeNamer, nodeText } from '../ui/names.js';
 import { valueText } from '../ui/values.js';
 import {
   agreementText,
@@ -20,7 +19,7 @@ import {
   inputsText,
   lieEntries,
 } from '../views/story/decisions.js';
-import { firstAfterEachFault, participantsText, narrate } from '../views/story/entries.js';
+import { firstAfterEachFault, participantsText, defineStory } from '../views/story/entries.js';
 import { cardOf, formatOf, isLeader } from './cards/content.js';
 import { committedBy, isReplicatedLog } from './cards/logs.js';
 
@@ -41,19 +40,17 @@ const COMMANDS_MAX = 6;
 const TEXT_MAX = 32;
 
 /** The story of a program's run; cached per run. */
-export const story = memoizeWeak((/** @type {Run} */ run) =>
-  narrate(run, {
-    start: startText(run),
-    events: [
-      ...lieEntries(run, run.index.lies),
-      ...roleEntries(run),
-      ...commitEntries(run),
-      ...commandEntries(run),
-      ...decisionEntries(run, decisionsOf(run)),
-    ],
-    end: endText(run),
-  }),
-);
+export const story = defineStory((run) => ({
+  start: startText(run),
+  events: [
+    ...lieEntries(run, run.index.lies),
+    ...roleEntries(run),
+    ...commitEntries(run),
+    ...commandEntries(run),
+    ...decisionEntries(run, decisionsOf(run)),
+  ],
+  end: endText(run),
+}));
 
 /** @param {Run} run */
 function endText(run) {
@@ -115,7 +112,7 @@ function recordsOf(run, name) {
 function roleEntries(run) {
   const { trace, index } = run;
   const { epochName = '', usualRole } = formatOf(trace);
-  const { name } = nodeNamesOf(trace.header);
+  const name = nodeNamer(trace.header);
   const roles = changesOf(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
   const places = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
   const epochs = recordsOf(run, epochName).filter((one) => !places.has(`${one.tick} ${one.node}`));
@@ -149,7 +146,7 @@ function roleEntries(run) {
  * @returns {Entry[]}
  */
 function commitEntries(run) {
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   const commits = recordsOf(run, 'committed');
   return firstAfterEachFault(run, commits, CHANGES_MAX, ({ tick, node, value }) => ({
     tick,
@@ -164,7 +161,7 @@ function commitEntries(run) {
  * @returns {Entry[]}
  */
 function commandEntries(run) {
-  const { name } = nodeNamesOf(run.trace.header);
+  const name = nodeNamer(run.trace.header);
   /**
    * @param {'requested' | 'answered'} moment
    * @returns {(command: Command) => Entry}
@@ -206,7 +203,7 @@ function logText(run, tick) {
       const { epoch } = cardOf({ trace, index, now: tick }, id);
       const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
       return t('story-leader', {
-        node: nodeNamesOf(trace.header).name(id),
+        node: nodeText(trace.header, id),
         epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
         reach: count === n ? 'all' : 2 * count > n ? 'majority' : 'minority',
         count,

@@ -4,10 +4,9 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { present } from '../../trace/decode.js';
-import { memoizeWeak } from '../../trace/memoize.js';
 import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
-import { nodeNamesOf, nodesText } from '../../ui/names.js';
+import { nodeNamer, nodeText, nodesText } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import {
   decidedText,
@@ -16,7 +15,7 @@ import {
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { eventEntry, participantsText, narrate } from '../../views/story/entries.js';
+import { eventEntry, participantsText, defineStory } from '../../views/story/entries.js';
 import { COMMANDER, isFlat, isOral, reportOf, silencesOf } from './orders.js';
 import { votesOf } from './votes.js';
 
@@ -24,14 +23,11 @@ import { votesOf } from './votes.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
-/** The story of a run of generals; cached per run. */
-export const story = memoizeWeak((/** @type {Run} */ run) =>
-  narrate(run, {
-    start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
-    events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
-    end: endText(run),
-  }),
-);
+export const story = defineStory((run) => ({
+  start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
+  events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
+  end: endText(run),
+}));
 
 /**
  * How many of the lieutenants that are loyal and running at a tick have decided.
@@ -124,7 +120,7 @@ function voteText(run, event) {
   const node = events.node[event];
   const [retreat, attack] = votesOf(run.trace).tally(events.time[event], node);
   const args = {
-    node: nodeNamesOf(header).name(node),
+    node: nodeText(header, node),
     attack,
     retreat,
     a: markedValue(header, 'a'),
@@ -177,7 +173,7 @@ function commanderOf(run, decision) {
  */
 export function event({ trace: { header }, index }, { node, message, letter }) {
   const sources = message === null ? [] : index.path(message).slice(0, -1);
-  const names = sources.map(nodeNamesOf(header).name);
+  const names = sources.map(nodeNamer(header));
   const value = markedValue(header, letter);
   const claim = names.reduce(
     (said, source) =>

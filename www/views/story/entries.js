@@ -10,6 +10,7 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { withoutClients } from '../../trace/clients.js';
 import { byKind } from '../../trace/events-by-kind.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { eventText, failureText, sentences } from '../../ui/events.js';
 import { nodesText } from '../../ui/names.js';
@@ -44,15 +45,23 @@ const FAULTS_MAX = 6;
 const JOINED_MAX = 150;
 
 /**
- * Builds a run's story from the algorithm's own entries, adding faults, violations and the ending.
- * @param {Run} run
- * @param {object} told the algorithm's part of the story
- * @param {string} told.start
- * @param {Entry[]} told.events in any order; entries with the same tick keep their order
- * @param {string} told.end the final text, without violations or limits
- * @returns {Entry[]} sorted by time
+ * What an algorithm's UI narrates about a run.
+ * @typedef {object} Narrative
+ * @property {string} start the text of the first entry
+ * @property {Entry[]} events in any order; entries with the same tick keep their order
+ * @property {string} end the text of the last entry, without the violations and the limit
  */
-export function narrate(run, { start, events, end }) {
+
+/**
+ * Makes the `story` of an algorithm's UI. The story adds the faults, the violations and the limit to
+ * the algorithm's narrative, is sorted by time, and is cached for each run.
+ * @param {(run: Run) => Narrative} narrate
+ */
+export const defineStory = (narrate) =>
+  memoizeWeak((/** @type {Run} */ run) => completed(run, narrate(run)));
+
+/** @type {(run: Run, narrative: Narrative) => Entry[]} */
+function completed(run, { start, events, end }) {
   const { ticks, settings } = run.trace.header;
   const faults = faultsOf(run);
   // Within a tick, report crashes and message faults last: a message is sent before a fault hits
