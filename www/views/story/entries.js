@@ -1,5 +1,5 @@
 // Builds the story of a run: a short list of its main events, each with a tick and a sentence. The
-// algorithm's UI supplies its own events once per run, and `narrate` adds the faults, the
+// algorithm's UI supplies its own events once per run, and `defineStory` adds the faults, the
 // violations and the ending in the same way for all algorithms.
 //
 // The headline above the stage, the tab Story, the marks on the timeline and the playback speed all
