@@ -15,36 +15,40 @@ const CRASH_ROUND_MAX: u64 = 4;
 /// What a Byzantine node sends in place of the true value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Strategy {
-    /// The true value.
+    /// Sends the true value, like an honest node.
     Honest,
-    /// Always this value.
+    /// Always sends the given value.
     Constant(Value),
-    /// The next value after the true one.
+    /// Sends the value that follows the true one in the list of values; with two values, the
+    /// opposite.
     Flip,
-    /// The truth to receivers with an even id, the next value to the others.
+    /// Sends the true value to receivers with an even id, and the next value in the list to the
+    /// others.
     Alternate,
-    /// The first value to receivers with an even id, the second to the others.
+    /// Sends the first value to receivers with an even id, and the second value to the others.
     Split(Value, Value),
-    /// A random value for each key, the same to all receivers.
+    /// Draws a random value for each message key, and sends that value to all receivers.
     Random,
-    /// A random value for each key and receiver.
+    /// Draws a separate random value for each message key and receiver.
     Equivocate,
-    /// One random value for each sender, for the whole run.
+    /// Each Byzantine node draws one random value and sends it for the whole run.
     Same,
-    /// The value with which the sender has started. It needs [`Adversary::with_inputs`].
+    /// Always sends the sender's own input value. Requires [`Adversary::with_inputs`].
     Stubborn,
-    /// As in the conflicts notebook: `Same` in phase 1, and `Random` in later phases.
+    /// Acts like `Same` in phase 1 and like `Random` in later phases, as in the conflicts notebook
+    /// (see `docs/origins.md`).
     Course,
-    /// The truth, until the node crashes while it sends.
+    /// Sends the true value until the node crashes, at a random point in the middle of a broadcast.
     Crash,
-    /// Nothing.
+    /// Sends no messages.
     Silent,
-    /// Half of the copies of a message as they are, half changed.
+    /// When a message goes to several receivers, forwards half of the copies unchanged and marks
+    /// the other half as tampered.
     Tamper,
 }
 
 impl Strategy {
-    /// `a` to receivers with an even id, `b` to the others.
+    /// Sends value 0 to receivers with an even id, and value 1 to the others.
     pub const SPLIT: Self = Self::Split(Value(0), Value(1));
 }
 
@@ -60,7 +64,8 @@ pub struct Adversary {
 }
 
 impl Adversary {
-    /// An adversary that controls the nodes marked in `faulty`, and chooses among `values` values.
+    /// Creates an adversary that controls each node `id` with `faulty[id]` set. `values` is the
+    /// number of different values in the run, from which random lies are drawn.
     pub fn new(faulty: Vec<bool>, strategy: Strategy, values: u8, seed: u64) -> Self {
         Self { faulty, strategy, values, seed, inputs: Vec::new() }
     }
@@ -76,8 +81,8 @@ impl Adversary {
         !self.faulty[node as usize]
     }
 
-    /// The value that a node sends to `to` where the protocol says `held`; `None` stands for
-    /// silence, also that of a crashed node.
+    /// The value that the sender of `key` really sends to `to` when the algorithm wants to send
+    /// `held`. Returns `None` if the sender withholds the message or has crashed.
     pub fn value_sent(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
         if self.is_honest(key.sender()) {
             Some(held)
@@ -88,15 +93,17 @@ impl Adversary {
         }
     }
 
-    /// Whether the strategy depends only on the receiver and the true value.
+    /// Whether the lie depends only on the receiver and the true value, and not on the message's
+    /// key.
     pub fn ignores_path(&self) -> bool {
         use Strategy::{Alternate, Constant, Flip, Honest, Silent, Split};
         matches!(self.strategy, Honest | Constant(_) | Flip | Alternate | Split(..) | Silent)
     }
 
-    /// The value that the strategy chooses.
+    /// The value that a Byzantine sender sends to `to` in place of the true value `held`, or `None`
+    /// if the strategy withholds the message.
     pub fn strategy_value(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
-        // A message without a value cannot have another one, but it may be withheld.
+        // A message without a value cannot be falsified, only withheld.
         if held == NOTHING {
             return (self.strategy != Strategy::Silent).then_some(held);
         }
@@ -120,14 +127,15 @@ impl Adversary {
         })
     }
 
-    /// Whether faulty nodes crash. Until then they are honest.
+    /// Whether the strategy is `Crash`, under which faulty nodes act honestly until they crash.
     #[inline]
     pub fn crashes(&self) -> bool {
         self.strategy == Strategy::Crash
     }
 
-    /// Whether a Byzantine node crashed before this message. It crashes in a round up to
-    /// `CRASH_ROUND_MAX`, in one of two phases, after it has sent to all receivers below a random id.
+    /// Whether the sender has crashed before sending this message, under `Strategy::Crash`. The
+    /// crash point is drawn from the seed: a round up to `CRASH_ROUND_MAX`, one of two phases, and
+    /// the first receiver that no longer gets the broadcast.
     pub fn has_crashed(&self, key: &MessageKey, to: NodeId) -> bool {
         let bits = draw(self.seed, Purpose::LIE, &[u64::from(key.sender())]);
         let last = 1 + below(CRASH_ROUND_MAX, bits);
@@ -137,8 +145,8 @@ impl Adversary {
         (u64::from(key.round()), u64::from(key.phase()), u64::from(to)) >= crash
     }
 
-    /// The strategy of a malicious relay: it sends half of the copies as they are and
-    /// half changed. If their number is odd, it does not send the last one.
+    /// Implements `Strategy::Tamper`: the first half of the copies keep their value, and the second
+    /// half become `TAMPERED`. If the number of copies is odd, the last one is withheld.
     fn tampered(key: &MessageKey, held: Value) -> Option<Value> {
         let MessageKey::Sequence(sequence) = key else { return Some(held) };
         let copy = sequence.copy.0;
@@ -161,13 +169,13 @@ impl Adversary {
         start_draw(self.seed, Purpose::LIE)
     }
 
-    /// The value that the draw of a lie chooses.
+    /// Maps a random draw to one of the run's values, uniformly.
     pub(crate) fn value_of_draw(&self, lie_draw: DrawState) -> Value {
         Value(below(u64::from(self.values), lie_draw.bits()) as u8)
     }
 
-    /// The next value of the alphabet; of two, the other one. In place of no proposal, a random
-    /// value.
+    /// The value after `held` in the list of values, wrapping around. `NO_PROPOSAL` has no
+    /// successor, so it is replaced with a random value.
     fn next_value(&self, held: Value, counters: &[u64]) -> Value {
         if held == NO_PROPOSAL {
             self.random_value(counters)

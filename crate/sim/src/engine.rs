@@ -1,10 +1,14 @@
-//! The engine takes events in order, passes them to nodes, does what the nodes ask, and records all
-//! of it. A run advances by a budget of events, so it can be stopped and continued.
+//! The event loop. The engine takes events from a queue in order, passes them to the nodes, carries
+//! out the effects that the nodes request, and records everything in the trace. [`Engine::advance`]
+//! handles a limited number of events per call, so the caller can show progress or cancel.
 //!
-//! When no event is left, the engine tells the nodes that no message of round 1 can arrive any
-//! more, then the same for round 2, and so on. So nodes notice every missing message (Lamport's
-//! assumption A3). With a time limit, all messages that are still on their way at that tick are cut
-//! off. Some protocols need an [`Observer`] that ends the run.
+//! Synchronous rounds need no clock: when the queue is empty, the engine tells all nodes that no
+//! message of round 1 can arrive any more, later the same for round 2, and so on. This is how nodes
+//! detect a missing message (assumption A3 of Lamport, Shostak and Pease 1982).
+//!
+//! If the run has a time limit, all messages still in transit at that tick are cut off, which means
+//! that they are never delivered. Protocols whose nodes never stop use an [`Observer`] or a
+//! [`Supervisor`] to end the run.
 
 mod changes;
 mod delivery;
@@ -32,34 +36,35 @@ use crate::{NodeId, Round, Tick, Value};
 use std::any::Any;
 use std::collections::BTreeMap;
 
-/// All that a run needs beside its nodes.
+/// Everything that [`Engine::new`] needs to start a run, apart from the nodes.
 #[derive(Debug)]
 pub struct Setup {
-    /// The network.
+    /// The network model, which computes when each message departs and arrives.
     pub network: Network,
-    /// An empty trace.
+    /// An empty trace, into which the run is recorded.
     pub trace: Trace,
     /// The fault schedule.
     pub faults: Faults,
-    /// What chooses the messages of Byzantine nodes.
+    /// Chooses what Byzantine nodes send in place of their true messages.
     pub adversary: Adversary,
-    /// The seed from which nodes draw.
+    /// The seed for the random numbers that nodes draw.
     pub seed: u64,
-    /// The most messages that may be sent.
+    /// The maximum number of messages in the run. Once it is reached, nothing more is sent.
     pub limit: u32,
-    /// The tick before which the run ends, if there is one.
+    /// An optional time limit. Events at this tick or later are not handled.
     pub until: Option<Tick>,
-    /// How many rounds have an end that nodes are told about.
+    /// The number of synchronous rounds whose end the engine announces to the nodes; 0 for none.
     pub rounds: Round,
     /// The observer, if the protocol needs one to end the run.
     pub observer: Option<Observer>,
-    /// The checker's source of faults.
+    /// Adds faults while the run is in progress. The checker's random search uses this.
     pub source: Option<Box<dyn FaultSource>>,
     /// The supervisor, which is called after each step and may end the run.
     pub supervisor: Option<Box<dyn Supervisor>>,
 }
 
-/// A run in progress, with nodes of any protocol. [`Setup`] describes the first fields.
+/// A simulation in progress, for nodes of any protocol. The fields up to `observer` come from
+/// [`Setup`] and are documented there.
 #[derive(Debug)]
 pub struct Engine<T: ?Sized = dyn AnyNodes> {
     network: Network,
@@ -74,35 +79,38 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     hooks: Option<Box<Hooks>>,
     /// The tick of the current event.
     now: Tick,
-    /// Whether no round ends once the run is cut off. If `false`, all rounds that are left end at
-    /// that moment, so that nodes stop waiting.
+    /// Whether the remaining rounds are skipped when the run is cut off. If `false`, they all end
+    /// at that moment, so that nodes stop waiting for messages and can decide.
     no_rounds_after_cut: bool,
     queue: Queue<Queued>,
-    /// What a node asks for. It is kept between events so that its memory can be used again.
+    /// A buffer for the effects that a handler requests, reused between events to avoid
+    /// allocations.
     effects: Vec<Effect>,
-    /// Whether anything may still be sent.
+    /// Whether nodes may still send messages. Becomes `false` at a limit or when the run is cut
+    /// off.
     open: bool,
-    /// The limit of messages, once it has kept one from being sent.
+    /// Set to the message limit once that limit has prevented a message from being sent.
     reached_limit: Option<u32>,
-    /// Whether reaching `limit` ends the run at once. Otherwise the messages on their way still
-    /// arrive.
+    /// Whether reaching `limit` ends the run at once. If `false`, messages in transit still arrive.
     ends_when_full: bool,
-    /// The last round that has ended, and when.
+    /// The number of the last round that has ended. `last_round_end` is the tick at which it ended.
     ended: Round,
     last_round_end: Option<Tick>,
-    /// How many correct nodes have decided, and which must decide to end the run.
+    /// The number of correct nodes that have decided. If `awaited` is set, the run ends when all
+    /// the nodes that it lists have decided.
     decided: u32,
     awaited: Option<Vec<NodeId>>,
-    /// What crashed nodes catch up on when they restart.
+    /// For each crashed node, the inputs and effects that are postponed until it restarts.
     deferred: BTreeMap<NodeId, Vec<Deferred>>,
-    /// See [`Self::sent_by`].
+    /// The number of messages that each node has sent, indexed by node id.
     sent_by: Vec<u32>,
     size: u32,
     nodes: T,
 }
 
 impl Engine {
-    /// A run whose first messages are in the queue.
+    /// Creates the engine and runs every node's `start` handler. `nodes` is indexed by node id.
+    /// Call [`Self::advance`] to run the simulation.
     pub fn new<N: Node + 'static>(setup: Setup, nodes: Vec<N>) -> Box<Self> {
         let Setup { network, trace, faults, adversary, seed, limit, until, rounds, .. } = setup;
         let mut engine: Box<Self> = Box::new(Engine {
@@ -136,20 +144,20 @@ impl Engine {
         engine
     }
 
-    /// Ends the run when all correct ones of the first `n` nodes have decided. For protocols whose
-    /// nodes never stop.
+    /// Makes the run end as soon as every correct node with an id below `n` has decided. Protocols
+    /// whose nodes never stop sending need this.
     pub fn end_when_all_decided(&mut self, n: u32) {
         self.awaited = Some((0..n).filter(|&id| self.faults.is_correct(id)).collect());
     }
 
-    /// Ends the run as soon as a message is not sent because of the limit. For protocols whose
-    /// nodes act on timers, and would take that message for silence.
+    /// Makes the run end as soon as the message limit blocks a message. Protocols with timeouts
+    /// need this, because their nodes would mistake the blocked message for a silent sender.
     pub fn end_at_message_limit(&mut self) {
         self.ends_when_full = true;
         self.end_if_full();
     }
 
-    /// The limit of messages, if it has kept one from being sent.
+    /// Returns the message limit if it has blocked a message, and `None` otherwise.
     pub fn reached_message_limit(&self) -> Option<u32> {
         self.reached_limit
     }
@@ -172,7 +180,8 @@ impl Engine {
         }
     }
 
-    /// Handles at most `budget` events, and says whether the run is over.
+    /// Handles at most `budget` events. Returns `true` when the run is over; otherwise call it
+    /// again.
     pub fn advance(&mut self, budget: u32) -> bool {
         for _ in 0..budget {
             if self.churn_is_due() {
@@ -198,7 +207,7 @@ impl Engine {
         self.queue.is_empty() && self.rounds_are_over() && !self.action_is_due()
     }
 
-    /// The faults and their effects.
+    /// The fault schedule, with the effect that each entry has had so far.
     pub fn faults(&self) -> &Faults {
         &self.faults
     }
@@ -213,21 +222,22 @@ impl Engine {
         self.sent_by[node as usize]
     }
 
-    /// The trace so far.
+    /// The events and messages recorded so far.
     pub fn trace(&self) -> &Trace {
         &self.trace
     }
 
-    /// The nodes, by id.
+    /// The nodes with their concrete type, indexed by node id.
     ///
     /// # Panics
-    /// If they have another type.
+    ///
+    /// If `N` is not the type with which the engine was created.
     pub fn nodes<N: Node + 'static>(&self) -> &[N] {
         let nodes = (&self.nodes as &dyn Any).downcast_ref::<TypedNodes<N>>();
         &nodes.expect("a protocol asks only for its own nodes").nodes
     }
 
-    /// What every node holds.
+    /// The current value of each node (see [`Node::held`]), indexed by node id.
     pub fn held(&self) -> Vec<Option<Value>> {
         self.nodes.held()
     }
@@ -253,7 +263,8 @@ impl Engine {
         self.end_what_is_over();
     }
 
-    /// Ends a run whose nodes have decided, and tells the nodes about rounds that are over.
+    /// Runs after each event: cuts the run off if the message limit requires it or all awaited
+    /// nodes have decided, and announces the end of rounds while the queue is empty.
     #[inline]
     fn end_what_is_over(&mut self) {
         self.end_if_full();
@@ -267,8 +278,8 @@ impl Engine {
         self.ended >= self.rounds
     }
 
-    /// Tells every node that no message of the next round can arrive any more. Says whether there
-    /// is such a round.
+    /// Tells every node that no message of the current round can arrive any more. Returns `false`
+    /// if no round is left, or if the round has to wait for a scheduled entry (see `rounds_wait`).
     fn end_round(&mut self) -> bool {
         if self.rounds_are_over() || self.rounds_wait() {
             return false;
@@ -311,8 +322,8 @@ impl Engine {
         }
     }
 
-    /// The value of `node` is random, so a repeated state is no cycle. A Byzantine node is not
-    /// observed.
+    /// Notes that `node` chose its value at random, so a repeated state does not prove a cycle.
+    /// Byzantine nodes are ignored, because the observer does not look at their values.
     fn note_chance(&mut self, node: NodeId) {
         if !self.is_byzantine(node) {
             self.forget_history();
@@ -324,7 +335,7 @@ impl Engine {
         self.queue.next_tick().is_some_and(|next| next >= until)
     }
 
-    /// Cuts off all messages that are on their way. No more are sent.
+    /// Stops the run: records every message in transit as cut off, and blocks further sends.
     fn cut(&mut self) {
         self.open = false;
         if self.no_rounds_after_cut {

@@ -1,10 +1,11 @@
-//! How a protocol describes its messages and nodes to a recorded run: by kinds and named fields.
-//! Protocols keep their own types. Sweeps (many runs without a full trace) need no descriptions.
+//! Generic descriptions of messages and node states, as a kind and named JSON fields. Protocols
+//! keep their own Rust types and produce these descriptions only for a fully recorded run, so that
+//! the page can display any protocol. Sweeps skip them.
 
 use serde::Serialize;
 use std::borrow::Cow;
 
-/// The most bytes of one value as JSON.
+/// The maximum length of one field's JSON, in bytes.
 const VALUE_BYTES_MAX: usize = 32_000;
 /// The JSON that replaces a value longer than `VALUE_BYTES_MAX`.
 const TOO_LONG: &str = r#"{"repr":"…"}"#;
@@ -13,20 +14,20 @@ const TOO_LONG: &str = r#"{"repr":"…"}"#;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct MessageKind {
-    /// Its name; empty if it has none.
+    /// The name of the kind, such as `vote`. Empty if the protocol does not name its messages.
     pub name: Cow<'static, str>,
-    /// `data` or `control`, if its protocol tells them apart.
+    /// Either `data` or `control`, if the protocol distinguishes the two classes of message.
     pub class: Option<&'static str>,
 }
 
 impl MessageKind {
-    /// A kind without a class.
+    /// Creates a kind that is neither `data` nor `control`.
     pub fn new(name: impl Into<Cow<'static, str>>) -> Self {
         Self { name: name.into(), class: None }
     }
 }
 
-/// Named values in order, each as JSON.
+/// An ordered list of named JSON values that describes a message or the state of a node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fields {
     /// Each name with its value as JSON.
@@ -37,7 +38,7 @@ pub struct Fields {
 }
 
 impl Fields {
-    /// One field.
+    /// Creates a list with a single field. Add more with [`Self::with`].
     pub fn of(name: &'static str, value: impl Serialize) -> Self {
         Self::default().with(name, value)
     }

@@ -1,9 +1,13 @@
-//! The simulation of nodes that send messages to each other. Nodes request effects, such as
-//! sending, and the engine carries them out. All events have one total order.
+//! A deterministic discrete-event simulator for nodes that exchange messages.
 //!
-//! Nothing here depends on a protocol.
+//! A [`node::Node`] only requests effects (send a message, set a timer, decide), and the
+//! [`engine::Engine`] carries them out, applies the faults of the [`schedule`] and records every
+//! event in the [`trace`]. One engine therefore runs every algorithm, and this crate depends on
+//! none of them. Events are totally ordered and all randomness derives from the seed ([`rng`]), so
+//! the same setup gives the same trace on every machine. Time is counted in ticks of one
+//! microsecond.
 //!
-//! Node 0 sends a value to node 1, which decides it after the delay of the network:
+//! In this example, node 0 sends a value to node 1, which decides it after the network delay:
 //!
 //! ```
 //! use bivouac_sim::byzantine_strategies::{Adversary, Strategy};
@@ -91,42 +95,43 @@ pub mod rng;
 pub mod schedule;
 pub mod trace;
 
-/// A node: `0..n`.
+/// The id of a node. A run with `n` nodes uses the ids `0..n`.
 pub type NodeId = u32;
 
 /// Simulated time in whole ticks; one tick is one microsecond.
 pub type Tick = u64;
 
-/// The ticks of a millisecond. Reports and tables have milliseconds.
+/// The number of ticks in a millisecond. Reports and tables give times in milliseconds.
 pub const MILLISECOND: Tick = 1_000;
 
 /// Shares and probabilities are in millionths, so `MILLION` stands for 100 %.
 pub const MILLION: u64 = 1_000_000;
 
-/// The round of a message or a decision, the first being 1; 0 where there is none.
+/// A round number, starting at 1. The number 0 means that a message or decision has no round.
 pub type Round = u16;
 
-/// The value of a message or a node, by number.
+/// A value that nodes propose, send or decide, such as "attack" or "retreat", as an index into the
+/// scenario's list of values. The numbers from 252 on are reserved for markers such as [`NOTHING`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Value(pub u8);
 
-/// No proposal: the sender has no value to propose.
+/// Marks a message whose sender has no value to propose, as in phase 2 of Ben-Or's algorithm.
 pub const NO_PROPOSAL: Value = Value(254);
 
-/// The value of a message that carries none.
+/// Marks a message or event that carries no value.
 pub const NOTHING: Value = Value(255);
 
 /// The value of a message that a faulty node has tampered with.
 pub const TAMPERED: Value = Value(253);
 
-/// The id of what a message or an event is about, such as a payment or a block. The engine calls
-/// that its subject, and knows only this number.
+/// The id of a subject: the payment, block or other item that a message or an event is about. The
+/// protocol assigns these ids, and the engine only records them.
 pub type SubjectId = u32;
 
 /// Values below this number are counted in fixed arrays, for speed. Most runs have no others.
 pub const VALUES_MAX: u8 = 8;
 
-/// A time in milliseconds.
+/// Converts ticks (microseconds) to milliseconds.
 pub fn milliseconds(ticks: Tick) -> f64 {
     ticks as f64 / MILLISECOND as f64
 }

@@ -1,30 +1,34 @@
-//! The key of a message. No other message from the same sender to the same receiver has that key.
+//! Message keys. A key identifies a message by its role in the protocol, such as "round 2, phase 1,
+//! from node 3", and is unique among the messages from one sender to one receiver.
 //!
-//! The fault schedule and all random draws about a message use it.
+//! The fault schedule selects messages by key, and random draws about a message (jitter, loss,
+//! lies) are derived from its key, so they do not depend on the order in which messages are sent.
 
 use crate::{NodeId, Round};
 
-/// The key of a message. Its kind depends on the protocol.
+/// Identifies a message among those from one sender to one receiver. Each protocol uses one
+/// variant.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum MessageKey {
-    /// The nodes that relayed a report, up to the sender.
+    /// The chain of nodes that relayed the message, ending with the sender, as in OM(m).
     Path(Path),
     /// The round and phase of a message, and its sender.
     Step(StepKey),
-    /// The number of a message among those of its sender.
+    /// A serial number per sender, for protocols without rounds.
     Sequence(SequenceKey),
 }
 
-/// The index of a message among those of its sender.
+/// Identifies a message by its sender and a serial number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct SequenceKey {
     /// The sender.
     pub from: NodeId,
     /// How many messages the sender sent before.
     pub sequence: u32,
-    /// How many times its content has been sent on, this time included.
+    /// The number of hops that the content has travelled, including this one.
     pub hop: Round,
-    /// Which copy it is, and how many there are: the same content is sent to several nodes at once.
+    /// `(index, count)`: the same content goes to `count` receivers at once, and this copy has the
+    /// zero-based `index`.
     pub copy: (u8, u8),
 }
 
@@ -40,7 +44,7 @@ pub struct StepKey {
 }
 
 impl MessageKey {
-    /// Who sends the message.
+    /// The node that sends the message.
     pub fn sender(&self) -> NodeId {
         match self {
             Self::Path(path) => path.sender(),
@@ -49,7 +53,8 @@ impl MessageKey {
         }
     }
 
-    /// The round of the message.
+    /// The round of the message. For a path this is its length, and for a sequence key the hop
+    /// count.
     pub fn round(&self) -> Round {
         match self {
             Self::Path(path) => path.round(),
@@ -58,7 +63,7 @@ impl MessageKey {
         }
     }
 
-    /// The phase of the message within its round; 1 where rounds have but one.
+    /// The phase of the message within its round, or 1 if the protocol has no phases.
     pub fn phase(&self) -> u8 {
         match self {
             Self::Path(_) | Self::Sequence(_) => 1,
@@ -66,7 +71,7 @@ impl MessageKey {
         }
     }
 
-    /// The nodes of a path; none for other messages.
+    /// The node ids on the relay path. Empty if the key is not a path.
     pub fn hops(&self) -> &[u16] {
         match self {
             Self::Path(path) => path.hops(),
@@ -74,7 +79,8 @@ impl MessageKey {
         }
     }
 
-    /// The key as two counters of a random draw. Equal keys have equal counters.
+    /// Encodes the key as two counters for [`crate::rng::draw`], so that a random draw about a
+    /// message depends only on its key.
     pub fn counters(&self) -> [u64; 2] {
         match self {
             Self::Path(path) => path.counters(),
@@ -86,13 +92,14 @@ impl MessageKey {
     }
 }
 
-/// The longest path. Runs with a million messages have paths of up to nine nodes.
+/// The maximum length of a relay path. Runs with a million messages have paths of up to nine nodes.
 pub const HOPS_MAX: usize = 12;
 
-/// The bits of a node id up to [`Path::HOP_MAX`].
+/// The number of bits needed for a node id up to [`Path::HOP_MAX`].
 const HOP_BITS: u32 = 10;
 
-/// Between one and [`HOPS_MAX`] different nodes; the last is the sender.
+/// The relay path of a message: between one and [`HOPS_MAX`] distinct nodes, from the origin to the
+/// current sender.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Path {
     hops: [u16; HOPS_MAX],
@@ -108,7 +115,7 @@ impl Path {
         Self { hops: [0; HOPS_MAX], len: 0 }.then(origin)
     }
 
-    /// This path, relayed by `node`.
+    /// Returns this path with `node` appended as the new sender.
     #[must_use]
     pub fn then(mut self, node: NodeId) -> Self {
         self.hops[usize::from(self.len)] = node as u16;
@@ -121,12 +128,12 @@ impl Path {
         &self.hops[..usize::from(self.len)]
     }
 
-    /// How many nodes it has. This is also the round of its message.
+    /// The number of nodes on the path, which is also the round in which the message is sent.
     pub fn round(&self) -> Round {
         Round::from(self.len)
     }
 
-    /// The node that sends along this path.
+    /// The last node on the path, which sends the message.
     pub fn sender(&self) -> NodeId {
         NodeId::from(self.hops[usize::from(self.len) - 1])
     }
@@ -136,7 +143,7 @@ impl Path {
         self.hops().iter().any(|&hop| NodeId::from(hop) == node)
     }
 
-    /// The path as two counters of a random draw. Equal paths have equal counters.
+    /// Packs the path into two counters for a random draw. Equal paths give equal counters.
     pub fn counters(&self) -> [u64; 2] {
         let pack =
             |part: &[u16]| part.iter().fold(0, |word, &hop| (word << HOP_BITS) | u64::from(hop));

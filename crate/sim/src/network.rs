@@ -1,8 +1,9 @@
-//! The network: when a message departs and when it arrives. Only faults make it lose one.
+//! The network model, which computes when a message departs and arrives. The network itself never
+//! loses a message; only faults do.
 //!
-//! Nodes are equally far apart, or in regions. If messengers carry the messages, the nodes lie on a
-//! circle, and the delay between two nodes is proportional to their distance. The time of each
-//! message varies at random. It does not depend on its value.
+//! By default all nodes are equally far apart. They can also be placed in regions with a table of
+//! latencies, or, if messengers carry the messages, on a circle, where the delay is proportional to
+//! the distance. Each message's travel time varies at random, but never depends on its value.
 
 mod config;
 
@@ -20,37 +21,37 @@ pub use config::{Churn, Latency, Messengers, NetworkConfig, Normal, Regions, Val
 use inbox::Inboxes;
 use std::collections::BTreeMap;
 
-/// When a message departs and arrives. That is known when it is sent.
+/// The timing of one message, computed at the moment when the message is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Route {
-    /// When it departs.
+    /// The tick at which the message leaves its sender.
     pub departs: Tick,
-    /// When it arrives, or would arrive.
+    /// The tick at which the message arrives, or would arrive if it were not lost.
     pub arrives: Tick,
-    /// Whether it is lost.
+    /// Whether the message is lost on the way.
     pub lost: bool,
 }
 
-/// The counters of draws about a message to a node.
+/// The RNG counters that identify the message with `key` to the receiver `to`.
 #[inline]
 pub(crate) fn counters(key: &MessageKey, to: NodeId) -> [u64; 3] {
     let [one, two] = key.counters();
     [one, two, u64::from(to)]
 }
 
-/// The network of a run.
+/// The state of the network during a run: delays, messengers, inboxes and FIFO order.
 #[derive(Debug)]
 pub struct Network {
     seed: u64,
     /// The RNG stream of the jitter, before the counters of a message are mixed in.
     travel: DrawState,
     jitter_pm: u64,
-    /// The time between two nodes, by the difference of their ids.
+    /// The delay between two nodes in ticks, before jitter, indexed by the difference of their ids.
     base_delays: Vec<Tick>,
     regions: Option<Regions>,
     messengers: MessengerPool,
     inboxes: Option<Inboxes>,
-    /// With FIFO links: when the last message from one node to another arrives.
+    /// Only with FIFO links: the tick at which the latest message arrives, by sender and receiver.
     last_arrivals: Option<BTreeMap<(NodeId, NodeId), Tick>>,
 }
 
@@ -73,18 +74,19 @@ impl Network {
         }
     }
 
-    /// Whether messages wait in inboxes.
+    /// Whether arriving messages queue in an inbox while the receiver validates earlier ones.
     pub fn has_inboxes(&self) -> bool {
         self.inboxes.is_some()
     }
 
-    /// Whether its links are FIFO.
+    /// Whether messages on each link arrive in the order in which they were sent.
     pub(crate) fn is_fifo(&self) -> bool {
         self.last_arrivals.is_some()
     }
 
-    /// How many ticks a message that would arrive at `arrives` waits for the earlier ones on its
-    /// link. Later messages then wait for this one.
+    /// Enforces FIFO order: returns the extra ticks by which a message due at `arrives` must be
+    /// delayed to come after the earlier messages on its link. Later messages will wait for this
+    /// one.
     pub(crate) fn wait_in_line(&mut self, from: NodeId, to: NodeId, arrives: Tick) -> Tick {
         let Some(last_arrivals) = &mut self.last_arrivals else { return 0 };
         let last = last_arrivals.entry((from, to)).or_default();
@@ -92,7 +94,8 @@ impl Network {
         *last - arrives
     }
 
-    /// Puts a message into its receiver's inbox. Returns when the receiver has handled it.
+    /// Puts a message into its receiver's inbox, and returns the tick at which the receiver will
+    /// handle it. Without inboxes, that is `now`.
     pub fn enqueue(&mut self, now: Tick, key: &MessageKey, to: NodeId, meta: &MessageMeta) -> Tick {
         self.inboxes.as_mut().map_or(now, |it| it.enqueue(now, to, meta, counters(key, to)))
     }
@@ -102,7 +105,8 @@ impl Network {
         self.inboxes.as_ref().is_some_and(|inboxes| inboxes.rejects(meta, says))
     }
 
-    /// The route of a message that is sent at `now`. It occupies the messenger of its sender.
+    /// Computes the departure and arrival of a message that is sent at `now`. If the sender has
+    /// only one messenger, this also reserves the messenger for the round trip.
     pub fn route_message(&mut self, now: Tick, key: &MessageKey, to: NodeId) -> Route {
         let travel_time = self.travel_time(key.sender(), to, &counters(key, to)).max(1);
         let departs = self.messengers.dispatch(key.sender(), now, travel_time);
@@ -125,8 +129,8 @@ impl Network {
     }
 }
 
-/// The times between nodes on a circle whose diameter takes `across` ticks, by how many nodes they
-/// are apart. The sine is that of libm, so it is the same on every machine.
+/// The delays between `n` nodes on a circle whose diameter takes `across` ticks, indexed by the
+/// difference of their ids. Uses the sine of `libm`, which gives the same result on every machine.
 fn chords(n: u32, across: Tick) -> Vec<Tick> {
     (0..n)
         .map(|apart| {
@@ -136,17 +140,17 @@ fn chords(n: u32, across: Tick) -> Vec<Tick> {
         .collect()
 }
 
-/// The messengers of all nodes.
+/// The messengers that carry messages, which limit how many messages a node can send at once.
 #[derive(Debug)]
 pub(crate) enum MessengerPool {
-    /// One for each node, with the time when he is back.
+    /// Each node has one messenger. The vector holds the tick at which each messenger is back.
     Own(Vec<Tick>),
-    /// One for each message.
+    /// Every message has its own messenger, so it departs at once.
     Each,
 }
 
 impl MessengerPool {
-    /// All messengers are at home.
+    /// Creates the pool for `n` nodes, with all messengers available.
     pub(crate) fn new(messengers: Option<Messengers>, n: u32) -> Self {
         match messengers {
             Some(Messengers::Own) => Self::Own(vec![0; n as usize]),
@@ -154,8 +158,8 @@ impl MessengerPool {
         }
     }
 
-    /// When a message of `from` departs. A node's only messenger carries one message at a time
-    /// and comes back before he takes the next one.
+    /// Returns the tick at which a message of `from` departs. If the node has a single messenger,
+    /// the message waits until that messenger is back from the previous delivery.
     pub(crate) fn dispatch(&mut self, from: NodeId, now: Tick, travel_time: Tick) -> Tick {
         match self {
             Self::Own(back) => {

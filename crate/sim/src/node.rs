@@ -1,7 +1,9 @@
-//! Nodes, their messages, and the context through which nodes ask for something.
+//! The interface between a protocol and the engine: the [`Node`] and [`Message`] traits, and the
+//! [`Context`] through which a node requests effects.
 //!
-//! A node asks to send a message, to be woken, or to decide, and the engine acts. A node does not
-//! see the network or the adversary, and it has no clock but the time of the simulation.
+//! A node can ask to send a message, to be woken by a timer, or to decide, and the engine carries
+//! that out after the handler returns. A node cannot see the network or the adversary, and its only
+//! clock is the simulated time.
 
 use crate::fields::{Fields, MessageKind};
 use crate::message_key::{MessageKey, Path};
@@ -14,36 +16,38 @@ use std::rc::Rc;
 
 /// A message. The adversary sees its key and its value, and may change the value.
 pub trait Message: Clone {
-    /// Its key. No other message from the same sender to the same receiver has that key.
+    /// The key that identifies this message. It must be unique among the messages from one sender
+    /// to one receiver.
     fn key(&self) -> MessageKey;
-    /// Its value.
+    /// The value that this message carries, or [`crate::NOTHING`] if it has none.
     fn value(&self) -> Value;
     /// A copy of this message that carries `value`.
     #[must_use]
     fn with_value(&self, value: Value) -> Self;
 
-    /// Sets named fields, such as `term=3`, and returns whether that changed any. `None` if one of
-    /// the fields does not exist or cannot be altered.
+    /// Overwrites named fields, given as text such as `term=3`, for a scheduled fault. Returns
+    /// whether anything changed, or `None` if one of the fields does not exist or cannot be
+    /// altered.
     fn alter_fields(&mut self, _fields: &str) -> Option<bool> {
         None
     }
 
-    /// Its size and subject, where these matter.
+    /// The message's size, subject and validation rules. Most protocols can keep the default.
     fn meta(&self) -> MessageMeta {
         MessageMeta::default()
     }
 
-    /// The subjects and values that it contains, where there can be several.
+    /// For a message that bundles several subjects, such as payments: the id and value of each.
     fn contents(&self) -> Vec<(SubjectId, Value)> {
         Vec::new()
     }
 
-    /// The nodes that signed it, in the order of signing.
+    /// The nodes that signed this message, in the order of signing.
     fn signers(&self) -> Vec<NodeId> {
         Vec::new()
     }
 
-    /// What else it contains, beside its key and its value.
+    /// The content of the message other than its key and value, as named fields for the trace.
     fn fields(&self) -> Fields {
         Fields::default()
     }
@@ -52,64 +56,67 @@ pub trait Message: Clone {
 /// What a receiver checks before it handles a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Validated {
-    /// Nothing.
+    /// The receiver checks nothing.
     #[default]
     Nothing,
-    /// Its signature.
+    /// The receiver checks the message's signature.
     Signature,
-    /// Its signature and its data.
+    /// The receiver checks the message's signature and its data, which takes longer.
     Data,
 }
 
-/// The size and subject of a message.
+/// Optional facts about a message that the network and the trace use: size, subject and validity.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub struct MessageMeta {
-    /// The subject that it is about, if it is about one.
+    /// The id of the payment, block or other subject that the message is about, if any.
     pub subject_id: Option<SubjectId>,
-    /// Its size in bytes.
+    /// The size of the message in bytes.
     pub bytes: u32,
-    /// What its receiver checks.
+    /// What the receiver checks before it handles the message.
     pub validated: Validated,
-    /// Whether its data is invalid, which everybody can see.
+    /// Whether the message's data is invalid in a way that any validating receiver detects.
     pub invalid: bool,
-    /// Whether a signature in it is not genuine, which every receiver sees.
+    /// Whether the message contains a forged signature. Every receiver rejects such a message.
     pub forged: bool,
-    /// Whether it reaches a node that has no link to its sender.
+    /// Whether the message is delivered even if the receiver has no link to the sender.
     pub skips_links: bool,
-    /// Whether the adversary cannot change its value. It can still withhold the message.
+    /// Whether the adversary is unable to change the message's value. It can still withhold the
+    /// message.
     pub fixed_value: bool,
-    /// Whether its value is among its [fields](Message::fields), so that a lie changes those, too.
+    /// Whether the value also appears in the message's [fields](Message::fields), which must then
+    /// be recorded again after a lie.
     pub value_in_fields: bool,
 }
 
 /// What the engine and the adversary see of a message.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageView {
-    /// Its key. No other message from the same sender to the same receiver has that key.
+    /// The key, which is unique among the messages from one sender to one receiver.
     pub key: MessageKey,
-    /// Its value.
+    /// The value that the message carries.
     pub value: Value,
-    /// Its size and subject.
+    /// The message's size, subject and validation rules.
     pub meta: MessageMeta,
 }
 
-/// A node. It always follows the protocol. Byzantine nodes run the same code, and the adversary
-/// changes what they send.
+/// A participant in a protocol, written as a set of event handlers. Implement only the honest
+/// behaviour: Byzantine nodes run the same code, and the adversary changes what they send.
 pub trait Node {
-    /// The messages between these nodes.
+    /// The type of the messages that these nodes exchange.
     type Message: Message;
 
-    /// The kind of a message. Protocols that share a type of message name its kinds differently.
+    /// The kind under which the trace lists `message`. This belongs to the node rather than the
+    /// message, because protocols that share a message type name its kinds differently.
     fn kind_of(message: &Self::Message) -> MessageKind;
 
-    /// The run begins.
+    /// Called once when the run begins.
     fn start(&mut self, cx: &mut Context<Self::Message>);
 
-    /// A message has arrived from `from`.
+    /// Called when a message from the node `from` arrives.
     fn receive(&mut self, from: NodeId, message: Self::Message, cx: &mut Context<Self::Message>);
 
-    /// A timer of this node has expired.
+    /// Called when a timer that was set with [`Context::wake_in`] expires.
     fn wake(&mut self, _timer: Timer, _cx: &mut Context<Self::Message>) {}
 
     /// Whether the node accepts messages from `from`.
@@ -117,12 +124,13 @@ pub trait Node {
         true
     }
 
-    /// The node becomes a Byzantine node, or honest. The adversary changes its messages; this is
-    /// for Byzantine nodes that also act differently.
+    /// Called when the schedule makes this node Byzantine, or honest again. The adversary already
+    /// changes the node's messages, so implement this only if a Byzantine node also acts
+    /// differently.
     fn set_byzantine(&mut self, _now: Tick, _byzantine: bool) {}
 
-    /// A message in the name of this node, for the fault schedule. `None` if the protocol has no
-    /// such message, or if the message cannot be forged.
+    /// Builds a message in the name of this node, so that the fault schedule can inject it. Returns
+    /// `None` if the protocol has no such message, or if the message cannot be forged.
     fn forge(&self, _key: MessageKey, _value: Value, _fields: &str) -> Option<Self::Message> {
         None
     }
@@ -144,67 +152,69 @@ pub trait Node {
         name.is_empty()
     }
 
-    /// Whether clients can give it commands.
+    /// Whether the node accepts client commands through [`Self::request`].
     fn takes_requests(&self) -> bool {
         false
     }
 
-    /// A client gives it a command.
+    /// Called when a client gives the node a command.
     fn request(&mut self, _command: &str, _cx: &mut Context<Self::Message>) {}
 
-    /// The node crashes, and the `unfinished` effects of its handler have not happened. Returns
-    /// whether it loses its state, and with it these effects and its timers. Otherwise they wait
-    /// for its restart.
+    /// Called when the node crashes, with the effects of its current handler that did not happen.
+    /// Return `true` if the node loses its state, which also discards these effects and its timers.
+    /// With `false`, they are postponed until the node restarts.
     fn crash(&mut self, _now: Tick, _unfinished: &[Effect]) -> bool {
         false
     }
 
-    /// The node has restarted.
+    /// Called when the node restarts after a crash.
     fn recover(&mut self, _cx: &mut Context<Self::Message>) {}
 
-    /// The node is back online.
+    /// Called when the node comes back online after churn took it offline.
     fn reconnect(&mut self, _cx: &mut Context<Self::Message>) {}
 
-    /// No message of `round` or an earlier one can arrive any more. Missing ones count as silence.
+    /// Called when no message of `round` or an earlier round can arrive any more. The node can now
+    /// treat a missing message as silence of its sender.
     fn round_ended(&mut self, _round: Round, _cx: &mut Context<Self::Message>) {}
 
-    /// The fields of its state, as the page shows them; `None` if they have not changed or there
-    /// are none.
+    /// The node's state as named fields, for display on the page. Returns `None` if nothing has
+    /// changed or the node has no state to show.
     fn state(&self) -> Option<Fields> {
         None
     }
 
-    /// The name of a timer in the trace; `None` if it is not recorded.
+    /// The name under which the trace records `timer`, or `None` to leave the timer out of the
+    /// trace.
     fn timer_name(&self, _timer: Timer) -> Option<String> {
         None
     }
 
-    /// The value that the node holds, for the observer.
+    /// The node's current value, which the observer reads to detect convergence.
     fn held(&self) -> Option<Value> {
         None
     }
 }
 
-/// The name of one of a node's timers.
+/// Identifies one of a node's timers. Each protocol chooses its own numbers.
 pub type Timer = u32;
 
-/// An event that a node reports.
+/// A protocol-specific event that a node adds to the trace with [`Context::report`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeEvent {
-    /// What happens.
+    /// The kind of event, usually one that the protocol declares.
     pub kind: EventKind,
-    /// The subject.
+    /// The id of the payment, block or other subject that the event is about, if any.
     pub subject_id: Option<SubjectId>,
-    /// The value.
+    /// The value that the event is about, if any.
     pub value: Option<Value>,
     /// A round, or another number that the kind of event defines.
     pub round: Round,
-    /// The other node.
+    /// A second node that is involved in the event, if any.
     pub peer: Option<NodeId>,
 }
 
 impl NodeEvent {
-    /// An event without details.
+    /// Creates an event of this kind without details. Add them with the builder methods below.
     pub fn new(kind: EventKind) -> Self {
         Self { kind, subject_id: None, value: None, round: 0, peer: None }
     }
@@ -237,12 +247,12 @@ impl NodeEvent {
 /// What a node asks the engine to do.
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// Send the message in this slot of [`Context::messages`] to a node. A message to itself
-    /// arrives at once.
+    /// Send the message in this slot of [`Context::messages`] to the given node. A message from a
+    /// node to itself arrives at once.
     Send(NodeId, u32),
     /// Wake the node after this many ticks.
     Wake(Tick, Timer),
-    /// Do not wake the node for this timer, however often it was set.
+    /// Cancel all pending wake-ups for this timer.
     Cancel(Timer),
     /// Record that the message with this relay path has not arrived, as in OM(m).
     Silence(Path),
@@ -256,38 +266,40 @@ pub enum Effect {
     Decide(Value, Round),
     /// Record an event.
     Report(NodeEvent),
-    /// Attach data of the protocol to the trace.
+    /// Attach protocol-specific data, such as a new block, to the trace.
     Attach(Rc<dyn Any>),
 }
 
 /// The source of a node's randomness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Randomness {
-    /// Draws from this seed.
+    /// Derive every draw from this seed.
     Seed(u64),
-    /// These bits for every draw, so that a model checker can try every outcome.
+    /// Return these bits for every draw, so that a model checker can try every outcome.
     Fixed(u64),
 }
 
-/// What a node sees while it handles an event.
+/// The handle that a node gets in each handler, to read the time, draw random numbers and request
+/// effects.
 #[derive(Debug)]
 pub struct Context<M> {
-    /// What the node has asked for so far.
+    /// The effects that the current handler has requested so far.
     pub effects: Vec<Effect>,
-    /// The messages that are sent and not yet received. The index of one is its slot.
+    /// The messages that have been sent and not yet received. The index of a message is called its
+    /// slot.
     pub messages: Slab<M>,
-    /// The time of the simulation.
+    /// The current simulated time in ticks.
     pub now: Tick,
     randomness: Randomness,
 }
 
 impl<M> Context<M> {
-    /// A context for the first event.
+    /// Creates an empty context at tick 0.
     pub fn new(randomness: Randomness) -> Self {
         Self { effects: Vec::new(), messages: Slab::new(), now: 0, randomness }
     }
 
-    /// A sequence of draws, for samplers that need an unknown number of them.
+    /// Starts a sequence of random numbers, for samplers that need an unknown number of draws.
     pub fn draws(&self, purpose: Purpose, counters: &[u64]) -> Draws {
         match self.randomness {
             Randomness::Seed(seed) => Draws::new(seed, purpose, counters),
@@ -325,17 +337,18 @@ impl<M> Context<M> {
         self.effects.push(Effect::Wake(ticks, timer));
     }
 
-    /// Cancels a timer.
+    /// Cancels all pending wake-ups for `timer`.
     pub fn cancel(&mut self, timer: Timer) {
         self.effects.push(Effect::Cancel(timer));
     }
 
-    /// Attaches data to the trace, such as a new subject. It is kept even if no events are.
+    /// Attaches protocol-specific data, such as a new block, to the trace. Attachments are kept
+    /// even if the trace does not keep events, and are read with `Trace::attachments`.
     pub fn attach(&mut self, data: Rc<dyn Any>) {
         self.effects.push(Effect::Attach(data));
     }
 
-    /// Records an event.
+    /// Adds a protocol-specific event to the trace.
     pub fn report(&mut self, event: NodeEvent) {
         self.effects.push(Effect::Report(event));
     }
@@ -356,14 +369,16 @@ impl<M> Context<M> {
         self.effects.push(Effect::Chance);
     }
 
-    /// Tosses a fair coin in `round` and returns one of two values.
+    /// Tosses a fair coin, records the toss under `round`, and returns `Value(0)` or `Value(1)`.
+    /// The same `counters` give the same result, so they must identify the toss.
     pub fn toss(&mut self, counters: &[u64], round: Round) -> Value {
         let side = Value((self.draw(Purpose::COIN, counters) & 1) as u8);
         self.effects.push(Effect::Toss(side, round));
         side
     }
 
-    /// Decides on `value` in `round`; 0 where there are no rounds. A node decides once.
+    /// Records the decision for `value` in `round`, which is 0 if the protocol has no rounds. A
+    /// node must decide only once.
     pub fn decide(&mut self, value: Value, round: Round) {
         self.effects.push(Effect::Decide(value, round));
     }

@@ -10,7 +10,7 @@ use crate::rng::{Draws, Purpose, below, draw};
 use crate::{MILLION, NodeId, Tick};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How often nodes may go offline or come back, all together. Then the run ends.
+/// The maximum total number of times that nodes go offline or come back. Exceeding it ends the run.
 const CHANGES_MAX: u32 = 1_000_000;
 
 /// The omission faults of a run.
@@ -28,7 +28,8 @@ pub struct Omissions {
 }
 
 impl Omissions {
-    /// The faults among `n` nodes. Clients and faulty nodes are always online.
+    /// Sets up the omission faults for `n` nodes. Churn does not affect clients or the nodes in
+    /// `faulty`, which must be sorted.
     pub fn new(config: &NetworkConfig, n: u32, faulty: &[NodeId], seed: u64) -> Self {
         let NetworkConfig { loss, miss, churn, .. } = *config;
         let first = |churn: Churn, node: NodeId| {
@@ -45,14 +46,15 @@ impl Omissions {
         Self { seed, n, loss, miss, churn, changes, offline: BTreeSet::new(), changed: 0 }
     }
 
-    /// Whether a message is lost.
+    /// Whether the message with `key` to the receiver `to` is lost, by random loss or as a missed
+    /// message.
     #[inline]
     pub(crate) fn drops(&self, key: &MessageKey, to: NodeId) -> bool {
         let bits = || draw(self.seed, Purpose::LOSS, &counters(key, to));
         (self.loss > 0 && below(MILLION, bits()) < self.loss) || self.misses(key, to)
     }
 
-    /// Whether every message is lost.
+    /// Whether the loss probability is 100 %.
     pub(crate) fn loses_all(&self) -> bool {
         self.loss == MILLION
     }

@@ -1,5 +1,4 @@
-//! The queue of events. They are in the order of their ticks, and within a tick in the order in
-//! which they were added.
+//! The engine's priority queue. Events are ordered by tick, and within a tick by insertion order.
 //!
 //! The queue consists of hierarchical timing wheels (Varghese and Lauck 1987). A tick has eleven
 //! digits of six bits. An event that is not due yet waits in the wheel of the most significant
@@ -8,20 +7,21 @@
 use crate::Tick;
 use std::collections::VecDeque;
 
-/// How many bits a digit of a tick has, and how many digits a tick has.
+/// The timing wheels split a tick into `DIGITS` digits of `BITS` bits each.
 const BITS: u32 = 6;
 const DIGITS: usize = 11;
-/// An empty list keeps memory for at most this many events.
+/// The maximum capacity, in events, that a list keeps allocated after it has been emptied.
 const KEPT: usize = 1024;
 
-/// Events to come, in the total order (tick, sequence).
+/// A priority queue of future events, ordered by tick and then by insertion order.
 #[derive(Debug)]
 pub(crate) struct Queue<E> {
-    /// The present tick: that of the next event, once it was asked for.
+    /// The tick of the events in `due`. It advances when `next_tick` or `pop` finds `due` empty.
     now: Tick,
-    /// The events at this tick.
+    /// The events at the tick `now`, in insertion order.
     due: VecDeque<E>,
-    /// The later events: one list for each wheel and each value of its digit.
+    /// The events after `now`, in one list for each timing wheel and each value of that wheel's
+    /// digit.
     later: Vec<Vec<(Tick, E)>>,
     /// One bit mask for each wheel. A bit is set if its list has events.
     filled: [u64; DIGITS],
@@ -34,8 +34,8 @@ impl<E> Queue<E> {
         Self { now: 0, due: VecDeque::new(), later, filled: [0; DIGITS] }
     }
 
-    /// Adds an event; of two at one tick the one added first comes first. No event is added for a
-    /// tick before that of the last one taken.
+    /// Adds an event at `tick`. Events with the same tick come out in insertion order. `tick` must
+    /// not be earlier than the tick of the last event taken.
     #[inline]
     pub(crate) fn push(&mut self, tick: Tick, event: E) {
         let Some(bit) = (tick ^ self.now).checked_ilog2() else {
@@ -47,7 +47,8 @@ impl<E> Queue<E> {
         self.filled[index as usize] |= 1 << digit;
     }
 
-    /// The tick of the next event. From now on no event is added for a tick before it.
+    /// Advances the queue to the next event and returns its tick. After this call, no event may be
+    /// added for an earlier tick; use [`Self::earliest`] to peek without that restriction.
     #[inline]
     pub(crate) fn next_tick(&mut self) -> Option<Tick> {
         if self.due.is_empty() {
@@ -56,8 +57,8 @@ impl<E> Queue<E> {
         Some(self.now)
     }
 
-    /// Goes on to the next tick with events. Later events of the same list move to finer wheels and
-    /// keep their order.
+    /// Advances `now` to the next tick that has events, and moves those events to `due`. Later
+    /// events from the same list move to finer wheels and keep their order.
     fn turn(&mut self) -> Option<()> {
         let Some(index) = self.filled.iter().position(|&lists| lists != 0) else {
             self.now = 0;
@@ -81,7 +82,8 @@ impl<E> Queue<E> {
         Some(())
     }
 
-    /// The tick of the next event. Earlier events may still be added.
+    /// Returns the tick of the next event without advancing the queue, so earlier events may still
+    /// be added.
     pub(crate) fn earliest(&self) -> Option<Tick> {
         if !self.due.is_empty() {
             return Some(self.now);

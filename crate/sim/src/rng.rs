@@ -1,8 +1,9 @@
-//! All randomness comes from here.
+//! The source of all randomness in a simulation.
 //!
-//! A draw is a hash of the seed, its purpose, and counters such as a path, a receiver or a round.
-//! It does not depend on other draws, so an additional draw changes no other one. Samplers that
-//! need many numbers have a stream of their own, for the same reason.
+//! A draw is a hash of the seed, a [`Purpose`], and counters that identify the occasion, such as a
+//! path, a receiver or a round. There is no shared generator state, so adding a draw in one place
+//! changes no other random number, and existing links keep their runs. For the same reason,
+//! samplers that need many numbers get a stream of their own.
 
 use rand::rngs::ChaCha8Rng;
 use rand::{Rng, SeedableRng, TryRng};
@@ -14,43 +15,44 @@ use std::convert::Infallible;
 pub struct Purpose(pub u64);
 
 impl Purpose {
-    /// How many Byzantine nodes there are (`t=random`).
+    /// Draws the number of Byzantine nodes, for the setting `t=random`.
     pub const FAULTY_COUNT: Self = Self(1);
-    /// What a faulty node sends.
+    /// Draws what a Byzantine node sends.
     pub const LIE: Self = Self(3);
-    /// How much faster or slower a message is.
+    /// Draws the random variation in a message's travel time.
     pub const JITTER: Self = Self(4);
-    /// Whether a message is lost.
+    /// Draws whether a message is lost.
     pub const LOSS: Self = Self(5);
-    /// Which edges a random graph has.
+    /// Draws the edges of a random graph.
     pub const TOPOLOGY: Self = Self(6);
-    /// To which nodes a client is linked.
+    /// Draws the nodes to which a client is linked.
     pub const CLIENT_LINKS: Self = Self(7);
-    /// What a node holds at the start.
+    /// Draws the input value of a node.
     pub const INPUT: Self = Self(8);
-    /// A coin that a node tosses.
+    /// Draws a node's coin tosses.
     pub const COIN: Self = Self(10);
-    /// Which messages a receiver misses in a phase.
+    /// Draws which messages a receiver misses in a phase.
     pub const MISS: Self = Self(12);
-    /// The seed of one run of a sweep.
+    /// Derives the seed of each run of a sweep.
     pub const SWEEP: Self = Self(13);
-    /// Which ids the faulty nodes have.
+    /// Draws the ids of the faulty nodes.
     pub const FAULTY_IDS: Self = Self(14);
-    /// How long a message takes between two regions.
+    /// Draws the travel time of a message between two regions.
     pub const LATENCY: Self = Self(15);
-    /// In which region a node is.
+    /// Draws the region of a node.
     pub const REGION: Self = Self(16);
-    /// How long a receiver takes to validate a message.
+    /// Draws how long a receiver takes to validate a message.
     pub const VALIDATION: Self = Self(18);
-    /// When a node is offline.
+    /// Draws the periods in which a node is offline.
     pub const CHURN: Self = Self(19);
-    /// When a node's timers expire for the first time.
+    /// Draws when a node's timers expire for the first time.
     pub const TIMER: Self = Self(21);
-    /// The choices of the checker.
+    /// Draws the choices of the checker's random search.
     pub const SEARCH: Self = Self(100);
 }
 
-/// A draw of 64 fair bits, named by `purpose` and `counters`.
+/// Returns 64 uniformly random bits that depend only on `seed`, `purpose` and `counters`. Use
+/// [`below`] to turn them into a number in a range.
 pub fn draw(seed: u64, purpose: Purpose, counters: &[u64]) -> u64 {
     start_draw(seed, purpose).by(counters).bits()
 }
@@ -60,10 +62,10 @@ pub(crate) fn start_draw(seed: u64, purpose: Purpose) -> DrawState {
     DrawState::new(seed, purpose.0)
 }
 
-/// A whole number in `0..limit`, from one draw.
+/// Maps 64 random `bits` to an integer in `0..limit`.
 ///
-/// Multiplying and shifting favours no value by more than `limit` in 2^64. For limits below 2^32 no
-/// 128-bit numbers are needed, which are slow in wasm.
+/// This multiplies and shifts, with a bias of at most `limit` in 2^64. Limits below 2^32 take a
+/// path without 128-bit arithmetic, which is slow in WebAssembly.
 #[inline]
 pub fn below(limit: u64, bits: u64) -> u64 {
     if limit >> 32 == 0 {
@@ -83,17 +85,17 @@ pub struct Draws {
 }
 
 impl Draws {
-    /// The draws of a purpose and counters.
+    /// Starts the sequence that is identified by `seed`, `purpose` and `counters`.
     pub fn new(seed: u64, purpose: Purpose, counters: &[u64]) -> Self {
         Self { state: draw(seed, purpose, counters), next: 0 }
     }
 
-    /// A number in `[0, 1)`, in steps of 2^-53.
+    /// Draws a uniformly random number in `[0, 1)`, in steps of 2^-53.
     pub fn fraction(&mut self) -> f64 {
         (self.next_u64() >> 11) as f64 / (1_u64 << 53) as f64
     }
 
-    /// The next 64 fair bits.
+    /// Draws the next 64 uniformly random bits.
     pub fn next_u64(&mut self) -> u64 {
         self.next += 1;
         mix(self.state ^ mix(self.next - 1))
@@ -119,7 +121,8 @@ impl TryRng for Draws {
     }
 }
 
-/// A generator of one purpose. It gives the same numbers on every machine.
+/// Creates a conventional random number generator for `seed` and `purpose`. It gives the same
+/// numbers on every machine.
 fn generator(seed: u64, purpose: Purpose) -> ChaCha8Rng {
     let mut key = [0; 32];
     for (index, chunk) in key.chunks_exact_mut(8).enumerate() {
@@ -133,12 +136,12 @@ fn generator(seed: u64, purpose: Purpose) -> ChaCha8Rng {
 pub struct Stream(ChaCha8Rng);
 
 impl Stream {
-    /// The stream of one purpose.
+    /// Creates the stream for `seed` and `purpose`.
     pub fn new(seed: u64, purpose: Purpose) -> Self {
         Self(generator(seed, purpose))
     }
 
-    /// A whole number in `0..limit`.
+    /// Draws a random integer in `0..limit`.
     pub fn below(&mut self, limit: u64) -> u64 {
         below(limit, self.0.next_u64())
     }
@@ -151,8 +154,8 @@ impl Stream {
     }
 }
 
-/// A draw to which counters can be added. If many draws differ only in their last counter, the
-/// others are mixed in once.
+/// The intermediate hash state of a draw, into which more counters can be mixed. When many draws
+/// differ only in their last counter, this lets them share the hashing of the others.
 #[derive(Clone, Copy, Debug)]
 pub struct DrawState(u64);
 
@@ -161,7 +164,7 @@ pub struct DrawState(u64);
 pub struct Counter(u64);
 
 impl Counter {
-    /// The counter with this number.
+    /// Hashes `counter` for use with [`DrawState::then`].
     #[inline]
     pub fn new(counter: u64) -> Self {
         Self(mix(counter))
@@ -169,27 +172,27 @@ impl Counter {
 }
 
 impl DrawState {
-    /// A draw with a seed and the number of its purpose.
+    /// Starts a draw from a seed and the number of a [`Purpose`].
     #[inline]
     pub fn new(seed: u64, purpose: u64) -> Self {
         Self(mix(seed ^ mix(purpose)))
     }
 
-    /// The draw with one more counter.
+    /// Mixes one more counter into the draw.
     #[inline]
     #[must_use]
     pub fn then(self, counter: Counter) -> Self {
         Self(mix(self.0 ^ counter.0))
     }
 
-    /// The draw with more counters.
+    /// Mixes several counters into the draw, in order.
     #[inline]
     #[must_use]
     pub fn by(self, counters: &[u64]) -> Self {
         counters.iter().fold(self, |draw_state, &counter| draw_state.then(Counter::new(counter)))
     }
 
-    /// The bits of the draw.
+    /// Finishes the draw and returns its 64 random bits.
     #[inline]
     pub fn bits(self) -> u64 {
         self.0

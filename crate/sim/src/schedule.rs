@@ -1,7 +1,9 @@
-//! The fault schedule: one list of faults, for every protocol.
+//! The fault schedule: the list of faults in a run, in the same format for every protocol. A click
+//! on the page, a link and the checker all write such entries.
 //!
-//! An entry names a tick or some messages, and never another entry. So each part of a schedule is a
-//! schedule, too, and a search can shrink one by removing entries.
+//! An entry refers to a tick or to messages, and never to another entry. Any subset of a schedule
+//! is therefore a valid schedule, which lets the checker shrink a counterexample by removing
+//! entries.
 
 use crate::message_key::{MessageKey, Path};
 use crate::{NodeId, Round, Tick, Value};
@@ -16,35 +18,36 @@ pub enum ScheduleEntry {
     On(Selector, MessageFault),
 }
 
-/// Some messages of one link.
+/// Selects some of the messages from one sender to one receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Selector {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// Which of their messages.
+    /// Which messages on this link are selected.
     pub which: Which,
 }
 
-/// Which messages of a link are meant.
+/// The ways in which a schedule entry can select messages on a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Which {
-    /// The one with this [`MessageId::count`].
+    /// The single message with this number on the link; see [`MessageId::count`].
     Number(u32),
-    /// Those of a round, or of one of its phases.
+    /// All messages of this round or, if a phase is given, of that phase of the round.
     Round(Round, Option<u8>),
-    /// The report of OM(m) with this path. It ends with the sender.
+    /// The OM(m) message with this relay path, which ends with the sender.
     Path(Path),
-    /// Those that are sent from the first tick on, and before the second.
+    /// All messages that are sent at or after the first tick, and before the second.
     Period(Tick, Tick),
 }
 
 impl Which {
-    /// All messages.
+    /// Selects every message on the link.
     pub const ALL: Self = Self::Period(0, Tick::MAX);
 
-    /// Whether it means the message with this number and key, which is sent now.
+    /// Whether this selects the message that has `number` on its link, has `key`, and is sent at
+    /// `now`.
     pub(crate) fn includes(self, number: u32, key: &MessageKey, now: Tick) -> bool {
         match self {
             Self::Number(wanted) => number == wanted,
@@ -63,25 +66,25 @@ impl From<MessageId> for Selector {
     }
 }
 
-/// One message, by its number on its link.
+/// Identifies one message by its sender, its receiver and its number on that link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MessageId {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// Which of the messages from the sender to this receiver it is, from 1. Withheld messages
-    /// count. Duplicates and injected messages do not.
+    /// The position of the message among those from `from` to `to`, starting at 1. Withheld
+    /// messages are counted, but duplicates and injected messages are not.
     pub count: u32,
 }
 
 /// Data for a node, such as `term=3`. The engine passes it on without reading it.
 pub(crate) type Payload = String;
 
-/// What happens at a tick.
+/// A fault or client request that the schedule applies at a given tick.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The node does nothing until it restarts.
+    /// Crashes the node, which then does nothing until it is restarted.
     Crash(NodeId),
     /// A crashed node runs again.
     Restart(NodeId),
@@ -89,38 +92,39 @@ pub enum Action {
     Corrupt(NodeId),
     /// A Byzantine node becomes honest.
     Restore(NodeId),
-    /// No message passes between these nodes, ascending, and all others.
+    /// Partitions the network into the listed nodes (in ascending order) and all the others.
     Isolate(Vec<NodeId>),
-    /// No message passes between these two, the smaller id first.
+    /// Cuts the link between two nodes in both directions. The smaller id comes first.
     Cut(NodeId, NodeId),
     /// All partitions and cuts end.
     Heal,
-    /// A message that no node asked for is sent to this receiver, with this value and these fields.
+    /// Injects a message that the algorithm did not send, given by its key, receiver, value and
+    /// fields.
     Inject(MessageKey, NodeId, Value, Payload),
-    /// The next timer of the node expires now; with a payload, the next one of this name.
+    /// Makes the node's next timer expire now. If the payload is not empty, it names the timer.
     Timeout(NodeId, Payload),
     /// A client gives the node a command.
     Request(NodeId, Payload),
 }
 
-/// What happens to a message.
+/// A fault that the schedule applies to a selected message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MessageFault {
-    /// Its sender crashes during a broadcast: this message and the sends that directly follow it in
-    /// the handler. Each listed receiver still gets its first one of those; nobody else gets any.
+    /// The sender crashes in the middle of the broadcast that starts with this message. Each listed
+    /// receiver still gets its first message of that broadcast, and no other node gets any.
     Crash(Vec<NodeId>),
-    /// It gets another value, other fields, or both.
+    /// Replaces the message's value, some of its fields, or both.
     Alter(Option<Value>, Payload),
-    /// A copy arrives this many ticks after it.
+    /// Delivers an extra copy this many ticks after the original.
     Duplicate(Tick),
-    /// It arrives this many ticks later.
+    /// Delays the message by this many ticks.
     Delay(Tick),
-    /// It is lost.
+    /// Drops the message, so that it never arrives.
     Drop,
 }
 
 impl Action {
-    /// Whether it can happen only after the nodes have started.
+    /// Whether the action can only be applied after the nodes have started.
     pub(crate) fn needs_running_node(&self) -> bool {
         matches!(self, Self::Restart(_) | Self::Inject(..) | Self::Timeout(..) | Self::Request(..))
     }
@@ -147,18 +151,19 @@ impl ScheduleEntry {
         }
     }
 
-    /// Whether it is a client's request, which is no fault.
+    /// Whether this entry is a client request rather than a fault.
     pub fn is_request(&self) -> bool {
         matches!(self, Self::At(_, Action::Request(..)))
     }
 
-    /// Whether a node receives something that the sender's protocol did not say.
+    /// Whether this entry injects or alters a message, so that a node receives something that the
+    /// sender's algorithm did not send.
     pub fn forges(&self) -> bool {
         matches!(self, Self::At(_, Action::Inject(..)) | Self::On(_, MessageFault::Alter(..)))
     }
 
-    /// Whether it takes the place of the strategy if its sender is Byzantine: it says what the node
-    /// sends in a round or along a path, or that it sends nothing.
+    /// Whether this entry is a scripted lie: it sets the value of, or drops, the messages of a
+    /// round or path. If the sender is Byzantine, such an entry overrides the sender's strategy.
     pub fn is_lie(&self) -> bool {
         let Self::On(Selector { which: Which::Round(..) | Which::Path(_), .. }, fault) = self
         else {
@@ -170,14 +175,14 @@ impl ScheduleEntry {
         }
     }
 
-    /// Whether it applies to messages for ever.
+    /// Whether this entry selects messages in a period that never ends.
     pub(crate) fn is_endless(&self) -> bool {
         matches!(self, Self::On(Selector { which: Which::Period(_, Tick::MAX), .. }, _))
     }
 }
 
-/// The latest tick that some entries name; 0 if none names any. A period without an end counts with
-/// its beginning.
+/// The latest tick that any of the entries mentions, or 0 if there is none. A period without an end
+/// counts with its start.
 pub fn last_tick(entries: &[ScheduleEntry]) -> Tick {
     let tick = |entry: &ScheduleEntry| match *entry {
         ScheduleEntry::At(tick, _) => tick,

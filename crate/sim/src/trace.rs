@@ -1,7 +1,9 @@
-//! The trace: the events of a run, each with the one that caused it.
+//! The trace: the record of a run, which lists every event together with the event that caused it.
 //!
-//! It is the only record of a run. Verdicts, answers and all pictures are read from it. If only
-//! sums are asked for, it keeps the digest, the sums, and the messages that are on their way.
+//! Verdicts, the answers of lessons and all pictures are computed from the trace. Events and
+//! messages are stored as tables with one vector per column, which the page reads from a single
+//! buffer. Times are ticks (microseconds). The digest, a hash that identifies the run, covers only
+//! the events. [`Record`] chooses how much is kept, so that sweeps can run with little memory.
 
 mod changes;
 mod columns;
@@ -34,9 +36,9 @@ use crate::{SubjectId, Tick};
 use digest::Digest;
 use std::rc::Rc;
 
-/// Stands for no value in a column of numbers.
+/// Marks an empty cell in a `u32` column of the trace.
 pub const NONE: u32 = u32::MAX;
-/// Stands for no value in a column of bytes.
+/// Marks an empty cell in a `u8` column of the trace.
 pub const NO_VALUE: u8 = u8::MAX;
 
 /// A message that is delivered has three events: send, depart and arrive.
@@ -47,52 +49,53 @@ const EVENTS_PER_MESSAGE: usize = 3;
 pub enum Record {
     /// Every event and every message, with the fields of messages and the states of nodes.
     Everything,
-    /// Every event and every message.
+    /// Every event and every message, but no message fields or node states.
     Events,
-    /// The digest, the sums, and the events that are about no message: properties read those.
+    /// The digest, the totals ([`Tally`]), and the events that do not concern a message, such as
+    /// decisions. That is enough to evaluate properties.
     Sums,
-    /// The sums and the events that are about no message, without a digest. This is the fastest,
-    /// for sweeps.
+    /// Like `Sums`, but without the digest. This is the fastest mode, used for sweeps.
     SumsOnly,
 }
 
-/// The record of a run.
+/// The record of a run: its events, messages, state changes and totals.
 #[derive(Debug)]
 pub struct Trace {
     record: Record,
-    /// How many events there are, and the tick of the last one.
+    /// The number of events so far. `ticks` is the time of the last one.
     length: u32,
     ticks: Tick,
     faults: Vec<FaultDetail>,
-    /// How many messages there are, with those that were withheld.
+    /// The number of messages so far, including withheld ones.
     numbered: u32,
     tally: Tally,
-    /// Whether an engine adds each message. If `false`, only their total number is known.
+    /// Whether individual messages are recorded. If `false`, only their total number is known.
     has_messages: bool,
-    /// Whether there are subjects and details of messages.
+    /// Whether the optional columns `Events::subject_id` and `Messages::details` are filled.
     network_columns: bool,
-    /// The paths of all messages, one after another. A path equal to the one before it is not
-    /// written again.
+    /// The relay paths of all messages, concatenated. Consecutive messages with the same path share
+    /// one copy.
     hops: Vec<u16>,
     last_path: usize,
     events: Events,
     messages: Messages,
     /// The index of each `SILENCE` event, with the relay path of the missing message.
     silences: Vec<(u32, Path)>,
-    /// The subjects in messages that can contain several, one message after another.
+    /// The subjects (such as payments) and values of all messages that bundle several,
+    /// concatenated.
     contents: Vec<(SubjectId, Value)>,
     /// Two columns with one row for each signature, in the order of signing: message and signer.
     signatures: (Vec<u32>, Vec<NodeId>),
     descriptions: Descriptions,
     changes: Changes,
     attachments: Vec<(Tick, Rc<dyn Any>)>,
-    /// When the nodes were told that each round is over.
+    /// For each round, the tick at which the engine announced its end to the nodes.
     announced_ends: Vec<Tick>,
     digest: Digest,
 }
 
 impl Trace {
-    /// An empty trace.
+    /// Creates an empty trace for `nodes` nodes. `record` chooses how much of the run is kept.
     pub fn new(record: Record, nodes: u32) -> Self {
         Self {
             record,
@@ -118,13 +121,13 @@ impl Trace {
         }
     }
 
-    /// An empty trace for a run without an engine. It gets only the events of nodes, and
-    /// [the number of messages](Self::count_messages).
+    /// Creates an empty trace for a run that is computed without the engine. It records only the
+    /// events of nodes, and [the number of messages](Self::count_messages).
     pub fn without_messages(nodes: u32) -> Self {
         Self { has_messages: false, ..Self::new(Record::Events, nodes) }
     }
 
-    /// Whether it is the trace of an engine, which sends each message.
+    /// Whether individual messages are recorded. This is `false` for [`Self::without_messages`].
     pub fn has_messages(&self) -> bool {
         self.has_messages
     }
@@ -151,7 +154,7 @@ impl Trace {
         &self.events
     }
 
-    /// The kind and the index of each event that has one of these kinds.
+    /// The kind and index of every event whose kind is in `kinds`, in the order of the run.
     pub fn events_of(&self, kinds: &[EventKind]) -> impl Iterator<Item = (EventKind, usize)> {
         let wanted = |number: u8| kinds.iter().copied().find(|&kind| kind.0 == number);
         self.events
@@ -171,24 +174,26 @@ impl Trace {
         &self.silences
     }
 
-    /// The paths of all messages, one after another.
+    /// The relay paths of all messages, concatenated. [`Messages::path`] indexes into this slice.
     pub fn hops(&self) -> &[u16] {
         &self.hops
     }
 
-    /// The path of a message.
+    /// The relay path of `message`, as node ids from origin to sender. Only meaningful for messages
+    /// whose key is a path.
     pub fn path(&self, message: u32) -> &[u16] {
         let index = message as usize;
         let start = self.messages.path[index] as usize;
         &self.hops[start..start + usize::from(self.messages.round[index])]
     }
 
-    /// The sums so far.
+    /// The totals so far, such as the number of messages and each node's decision.
     pub fn tally(&self) -> &Tally {
         &self.tally
     }
 
-    /// The subjects in messages that can contain several, one message after another.
+    /// The subjects (such as payments) and values of all messages that bundle several,
+    /// concatenated. [`MessageDetails::contents`] indexes into this slice.
     pub fn contents(&self) -> &[(SubjectId, Value)] {
         &self.contents
     }
@@ -198,7 +203,8 @@ impl Trace {
         (&self.signatures.0, &self.signatures.1)
     }
 
-    /// The data of one type that nodes attached, and when.
+    /// All attachments of type `T` that nodes have added with `Context::attach`, each with its
+    /// tick.
     pub fn attachments<T: Any>(&self) -> impl Iterator<Item = (Tick, &T)> + Clone {
         self.attachments.iter().filter_map(|(tick, data)| Some((*tick, data.downcast_ref()?)))
     }
@@ -207,7 +213,7 @@ impl Trace {
         self.attachments.push((now, data));
     }
 
-    /// Details of the events of the fault schedule.
+    /// Extra data for the events that scheduled faults caused, such as the sides of a partition.
     pub fn details(&self) -> &[FaultDetail] {
         &self.faults
     }
@@ -222,12 +228,12 @@ impl Trace {
         matches!(self.record, Record::Everything | Record::Events)
     }
 
-    /// Whether it also keeps the kinds and fields of messages, and the states of nodes.
+    /// Whether the trace also records the kinds and fields of messages, and the states of nodes.
     pub(crate) fn observes(&self) -> bool {
         self.record == Record::Everything
     }
 
-    /// Whether there are subjects and details of messages.
+    /// Whether the optional columns [`Events::subject_id`] and [`Messages::details`] are filled.
     pub fn has_network_columns(&self) -> bool {
         self.network_columns
     }
@@ -243,34 +249,35 @@ impl Trace {
     }
 }
 
-/// The sums of a run.
+/// The running totals of a run, which are kept in every [`Record`] mode. Vectors are indexed by
+/// node id.
 #[derive(Clone, Debug)]
 pub struct Tally {
-    /// Messages that were sent. Withheld ones and those of a node to itself do not count.
+    /// The number of messages sent, not counting withheld ones or those from a node to itself.
     pub sent: u32,
     /// Messages that their receiver has handled.
     pub delivered: u32,
     /// Messages that were lost, cut off, refused, missed or rejected.
     pub dropped: u32,
-    /// The last round of any message.
+    /// The highest round number of any message sent.
     pub rounds: Round,
     /// How many messages with each value reached each node. Messages without a proposal do not
     /// count.
     pub heard: Vec<[u32; VALUES_MAX as usize]>,
-    /// As `heard`, for the values from `VALUES_MAX` on.
+    /// Like `heard`, but a sparse map for the rare values from `VALUES_MAX` on.
     heard_further: BTreeMap<(NodeId, Value), u32>,
-    /// The last value that each node has said to hold.
+    /// The value that each node last reported with `Context::hold`.
     pub held: Vec<Option<Value>>,
     /// What each node decided, and in which round.
     pub decided: Vec<Option<(Value, Round)>>,
     /// How many coins each node tossed.
     pub tosses: Vec<u32>,
-    /// How many messages each node handled, and their bytes.
+    /// For each node, the number of messages that it handled and their total size in bytes.
     pub handled: Vec<(u32, u64)>,
 }
 
 impl Tally {
-    /// The sums of this many nodes at the start.
+    /// Creates totals of zero for `nodes` nodes.
     pub fn new(nodes: u32) -> Self {
         let nodes = nodes as usize;
         Self {
@@ -287,7 +294,7 @@ impl Tally {
         }
     }
 
-    /// A message of this many bytes reaches a node.
+    /// Counts the delivery of a message with `value` and a size of `bytes` to `node`.
     pub fn count_delivery(&mut self, node: NodeId, value: Value, bytes: u32) {
         self.delivered += 1;
         let handled = &mut self.handled[node as usize];
@@ -304,7 +311,8 @@ impl Tally {
         *self.heard_further.entry((node, value)).or_default() += 1;
     }
 
-    /// How many messages with each value reached a node. Further values are listed only if one did.
+    /// The number of messages with each value that `node` received. Values below `VALUES_MAX` are
+    /// always listed, and higher ones only if they occurred.
     pub fn heard_by(&self, node: NodeId) -> impl Iterator<Item = (Value, u32)> {
         let further = self.heard_further.range((node, Value(0))..(node, TAMPERED));
         let first = (0..VALUES_MAX).map(Value).zip(self.heard[node as usize]);

@@ -1,5 +1,5 @@
-//! Sets and cancels the timers of nodes. In a recorded run, tells the trace about them, and about
-//! the state of a node after each event.
+//! Sets and cancels the timers of nodes. In a fully recorded run, this module also writes timer
+//! changes, and each node's state after an event, to the trace.
 
 use super::queued::Queued;
 use super::{AnyNodes, Engine};
@@ -8,7 +8,7 @@ use crate::trace::Change;
 use crate::{NodeId, Tick};
 
 impl Engine {
-    /// Sets a timer of a node for a tick.
+    /// Schedules `timer` of node `id` to fire at the tick `due`.
     #[inline]
     pub(super) fn set_timer(&mut self, id: NodeId, timer: Timer, due: Tick) {
         self.queue.push(due, Queued::Wake(id, timer));
@@ -17,7 +17,8 @@ impl Engine {
         }
     }
 
-    /// Removes some timers of a node from the queue, so that no round waits for them.
+    /// Removes the timers of node `id` that match `which` from the queue, so that they do not delay
+    /// the end of a round.
     pub(super) fn cancel_timers(
         &mut self,
         id: NodeId,
@@ -36,7 +37,8 @@ impl Engine {
         }
     }
 
-    /// Records a change of a timer.
+    /// Records in the trace that a timer was set, cancelled or fired. Unnamed timers are not
+    /// recorded.
     pub(super) fn record_timer(&mut self, id: NodeId, timer: Timer, change: Change, due: &str) {
         if self.trace.keeps_changes()
             && let Some(name) = self.nodes.timer_name(id, timer)
@@ -45,7 +47,8 @@ impl Engine {
         }
     }
 
-    /// Records what an event has changed in a node.
+    /// Records the state of node `id` after a handler, and the timer that triggered the handler, if
+    /// any.
     #[cold]
     pub(super) fn record_changes(&mut self, id: NodeId, fired: Option<Timer>) {
         if let Some(timer) = fired {

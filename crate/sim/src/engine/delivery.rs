@@ -1,4 +1,4 @@
-//! How the engine delivers messages, and what it does when nodes ask for something.
+//! Message delivery, and the execution of the effects that nodes request.
 
 use super::queued::{Delivery, DeliveryStep, Queued};
 use super::{Engine, Input};
@@ -9,7 +9,7 @@ use crate::trace::{EventKind, Outcome, Sent};
 use crate::{NodeId, Tick, Value};
 
 impl Engine {
-    /// A message reaches the next step on its way.
+    /// Performs the next step in the delivery of a message: departure, arrival, loss or handling.
     pub(super) fn step(&mut self, delivery: Delivery) {
         let number = delivery.number(&self.trace);
         match delivery.step {
@@ -22,7 +22,8 @@ impl Engine {
         }
     }
 
-    /// A message departs, unless its sender has crashed.
+    /// Lets a queued message leave its sender. If the sender has crashed meanwhile, the message is
+    /// lost.
     fn depart(&mut self, number: u32, delivery: Delivery) {
         let from = self.trace.messages().from[number as usize];
         if self.faults.loses_waiting(from) {
@@ -32,7 +33,7 @@ impl Engine {
         self.schedule_arrival(number, Delivery { cause, ..delivery });
     }
 
-    /// When a message arrives or is lost.
+    /// The tick at which message `number` arrives or is lost.
     fn arrives(&self, number: u32) -> Tick {
         self.trace.messages().arrived.at(number as usize)
     }
@@ -43,7 +44,8 @@ impl Engine {
         self.queue.push(self.arrives(number), Queued::Message(Delivery { step, ..delivery }));
     }
 
-    /// A message has arrived. Its receiver handles it now, or later if it waits in the inbox.
+    /// Processes the arrival of a message. The receiver handles it at once, or later if the message
+    /// has to wait in the receiver's inbox.
     fn arrive(&mut self, number: u32, delivery: Delivery) {
         let now = self.now;
         self.settle_delay(number);
@@ -82,7 +84,8 @@ impl Engine {
         self.faults.is_cut(messages.from[index], messages.to[index])
     }
 
-    /// A receiver handles a message, unless it is offline or finds the message invalid.
+    /// Passes a message to its receiver, unless the receiver is offline or rejects it as invalid.
+    /// `waited` says whether the message spent time in the inbox.
     fn handle_message(&mut self, number: u32, delivery: Delivery, waited: bool) {
         let now = self.now;
         let cause = delivery.cause;
@@ -106,7 +109,8 @@ impl Engine {
         }
     }
 
-    /// Lets a node act, and does what it asks.
+    /// Runs the handler of node `id` for `input`, and carries out the effects that it requests.
+    /// `cause` is the index of the event that triggered the handler.
     pub(super) fn run_node(&mut self, id: NodeId, mut cause: u32, input: Input) {
         if self.faults.crashed(id) {
             return self.defer(id, input);
@@ -142,7 +146,8 @@ impl Engine {
         }
     }
 
-    /// Does one thing that a node asks for. Returns the event that causes what it asks next.
+    /// Carries out one effect that node `id` requested. Returns the index of the event to record as
+    /// the cause of the handler's next effect.
     pub(super) fn apply_effect(&mut self, id: NodeId, effect: Effect, cause: u32) -> u32 {
         let now = self.now;
         let trace = &mut self.trace;
@@ -169,7 +174,7 @@ impl Engine {
         cause
     }
 
-    /// Sends a message, or discards it.
+    /// Sends the message in `slot`, or frees the slot if the message is blocked or withheld.
     fn send(&mut self, from: NodeId, to: NodeId, slot: u32, cause: u32) {
         if !(self.may_send(from) && self.dispatch(from, to, slot, cause)) {
             self.nodes.discard(slot);
@@ -186,8 +191,9 @@ impl Engine {
         self.open && self.online(from)
     }
 
-    /// Applies all faults to a message: those of the adversary, of the network and of the schedule.
-    /// Says whether it is on its way.
+    /// Applies the adversary's lies, the network's losses and the scheduled faults to a message,
+    /// then records and queues it. Returns `false` if nothing was queued, so the caller must free
+    /// the slot.
     fn dispatch(&mut self, from: NodeId, to: NodeId, slot: u32, cause: u32) -> bool {
         let view = self.nodes.view(slot);
         if to == from {
@@ -226,7 +232,8 @@ impl Engine {
         }
     }
 
-    /// When a message departs and arrives, and whether a partition or an omission fault loses it.
+    /// Computes when a message departs and arrives, and whether a partition or a random omission
+    /// makes it get lost.
     #[inline]
     pub(super) fn route(&mut self, from: NodeId, to: NodeId, view: &MessageView) -> Route {
         let route = self.network.route_message(self.now, &view.key, to);
@@ -234,8 +241,8 @@ impl Engine {
         Route { lost, ..route }
     }
 
-    /// Adds a message to the trace. `way` has the value that is really sent and the route; `None`
-    /// if the message is withheld.
+    /// Adds a message to the trace. `way` holds the value that is really sent and the route, or is
+    /// `None` if the message is withheld.
     #[inline]
     pub(super) fn record_send(
         &mut self,
@@ -264,7 +271,8 @@ impl Engine {
         Delivery { slot, sequence, cause, step: DeliveryStep::Depart, lost }
     }
 
-    /// Puts the first step of a message into the queue.
+    /// Queues the first delivery step of a message: its departure, or its arrival if the network
+    /// has inboxes.
     #[inline]
     pub(super) fn launch(&mut self, delivery: Delivery, route: Route) {
         if self.network.is_fifo() && !delivery.lost {

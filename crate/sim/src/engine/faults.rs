@@ -1,6 +1,7 @@
 //! Applies the fault schedule to nodes, links and messages.
 //!
-//! Each entry adds an event to the trace, or has a reason why it changed nothing.
+//! Every entry ends with an outcome: either the event that it added to the trace, or the reason why
+//! it had no effect ([`Missed`]). Reports show these outcomes to the user.
 
 use super::queued::{Delivery, Queued};
 use super::{Engine, Input};
@@ -13,7 +14,8 @@ use crate::trace::{EventKind, Missed, NONE};
 use crate::{NOTHING, NodeId, Tick, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The effect of a fault: its event and tick, or why it did nothing.
+/// The outcome of a schedule entry: the index and tick of the event that it caused, or the reason
+/// why it had no effect.
 pub(super) type EntryOutcome = Result<(u32, Tick), Missed>;
 
 /// The fault schedule of a run and its effects so far.
@@ -21,45 +23,48 @@ pub(super) type EntryOutcome = Result<(u32, Tick), Missed>;
 pub struct Faults {
     /// The faults that are not in the schedule: random loss, missed messages and churn.
     pub omissions: Omissions,
-    /// Sorted by [`ScheduleEntry::order`].
+    /// All entries of the schedule, sorted by [`ScheduleEntry::order`]. `outcomes` has the same
+    /// order.
     all: Vec<ScheduleEntry>,
     outcomes: Vec<EntryOutcome>,
-    /// The index of the next entry with a tick.
+    /// The index in `all` of the next timed entry (`ScheduleEntry::At`) that has not been applied.
     next: usize,
     /// The number of messages so far, by sender and receiver. Only links that an entry names, or
     /// that `next_message` was called for, are counted.
     counts: BTreeMap<(NodeId, NodeId), u32>,
-    /// Delayed messages that have not arrived yet.
+    /// The numbers of the messages that a fault has delayed and that have not arrived yet.
     delayed: Vec<u32>,
-    /// The Byzantine nodes at the start, and the nodes that the schedule has corrupted or restored,
-    /// with whether they are Byzantine now.
+    /// The nodes that are Byzantine at the start. `toggled` holds the nodes that the schedule has
+    /// since corrupted or restored, with `true` for those that are Byzantine now.
     initially_byzantine: Vec<NodeId>,
     toggled: BTreeMap<NodeId, bool>,
     crashed: BTreeMap<NodeId, Crash>,
-    /// The adversary crashes a node only once, so that it can restart.
+    /// The nodes that `Strategy::Crash` has already crashed. Each is crashed only once, so that it
+    /// can keep running after a restart.
     crashed_by_adversary: Vec<NodeId>,
     cut_links: Vec<(NodeId, NodeId)>,
-    /// One side of each partition.
+    /// The active partitions, each given as the sorted ids of the nodes on one side.
     partitions: Vec<Vec<NodeId>>,
-    /// See [`Self::exempt_from_partitions`].
+    /// Nodes from this id on can reach both sides of every partition.
     first_exempt: Option<NodeId>,
-    /// See [`Self::stable`].
+    /// The global stabilisation time so far; see [`Self::stable`].
     stable: Tick,
-    /// The latest tick that an entry names.
+    /// The latest tick that any entry of the schedule mentions.
     last_tick: Tick,
-    /// See [`Self::applied`].
+    /// The number of times that an entry has had an effect; see [`Self::applied`].
     applied: u32,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Crash {
-    /// Whether the schedule has no restart after it.
+    /// Whether the crash is final, because the schedule has no later restart of this node.
     permanent: bool,
     /// Whether the node crashed while sending a message. If so, its earlier messages still depart.
     while_sending: bool,
 }
 
-/// What makes a node crash at a message.
+/// The reason why a node crashes while it sends a message: a schedule entry, or the adversary's
+/// `Crash` strategy.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum CrashSource {
     /// The entry of the schedule with this index.
@@ -67,12 +72,12 @@ pub(super) enum CrashSource {
     Adversary,
 }
 
-/// What a crashed node catches up on when it restarts.
+/// Work that a crashed node postpones until it restarts.
 #[derive(Debug)]
 pub(super) enum Deferred {
-    /// Its start, a timer or the end of a round.
+    /// An input that came while the node was down: its start, a timer or the end of a round.
     Input(Input),
-    /// The rest of the handler in which it crashed, without the messages.
+    /// An effect, other than a send, that was left over from the handler in which the node crashed.
     Effect(Effect),
 }
 
@@ -81,7 +86,8 @@ fn require(condition: bool, otherwise: Missed) -> Result<(), Missed> {
 }
 
 impl Faults {
-    /// The state before a run, from the sorted schedule and the ascending ids of Byzantine nodes.
+    /// Creates the fault state at the start of a run. `all` must be sorted by
+    /// [`ScheduleEntry::order`], and `initially_byzantine` must be in ascending order.
     pub fn new(
         all: Vec<ScheduleEntry>,
         initially_byzantine: Vec<NodeId>,
@@ -110,8 +116,9 @@ impl Faults {
         self.first_exempt.is_some_and(|first| node >= first)
     }
 
-    /// Adds entries during the run. Requests stay last within their tick. So a replay that has the
-    /// other entries from the start applies all entries in the same order.
+    /// Adds entries while the run is in progress. Client requests are kept last within their tick,
+    /// so that a replay, which has the other entries from the start, applies all entries in the
+    /// same order.
     pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {
         let order = |entry: &ScheduleEntry| (entry.order(), entry.is_request());
         self.last_tick = self.last_tick.max(schedule::last_tick(&entries));
@@ -129,30 +136,31 @@ impl Faults {
         MessageId { from, to, count: *self.counts.entry((from, to)).or_default() + 1 }
     }
 
-    /// Whether a request is still to come.
+    /// Whether the schedule has a client request that has not been applied yet.
     pub fn awaits_request(&self) -> bool {
         let mut timed = self.all[self.next..].iter().take_while(|entry| entry.order().0.is_none());
         timed.any(ScheduleEntry::is_request)
     }
 
-    /// The global stabilisation time (GST) so far: when the last crash, restart, loss or delay is
-    /// over. What Byzantine nodes do does not count.
+    /// The global stabilisation time (GST) so far: the tick at which the last crash, restart, loss
+    /// or delay is over. The behaviour of Byzantine nodes does not move it.
     pub fn stable(&self) -> Tick {
         self.stable
     }
 
-    /// The tick from which on the schedule has nothing left to do, as far as that is known now.
-    /// An entry on a numbered message counts only once that message is sent.
+    /// The tick after which the schedule has nothing left to do, as far as is known now. An entry
+    /// that selects a message by number only counts once that message has been sent.
     pub fn quiet_from(&self) -> Tick {
         self.last_tick.max(self.stable)
     }
 
-    /// How often entries have been applied so far. An entry without an end counts once.
+    /// The number of times that an entry has had an effect so far. An entry that applies to a link
+    /// forever counts only once.
     pub fn applied(&self) -> u32 {
         self.applied
     }
 
-    /// Whether all messages from one node to another are lost, if the schedule does nothing more.
+    /// Whether every message from `from` to `to` will be lost, unless a later entry changes that.
     pub fn loses_all(&self, from: NodeId, to: NodeId) -> bool {
         let drops_all = |entry: &ScheduleEntry| match entry {
             ScheduleEntry::On(link, MessageFault::Drop) => {
@@ -165,12 +173,12 @@ impl Faults {
             || (self.counts.contains_key(&(from, to)) && self.all.iter().any(drops_all))
     }
 
-    /// Whether the schedule has corrupted or restored a node.
+    /// Whether the schedule has ever corrupted or restored `node`.
     pub fn has_turned(&self, node: NodeId) -> bool {
         self.toggled.contains_key(&node)
     }
 
-    /// Whether a node is Byzantine, or has been.
+    /// Whether `node` is Byzantine now or was Byzantine earlier in the run.
     pub fn lies(&self, node: NodeId) -> bool {
         self.has_turned(node) || self.initially_byzantine.binary_search(&node).is_ok()
     }
@@ -180,7 +188,8 @@ impl Faults {
         !self.initially_byzantine.is_empty() || self.outcomes.iter().any(Result::is_ok)
     }
 
-    /// Until when an entry that is applied now keeps the network from being stable.
+    /// The tick until which `entry`, if applied at `now`, disturbs the network. Used to compute the
+    /// global stabilisation time; 0 for entries that do not count as a disturbance.
     fn disturbs_until(&self, entry: &ScheduleEntry, now: Tick) -> Tick {
         match entry {
             ScheduleEntry::At(_, Action::Inject(..) | Action::Request(..)) => 0,
@@ -192,12 +201,12 @@ impl Faults {
         }
     }
 
-    /// The tick of the next entry that has one.
+    /// The tick of the next timed entry of the schedule, if one is left.
     pub fn next_tick(&self) -> Option<Tick> {
         self.next_action().map(|(tick, _)| tick)
     }
 
-    /// The next entry with a tick.
+    /// The tick and action of the next timed entry of the schedule, if one is left.
     #[inline]
     fn next_action(&self) -> Option<(Tick, &Action)> {
         let ScheduleEntry::At(tick, action) = self.all.get(self.next)? else { return None };
@@ -215,7 +224,8 @@ impl Faults {
         (start..end).filter(|&index| self.all[index].order().0.is_some_and(selects)).collect()
     }
 
-    /// Counts a message. Returns the indices of the entries on it.
+    /// Counts one more message on the link from `from` to `to`, and returns the indices of the
+    /// schedule entries that select this message.
     #[inline]
     pub(super) fn count(
         &mut self,
@@ -235,7 +245,8 @@ impl Faults {
         &self.all[index]
     }
 
-    /// Keeps the first effect of an entry. Says whether it has had none before.
+    /// Stores the outcome of the entry at `index`, unless the entry has already had an effect.
+    /// Returns whether the outcome was stored.
     pub(super) fn note_outcome(&mut self, index: usize, outcome: EntryOutcome) -> bool {
         let is_first = self.outcomes[index].is_err();
         if is_first {
@@ -250,13 +261,14 @@ impl Faults {
         self.crashed.contains_key(&node)
     }
 
-    /// Whether the messages that still wait at their sender are lost.
+    /// Whether messages still queued at `sender` are lost because it has crashed. After a crash in
+    /// the middle of a broadcast, the messages sent before the crash still depart.
     #[inline]
     pub(super) fn loses_waiting(&self, sender: NodeId) -> bool {
         self.crashed.get(&sender).is_some_and(|crash| !crash.while_sending)
     }
 
-    /// Whether a crashed node is still to restart, or a partition to heal.
+    /// Whether a crashed node will restart later, or a current partition will heal later.
     pub fn awaits_recovery(&self) -> bool {
         let heals = |entry: &ScheduleEntry| matches!(entry, ScheduleEntry::At(_, Action::Heal));
         self.crashed.values().any(|crash| !crash.permanent)
@@ -267,7 +279,7 @@ impl Faults {
         !self.partitions.is_empty() || !self.cut_links.is_empty()
     }
 
-    /// Whether nothing passes between two nodes.
+    /// Whether a partition or a cut link currently separates the two nodes.
     #[inline]
     pub(super) fn is_cut(&self, one: NodeId, two: NodeId) -> bool {
         let separates = |side: &Vec<NodeId>| {
@@ -290,7 +302,8 @@ impl Faults {
         nodes.into_iter().collect()
     }
 
-    /// Each fault with its effect.
+    /// Each entry of the schedule, with the event that it caused or the reason why it had no
+    /// effect.
     pub fn outcomes(&self) -> impl Iterator<Item = (&ScheduleEntry, EntryOutcome)> {
         self.all.iter().zip(self.outcomes.iter().copied())
     }
@@ -302,9 +315,9 @@ impl Faults {
     }
 }
 
-/// Entries with a tick.
+/// Applies the timed entries of the schedule (`ScheduleEntry::At`), such as crashes and partitions.
 impl Engine {
-    /// Applies the entries that come before the nodes start.
+    /// Applies the entries at tick 0 that take effect before the nodes start.
     pub(super) fn apply_before_start(&mut self) {
         let early = |(tick, action): (Tick, &Action)| tick == 0 && !action.needs_running_node();
         while self.faults.next_action().is_some_and(early) {
@@ -312,7 +325,7 @@ impl Engine {
         }
     }
 
-    /// Whether an entry comes before the next event.
+    /// Whether the next timed entry of the schedule must be applied before the next queued event.
     #[inline]
     pub(super) fn action_is_due(&self) -> bool {
         let Some((tick, _)) = self.faults.next_action() else { return false };
@@ -349,8 +362,8 @@ impl Engine {
         }
     }
 
-    /// Records the outcome of the entry at `index` and, if it had an effect, updates the GST. An
-    /// entry without an end counts only the first time that it has an effect.
+    /// Records the outcome of the entry at `index` and, if it had an effect, updates the global
+    /// stabilisation time. An entry that applies to a link forever counts only the first time.
     fn record_outcome(&mut self, index: usize, event: Result<u32, Missed>) {
         let faults = &mut self.faults;
         let is_first = faults.note_outcome(index, event.map(|event| (event, self.now)));
@@ -386,7 +399,8 @@ impl Engine {
         Ok(event)
     }
 
-    /// Tells a node that it has crashed. If it loses its state, it loses its timers, too.
+    /// Tells node `id` that it has crashed. A node that loses its state also loses its timers. For
+    /// any other node, the `unfinished` effects are postponed until it restarts.
     fn stop(&mut self, id: NodeId, unfinished: Vec<Effect>) {
         if self.nodes.crash(id, self.now, &unfinished) {
             self.cancel_timers(id, |nodes, timer| nodes.has_timer(id, timer, ""));
@@ -396,7 +410,8 @@ impl Engine {
         }
     }
 
-    /// A crashed node gets an event. It misses messages, and catches up on the rest at a restart.
+    /// Handles an input for a crashed node. A message is discarded, and any other input is
+    /// postponed until the node restarts.
     #[cold]
     pub(super) fn defer(&mut self, id: NodeId, input: Input) {
         if let Input::Receive(slot) = input {
@@ -434,8 +449,8 @@ impl Engine {
         Ok(event)
     }
 
-    /// From now on `node` counts as faulty: nobody waits for it, and the observer ignores it.
-    /// `counted` says that it was correct until now.
+    /// Treats `node` as faulty from now on: the run no longer waits for its decision, and the
+    /// observer ignores it. `counted` says whether the node was correct until now.
     fn mark_faulty(&mut self, node: NodeId, counted: bool) {
         if let Some(observer) = &mut self.observer {
             observer.correct.retain(|&id| id != node);
@@ -517,7 +532,8 @@ impl Engine {
     }
 }
 
-/// Churn. Its changes are not in the queue, where they would keep the run from ending.
+/// Applies churn: nodes going offline and coming back. These changes are kept out of the event
+/// queue, because the queue would otherwise never become empty and the run would not end.
 impl Engine {
     /// Whether a node goes offline or comes back before anything else happens.
     #[inline]
@@ -528,7 +544,8 @@ impl Engine {
         self.open && next.is_some_and(|it| tick <= it) && self.until.is_none_or(|it| tick < it)
     }
 
-    /// Takes the next node offline or back online. For a crashed node that is not recorded.
+    /// Applies the next churn change, taking a node offline or back online. The change is not
+    /// recorded in the trace if the node has crashed.
     #[cold]
     pub(super) fn apply_churn(&mut self) {
         let Some((tick, node)) = self.faults.omissions.change() else { return self.halt() };
@@ -542,9 +559,11 @@ impl Engine {
     }
 }
 
-/// Entries on messages.
+/// Applies the schedule entries that select messages (`ScheduleEntry::On`), such as drops and
+/// delays.
 impl Engine {
-    /// What makes a node crash when it asks for this effect, if anything.
+    /// Checks whether node `from` must crash instead of carrying out `effect`, and returns the
+    /// reason. Only a send to another node can trigger such a crash.
     #[inline]
     pub(super) fn crash_at(&self, from: NodeId, effect: &Effect) -> Option<CrashSource> {
         let schedule = &self.faults;
@@ -574,7 +593,8 @@ impl Engine {
         crashes.then_some(CrashSource::Adversary)
     }
 
-    /// A node crashes with these effects of its handler left.
+    /// Crashes node `id` in the middle of a handler, whose remaining effects are `effects`. Of the
+    /// current broadcast, only the receivers that the schedule entry lists still get their message.
     #[cold]
     pub(super) fn crash_while_sending(
         &mut self,
@@ -685,8 +705,8 @@ impl Engine {
         event
     }
 
-    /// A message has arrived. If a fault had delayed it, the cycle detection of the observer begins
-    /// again.
+    /// Called when a message arrives. If a fault had delayed the message, this resets the
+    /// observer's cycle detection, because the delay may have changed the course of the run.
     pub(super) fn settle_delay(&mut self, message: u32) {
         if self.forget_delay(message) {
             self.forget_history();

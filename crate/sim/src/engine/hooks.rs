@@ -1,7 +1,8 @@
-//! What acts in a run beside its nodes: the checker's source of faults, and a supervisor.
+//! Hooks through which outside code takes part in a run: the checker's [`FaultSource`], which
+//! chooses faults while the run is in progress, and a [`Supervisor`], which can end the run.
 //!
-//! A source acts only by adding entries to the fault schedule. So the same run happens without it,
-//! given these entries.
+//! A fault source acts only by adding entries to the fault schedule. A counterexample can therefore
+//! be replayed from its schedule alone, without the checker.
 
 use super::{Engine, Input};
 use crate::node::{Effect, MessageView, Randomness, Timer};
@@ -11,59 +12,65 @@ use std::any::Any;
 use std::collections::VecDeque;
 use std::fmt;
 
-/// The most handlers that a twin runs in a row. It may send to itself for ever.
+/// The maximum number of handlers that a twin runs in a row. Without a limit, a twin that keeps
+/// sending messages to itself would never stop.
 const TWIN_HANDLERS_MAX: usize = 100;
 
 /// A message that a node is about to send.
 pub struct Outgoing<'a> {
     /// The current tick.
     pub now: Tick,
-    /// The id by which an entry of the schedule can select it.
+    /// The id by which a schedule entry can select this message.
     pub id: MessageId,
-    /// Its key and value.
+    /// The message's key, value and metadata.
     pub view: MessageView,
-    /// The message, with the type that its protocol gives it.
+    /// The message itself, which can be downcast to the protocol's message type.
     pub message: &'a dyn Any,
 }
 
-/// A second copy of a Byzantine node (Bano et al. 2021). It receives what the node receives. What
-/// it sends goes only to the source of faults, which may inject it.
+/// A second instance of a Byzantine node, used to generate plausible lies (Bano et al. 2021,
+/// "Twins"). The twin receives every message that the node receives. The twin's own messages go
+/// only to the fault source, which may inject them into the run.
 #[derive(Clone, Copy, Debug)]
 pub struct Twin {
-    /// The node.
+    /// The Byzantine node that this twin duplicates.
     pub node: NodeId,
-    /// The id that the copy believes to have.
+    /// The id that the twin believes it has, which may differ from `node`.
     pub role: NodeId,
-    /// The input of the copy.
+    /// The input value with which the twin starts.
     pub input: Value,
 }
 
-/// Chooses faults while a run goes on. Each entry that it returns must have a later tick, or select
-/// the message that is being sent. A restart must come together with its crash.
+/// Chooses faults while a run is in progress, by returning entries to add to the schedule. Each
+/// entry must have a tick in the future, or select the message that is being sent. A restart must
+/// be returned together with its crash.
 pub trait FaultSource: fmt::Debug {
-    /// The twins of this run.
+    /// The twins to create at the start of the run. By default there are none.
     fn twins(&mut self) -> Vec<Twin> {
         Vec::new()
     }
-    /// A node sends a message to another one.
+    /// Called before a node sends a message to another node. Returns the entries to add to the
+    /// schedule.
     fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry>;
-    /// A twin would send a message.
+    /// Called when a twin wants to send a message. The message is not sent unless one of the
+    /// returned entries injects it.
     fn on_twin_send(&mut self, _message: &Outgoing) -> Vec<ScheduleEntry> {
         Vec::new()
     }
-    /// A node has run a handler.
+    /// Called after a node has run a handler. Returns the entries to add to the schedule.
     fn on_handler(&mut self, _now: Tick, _node: NodeId) -> Vec<ScheduleEntry> {
         Vec::new()
     }
 }
 
-/// Sees each step of a run from outside the nodes. It may act as a client, and end the run.
+/// Watches every step of a run from outside the nodes. A supervisor may schedule client requests
+/// and end the run.
 pub trait Supervisor: fmt::Debug {
-    /// A node has run a handler, or an entry of the schedule was applied.
+    /// Called after `node` has run a handler, or with `None` after a schedule entry was applied.
     fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>);
 }
 
-/// The source and the supervisor of a run.
+/// The fault source and the supervisor of a run, with the state that only they need.
 #[derive(Debug, Default)]
 pub(super) struct Hooks {
     source: Option<Box<dyn FaultSource>>,
@@ -75,15 +82,15 @@ pub(super) struct Hooks {
 #[derive(Debug)]
 struct RunningTwin {
     node: NodeId,
-    /// Its index among the nodes.
+    /// The twin's index in the engine's list of nodes, where twins follow the real nodes.
     index: NodeId,
-    /// Its timers, each with its due tick. They are not in the queue, where rounds would wait for
-    /// them.
+    /// The twin's pending timers, each with its due tick. They are kept out of the event queue,
+    /// where they would delay the end of rounds.
     timers: Vec<(Tick, Timer)>,
 }
 
 impl Hooks {
-    /// `None` if there is neither a source nor a supervisor.
+    /// Bundles the hooks. Returns `None` if there is neither a fault source nor a supervisor.
     pub(super) fn new(
         source: Option<Box<dyn FaultSource>>,
         supervisor: Option<Box<dyn Supervisor>>,
@@ -93,19 +100,21 @@ impl Hooks {
     }
 }
 
-/// For supervisors.
+/// The methods with which a [`Supervisor`] inspects and controls the run.
 impl Engine {
-    /// The longest time for which a node has set a timer, in a run with hooks.
+    /// The longest duration, in ticks, for which any node has set a timer. Only tracked in a run
+    /// with hooks, and 0 otherwise.
     pub fn longest_timer(&self) -> Tick {
         self.hooks.as_ref().map_or(0, |hooks| hooks.longest_timer)
     }
 
-    /// Whether nodes may still send.
+    /// Whether nodes may still send messages. This is `false` once the run has hit a limit or been
+    /// cut off.
     pub fn is_open(&self) -> bool {
         self.open
     }
 
-    /// Whether nodes are told when no message of a round can arrive any more.
+    /// Whether the run has synchronous rounds, whose ends the engine announces to the nodes.
     pub fn announces_rounds(&self) -> bool {
         self.rounds > 0
     }
@@ -149,7 +158,8 @@ impl Engine {
         }
     }
 
-    /// Lets twins handle their timers that are due, and the input of their node.
+    /// Runs before a handler of node `id`: fires all twins' timers that are due, and gives the
+    /// twins of `id` a copy of `input`.
     #[cold]
     pub(super) fn before_handler(&mut self, id: NodeId, input: &Input) {
         let Some(mut hooks) = self.hooks.take() else { return };

@@ -1,7 +1,7 @@
-//! The nodes of a run and the messages that nobody has read yet.
+//! Stores the nodes of a run and the messages that are in transit.
 //!
-//! Their types depend on the protocol. The engine sees them as [`AnyNodes`], so its code is the
-//! same for every protocol.
+//! The types of both depend on the protocol. The engine accesses them through the trait object
+//! [`AnyNodes`], so the engine is compiled once instead of once per protocol.
 
 use super::Twin;
 use crate::fields::{Fields, MessageKind};
@@ -11,20 +11,20 @@ use crate::{NodeId, Round, SubjectId, Tick, Value};
 use std::any::Any;
 use std::fmt;
 
-/// An event for a node.
+/// An input to a node. Each variant corresponds to one handler of [`Node`].
 #[derive(Clone, Debug)]
 pub enum Input {
     /// The run begins.
     Start,
     /// The message in this slot has arrived.
     Receive(u32),
-    /// One of its timers has expired.
+    /// One of the node's timers has expired.
     Wake(Timer),
-    /// It has restarted.
+    /// The node has restarted after a crash.
     Recover,
-    /// It is back online.
+    /// The node is back online after churn took it offline.
     Reconnect,
-    /// A client gives it this command.
+    /// A client gives the node this command.
     Request(Box<str>),
     /// No message of this round or an earlier one can arrive any more.
     RoundEnded(Round),
@@ -33,8 +33,8 @@ pub enum Input {
 /// The type-erased nodes of a protocol, and their messages in transit. A message is named by its
 /// `slot`, which is free again once it is received or discarded.
 pub trait AnyNodes: Any {
-    /// Runs the handler of the node `id` for `input`. What it asks for is put into `effects`, which
-    /// must be empty.
+    /// Runs the handler of node `id` for `input`. The effects that the handler requests are written
+    /// to `effects`, which must be empty.
     fn handle(
         &mut self,
         id: NodeId,
@@ -43,11 +43,11 @@ pub trait AnyNodes: Any {
         randomness: Randomness,
         effects: &mut Vec<Effect>,
     );
-    /// A node becomes a Byzantine node, or honest.
+    /// Tells node `id` that it has become Byzantine, or honest again.
     fn set_byzantine(&mut self, id: NodeId, now: Tick, byzantine: bool);
-    /// Whether a node accepts messages from another one.
+    /// Whether node `id` accepts messages from node `from`.
     fn listens(&self, id: NodeId, from: NodeId) -> bool;
-    /// The values that the nodes hold.
+    /// The current value of each node, indexed by node id.
     fn held(&self) -> Vec<Option<Value>>;
     /// The fields of a node's state for the trace; see `Node::state`.
     fn state(&self, id: NodeId) -> Option<Fields>;
@@ -55,33 +55,34 @@ pub trait AnyNodes: Any {
     fn timer_name(&self, id: NodeId, timer: Timer) -> Option<String>;
     /// What the engine and the adversary may see of a message.
     fn view(&self, slot: u32) -> MessageView;
-    /// The subjects and values in a message.
+    /// The subjects (such as payments) in the message in `slot`, each with its value.
     fn contents(&self, slot: u32) -> Vec<(SubjectId, Value)>;
     /// The nodes that signed a message, in the order of signing.
     fn signers(&self, slot: u32) -> Vec<NodeId>;
-    /// The kind of a message.
+    /// The kind of the message in `slot`, as the trace shows it.
     fn kind(&self, slot: u32) -> MessageKind;
-    /// The fields of a message.
+    /// The named fields of the message in `slot`, as the trace shows them.
     fn fields(&self, slot: u32) -> Fields;
     /// Changes the value of a message.
     fn alter(&mut self, slot: u32, value: Value);
-    /// See [`Message::alter_fields`].
+    /// Overwrites named fields of the message in `slot`; see [`Message::alter_fields`].
     fn alter_fields(&mut self, slot: u32, fields: &str) -> Option<bool>;
     /// Copies a message, and returns the slot of the copy.
     fn duplicate(&mut self, slot: u32) -> u32;
-    /// See [`Node::forge`]. Returns the slot of the message.
+    /// Builds a message in the name of node `id` and returns its slot; see [`Node::forge`].
     fn forge(&mut self, id: NodeId, key: MessageKey, value: Value, fields: &str) -> Option<u32>;
-    /// See [`Node::crash`].
+    /// Tells node `id` that it has crashed, and returns whether it loses its state; see
+    /// [`Node::crash`].
     fn crash(&mut self, id: NodeId, now: Tick, unfinished: &[Effect]) -> bool;
-    /// See [`Node::has_timer`].
+    /// Whether `name` refers to this timer of node `id`; see [`Node::has_timer`].
     fn has_timer(&self, id: NodeId, timer: Timer, name: &str) -> bool;
-    /// See [`Node::takes_requests`].
+    /// Whether node `id` accepts client commands; see [`Node::takes_requests`].
     fn takes_requests(&self, id: NodeId) -> bool;
-    /// A message, with the type that its protocol gives it.
+    /// The message in `slot`, for downcasting to the protocol's message type.
     fn message(&self, slot: u32) -> &dyn Any;
     /// Adds a twin, and returns its index; see [`Node::twin`].
     fn add_twin(&mut self, twin: Twin) -> Option<NodeId>;
-    /// Removes a message that nobody will read.
+    /// Frees the slot of a message that will never be delivered.
     fn discard(&mut self, slot: u32);
 }
 
@@ -91,12 +92,13 @@ impl fmt::Debug for dyn AnyNodes {
     }
 }
 
-/// The nodes of one protocol.
+/// The implementation of [`AnyNodes`] for one concrete node type.
 #[derive(Debug)]
 pub(super) struct TypedNodes<N: Node> {
-    /// By id.
+    /// The nodes, indexed by node id.
     pub(super) nodes: Vec<N>,
-    /// It is kept between events, because it has the messages.
+    /// The context that is passed to handlers. It outlives each event because it stores the
+    /// messages in transit.
     context: Context<N::Message>,
 }
 

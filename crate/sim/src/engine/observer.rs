@@ -6,63 +6,65 @@ use crate::{NodeId, Round, Tick, Value};
 /// The placeholder for a node that holds no value. No real value has the number 252.
 pub(super) const ABSENT: Value = Value(252);
 
-/// An observer: what it waits for, and what it has seen so far.
+/// Watches the values of all correct nodes after each round, and decides when the run ends.
 #[derive(Clone, Debug)]
 pub struct Observer {
-    /// The nodes that count.
+    /// The ids of the nodes that are observed. A node is removed when it becomes faulty.
     pub correct: Vec<NodeId>,
-    /// The inputs of the nodes in `correct`, each as the number in its `Value`.
+    /// The input values of the nodes in `correct`, as plain numbers.
     pub start: Vec<u8>,
-    /// When the first round is over.
+    /// The tick at which the first round ends, and the observer looks for the first time.
     pub first: Tick,
-    /// How long a round takes.
+    /// The length of a round in ticks.
     pub every: Tick,
-    /// The most rounds.
+    /// The maximum number of rounds.
     pub rounds: Round,
     /// Whether the run ends when all correct nodes have decided, rather than when all hold one value.
     pub until_decided: bool,
     /// How many more rounds the run has after the nodes have converged or decided.
     pub after: Round,
-    /// Whether rounds are deterministic, except those in which a node reports `Effect::Chance`. If
-    /// so, a state that occurs twice is a cycle.
+    /// Whether to detect cycles. Set this if rounds are deterministic, apart from those in which a
+    /// node reports `Effect::Chance`, because then a repeated state will repeat forever.
     pub repeats: bool,
-    /// Whether faulty nodes send the same in every round. If so, `repeats` stays true when more
-    /// nodes become Byzantine.
+    /// Whether Byzantine nodes send the same values in every round. If so, cycle detection
+    /// (`repeats`) stays on when more nodes become Byzantine.
     pub constant_lies: bool,
-    /// What it has seen.
+    /// The results so far.
     pub observation: Observation,
 }
 
-/// What the observer has seen.
+/// What the [`Observer`] has found out about convergence so far.
 #[derive(Clone, Debug, Default)]
 pub struct Observation {
     /// How many rounds are over.
     pub rounds: Round,
     /// The first round after which all correct nodes held one value, and that value.
     pub unanimous: Option<(Round, Value)>,
-    /// The round in which they converged or decided.
+    /// The round in which the goal was reached: all correct nodes held one value or, with
+    /// `Observer::until_decided`, had decided.
     pub reached: Option<Round>,
-    /// In how many rounds after `unanimous` not all correct nodes held its value.
+    /// The number of rounds after `unanimous` in which some correct node held a different value.
     pub lost: Round,
-    /// The period of a state that repeats without unanimity, and the round since which it does: 0
-    /// for the start. A period of 1 is a fixed point, 2 a cycle of two.
+    /// Set if the state repeats without unanimity, as `(period, first round)`. A period of 1 is a
+    /// fixed point, and 2 is an oscillation. The round is 0 if the initial state already repeats.
     pub stuck: Option<(Round, Round)>,
     /// Whether the limit of rounds has ended the run.
     pub is_out_of_rounds: bool,
-    /// The values after the last two rounds, the latest last.
+    /// The values of the correct nodes after each of the last two rounds, oldest first.
     past: Vec<Vec<u8>>,
 }
 
-/// The result of a look at the nodes.
+/// What the observer concluded at the end of one round.
 pub struct Look {
-    /// The value that all correct nodes hold for the first time, and the round.
+    /// Set to the value and the round if this is the first round in which all correct nodes agree.
     pub unanimous: Option<(Value, Round)>,
-    /// The ticks until the next look; `None` if the run ends now.
+    /// The number of ticks until the observer looks again, or `None` if the run ends now.
     pub again: Option<Tick>,
 }
 
 impl Observer {
-    /// An observer that looks every `round_ticks`, until all correct nodes hold one value.
+    /// Creates an observer that checks the nodes every `round_ticks`, until all correct nodes hold
+    /// one value or `rounds` rounds have passed. `inputs` is indexed by node id.
     pub fn new(correct: Vec<NodeId>, inputs: &[Value], round_ticks: Tick, rounds: Round) -> Self {
         Self {
             start: correct.iter().map(|&node| inputs[node as usize].0).collect(),
@@ -86,7 +88,8 @@ impl Observer {
     /// Ends a round. `held` has the value of each node by id, and `decided` counts the correct
     /// nodes that have decided.
     pub fn look(&mut self, held: &[Value], decided: u32) -> Look {
-        // Without indices this is a plain copy. Sweeps of large votes depend on that.
+        // If all nodes are correct, copy the values without indexing. This speeds up sweeps of
+        // large votes.
         let state: Vec<u8> = if self.correct.len() == held.len() {
             held.iter().map(|value| value.0).collect()
         } else {

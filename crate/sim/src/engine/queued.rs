@@ -1,4 +1,5 @@
-//! The events in the queue. They are small, because messages are stored elsewhere.
+//! The entries of the engine's event queue. They are kept small by storing message contents
+//! elsewhere.
 
 use crate::NodeId;
 use crate::node::Timer;
@@ -7,7 +8,7 @@ use crate::trace::Trace;
 /// An event that is still to happen.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Queued {
-    /// A message reaches the next step on its way.
+    /// The next delivery step of a message in transit.
     Message(Delivery),
     /// A node receives a message from itself: the node, the slot, and the event that is its cause.
     Own(NodeId, u32, u32),
@@ -15,42 +16,42 @@ pub(super) enum Queued {
     Observe,
 }
 
-/// The steps of a message on its way.
+/// The steps in the delivery of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum DeliveryStep {
     Depart,
     Arrive,
     Lose,
-    /// Its receiver handles it.
+    /// The message leaves the inbox, and the receiver handles it.
     Handle,
-    /// Its receiver handles it and finds it invalid.
+    /// The message leaves the inbox, and the receiver rejects it as invalid.
     Reject,
 }
 
-/// A message on its way, without its content.
+/// The delivery state of a message in transit. The content is stored separately, in `slot`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Delivery {
-    /// The slot of its content among the messages in transit.
+    /// The index of the message's content in `Context::messages`.
     pub(super) slot: u32,
-    /// How many messages came before it.
+    /// The number of messages that were recorded before this one.
     pub(super) sequence: u32,
-    /// The event that is the cause of its next step.
+    /// The index of the event to record as the cause of the next step.
     pub(super) cause: u32,
-    /// Its next step.
+    /// The delivery step that happens next.
     pub(super) step: DeliveryStep,
-    /// Whether it gets lost.
+    /// Whether the message will be lost instead of arriving.
     pub(super) lost: bool,
 }
 
 impl Delivery {
-    /// Its index in the messages of the trace; see [`Trace::number`].
+    /// The row of this message in the trace's message table; see [`Trace::number`].
     pub(super) fn number(&self, trace: &Trace) -> u32 {
         trace.number(self.sequence, self.slot)
     }
 }
 
 impl Queued {
-    /// Its message, if it is about one.
+    /// The delivery state, if this entry is a message between two nodes.
     pub(super) fn delivery(&self) -> Option<&Delivery> {
         if let Self::Message(delivery) = self { Some(delivery) } else { None }
     }
@@ -60,7 +61,7 @@ impl Queued {
 mod tests {
     use super::*;
 
-    /// A million of them may wait at once.
+    /// The size matters because the queue may hold a million events at once.
     #[test]
     fn an_event_takes_sixteen_bytes() {
         assert_eq!(size_of::<Queued>(), 16);

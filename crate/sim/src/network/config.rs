@@ -5,24 +5,25 @@ use crate::{NodeId, Tick};
 /// How messages travel, and how they get lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NetworkConfig {
-    /// How long a message takes, in ticks. On a circle this is the time for the way across it; with
-    /// regions, the time of their slowest link.
+    /// The travel time of a message, in ticks. On a circle this is the time along the diameter, and
+    /// with regions the time of the slowest link.
     pub delay: Tick,
-    /// How much a message may be faster or slower, per mille.
+    /// The maximum random deviation from the delay, in thousandths: 100 means ±10 %.
     pub jitter_pm: u64,
     /// The probability that a message is lost, in millionths.
     pub loss: u64,
-    /// How many messages of a phase never reach a receiver.
+    /// The number of randomly chosen senders whose message each receiver misses in every phase.
     pub miss: u32,
     /// Whether messages on one link arrive in the order in which they were sent.
     pub fifo: bool,
-    /// Who carries messages between nodes on a circle; `None` if they need nobody.
+    /// If set, the nodes lie on a circle and messengers carry their messages, as in the story of
+    /// the Byzantine generals.
     pub messengers: Option<Messengers>,
-    /// Where the nodes are; `None` if that does not matter.
+    /// If set, the nodes are placed in regions, which determine the latency between them.
     pub regions: Option<Regions>,
-    /// When nodes are offline; `None` for never.
+    /// If set, nodes go offline and come back at random times.
     pub churn: Option<Churn>,
-    /// What receivers check, if messages wait in inboxes.
+    /// If set, messages wait in an inbox while their receiver validates them.
     pub validation: Option<Validation>,
 }
 
@@ -31,9 +32,10 @@ pub struct NetworkConfig {
 pub struct Regions {
     /// The names of the regions.
     pub names: Vec<String>,
-    /// The latency from each region to each, row by row.
+    /// The latencies as a square matrix in row-major order. The row is the sender's region, and the
+    /// column the receiver's.
     pub table: Vec<Latency>,
-    /// The region of each node.
+    /// The index of each node's region, indexed by node id.
     pub of: Vec<u8>,
 }
 
@@ -46,30 +48,30 @@ impl Regions {
     }
 }
 
-/// How long a message takes.
+/// The distribution of a message's travel time between two regions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Latency {
-    /// This many ticks, with jitter.
+    /// A fixed number of ticks, to which the network adds jitter.
     Fixed(Tick),
     /// Half of a round trip that is normally distributed, in milliseconds.
     Normal {
-        /// The mean.
+        /// The mean round-trip time in milliseconds.
         mean: f64,
-        /// The standard deviation.
+        /// The standard deviation of the round-trip time in milliseconds.
         sd: f64,
     },
     /// Half of a round trip of `least + scale / Gamma(shape, 1)` milliseconds.
     InverseGamma {
-        /// The shape.
+        /// The shape parameter of the gamma distribution.
         shape: f64,
-        /// The least value.
+        /// The minimum round-trip time in milliseconds.
         least: f64,
-        /// The scale.
+        /// The scale parameter in milliseconds.
         scale: f64,
     },
 }
 
-/// No parameter is NaN.
+/// `Eq` is sound despite the floats, because no parameter is ever NaN.
 impl Eq for Latency {}
 
 /// A normally distributed time, in ticks.
@@ -84,29 +86,30 @@ pub struct Normal {
 /// Honest nodes go offline and come back at random times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Churn {
-    /// How much longer a node is online at the start. Without it, a run begins at a random moment
-    /// of each node's first time online.
+    /// Extra time that each node stays online at the start of the run. If `None`, the run begins at
+    /// a random point in each node's first online period.
     pub warm_up: Option<Normal>,
-    /// How long it is online.
+    /// The duration of each period in which a node is online.
     pub up: Normal,
-    /// How long it is offline.
+    /// The duration of each period in which a node is offline.
     pub down: Normal,
 }
 
-/// Who carries the messages of nodes.
+/// How many messengers a node has for carrying its messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Messengers {
-    /// One messenger for each node. He carries one message at a time and comes back.
+    /// Each node has one messenger, who carries one message at a time and must return before taking
+    /// the next.
     Own,
-    /// One messenger for each message.
+    /// Every message has its own messenger, so a node's messages travel in parallel.
     Each,
 }
 
 /// How receivers check the signatures and the data of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Validation {
-    /// Whether they check signatures, and reject what is changed or invalid.
+    /// Whether receivers check signatures, and reject tampered or invalid messages.
     pub rejects: bool,
-    /// Whether checks take time.
+    /// Whether validation takes simulated time, during which later messages wait in the inbox.
     pub takes_time: bool,
 }

@@ -1,8 +1,8 @@
 //! Inboxes: a node handles one message at a time, in the order of their arrival.
 //!
 //! Checking a message may take time: N(1, 0.2) ms for a signature and a shifted lognormal time for
-//! data, about 5.9 ms in all (as in the conflicts notebook). Duplicates are checked like other
-//! messages.
+//! data, about 5.9 ms in all (the values of the conflicts notebook, see `docs/origins.md`).
+//! Duplicates are checked like other messages.
 
 use super::Validation;
 use super::latency::{normal, ticks};
@@ -11,10 +11,11 @@ use crate::rng::{Draws, Purpose};
 use crate::{NodeId, TAMPERED, Tick, Value};
 use rand_distr::{Distribution, LogNormal};
 
-/// Checking a signature takes a normally distributed time.
+/// The mean and standard deviation of the time to check a signature, in milliseconds.
 const SIGNATURE_MEAN_MS: f64 = 1.0;
 const SIGNATURE_SD_MS: f64 = 0.2;
-/// Checking data takes a least time, and a lognormal time with this median and shape.
+/// Checking data takes a fixed minimum time plus a lognormal time with the following median and
+/// shape.
 const DATA_CHECK_LEAST_MS: f64 = 4.892_564;
 const DATA_CHECK_MEDIAN_MS: f64 = 0.042_578_5;
 const DATA_CHECK_SIGMA: f64 = 0.495_125_63;
@@ -24,9 +25,9 @@ const DATA_CHECK_SIGMA: f64 = 0.495_125_63;
 pub(crate) struct Inboxes {
     seed: u64,
     validation: Validation,
-    /// How long checking data takes beyond the least time, in milliseconds.
+    /// The distribution of the time that a data check takes beyond the minimum, in milliseconds.
     data_check: LogNormal<f64>,
-    /// When each node has handled all messages that it has.
+    /// For each node, the tick at which it will have handled all messages now in its inbox.
     busy: Vec<Tick>,
 }
 
@@ -37,7 +38,8 @@ impl Inboxes {
         Self { seed, validation, data_check, busy: vec![0; nodes as usize] }
     }
 
-    /// Puts a message into its receiver's inbox. Returns when the receiver has handled it.
+    /// Puts a message into the inbox of `to`, and returns the tick at which `to` will have
+    /// validated it.
     pub(crate) fn enqueue(
         &mut self,
         now: Tick,

@@ -8,24 +8,25 @@ use crate::rng::Draws;
 use crate::{MILLISECOND, Tick, milliseconds};
 use rand_distr::{Distribution, Gamma, Normal as NormalSampler};
 
-/// Milliseconds as ticks. Negative times are 0.
+/// Converts milliseconds to ticks, rounding to the nearest tick. Negative times become 0.
 pub fn ticks(milliseconds: f64) -> Tick {
     libm::round(milliseconds.max(0.0) * MILLISECOND as f64) as Tick
 }
 
-/// A normally distributed number.
+/// Draws a sample from the normal distribution with the given mean and standard deviation.
 pub(crate) fn normal(mean: f64, deviation: f64, draws: &mut Draws) -> f64 {
     let normal = NormalSampler::new(mean, deviation).expect("a finite deviation, checked before");
     normal.sample(draws)
 }
 
-/// The absolute value of a normally distributed time.
+/// Draws a normally distributed duration in ticks. A negative sample is replaced by its absolute
+/// value.
 pub fn normal_ticks(Normal { mean, sd }: Normal, draws: &mut Draws) -> Tick {
     ticks(normal(milliseconds(mean), milliseconds(sd), draws).abs())
 }
 
 impl Latency {
-    /// How long one message takes, without jitter.
+    /// Draws the one-way travel time of a message in ticks, without jitter.
     pub(super) fn sample(self, draws: &mut Draws) -> Tick {
         let round_trip = match self {
             Self::Fixed(ticks) => return ticks,
@@ -37,13 +38,14 @@ impl Latency {
         ticks(round_trip / 2.0)
     }
 
-    /// A time that hardly any message exceeds, without jitter.
+    /// A practical upper bound on the one-way travel time in ticks, without jitter. Hardly any
+    /// sample exceeds it.
     pub fn longest(self) -> Tick {
         let round_trip = match self {
             Self::Fixed(ticks) => return ticks,
             Self::Normal { mean, sd } => mean + 10.0 * sd,
-            // The mean of scale / Gamma(shape, 1) is scale / (shape - 1), and large values are not
-            // rare.
+            // The mean of scale / Gamma(shape, 1) is scale / (shape - 1). The tail is heavy, hence
+            // the factor 40.
             Self::InverseGamma { shape, least, scale } => least + 40.0 * scale / (shape - 1.0),
         };
         ticks(round_trip / 2.0)

@@ -6,13 +6,13 @@
 use crate::rng::{Draws, Purpose, Stream, below, draw};
 use crate::{MILLION, NodeId};
 
-/// The neighbours of every node, ascending.
+/// Adjacency lists: for each node id, the ids of its neighbours in ascending order.
 pub type Neighbours = Vec<Vec<NodeId>>;
 
-/// How many times a random regular graph is tried.
+/// The maximum number of attempts to generate a random regular graph.
 const TRIES: u32 = 1_000;
 
-/// Two nodes.
+/// An undirected edge, given by the ids of its two nodes.
 type Edge = (NodeId, NodeId);
 
 /// A graph that is being built.
@@ -53,9 +53,9 @@ impl GraphBuilder {
     }
 }
 
-/// The graph of `n` nodes. If `client_links` is not 0, it also has a client with the id `n` and
-/// with edges to at most `client_links` random nodes. If `client_links` and `n` are both above 1,
-/// the client has at least two edges.
+/// Builds the adjacency lists of a graph of `n` nodes. If `client_links` is not 0, the graph also
+/// gets a client with the id `n`, linked to at most `client_links` random nodes. If `client_links`
+/// and `n` are both above 1, the client has at least two links.
 pub fn neighbours(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Neighbours {
     let mut graph = build(kind, n, seed);
     if client_links > 0 {
@@ -91,7 +91,7 @@ fn pairs(n: u32) -> impl Iterator<Item = Edge> {
     (0..n).flat_map(move |one| (one + 1..n).map(move |two| (one, two)))
 }
 
-/// The graph of `n` nodes.
+/// Builds a graph of the given kind with `n` nodes. Only random graphs use `seed`.
 fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
     match kind {
         Graph::Complete => GraphBuilder::of(n, &mut pairs(n)),
@@ -110,7 +110,7 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
     }
 }
 
-/// Rows and columns, as close to a square as `n` allows. The last row may be short.
+/// Builds a grid that is as close to a square as `n` allows. The last row may be short.
 fn grid(n: u32) -> GraphBuilder {
     let width = (1..=n).find(|width| width * width >= n).unwrap_or(1);
     let right = (0..n).filter(|node| (node + 1) % width != 0 && node + 1 < n);
@@ -119,9 +119,9 @@ fn grid(n: u32) -> GraphBuilder {
     GraphBuilder::of(n, &mut right.chain(below.map(|node| (node, node + width))))
 }
 
-/// A random graph in which every node has the same degree. The ends of edges are paired at random;
-/// loops and double edges are paired again (Steger and Wormald 1999). For a dense graph, the
-/// missing edges are drawn.
+/// Builds a random graph in which every node has `degree` neighbours. Edge ends are paired at
+/// random, and those that form loops or double edges are paired again (Steger and Wormald 1999). A
+/// dense graph is built as the complement of a sparse one.
 fn regular(n: u32, degree: u32, stream: &mut Stream) -> GraphBuilder {
     if degree > (n - 1) / 2 {
         let gaps = regular(n, n - 1 - degree, stream);
@@ -153,36 +153,36 @@ fn pair_stubs(n: u32, degree: u32, stream: &mut Stream) -> Option<GraphBuilder> 
     Some(graph)
 }
 
-/// Who can reach whom.
+/// The topology of the network: which pairs of nodes have a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Graph {
-    /// Everybody reaches everybody.
+    /// Every node is linked to every other node.
     Complete,
-    /// A circle.
+    /// Each node is linked to the next one, and the last node to the first.
     Ring,
-    /// Rows and columns.
+    /// A nearly square grid, in which each node is linked to up to four adjacent nodes.
     Grid,
-    /// Each pair with the same probability (Erdős and Rényi).
+    /// Each pair of nodes is linked independently with probability `p` (Erdős and Rényi).
     Random {
         /// The probability, in millionths.
         p: u64,
     },
-    /// The same number of random neighbours for all.
+    /// A random graph in which all nodes have the same number of neighbours.
     Regular {
-        /// How many.
+        /// The number of neighbours of each node.
         degree: u32,
     },
-    /// As listed.
+    /// An explicit list of undirected edges.
     Listed(Vec<(NodeId, NodeId)>),
 }
 
 impl Graph {
-    /// Whether its edges depend on the seed.
+    /// Whether the graph's edges depend on the seed.
     pub fn is_random(&self) -> bool {
         matches!(self, Self::Random { .. } | Self::Regular { .. })
     }
 
-    /// How many edges it has among `n` nodes, at most; of a random graph, the expected number.
+    /// An upper bound on the number of edges among `n` nodes. For `Random`, the expected number.
     pub fn edges(&self, n: u32) -> u128 {
         let n = u128::from(n);
         let pairs = n * (n - 1) / 2;
@@ -200,7 +200,7 @@ impl Graph {
 /// The connected components of the first `n` nodes, each in ascending order.
 pub fn groups(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
     let mut seen = vec![false; neighbours.len()];
-    // Clients do not send anything on.
+    // Mark the clients as seen: they do not relay messages, so they cannot connect two components.
     seen[n as usize..].fill(true);
     let mut groups = Vec::new();
     for first in 0..n {

@@ -1,5 +1,5 @@
-//! How the state and the timers of each node change. Changes only describe a run: they are no
-//! events, and are not in its digest.
+//! Records how the state fields and timers of each node change, so that the page can show a node at
+//! any moment. Changes are not events, and do not affect the digest.
 
 use super::columns::{Texts, append};
 use super::{Ticks, Trace};
@@ -7,7 +7,8 @@ use crate::fields::Fields;
 use crate::{NodeId, Tick};
 use std::collections::BTreeMap;
 
-/// The most bytes of all changes, and the bytes of one without its texts.
+/// The memory budget for all changes in bytes, and the fixed size of one change without its
+/// strings.
 const BYTES_MAX: usize = 8_000_000;
 const CHANGE_BYTES: usize = 40;
 /// The limit on the total `Fields::cost` of all states, changed or not, and the fixed cost that
@@ -15,12 +16,12 @@ const CHANGE_BYTES: usize = 40;
 const COST_MAX: usize = 30_000_000;
 const STATE_COST: usize = 200;
 
-/// What changes. The numbers are part of the trace's format.
+/// The kind of a recorded change. The numbers are part of the trace's format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
     Field = 0,
     TimerSet = 1,
-    /// By the node, or by its crash.
+    /// The node cancelled the timer, or lost it in a crash.
     TimerCancelled = 2,
     TimerFired = 3,
 }
@@ -28,22 +29,23 @@ pub(crate) enum Change {
 /// The names of the kinds of change, by number.
 pub const CHANGE_NAMES: [&str; 4] = ["field", "timer_set", "timer_cancelled", "timer_fired"];
 
-/// The changes in the order of the run, column by column.
+/// The table of all state and timer changes in chronological order, with one vector per column.
 #[derive(Debug, Default)]
 pub struct Changes {
-    /// The tick.
+    /// The tick at which the change happened.
     pub time: Ticks,
-    /// The node.
+    /// The node whose state or timer changed.
     pub node: Vec<NodeId>,
-    /// See [`CHANGE_NAMES`].
+    /// The kind of change, as an index into [`CHANGE_NAMES`].
     pub kind: Vec<u8>,
     /// The name of the field or timer.
     pub name: Texts,
-    /// The new value of a field as JSON, empty if it is gone; the tick for which a timer is set.
+    /// For a field, the new value as JSON, or an empty string if the field was removed. For a timer
+    /// that is set, its due tick.
     pub value: Texts,
-    /// The tick at which a limit ended the recording.
+    /// If the recording of changes hit a size limit, the tick at which it stopped.
     pub truncated: Option<Tick>,
-    /// By node, the last change of each field that it has.
+    /// For each node and field name, the row of the field's latest change.
     latest: BTreeMap<NodeId, BTreeMap<String, usize>>,
     bytes: usize,
     cost: usize,
@@ -83,7 +85,7 @@ impl Trace {
         }
     }
 
-    /// Records one change, unless there are too many.
+    /// Records one change, or stops the recording if the memory budget is used up.
     pub(crate) fn change(&mut self, now: Tick, node: NodeId, kind: Change, name: &str, to: &str) {
         let changes = &mut self.changes;
         changes.bytes += CHANGE_BYTES + name.len() + to.len();

@@ -1,96 +1,100 @@
-//! The two tables of a trace, events and messages, column by column.
+//! The two main tables of a trace, events and messages, stored as one vector per column.
 
 use super::ticks::Ticks;
 use crate::{NodeId, Round};
 
-/// The events, column by column.
+/// The table of events, with one vector per column. An event's index is its row.
 #[derive(Debug, Default)]
 pub struct Events {
-    /// The tick.
+    /// The tick at which the event happened.
     pub time: Ticks,
-    /// The kind, see [`EventKind`].
+    /// The number of the event's [`EventKind`].
     pub kind: Vec<u8>,
-    /// The node to which it happened.
+    /// The node at which the event happened.
     pub node: Vec<NodeId>,
-    /// The other node, or [`NONE`].
+    /// The other node involved, such as the receiver of a send, or [`NONE`].
     pub peer: Vec<NodeId>,
-    /// The message, or [`NONE`].
+    /// The row in [`Messages`] of the message that the event concerns, or [`NONE`].
     pub message: Vec<u32>,
-    /// The event that caused it, or [`NONE`].
+    /// The index of the event that caused this one, or [`NONE`].
     pub cause: Vec<u32>,
-    /// The value, or [`NO_VALUE`].
+    /// The value that was sent, held or decided, or [`NO_VALUE`].
     pub value: Vec<u8>,
-    /// The round, the first being 1; 0 where there is none.
+    /// The round of the event, starting at 1, or 0 if it has none.
     pub round: Vec<Round>,
-    /// The subject that it is about, or [`NONE`]; empty unless the network has inboxes.
+    /// The payment, block or other subject that the event is about, or [`NONE`]. The column is
+    /// empty unless the network has inboxes.
     pub subject_id: Vec<u32>,
 }
 
-/// The messages, column by column. A message is on its way while `departed <= now < arrived`.
+/// The table of messages, with one vector per column. A message is in transit while
+/// `departed <= now < arrived`.
 #[derive(Debug, Default)]
 pub struct Messages {
     /// The sender.
     pub from: Vec<NodeId>,
     /// The receiver.
     pub to: Vec<NodeId>,
-    /// Its value.
+    /// The value that the message really carries.
     pub value: Vec<u8>,
-    /// The value that the protocol asks for. If it differs from the value, the message is a lie.
+    /// The value that an honest sender would have sent. If it differs from `value`, the message is
+    /// a lie.
     pub held: Vec<u8>,
-    /// Its round.
+    /// The round to which the message belongs.
     pub round: Vec<Round>,
-    /// When it entered the queue.
+    /// The tick at which the sender's handler sent the message.
     pub queued: Ticks,
-    /// When it departed, or will.
+    /// The tick at which the message left, or will leave, its sender.
     pub departed: Ticks,
-    /// When it arrived, was lost or was cut off, or will be.
+    /// The tick at which the message arrived, was lost or was cut off. For a message in transit,
+    /// the planned arrival.
     pub arrived: Ticks,
-    /// See [`Outcome`].
+    /// What became of the message, as the number of an [`Outcome`].
     pub outcome: Vec<u8>,
-    /// The event that caused it, or [`NONE`].
+    /// The index of the event that made the sender send this message, or [`NONE`].
     pub cause: Vec<u32>,
-    /// Its phase within the round.
+    /// The phase of the message within its round.
     pub phase: Vec<u8>,
-    /// Where its path starts in [`super::Trace::hops`]. If its key is a path, the length is
-    /// `round`.
+    /// The offset of the message's relay path in [`super::Trace::hops`]. If the key is a path, its
+    /// length is `round`.
     pub path: Vec<u32>,
-    /// Further columns; empty unless the network has inboxes.
+    /// Optional columns, which are empty unless the network has inboxes.
     pub details: MessageDetails,
 }
 
-/// Details of the messages of a network with inboxes, column by column.
+/// The extra columns of the message table in a network with inboxes.
 #[derive(Debug, Default)]
 pub struct MessageDetails {
-    /// The subject that it is about, or [`NONE`].
+    /// The payment, block or other subject that the message is about, or [`NONE`].
     pub subject_id: Vec<u32>,
-    /// Its size in bytes.
+    /// The size of the message in bytes.
     pub bytes: Vec<u32>,
-    /// When its receiver handled it. Until then it waited in the inbox.
+    /// The tick at which the receiver took the message from its inbox and handled it.
     pub handled: Ticks,
-    /// Where its subjects start in [`super::Trace::contents`].
+    /// The offset of the message's bundled subjects in [`super::Trace::contents`].
     pub contents: Vec<u32>,
-    /// How many subjects it contains.
+    /// The number of subjects that the message bundles.
     pub count: Vec<u16>,
 }
 
-/// A column of texts: where each one starts and ends in one string.
+/// A column of strings, stored as byte ranges into one shared string.
 #[derive(Debug, Default)]
 pub struct Texts {
-    /// The first byte of each.
+    /// The offset in `joined` at which each string starts.
     pub start: Vec<u32>,
-    /// The byte after each.
+    /// The offset in `joined` at which each string ends (exclusive).
     pub end: Vec<u32>,
-    /// All texts.
+    /// All strings, concatenated.
     pub joined: String,
 }
 
 impl Texts {
-    /// How many there are.
+    /// The number of rows.
     pub fn count(&self) -> usize {
         self.start.len()
     }
 
-    /// The text at an index; empty if there is none.
+    /// The string in row `index`, or an empty string if there is no such row.
     pub fn at(&self, index: usize) -> &str {
         let text = |&start: &u32| &self.joined[start as usize..self.end[index] as usize];
         self.start.get(index).map_or("", text)
@@ -107,8 +111,8 @@ impl Texts {
     }
 }
 
-/// Appends a value, and reserves only a little more memory. A column that doubles its size would
-/// for a moment need three times as much.
+/// Appends a value, growing a full column by only an eighth. The usual doubling would briefly need
+/// three times the memory, which matters for large traces.
 pub(super) fn append<T>(column: &mut Vec<T>, value: T) {
     if column.len() == column.capacity() {
         column.reserve_exact((column.len() / 8).max(1024));
@@ -157,7 +161,7 @@ impl Messages {
         self.path.reserve_exact(messages);
     }
 
-    /// Adds an empty message, with details or without.
+    /// Appends a row of zeros, also to the optional `details` columns if `network_columns` is set.
     pub(super) fn lengthen(&mut self, network_columns: bool) {
         if network_columns {
             self.details.lengthen();

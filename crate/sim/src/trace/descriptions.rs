@@ -1,10 +1,12 @@
-//! The kind and the fields of each message. They only describe a run, and are not in its digest.
+//! Records the kind and the named fields of each message, for display. They do not affect the
+//! digest.
 
 use super::Trace;
 use super::columns::{Texts, append};
 use crate::fields::{Fields, MessageKind};
 
-/// The most bytes of all fields together. Later messages have only their kind.
+/// The memory budget for the fields of all messages, in bytes. Once it is used up, only the kind of
+/// each further message is recorded.
 const BYTES_MAX: usize = 4_000_000;
 /// The most kinds that are interned. All further kinds share the index `KINDS_MAX`.
 const KINDS_MAX: usize = u8::MAX as usize;
@@ -14,11 +16,12 @@ const KINDS_MAX: usize = u8::MAX as usize;
 pub struct Descriptions {
     /// The kinds in the order in which they first occur.
     pub kinds: Vec<MessageKind>,
-    /// By message, the index of its kind.
+    /// For each message, the index of its kind in `kinds`.
     pub kind: Vec<u8>,
-    /// By message, its fields as a JSON object; up to the last message that has any.
+    /// For each message, its fields as a JSON object. The column ends at the last message that has
+    /// fields.
     pub fields: Texts,
-    /// The first message whose fields were beyond the limit.
+    /// The first message whose fields were not recorded because the memory budget was used up.
     pub truncated: Option<u32>,
     cost: usize,
 }

@@ -1,4 +1,5 @@
-//! The digest of a run: 64 bits that follow from all its events, whatever the format of the trace.
+//! The digest of a run: a 64-bit hash of all its events, independent of how the trace is stored.
+//! Equal digests show that a scenario gave the same run on another machine or in another version.
 //!
 //! It is FNV-1a-64 over the little-endian bytes of each event: tick (8 bytes), kind (1), from (4),
 //! to (4), value (1), round (2) and, if the event is about a subject, its number (4).
@@ -41,7 +42,8 @@ impl Digest {
         }
     }
 
-    /// The bytes of a number, the lowest first, two at a time until the rest is 0.
+    /// Hashes `number` as `bytes` little-endian bytes. The high bytes that are zero are hashed in
+    /// one step.
     #[inline]
     fn number(&mut self, mut number: u64, mut bytes: usize) {
         while number >> 16 != 0 {
@@ -54,14 +56,14 @@ impl Digest {
         self.byte(number >> 8, bytes - 1);
     }
 
-    /// Adds a byte and zeros after it, `bytes` in all. A zero only multiplies, so all zeros take
-    /// one multiplication.
+    /// Hashes `byte` followed by zero bytes, `bytes` bytes in total. In FNV-1a a zero byte only
+    /// multiplies by the prime, so one multiplication by a power covers them all.
     #[inline]
     fn byte(&mut self, byte: u64, bytes: usize) {
         self.0 = (self.0 ^ byte).wrapping_mul(POWERS[bytes]);
     }
 
-    /// Sixteen hexadecimal digits.
+    /// Formats the digest as sixteen hexadecimal digits.
     pub(super) fn text(self) -> String {
         format!("{:016x}", self.0)
     }

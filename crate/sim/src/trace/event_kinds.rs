@@ -13,24 +13,24 @@ pub struct EventKind(pub u8);
 macro_rules! event_kinds {
     ($($(#[$doc:meta])* $kind:ident = $number:literal, $name:literal;)+) => {
         $($(#[$doc])* pub const $kind: EventKind = EventKind($number);)+
-        /// These kinds of event, with their names.
+        /// The event kinds declared here, each with its name in the trace.
         pub const EVENT_KINDS: &[(EventKind, &str)] = &[$((EventKind($number), $name)),+];
     };
 }
 
 impl EventKind {
     event_kinds! {
-        /// A message enters its sender's queue.
+        /// A node sends a message. The message may still have to wait for a messenger.
         SEND = 0, "send";
-        /// It departs.
+        /// A message leaves its sender.
         DEPART = 1, "depart";
-        /// It reaches its receiver.
+        /// A message reaches its receiver.
         ARRIVE = 2, "arrive";
-        /// It is lost on its way.
+        /// A message is lost in transit.
         LOSE = 3, "lose";
         /// A faulty node does not send a message that the protocol asks for.
         WITHHOLD = 4, "withhold";
-        /// It is cut off, because the run ends or times out.
+        /// A message in transit is cut off, because the run ends or times out.
         CUT = 5, "cut";
         /// A node notices that a message is missing.
         SILENCE = 6, "silence";
@@ -52,7 +52,7 @@ impl EventKind {
         REJECT = 14, "reject";
         /// A node goes offline.
         OFFLINE = 15, "offline";
-        /// It is back online.
+        /// A node comes back online.
         ONLINE = 16, "online";
         /// A node becomes a Byzantine node.
         CORRUPT = 31, "corrupt";
@@ -74,67 +74,68 @@ impl EventKind {
         PARTITION = 39, "partition";
         /// All partitions and cut links end.
         HEAL = 40, "heal";
-        /// This message is a copy of another one.
+        /// A fault creates a duplicate of a message. The event refers to the copy.
         DUPLICATE = 41, "duplicate";
-        /// This message is injected: its sender did not ask for it.
+        /// A fault injects a message that the sender's algorithm did not send.
         INJECT = 42, "inject";
-        /// A timer expires before its time.
+        /// A fault makes a timer expire early.
         FIRE_EARLY = 43, "fire_early";
         /// A client gives a node a command.
         REQUEST = 44, "request";
     }
 }
 
-/// Why a fault had no effect.
+/// The reason why an entry of the fault schedule had no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Missed {
-    /// The run ends before.
+    /// The run ended before the entry could be applied.
     Unreached,
-    /// No such message is sent.
+    /// No message that matches the entry was sent.
     NoMessage,
-    /// The message has no such field that can be altered.
+    /// The entry names a field that the message does not have, or that cannot be altered.
     NoField,
-    /// The protocol has no such message that can be injected.
+    /// The protocol cannot build the message that the entry wants to inject.
     NotInjectable,
-    /// The node has no such timer.
+    /// The node has no pending timer that matches the entry.
     NoTimer,
-    /// The node takes no requests.
+    /// The entry is a client request, but the node does not accept requests.
     NoRequests,
-    /// The node has not crashed.
+    /// The entry restarts a node that has not crashed.
     Running,
-    /// The message carries no value.
+    /// The entry changes the value of a message that carries none.
     NoValue,
-    /// It is so already.
+    /// The entry would change nothing, for example because it crashes a node that has already
+    /// crashed.
     Already,
-    /// The node has crashed, or is offline.
+    /// The entry needs a running node, but the node has crashed or is offline.
     Crashed,
 }
 
 /// What became of a message. The numbers are part of the trace's format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It arrived.
+    /// The message was delivered to its receiver.
     Delivered = 0,
-    /// It was lost on its way.
+    /// The message was lost in transit.
     Lost = 1,
-    /// It was never sent.
+    /// A Byzantine sender did not send the message.
     Withheld = 2,
-    /// It was cut off, because the run ended or timed out.
+    /// The message was still in transit when the run ended or timed out.
     Cut = 3,
-    /// It is still on its way.
+    /// The message is still in transit.
     Pending = 4,
-    /// It reached a node that has no link to its sender.
+    /// The message reached a node that has no link to the sender.
     Refused = 5,
-    /// Its receiver was offline or crashed.
+    /// The receiver was offline or crashed.
     Missed = 6,
-    /// Its receiver rejected it as invalid.
+    /// The receiver rejected the message as invalid.
     Rejected = 7,
 }
 
 impl Outcome {
-    /// The kind of the event with this outcome.
+    /// The kind of the event that is recorded when a message ends with this outcome.
     pub(super) fn kind(self) -> EventKind {
         match self {
             Self::Delivered => EventKind::ARRIVE,

@@ -1,42 +1,46 @@
-//! When the rounds of a recorded run begin and end. Nodes may be in different rounds at one moment;
-//! the run is in the round of the slowest.
+//! Computes when each round of a recorded run begins and ends, for the page's timeline. Nodes may
+//! be in different rounds at the same moment; the run as a whole is in the round of the slowest
+//! node.
 
 use super::{EventKind, Trace};
 use crate::{Round, Tick};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
-/// The period of one round.
+/// The time span of one round, in ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RoundSpan {
-    /// Its number, from 1.
+    /// The round number, starting at 1.
     pub round: Round,
-    /// The end of the round before it.
+    /// The tick at which the round begins, which is the end of the previous round.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub from: Tick,
-    /// Its end.
+    /// The tick at which the round ends.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub to: Tick,
-    /// When its first message departs, if that is before `from`; else `from`.
+    /// The earlier of `from` and the departure of the round's first message. Fast nodes can send
+    /// before the slowest node has finished the previous round.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub earliest: Tick,
 }
 
 impl Trace {
-    /// The engine tells the nodes that their next round is over.
+    /// Records that the engine announced the end of the next round at `now`.
     pub(crate) fn announce_round_end(&mut self, now: Tick) {
         if self.keeps_all() {
             self.announced_ends.push(now);
         }
     }
 
-    /// Whether the end of a round was announced, or a message is of a later round than the first.
+    /// Whether the run has rounds to show: the end of a round was announced, or some message
+    /// belongs to a round after the first.
     pub fn has_rounds(&self) -> bool {
         !self.announced_ends.is_empty() || self.tally().rounds > 1
     }
 
-    /// The rounds of nodes that relay each message at once: a round ends with its last message.
+    /// Computes the rounds for protocols such as OM(m), whose nodes relay each message at once. A
+    /// round ends when its last message arrives.
     pub fn rounds_of_relays(&self) -> Vec<RoundSpan> {
         let mut ends = vec![0; usize::from(self.tally().rounds) + 1];
         for (&round, arrived) in self.messages.round.iter().zip(self.messages.arrived.iter()) {
@@ -47,9 +51,9 @@ impl Trace {
         self.spans(&ends[1..])
     }
 
-    /// The rounds of nodes that go from round to round. A round ends when that is announced, or
-    /// when the last node has sent its first message of the next one. `sends_ahead` says that the
-    /// last messages belong to a round that does not take place.
+    /// Computes the rounds for protocols whose nodes step from round to round. A round ends when
+    /// the engine announces its end, or when the last node sends its first message of the next
+    /// round. Set `sends_ahead` if the final messages belong to a round that never takes place.
     pub fn rounds_of_nodes(&self, sends_ahead: bool) -> Vec<RoundSpan> {
         let messages = &self.messages;
         let kinds = [EventKind::HOLD, EventKind::DECIDE, EventKind::TOSS, EventKind::UNANIMOUS];

@@ -1,33 +1,34 @@
-//! A column of ticks. Each tick has four bytes, which is enough for most runs. The first tick that
-//! needs more gives the column four more bytes for each. With eight bytes from the start, a run
-//! with a million messages would not fit into the memory of the page.
+//! A column of ticks that uses four bytes per tick where possible. The first tick that does not fit
+//! adds a second column for the upper 32 bits. With eight bytes per tick from the start, a run with
+//! a million messages would not fit into the page's memory.
 
 use super::columns::append;
 use crate::Tick;
 
-/// A column of ticks. [`Tick::MAX`] stands for never, and fits into four bytes.
+/// A compact vector of ticks. [`Tick::MAX`] means "never", and is stored in four bytes too.
 #[derive(Clone, Debug, Default)]
 pub struct Ticks {
     low: Vec<u32>,
-    /// The upper 32 bits; empty while all are 0.
+    /// The upper 32 bits of each tick. Stays empty as long as every tick fits into `low`.
     high: Vec<u32>,
 }
 
 impl Ticks {
-    /// How many there are.
+    /// The number of ticks in the column.
     pub fn len(&self) -> usize {
         self.low.len()
     }
 
-    /// Whether there are none.
+    /// Whether the column has no ticks.
     pub fn is_empty(&self) -> bool {
         self.low.is_empty()
     }
 
-    /// The tick at an index.
+    /// The tick in row `index`.
     ///
     /// # Panics
-    /// If there is no such place.
+    ///
+    /// If `index` is out of bounds.
     pub fn at(&self, index: usize) -> Tick {
         let low = self.low[index];
         match self.high.get(index) {
@@ -37,7 +38,7 @@ impl Ticks {
         }
     }
 
-    /// All of them, in order.
+    /// Iterates over all ticks in row order.
     pub fn iter(&self) -> impl Iterator<Item = Tick> {
         (0..self.len()).map(|index| self.at(index))
     }

@@ -1,4 +1,4 @@
-//! Adds events and messages to a trace. No other code does.
+//! The methods that append events and messages to a trace. No other module writes these tables.
 
 use super::columns::append;
 use super::{EventKind, NO_VALUE, NONE, Outcome, Record, Trace};
@@ -8,7 +8,7 @@ use crate::node::{MessageView, NodeEvent};
 use crate::{NOTHING, NodeId, Round, SubjectId, Tick, Value};
 use serde::Serialize;
 
-/// An event with all that the digest depends on.
+/// The fields of an event that are hashed into the digest.
 pub(crate) struct Event {
     pub time: Tick,
     pub kind: EventKind,
@@ -24,25 +24,26 @@ pub struct Sent<'a> {
     pub now: Tick,
     pub from: NodeId,
     pub to: NodeId,
-    /// The message as the protocol asks for it.
+    /// The message as the algorithm wanted to send it, before any lie.
     pub(crate) view: &'a MessageView,
     pub value: Option<Value>,
     pub cause: u32,
     pub contents: &'a [(SubjectId, Value)],
     pub signers: &'a [NodeId],
-    /// The index of its content. No other message on its way has the same one.
+    /// The slot that holds the message's content. It is unique among the messages in transit.
     pub slot: u32,
 }
 
 impl Trace {
-    /// The index of a message in the columns. If all messages are kept, that is `sequence`: how
-    /// many came before it. Otherwise it is its `slot`, so that rows are used again.
+    /// The row of a message in the message table. If all messages are kept, this is its serial
+    /// number `sequence`. Otherwise it is its `slot`, so that rows are reused and the table stays
+    /// small.
     #[inline]
     pub fn number(&self, sequence: u32, slot: u32) -> u32 {
         if self.keeps_all() { sequence } else { slot }
     }
 
-    /// A message enters its sender's queue. Returns its event.
+    /// Records that a node sends a message, and returns the index of the `SEND` event.
     pub fn send(&mut self, sent: &Sent, route: Route) -> u32 {
         let message = self.message(sent, route, Outcome::Pending);
         let tally = &mut self.tally;
@@ -51,19 +52,19 @@ impl Trace {
         self.message_event(sent.now, EventKind::SEND, message, sent.cause)
     }
 
-    /// A faulty node does not send a message that the protocol asks for.
+    /// Records that a Byzantine node withholds a message, and returns the index of the event.
     pub(crate) fn withhold(&mut self, sent: &Sent) -> u32 {
         let never = Route { departs: sent.now, arrives: sent.now, lost: false };
         let message = self.message(sent, never, Outcome::Withheld);
         self.message_event(sent.now, EventKind::WITHHOLD, message, sent.cause)
     }
 
-    /// A message departs.
+    /// Records that a message leaves its sender, and returns the index of the event.
     pub(crate) fn depart(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
         self.message_event(now, EventKind::DEPART, message, cause)
     }
 
-    /// A message reaches its receiver's inbox, where it has to wait.
+    /// Records that a message reaches its receiver's inbox, where it has to wait.
     pub(crate) fn arrive(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
         if self.keeps_all() {
             self.messages.arrived.set(message as usize, now);
@@ -71,15 +72,16 @@ impl Trace {
         self.message_event(now, EventKind::ARRIVE, message, cause)
     }
 
-    /// A message leaves the inbox in which it waited: its receiver handles it, misses it or rejects
-    /// it.
+    /// Records that a message leaves the inbox. `outcome` says whether the receiver handled, missed
+    /// or rejected it.
     pub(crate) fn handle(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
         let kind = if outcome == Outcome::Delivered { EventKind::HANDLE } else { outcome.kind() };
         self.conclude(now, message, outcome);
         self.message_event(now, kind, message, cause)
     }
 
-    /// A message arrives, is lost or is cut off.
+    /// Records the final outcome of a message that did not wait in an inbox, such as delivered,
+    /// lost or cut off.
     pub fn end(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
         if self.keeps_all() {
             let messages = &mut self.messages;
@@ -111,7 +113,7 @@ impl Trace {
         }
     }
 
-    /// A node notices that the message with the relay path `path` is missing.
+    /// Records that `node` noticed the absence of the message with the relay path `path`.
     pub fn silence(&mut self, now: Tick, node: NodeId, path: &Path) -> u32 {
         let round = path.round();
         let from = path.sender();
@@ -125,7 +127,8 @@ impl Trace {
         index
     }
 
-    /// A node does something with a value: it holds, tosses or decides.
+    /// Records an event that concerns one node and a value, such as `HOLD`, `TOSS` or `DECIDE`, and
+    /// updates the totals.
     pub fn note(
         &mut self,
         now: Tick,
@@ -148,19 +151,20 @@ impl Trace {
         self.push(&event, node, NONE, NONE, cause);
     }
 
-    /// A run without an engine has come to the tick `now`, with `sent` messages in `rounds` rounds.
+    /// Sets the totals of a run that is computed without the engine: it has reached the tick `now`,
+    /// with `sent` messages in `rounds` rounds.
     pub fn count_messages(&mut self, now: Tick, sent: u32, rounds: Round) {
         self.ticks = now;
         self.tally.sent = sent;
         self.tally.rounds = rounds;
     }
 
-    /// Something happens to a node, or to the network.
+    /// Records an event that has no value, round or cause, such as a node going offline.
     pub fn add_event(&mut self, now: Tick, kind: EventKind, node: NodeId) {
         self.note(now, kind, node, NOTHING, 0, NONE);
     }
 
-    /// A node reports an event.
+    /// Records a protocol-specific event that `node` reported.
     pub fn report(&mut self, now: Tick, node: NodeId, reported: &NodeEvent, cause: u32) {
         let to = reported.peer.unwrap_or(NONE);
         let event = Event {
@@ -305,15 +309,15 @@ impl Trace {
     }
 }
 
-/// What the event of a fault has no columns for.
+/// Extra data about a fault event that does not fit into the columns of the event table.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct FaultDetail {
-    /// The event.
+    /// The index of the event that this data belongs to.
     pub event: u32,
-    /// One side of a partition.
+    /// For a partition, the nodes on one side. Otherwise empty.
     pub side: Vec<NodeId>,
-    /// Fields of a message, the name of a timer, or a command.
+    /// The text of the fault: altered message fields, the name of a timer, or a client command.
     pub payload: String,
 }
 
@@ -330,7 +334,7 @@ impl Trace {
         self.messages.value[message as usize] = value.0;
     }
 
-    /// Lets a message arrive this many ticks later.
+    /// Postpones the recorded arrival of `message` by `ticks`.
     pub fn delay(&mut self, message: u32, ticks: Tick) {
         let arrived = &mut self.messages.arrived;
         let index = message as usize;
