@@ -1,4 +1,4 @@
-//! What a protocol declares about itself as data, for the editor and for the views.
+//! The static description of an algorithm, which the settings editor and the page's views read.
 
 use crate::report::Measure;
 use bivouac_scenario::Alphabet;
@@ -7,44 +7,47 @@ use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::EventKind;
 use serde::Serialize;
 
-/// An algorithm by which the nodes try to agree.
+/// The static description of an algorithm: everything that does not depend on the scenario.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Algorithm {
-    /// Its name in the text.
+    /// The algorithm's name, which is the value of `alg` in a scenario.
     pub name: &'static str,
-    /// The names of its values.
+    /// How the algorithm's values are written: as orders or as letters.
     #[serde(skip)]
     pub alphabet: Alphabet,
-    /// The family, which decides how the page shows its runs.
+    /// The group of algorithms to which this one belongs, which selects the page's UI for its runs.
     pub family: Family,
-    /// Whether its nodes run a program in Python.
+    /// Whether the nodes run a Python program.
     pub has_program: bool,
-    /// Whether a message may say `u`: its sender proposes no value.
+    /// Whether a message may carry the value `u`, which means that its sender proposes no value.
     #[serde(skip)]
     pub proposals: bool,
-    /// The key that says how many faulty nodes the protocol is set up for, if there is one.
+    /// The key that sets how many faulty nodes the algorithm is configured to tolerate, such as
+    /// `f`.
     pub tolerance: Option<&'static str>,
     /// The values of the key `strategy`, each with what the engine does to the messages of
     /// Byzantine nodes. With a value that is not listed, the nodes themselves carry out the strategy.
     #[serde(skip)]
     pub strategies: &'static [(&'static str, Strategy)],
-    /// How long its runs take.
+    /// A rough class of how much computing time one run takes.
     pub speed: Speed,
-    /// Its steps. An event belongs to the first one that fits it.
+    /// The steps of the algorithm as the page presents them. An event belongs to the first step
+    /// that matches it.
     pub steps: &'static [AlgorithmStep],
-    /// Its English title, if it is an algorithm of the library.
+    /// The English title, for an algorithm from the library of Python programs.
     #[serde(skip)]
     pub title: Option<&'static str>,
-    /// The kinds of event that its nodes report, with their names.
+    /// The protocol-specific event kinds that the nodes report, with their names.
     #[serde(skip)]
     pub event_kinds: &'static [(EventKind, &'static str)],
-    /// What its reports may measure beside rounds and messages, in groups.
+    /// The measures that reports may contain in addition to rounds and messages, as a list of
+    /// groups.
     #[serde(skip)]
     pub measures: &'static [&'static [Measure]],
 }
 
-/// Algorithms whose runs are shown in the same way. The page has a folder for each family.
+/// A group of algorithms whose runs the page shows with the same UI module.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -59,40 +62,41 @@ pub enum Family {
     Programs,
 }
 
-/// How long a run takes, compared with other algorithms.
+/// How much computing time one run of an algorithm takes, as a rough class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Speed {
     /// Less than a millisecond: a sweep runs thousands.
     Fast,
-    /// Some milliseconds.
+    /// A few milliseconds per run.
     Medium,
-    /// Up to seconds.
+    /// Up to several seconds per run.
     Slow,
 }
 
-/// A step of an algorithm, and the events that belong to it.
+/// A step of an algorithm, such as "relay the order", with a filter for the events that belong to
+/// it.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct AlgorithmStep {
-    /// Its name. Each language has a sentence for it.
+    /// The name of the step, from which the page derives its translation key.
     pub name: &'static str,
-    /// The names of the kinds of event that belong to it; empty for all.
+    /// The names of the event kinds that match. Empty matches every kind.
     pub kinds: &'static [&'static str],
-    /// The kinds of message that belong to it; empty for all, and for events without a message.
+    /// The message kinds that match. Empty matches every event, including those without a message.
     pub messages: &'static [&'static str],
-    /// The first and the last round whose events belong to it.
+    /// The first and the last round whose events match.
     pub rounds: (Round, Round),
-    /// The phase whose messages belong to it; 0 for all.
+    /// The phase whose messages match, or 0 for every phase.
     pub phase: u8,
     /// A key and the value that it must have for the step to exist.
     pub only_with: Option<(&'static str, &'static str)>,
-    /// Of two steps at about the same time, the one with the greater weight is shown.
+    /// If two steps happen at about the same time, the page shows the one with the greater weight.
     pub weight: u8,
 }
 
-/// A step that matches every event. Others begin from it: `AlgorithmStep { name, ..STEP }`.
+/// A step that matches every event, to use as a base: `AlgorithmStep { name, ..STEP }`.
 pub const STEP: AlgorithmStep = AlgorithmStep {
     name: "",
     kinds: &[],
@@ -105,6 +109,6 @@ pub const STEP: AlgorithmStep = AlgorithmStep {
 
 const ANY_ROUND: (Round, Round) = (0, Round::MAX);
 
-/// The kinds of event that are about a message on its way.
+/// The names of the event kinds that concern the delivery of a message.
 pub const OF_A_MESSAGE: &[&str] =
     &["send", "depart", "arrive", "handle", "lose", "withhold", "cut", "silence"];

@@ -21,7 +21,7 @@ pub enum Assumption {
     NoLiars,
     /// The graph is connected, and no link is cut.
     Connected,
-    /// No honest node is offline for a while.
+    /// No honest node goes offline, or crashes and restarts.
     Online,
     /// No message of an honest node is lost.
     NoLoss,
@@ -29,12 +29,12 @@ pub enum Assumption {
     Authentic,
 }
 
-/// The faults of a whole run.
+/// A summary of the faults that occurred in a finished run, for checking assumptions.
 #[derive(Debug)]
 pub struct RunFaults {
-    /// By node, whether it is Byzantine at any time.
+    /// For each node, whether it was Byzantine at any time.
     pub byzantine: Vec<bool>,
-    /// By node, whether it is crashed at the end.
+    /// For each node, whether it is crashed at the end of the run.
     pub crashed: Vec<bool>,
     /// The broken assumptions about the network, the earliest first.
     network: Vec<Assumption>,
@@ -81,8 +81,8 @@ impl RunFaults {
         nodes.map(|(&is_byzantine, &is_crashed)| u32::from(is_byzantine || is_crashed)).sum()
     }
 
-    /// The broken assumptions: first those of `own`, in which each has whether it holds, and then
-    /// those about the network.
+    /// Lists the broken assumptions. `own` pairs each of the algorithm's assumptions with whether
+    /// it holds. Those that do not hold come first, followed by the broken network assumptions.
     pub fn broken<T>(&self, own: &[(T, bool)]) -> Vec<Extension>
     where
         T: Copy + Serialize + Send + Sync + 'static,

@@ -9,13 +9,13 @@ use serde::Serialize;
 pub struct Condition {
     /// The inequality as the algorithm states it, such as `n>=3m+1`. The page selects its text by it.
     pub name: &'static str,
-    /// The greater side.
+    /// The value of the left side in this scenario, such as `n`.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub left: u64,
-    /// The lesser side.
+    /// The value of the right side in this scenario, such as `3m + 1`.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub right: u64,
-    /// Whether it holds.
+    /// Whether `left >= right`.
     pub holds: bool,
 }
 

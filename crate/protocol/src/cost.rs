@@ -4,33 +4,34 @@ use crate::Scenario;
 use bivouac_scenario::params::Role;
 use serde::Serialize;
 
-/// What the size of a run allows.
+/// The size class of a run, by its number of messages, which decides how the run is treated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Band {
-    /// Every message can be drawn.
+    /// The run is small enough to draw every message.
     Draw,
-    /// It runs at once; its messages are drawn as dots, or only counted.
+    /// The run starts at once, but its messages are drawn as dots, or only counted.
     Run,
-    /// It runs, but a person is asked first.
+    /// The run is large, so the user has to confirm it first.
     Ask,
-    /// It does not run message by message.
+    /// The run is too large to simulate message by message.
     Refuse,
 }
 
-/// The most messages for which the page shows each one.
+/// The largest number of messages for which the page draws each one.
 const DRAW_MAX: u128 = 5_000;
-/// The most messages that run without asking.
+/// The largest number of messages for which a run starts without asking the user.
 const RUN_MAX: u128 = 200_000;
-/// The most messages of a run with its trace.
+/// The largest number of messages that a traced run may have.
 pub const MESSAGES_MAX: u128 = 1_000_000;
-/// The greatest estimate of messages for which a run is not refused. The run may send fewer, and
-/// otherwise it ends at its limit of messages.
+/// The largest estimated number of messages for which a run is still allowed. The run may well send
+/// fewer; if it does not, it ends at the message limit.
 const ESTIMATE_MAX: u128 = 10 * MESSAGES_MAX;
 
 impl Band {
-    /// The band of a run with this many messages; `None` stands for more than 128 bits.
+    /// The size class of a run with this many messages. `None` means that the count overflows 128
+    /// bits.
     pub fn of(messages: Option<u128>) -> Self {
         match messages {
             Some(count) if count <= DRAW_MAX => Self::Draw,
@@ -41,7 +42,7 @@ impl Band {
     }
 }
 
-/// A count as text. A count beyond 128 bits is only said to be greater.
+/// Formats a message count. `None`, which means an overflow of 128 bits, becomes `> 3.4e38`.
 pub fn count_text(count: Option<u128>) -> String {
     count.map_or_else(|| "> 3.4e38".into(), |count| count.to_string())
 }
@@ -49,14 +50,14 @@ pub fn count_text(count: Option<u128>) -> String {
 /// What a scenario costs in messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cost {
-    /// How many messages; `None` beyond 128 bits.
+    /// The number of messages, or `None` if it overflows 128 bits.
     pub messages: Option<u128>,
     /// Whether that is the exact number. If not, it is an estimate: a run usually sends between a
     /// tenth and ten times as many.
     pub exact: bool,
 }
 
-/// Most votes have two to twenty rounds.
+/// The number of rounds that cost estimates assume. Most votes take two to twenty rounds.
 const USUAL_ROUNDS: u128 = 5;
 
 impl Cost {
@@ -65,23 +66,24 @@ impl Cost {
         scenario.protocol.cost(scenario)
     }
 
-    /// An exact number of messages.
+    /// A cost whose number of messages is known exactly.
     pub fn exact(messages: Option<u128>) -> Self {
         Self { messages, exact: true }
     }
 
-    /// An estimate.
+    /// A cost whose number of messages is only an estimate.
     pub fn about(messages: Option<u128>) -> Self {
         Self { messages, exact: false }
     }
 
-    /// An estimate for a run in rounds, from the messages of `a_round` and the limit of `rounds`.
+    /// Estimates the cost of a round-based run from `a_round`, the messages per round, and the
+    /// limit of `rounds`.
     pub fn rounds(a_round: u128, rounds: u128) -> Self {
         Self::about(Some(a_round * rounds.min(USUAL_ROUNDS)))
     }
 
-    /// The band of the run. A run that sends more than expected ends undecided, with as many
-    /// messages as a trace can hold.
+    /// The size class of the run. An estimate up to `ESTIMATE_MAX` is not refused: if the run
+    /// really sends that much, it stops undecided at the message limit.
     pub fn band(&self) -> Band {
         let small = !self.exact && self.messages.is_some_and(|count| count <= ESTIMATE_MAX);
         match Band::of(self.messages) {
@@ -90,8 +92,9 @@ impl Cost {
         }
     }
 
-    /// If the run is refused: for each parameter with `Role::Size`, such as `n`, its key, the
-    /// greatest value that would run and its number of messages. Otherwise nothing.
+    /// Suggests smaller settings for a run that is refused as too large. For each size parameter,
+    /// such as `n`, returns `(key, largest value that would run, messages)`. Empty if the run is
+    /// allowed.
     pub fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
         let refused = self.band() == Band::Refuse;
         if refused { smaller_values(scenario) } else { Vec::new() }
@@ -120,8 +123,8 @@ fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)>
 }
 
 impl Scenario {
-    /// How many receivers all nodes together can reach directly, clients included; of a random
-    /// graph, the expected number.
+    /// The number of directed links in the graph, including those of the client. For a random
+    /// graph, this is the expected number.
     pub fn links(&self) -> u128 {
         2 * (self.graph.edges(self.n) + u128::from(self.client_links))
     }

@@ -1,9 +1,14 @@
-//! The trace as one buffer: a JSON header that names the columns, then the columns.
+//! Encodes a trace into the single buffer that the page reads: a JSON header that lists the
+//! columns, followed by the columns.
 //!
 //! The buffer begins with the eight bytes `BIVOUAC1`, the length of the header as a little-endian
-//! u32, and the header. The columns start at the next multiple of eight. Their offsets count from
-//! there and are multiples of eight, too. A number whose bits are all 1 stands for no value. Ticks
-//! are u32, or f64 (exact up to 2^53) if the run is too long for that.
+//! u32, and the header. The column data starts at the next multiple of eight. Column offsets count
+//! from there, and are multiples of eight too. A number with all bits set means "no value". Ticks
+//! are u32, or f64 (exact up to 2^53) if the run is too long for 32 bits.
+//!
+//! Besides events and messages, a protocol can add tables with facts that follow from its rules,
+//! such as the votes that each general counted. The page only looks these up, so it never has to
+//! reimplement an algorithm.
 //!
 //! The page's build learns the names of all columns by running each algorithm with its default
 //! settings. That run must write every column of the algorithm, even one that is empty.
@@ -44,15 +49,16 @@ pub struct Header {
     pub names: Vec<String>,
     /// The digest of the run, sixteen hexadecimal digits.
     pub digest: String,
-    /// How many nodes.
+    /// The number of nodes, including clients.
     pub n: u32,
     /// The algorithm's name.
     pub algorithm: &'static str,
-    /// The algorithm's family.
+    /// The group of algorithms that selects the page's UI for this run.
     pub family: Family,
-    /// Whether everybody can reach everybody.
+    /// Whether the graph is complete, so that every node is linked to every other.
     pub complete: bool,
-    /// Whether the messages are recorded. A large vote among neighbours has only its values.
+    /// Whether individual messages are recorded. A large vote among neighbours records only its
+    /// values.
     pub has_messages: bool,
     /// How many of the nodes are clients. They have the last ids.
     pub clients: u32,
@@ -63,17 +69,17 @@ pub struct Header {
     pub byzantine: Vec<NodeId>,
     /// Details of the events of the fault schedule.
     pub schedule: Vec<bivouac_sim::trace::FaultDetail>,
-    /// The input of each node, by number; empty if the algorithm has no inputs.
+    /// The input of each node, as an index into `values`. Empty if the algorithm has no inputs.
     pub inputs: Vec<u8>,
-    /// The pairs of nodes that can reach each other, ascending and each with its lower id first;
-    /// empty where all can.
+    /// The edges of the graph in ascending order, each with the lower id first. Empty if the graph
+    /// is complete.
     pub edges: Vec<(NodeId, NodeId)>,
     /// The tick of the last event.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub ticks: Tick,
-    /// How many rounds of messages.
+    /// The number of rounds in which messages were sent.
     pub rounds: u32,
-    /// The period of each round; empty if the run has no rounds.
+    /// The time span of each round. Empty if the run has no rounds.
     pub round_spans: Vec<RoundSpan>,
     /// The properties of the run.
     pub properties: Vec<PropertyInfo>,
@@ -82,9 +88,9 @@ pub struct Header {
     /// The assumptions of the algorithm that the run does not meet; empty without a violation.
     #[cfg_attr(feature = "types", ts(type = "Assumption[]"))]
     pub broken_assumptions: Vec<Extension>,
-    /// The names of the values, by number: letters, or literals of Python.
+    /// The name of each value, indexed by its number: a letter, or a Python literal.
     pub values: Vec<ValueName>,
-    /// How many of them the scenario has. A program computed the others.
+    /// How many of `values` come from the scenario. The rest were computed by a Python program.
     pub scenario_values: u8,
     /// The names of the kinds of event, by number.
     #[cfg_attr(feature = "types", ts(type = "EventName[]"))]
@@ -94,19 +100,20 @@ pub struct Header {
     pub outcomes: &'static [&'static str],
     /// The kinds of message, by number.
     pub message_kinds: Vec<MessageKind>,
-    /// The first message whose fields were not recorded, if the run has too many.
+    /// If the memory budget for message fields ran out, the first message without recorded fields.
     pub fields_truncated: Option<u32>,
     /// The names of the kinds of change, by number.
     #[cfg_attr(feature = "types", ts(type = "ChangeName[]"))]
     pub change_kinds: &'static [&'static str],
-    /// The tick from which states and timers were not recorded, if the run has too many.
+    /// If the memory budget for node states and timers ran out, the tick at which their recording
+    /// stopped.
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub changes_truncated: Option<Tick>,
     /// The names of the regions; empty if all nodes are equally far apart.
     pub regions: Vec<String>,
     /// The region of each node; empty if there are none.
     pub region_of: Vec<u8>,
-    /// What the protocol adds.
+    /// Protocol-specific fields, which are flattened into the header's JSON.
     #[serde(flatten)]
     #[cfg_attr(feature = "types", ts(skip))]
     pub extension: Extension,
@@ -130,19 +137,20 @@ pub struct Table {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Column {
-    /// The width of its numbers.
+    /// The element type: `u8`, `u16`, `u32`, `i32` or `f64`.
     #[serde(rename = "type")]
     #[cfg_attr(feature = "types", ts(type = "'u8' | 'u16' | 'u32' | 'i32' | 'f64'"))]
     pub width: &'static str,
-    /// Where it starts, in bytes from the start of the data.
+    /// The offset of the column in bytes, from the start of the column data.
     pub offset: usize,
 }
 
-/// Writes a run to a sink, piece by piece. The page does not have enough memory for a long trace
-/// and its whole buffer.
+/// Encodes `run` and streams the buffer to `out` in pieces, because the page's WebAssembly memory
+/// cannot hold both a long trace and its whole buffer.
 ///
 /// # Panics
-/// Never: a header is plain data.
+///
+/// Only if the header cannot be serialized, which does not happen with plain data.
 pub fn encode(run: &Run, out: &mut impl Sink) {
     let mut columns = shared_columns(run.trace());
     columns.extend(crate::partitions::columns(run));
@@ -152,7 +160,7 @@ pub fn encode(run: &Run, out: &mut impl Sink) {
     join(&header.expect("a header is plain data"), &columns, size, out);
 }
 
-/// The columns that the engine has written.
+/// The columns that every run has, whatever its protocol.
 fn shared_columns(trace: &Trace) -> Vec<NamedColumn<'_>> {
     let events = trace.events();
     let messages = trace.messages();
@@ -200,8 +208,8 @@ fn shared_columns(trace: &Trace) -> Vec<NamedColumn<'_>> {
     columns
 }
 
-/// The columns of the changes. Their ticks are always f64: timers may fire after the last event,
-/// whose tick decides the width of the other columns.
+/// The columns of the table of state and timer changes. Their ticks are always f64, because a timer
+/// may fire after the last event, whose tick decides the width of the other tick columns.
 fn changes(changes: &Changes) -> Vec<NamedColumn<'_>> {
     let mut columns = vec![
         ("changes", "time", Cells::WideTicks(Borrowed(&changes.time))),
@@ -276,7 +284,7 @@ fn faulty(scenario: &Scenario, trace: &Trace) -> Vec<NodeId> {
     scenario.with_faulty(&more).faulty
 }
 
-/// The edges of a graph in which not everybody reaches everybody.
+/// The edges of the scenario's graph, or an empty list if the graph is complete.
 fn edges(scenario: &Scenario) -> Vec<(NodeId, NodeId)> {
     if scenario.graph == Graph::Complete {
         return Vec::new();
@@ -289,7 +297,7 @@ fn edges(scenario: &Scenario) -> Vec<(NodeId, NodeId)> {
     neighbours.flat_map(upward).collect()
 }
 
-/// The most bytes that are written at a time.
+/// The size in bytes of the pieces in which numeric columns are written to the sink.
 const PIECE: usize = 1 << 16;
 
 /// Receives a buffer piece by piece.
@@ -310,7 +318,7 @@ impl Sink for Vec<u8> {
     }
 }
 
-/// A column's numbers, and how wide each is written.
+/// The contents of one column. The variant determines the element type in the buffer.
 pub enum Cells<'a> {
     /// Written as u8.
     Bytes(Cow<'a, [u8]>),
@@ -329,12 +337,14 @@ pub enum Cells<'a> {
 }
 
 impl<'a> Cells<'a> {
-    /// Ticks within a run: in 32 bits, unless `trace` is too long for them.
+    /// Wraps a column of ticks, which is written as u32, or as f64 if `trace` is too long for 32
+    /// bits.
     fn ticks(ticks: Cow<'a, Ticks>, trace: &Trace) -> Self {
         if trace.ticks() < Tick::from(NONE) { Self::Ticks(ticks) } else { Self::WideTicks(ticks) }
     }
 
-    /// A column of ticks. Later ones become the tick of the last event, where the playhead stops.
+    /// Builds a column of ticks. Ticks after the last event are clamped to it, because the page
+    /// cannot play beyond that.
     pub fn of_ticks(all: impl IntoIterator<Item = Tick>, trace: &Trace) -> Self {
         let mut column = Ticks::default();
         for tick in all {
@@ -353,7 +363,7 @@ impl<'a> Cells<'a> {
         }
     }
 
-    /// The name of the width, and how many bytes that is.
+    /// The name of the element type, and its size in bytes.
     fn width(&self) -> (&'static str, usize) {
         match self {
             Self::Bytes(_) => ("u8", 1),
@@ -400,15 +410,16 @@ fn numbers<T, const N: usize>(
     out.write(&piece);
 }
 
-/// A column: the name of its table, its own name, and its cells.
+/// A column of the buffer, as `(table name, column name, contents)`.
 pub type NamedColumn<'a> = (&'static str, &'static str, Cells<'a>);
 
-/// One cell for each row.
+/// Builds the contents of a column by applying `cell` to each row.
 pub fn each<Row, T: Clone>(rows: &[Row], cell: impl Fn(&Row) -> T) -> Cow<'static, [T]> {
     rows.iter().map(cell).collect()
 }
 
-/// A column of texts as two tables: where each text starts and ends, and the bytes of all.
+/// Encodes a column of strings as two tables: `table` with each string's start and end offset, and
+/// `utf8` with the bytes of all strings.
 fn texts<'a>(table: &'static str, utf8: &'static str, of: &'a Texts) -> [NamedColumn<'a>; 3] {
     [
         (table, "start", Cells::Numbers(Borrowed(&of.start))),
@@ -417,7 +428,7 @@ fn texts<'a>(table: &'static str, utf8: &'static str, of: &'a Texts) -> [NamedCo
     ]
 }
 
-/// The place of each column, and the size of all columns in bytes.
+/// Computes the offset of each column in the buffer, and the total size of the columns in bytes.
 fn layout(columns: &[NamedColumn]) -> (BTreeMap<&'static str, Table>, usize) {
     let mut tables: BTreeMap<&'static str, Table> = BTreeMap::new();
     let mut offset = 0_usize;

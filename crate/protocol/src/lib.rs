@@ -2,7 +2,13 @@
 //! monitor, runs and reports. This crate imports no algorithm. The caller lists its protocols in a
 //! [`Registry`], and each protocol adds its own [`Extension`] to a report.
 //!
-//! A [monitor](monitor::Monitor) judges each state of a run. Here two nodes decide differently:
+//! A run goes through these steps: [`Scenario::parse`] validates a text, [`run::Run`] simulates it
+//! in slices, and the finished run yields a [`report::Report`] and an [encoded trace](encode) for
+//! the page. A limit can end a run early, but changes nothing that happens before it; see
+//! [`limit`].
+//!
+//! A [monitor](monitor::Monitor) evaluates the properties on each state of a run. In this example,
+//! two nodes decide differently:
 //!
 //! ```
 //! use bivouac_protocol::monitor::{Monitor, Property, Verdict};
@@ -65,7 +71,7 @@ use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
 
-/// The major version of Bivouac. From 1.0 on, results change only together with it.
+/// The major version of Bivouac. The result of a scenario changes only with a new major version.
 pub const MAJOR_VERSION: u32 = match u32::from_str_radix(env!("CARGO_PKG_VERSION_MAJOR"), 10) {
     Ok(version) => version,
     Err(_) => panic!("Cargo's versions are numbers"),
@@ -74,38 +80,44 @@ pub const MAJOR_VERSION: u32 = match u32::from_str_radix(env!("CARGO_PKG_VERSION
 /// The clients of a run. Their ids follow those of the nodes.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Clients {
-    /// How many there are.
+    /// The number of clients.
     pub count: u32,
-    /// To how many nodes each is linked at most; 0 if clients are no part of the graph.
+    /// The maximum number of nodes that each client is linked to, or 0 if clients are not part of
+    /// the graph.
     pub links: u32,
 }
 
-/// A protocol. Its methods are called only with scenarios that name this protocol.
+/// The interface that every algorithm implements: its parameters, nodes, properties and cost. The
+/// methods are only ever called with scenarios that name this protocol.
 pub trait Protocol: Sync {
-    /// Its name and all else that is the same for every scenario.
+    /// The static description of the algorithm, such as its name, which is the same for every
+    /// scenario.
     fn algorithm(&self) -> &'static Algorithm;
 
-    /// Its parameters, beside those that every scenario has. `n` and `until` must be among
-    /// them. Nodes have inputs only with `groups::INPUTS`, and lie only with `groups::strategy`.
+    /// The protocol's own parameters, in addition to the shared ones. They must include `n` and
+    /// `until`. Add `groups::INPUTS` to give nodes inputs, and `groups::strategy` to let faulty
+    /// nodes lie.
     fn params(&self) -> Vec<Param>;
 
-    /// Reads its parameters. It reports an error to `reader` for each value that the table of
-    /// parameters allows, but that is invalid for `members`, such as `f >= n`.
+    /// Reads the protocol's parameters into its own configuration type. Reports an error to
+    /// `reader` for each value that has the right type but is invalid for `members`, such as
+    /// `f >= n`.
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config;
 
     /// The properties by which [`TracedRun::judge`] judges the run, in the same order.
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo>;
 
-    /// How many messages a run sends.
+    /// The exact or estimated number of messages in the run, which decides whether the run is
+    /// allowed.
     fn cost(&self, scenario: &Scenario) -> Cost;
 
-    /// Sets up a run, its first messages in the queue.
+    /// Creates the nodes and the engine for `scenario`, and runs the nodes' start handlers.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>;
 
     // The other methods have defaults.
 
-    /// Brings the settings into their canonical form, before they are read. That form may name
-    /// another algorithm.
+    /// Rewrites the settings into their canonical form before [`Self::configure`] reads them. For
+    /// example, an unchanged copy of a library program is replaced with that algorithm's name.
     fn normalize(&self, _reader: &mut ParamReader) {}
 
     /// The clients of a run; by default none.
@@ -113,16 +125,19 @@ pub trait Protocol: Sync {
         Clients::default()
     }
 
-    /// The names of the values and each node's input, if the values are not letters or orders.
+    /// For protocols whose values are Python literals: the name of each value, and each node's
+    /// input.
     fn literals(&self, _config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
         None
     }
 
-    /// Sets what its parameters imply for the rest of a scenario that has just been read, such as a
-    /// default time limit. That must not depend on the seed.
+    /// Adjusts a freshly parsed scenario to the protocol's parameters, for example by setting a
+    /// default time limit. The result must not depend on the seed, because sweeps reseed without
+    /// calling this.
     fn adjust(&self, _scenario: &mut Scenario) {}
 
-    /// The conditions under which a theorem guarantees its properties.
+    /// The conditions, such as `n >= 3m + 1`, under which a theorem guarantees the protocol's
+    /// properties.
     fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
         Vec::new()
     }
@@ -144,19 +159,19 @@ pub trait Protocol: Sync {
         None
     }
 
-    /// Checks a message that the schedule names, by its `key` and its receiver. Returns what is
-    /// allowed if the protocol has no such message, and else `None`.
+    /// Validates a message that the schedule refers to by its `key` and its receiver. Returns
+    /// `None` if the protocol has such a message, and otherwise what would be valid.
     fn message_error(&self, key: &MessageKey, _to: NodeId, _n: u32, _: &Config) -> Option<Allowed> {
         matches!(key, MessageKey::Path(_)).then_some(Allowed::NoPath)
     }
 
-    /// The period of each round of a recorded run.
+    /// The time span of each round of a recorded run.
     fn rounds(&self, _scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
         trace.rounds_of_nodes(true)
     }
 
-    /// Sets up a run without an engine, if the scenario is too large to record each message. Its
-    /// trace has only what the nodes do with their values.
+    /// Starts a run that is computed without the engine, if the scenario is too large to record
+    /// every message. The trace of such a run contains only the changes of the nodes' values.
     fn start_evaluation(&self, _scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
         None
     }
@@ -167,30 +182,31 @@ pub trait Protocol: Sync {
         None
     }
 
-    /// The fields that it adds to the preview of a scenario.
+    /// Protocol-specific fields to add to the preview of a scenario.
     fn preview_extension(&self, _scenario: &Scenario) -> Extension {
         Extension::default()
     }
 
-    /// The fields that it adds to the header of an encoded trace.
+    /// Protocol-specific fields to add to the header of an encoded trace.
     fn header_extension(&self, _scenario: &Scenario) -> Extension {
         Extension::default()
     }
 }
 
 impl dyn Protocol {
-    /// Its name in a scenario's text.
+    /// The protocol's name, which is the value of `alg` in a scenario.
     pub fn name(&self) -> &'static str {
         self.algorithm().name
     }
 }
 
-/// The nodes of a scenario, as far as a protocol's parameters depend on them.
+/// The facts about a scenario's nodes that [`Protocol::configure`] needs to validate its
+/// parameters.
 #[derive(Clone, Copy, Debug)]
 pub struct Members<'a> {
-    /// How many, without clients.
+    /// The number of nodes, not counting clients.
     pub n: u32,
-    /// The ids of the faulty, ascending.
+    /// The ids of the faulty nodes, in ascending order.
     pub faulty: &'a [NodeId],
     /// The scenario's seed.
     pub seed: u64,
@@ -225,7 +241,7 @@ impl<T: Any + Send + Sync + PartialEq> AnyConfig for T {
 }
 
 impl Config {
-    /// Hides the type of some parameters.
+    /// Wraps a protocol's own parameter struct, erasing its type.
     pub fn new<T: Any + Send + Sync + PartialEq>(parameters: T) -> Self {
         Self(Arc::new(parameters))
     }

@@ -1,4 +1,5 @@
-//! The limits that can end a run before its algorithm does. A report names the one that did.
+//! The limits that can end a run before its algorithm does. A limit changes nothing that happens
+//! before it is reached, and the report names the limit that ended the run.
 
 use crate::Scenario;
 use crate::report::as_milliseconds;
@@ -6,41 +7,43 @@ use bivouac_sim::engine::Engine;
 use bivouac_sim::{Round, Tick};
 use serde::Serialize;
 
-/// The limit at which a run has ended. Each language has a sentence for its code.
+/// The limit that ended a run. Each `code` has a translation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Limit {
-    /// The scenario's `rounds`. It is a deadline: what has not happened by then is violated.
+    /// The scenario's limit of `rounds`. This is a deadline: a liveness property that is not met by
+    /// then is violated.
     Rounds {
-        /// How many rounds.
+        /// The maximum number of rounds.
         rounds: Round,
     },
-    /// The scenario's `until`, or its default. In OM(m) and in gossip it is a deadline.
+    /// The scenario's time limit `until`, or its default. In OM(m) and in gossip this is a deadline
+    /// for liveness properties.
     Until {
-        /// The time. It is written in milliseconds.
+        /// The time limit in ticks, serialized in milliseconds.
         #[serde(rename = "ms", serialize_with = "as_milliseconds")]
         #[cfg_attr(feature = "types", ts(type = "number"))]
         tick: Tick,
     },
-    /// The number of messages in a run.
+    /// The limit on the number of messages in a run.
     Messages {
-        /// How many are allowed.
+        /// The maximum number of messages.
         max: u32,
     },
-    /// The number of changes of values in a run that is evaluated.
+    /// The limit on the number of value changes in a large run that is computed without the engine.
     Changes {
-        /// How many are allowed.
+        /// The maximum number of value changes.
         max: u32,
     },
-    /// The number of times that nodes go offline or come back.
+    /// The limit on how often nodes go offline or come back.
     Churn,
-    /// The height at which a lottery ends, while connected nodes still have different chains; or
-    /// the greatest height that a chain may have.
+    /// A lottery reached its final height while connected nodes still had different chains, or a
+    /// chain reached the maximum height.
     Blocks,
-    /// The height at which a lottery ends, while an attacker may still replace confirmed blocks.
+    /// A lottery reached its final height while an attacker could still replace confirmed blocks.
     Race,
-    /// The number of times that one miner may take part in the lottery.
+    /// The limit on how often one miner may take part in the lottery.
     Draws,
 }
 
@@ -64,7 +67,7 @@ impl Limit {
         scenario.until.filter(|&until| next >= until).map(|tick| Self::Until { tick })
     }
 
-    /// Its code, as in JSON.
+    /// The name of this limit, as in the JSON field `code`.
     pub fn code(self) -> &'static str {
         match self {
             Self::Rounds { .. } => "rounds",

@@ -1,5 +1,11 @@
-//! The one judge of a run. A [`Monitor`] has the list of its properties, is shown each state, and
-//! notes each change of a verdict. It knows no protocol, and it cannot change the run.
+//! Evaluates the properties of a run. A property has a name and a predicate, and must hold always
+//! (safety) or eventually (liveness). A [`Monitor`] is shown each state of the run and records
+//! every change of a verdict. It knows no protocol, and cannot change the run.
+//!
+//! This is the only place where verdicts are made: badges, sweeps, lessons, the checker and the
+//! grader all read its results. For a built-in algorithm, the states are replayed from the trace
+//! after the run. For a Python program they are shown after each handler, because its properties
+//! read the program's variables.
 
 use crate::limit::Limit;
 use crate::violation::{RunEnd, Violation};
@@ -9,7 +15,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// The name of a property. One in Python has the name of its function.
+/// The name of a property. A property written in Python is named after its function.
 pub type Name = Cow<'static, str>;
 
 /// What is known about a property.
@@ -17,13 +23,14 @@ pub type Name = Cow<'static, str>;
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Verdict {
-    /// It holds.
+    /// The property holds.
     Held,
-    /// It does not. This verdict never changes again.
+    /// The property is violated. This verdict is final.
     Violated,
-    /// It demands nothing of this run.
+    /// The property demands nothing of this run, for example because its premise is false.
     Vacuous,
-    /// It is not known yet. A run that ends at a mere limit, or with an error, leaves it so.
+    /// The verdict is not known yet. It stays open if the run ends with an error, or at a limit
+    /// that is not a deadline.
     Open,
 }
 
@@ -31,7 +38,7 @@ impl Verdict {
     /// All verdicts.
     pub const ALL: [Self; 4] = [Self::Held, Self::Violated, Self::Vacuous, Self::Open];
 
-    /// Its word in reports.
+    /// The name of the verdict in reports, such as `held`.
     pub fn name(self) -> &'static str {
         ["held", "violated", "vacuous", "open"][self as usize]
     }
@@ -42,9 +49,9 @@ impl Verdict {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum PropertyKind {
-    /// At each moment: safety.
+    /// A safety property, which must hold in every state.
     Always,
-    /// At the [`RunEnd`] of the run: liveness.
+    /// A liveness property, which must hold at the [`RunEnd`] of the run.
     Eventually,
 }
 
@@ -52,12 +59,12 @@ pub enum PropertyKind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PropertyInfo {
-    /// No other property of the run has it.
+    /// The name of the property, which is unique within a run.
     pub name: Name,
-    /// When it must hold.
+    /// Whether this is a safety or a liveness property.
     pub kind: PropertyKind,
-    /// The code of the sentence that defines it, because problems differ in what is valid. It is
-    /// `python` for a function in Python.
+    /// Selects the translation that defines the property, because one name such as `validity` means
+    /// different things in different problems. It is `python` for a property written in Python.
     pub definition: &'static str,
 }
 
@@ -67,7 +74,7 @@ pub enum Finding {
     Held,
     /// The property demands nothing of this state.
     Vacuous,
-    /// Only a later state can tell.
+    /// The result depends on later states.
     Open,
     /// The property does not hold. The monitor fills in the property, the tick and the end.
     Fails(Box<Violation>),
@@ -79,7 +86,7 @@ impl From<Violation> for Finding {
     }
 }
 
-/// Judges a state. The flag says whether the run has come to its [`RunEnd`].
+/// Evaluates a property on one state. The `bool` is `true` if the run has reached its [`RunEnd`].
 type Predicate<S> = Box<dyn Fn(&S, bool) -> Finding>;
 
 /// A property of runs whose states have the type `S`.
@@ -111,36 +118,37 @@ impl<S> Property<S> {
     }
 }
 
-/// These properties without their predicates.
+/// Strips the predicates from `properties`, leaving their names and kinds.
 pub fn listed<S>(properties: Vec<Property<S>>) -> Vec<PropertyInfo> {
     properties.into_iter().map(|property| property.info).collect()
 }
 
-/// A verdict changes. Before its first event a property is open.
+/// A change of a property's verdict. Before its first such event, a property is open.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct VerdictEvent {
-    /// The verdict counts all events up to this tick.
+    /// The tick of the change. The verdict takes all events up to this tick into account.
     pub tick: Tick,
     /// The name of the property.
     #[cfg_attr(feature = "types", ts(type = "string"))]
     pub property: Name,
-    /// The subject that it is about, such as a payment; `None` for the whole run.
+    /// The subject, such as a payment, that the verdict is about, or `None` for the whole run.
     pub subject: Option<SubjectId>,
     /// The new verdict.
     pub verdict: Verdict,
-    /// The nodes and the reason, if it is `violated`.
+    /// The details of the violation, if the new verdict is `violated`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub violation: Option<Box<Violation>>,
 }
 
-/// The verdict on each property of a run, in the order of its list. As JSON it is an object.
+/// The verdict on each property of a run, in the order in which the properties are declared.
+/// Serialized as a JSON object from name to verdict.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdicts(pub Vec<(Name, Verdict)>);
 
 impl Verdicts {
-    /// `None` if the run has no such property.
+    /// The verdict on the property `name`, or `None` if the run has no such property.
     pub fn get(&self, name: &str) -> Option<Verdict> {
         self.0.iter().find(|(known, _)| known == name).map(|&(_, verdict)| verdict)
     }
@@ -161,20 +169,21 @@ impl Serialize for Verdicts {
     }
 }
 
-/// All that the monitor has found in a run.
+/// The result of monitoring a run: the verdicts, their history, and any error.
 #[derive(Clone, Debug, Default)]
 pub struct Judgement {
-    /// The last verdicts.
+    /// The latest verdict on each property.
     pub verdicts: Verdicts,
     /// Each change of a verdict, by time. A property has at most one for each subject and tick.
     pub events: Vec<VerdictEvent>,
-    /// The last verdicts on each subject.
+    /// The latest verdicts on each subject, such as a payment.
     pub subjects: BTreeMap<SubjectId, Verdicts>,
     /// Whether all liveness properties are met.
     pub terminated: bool,
-    /// The error of the program or, if it has none, of a property in Python.
+    /// The error of the Python program or, if it has none, the error of a property written in
+    /// Python.
     pub error: Option<Violation>,
-    /// The limit that ended the run, where the protocol learns that only while it judges.
+    /// The limit that ended the run, for protocols that only find this out while judging the run.
     pub limit: Option<Limit>,
 }
 
@@ -185,13 +194,14 @@ impl Judgement {
         of_run.filter_map(|event| event.violation.as_deref())
     }
 
-    /// What a checker reports: a violation of safety, or else an error, or else one of liveness.
+    /// The failure that the checker reports: the first safety violation, or else an error, or else
+    /// the first liveness violation.
     pub fn failure(&self) -> Option<&Violation> {
         let of_safety = self.violations().find(|it| !it.is_liveness());
         of_safety.or(self.error.as_ref()).or_else(|| self.violations().next())
     }
 
-    /// Adds the judgement on further properties of the same run.
+    /// Merges in `other`, the judgement on further properties of the same run.
     #[must_use]
     pub fn and(mut self, other: Self) -> Self {
         self.verdicts.0.extend(other.verdicts.0);
@@ -201,7 +211,8 @@ impl Judgement {
         self
     }
 
-    /// Adds the judgements on some subjects. They are no verdicts on the run.
+    /// Adds the judgements on individual subjects, such as payments. They do not affect the
+    /// verdicts on the run as a whole.
     #[must_use]
     pub fn with_subjects(mut self, parts: Vec<(SubjectId, Self)>) -> Self {
         for (id, part) in parts {
@@ -254,7 +265,8 @@ impl Judgement {
         }
     }
 
-    /// The run has ended at `tick`, too early to say that the property `name` holds.
+    /// Changes the verdict on `name` from held to open, because the run ended at `tick`, too early
+    /// to be sure.
     pub fn leave_open(&mut self, name: &str, tick: Tick) {
         let has_held = |(known, verdict): &(Name, _)| known == name && *verdict == Verdict::Held;
         if let Some(index) = self.verdicts.0.iter().position(has_held) {
@@ -262,7 +274,8 @@ impl Judgement {
         }
     }
 
-    /// The program has failed. What was violated before that counts, and all else is unknown.
+    /// Records that the program failed with `error`. Earlier violations remain, and all other
+    /// verdicts become open.
     pub fn abandon(&mut self, error: Violation) {
         let tick = self.events.last().map_or(error.tick, |last| last.tick.max(error.tick));
         for index in 0..self.verdicts.0.len() {
@@ -306,7 +319,7 @@ impl Judgement {
 /// Judges the states of one run, in the order of time.
 pub struct Monitor<S> {
     properties: Vec<Property<S>>,
-    /// What it has found so far.
+    /// The verdicts and their history so far.
     pub judgement: Judgement,
 }
 
@@ -318,8 +331,8 @@ impl<S> Monitor<S> {
         Self { properties, judgement }
     }
 
-    /// Judges the state at a tick. `end` is `Some` only for the last state, and only if the run
-    /// came to a `RunEnd`, not to a limit of time or messages.
+    /// Evaluates all properties on the `state` at `tick`. Pass `end` only with the last state, and
+    /// only if the run reached a `RunEnd`. Liveness properties can be violated only then.
     pub fn observe(&mut self, tick: Tick, state: &S, end: Option<RunEnd>) {
         for (index, Property { info, predicate }) in self.properties.iter().enumerate() {
             if self.judgement.verdicts.0[index].1 == Verdict::Violated {

@@ -1,5 +1,6 @@
-//! The table `groups` of an encoded trace: into which groups partitions divide the nodes. A row says
-//! that a node is in a group from a tick on. A client that reaches all nodes is in no group.
+//! Builds the table `groups` of an encoded trace, which shows how partitions divide the nodes. Each
+//! row says that a node belongs to a group from a given tick on. A client that is exempt from
+//! partitions belongs to no group.
 
 use crate::encode::{Cells, NamedColumn, each};
 use crate::run::Run;
@@ -25,7 +26,8 @@ pub(crate) fn columns(run: &Run) -> [NamedColumn<'static>; 3] {
     ]
 }
 
-/// Each partition splits every group into the nodes on its side and the others.
+/// Computes the rows from the trace. Each partition splits every existing group into the nodes on
+/// its side and the rest, and a heal merges all groups again.
 fn rows(run: &Run) -> Vec<Row> {
     let trace = run.trace();
     let exempt = (0..run.scenario().nodes()).filter(|&node| run.faults().is_exempt(node));

@@ -1,5 +1,5 @@
-//! All that is known about a scenario before it runs: its errors and values, its cost, and which
-//! conditions of the theorem hold.
+//! The preview: everything that is known about a scenario without running it, such as its errors,
+//! its settings, its cost, and which conditions of the algorithm's theorem hold.
 
 use crate::conditions::{Condition, conditions};
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
@@ -12,49 +12,50 @@ use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// All that is known about a text before it runs.
+/// The result of validating a scenario's text without running it.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Preview {
     /// Whether the text is a valid scenario that can run.
     pub ok: bool,
-    /// The errors.
+    /// Everything that is wrong with the text. Empty if `ok` is set.
     pub errors: Vec<InputError>,
     /// Notices about a scenario that can run.
     pub notices: Vec<Notice>,
-    /// The scenario of the valid part; `None` if not even the algorithm is known.
+    /// The scenario that remains after invalid keys are dropped, or `None` if not even the
+    /// algorithm is known.
     #[cfg_attr(feature = "types", ts(type = "Valid | null"))]
     pub valid: Option<Valid>,
 }
 
-/// The valid part of a text.
+/// The description of the scenario that remains after invalid keys are dropped.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedValid"))]
 pub struct Valid {
-    /// Its canonical text.
+    /// The canonical text of the scenario.
     pub scenario: String,
     /// The value of every key that has one, as text.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
     pub values: BTreeMap<&'static str, String>,
-    /// The keys that were given.
+    /// The keys that the text sets explicitly.
     pub given: Vec<&'static str>,
     /// The algorithm's name.
     pub algorithm: &'static str,
-    /// The algorithm's family.
+    /// The group of algorithms that selects the page's UI for this scenario.
     pub family: Family,
     /// Whether the nodes run a program in Python.
     pub has_program: bool,
-    /// Whether a message may say `u`: its sender proposes no value.
+    /// Whether a message may carry the value `u`, which means that its sender proposes no value.
     pub proposals: bool,
-    /// The properties of its run.
+    /// The properties by which the run will be judged.
     pub properties: Vec<PropertyInfo>,
-    /// How many nodes.
+    /// The number of nodes, not counting clients.
     pub n: u32,
-    /// How many clients beside them.
+    /// The number of clients.
     pub clients: u32,
-    /// The ids of the faulty, ascending.
+    /// The ids of the faulty nodes, in ascending order.
     pub faulty: Vec<NodeId>,
-    /// The seed, as text, because JavaScript has no such large numbers.
+    /// The seed as a string, because it may exceed JavaScript's integers.
     pub seed: String,
     /// The tick at which to open the run.
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
@@ -63,31 +64,31 @@ pub struct Valid {
     pub title: Option<String>,
     /// The names of the nodes and clients.
     pub names: Vec<String>,
-    /// The digest the run is expected to have, or its beginning.
+    /// The digest that the run is expected to have, or a prefix of it.
     pub digest: Option<String>,
-    /// What it costs.
+    /// The number of messages that the run will send, and whether that is allowed.
     pub cost: CostPreview,
-    /// The conditions under which a theorem guarantees its properties.
+    /// The conditions under which a theorem guarantees the algorithm's properties.
     pub conditions: Vec<Condition>,
-    /// What the protocol adds.
+    /// Protocol-specific fields, which are flattened into the JSON.
     #[serde(flatten)]
     #[cfg_attr(feature = "types", ts(skip))]
     pub extension: Extension,
 }
 
-/// What a run costs.
+/// The size of a run in messages, as the preview reports it.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CostPreview {
-    /// How many messages, as text.
+    /// The number of messages as a string, because it may exceed JavaScript's integers.
     pub messages: String,
-    /// Whether that is the exact number, rather than the most there can be.
+    /// Whether `messages` is exact rather than an estimate.
     pub exact: bool,
-    /// What the size of the run allows.
+    /// The size class, which says whether the run starts at once, needs confirmation or is refused.
     pub band: Band,
-    /// The most messages of a run, as text.
+    /// The maximum number of messages that a run may have, as a string.
     pub limit: String,
-    /// The nearest values that would run.
+    /// If the run is refused as too large, the closest settings that would run.
     pub nearest: Vec<Nearest>,
 }
 
@@ -95,16 +96,16 @@ pub struct CostPreview {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Nearest {
-    /// The key.
+    /// The key to change, such as `n`.
     pub key: &'static str,
-    /// The value.
+    /// The largest value of the key with which the scenario would run.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub value: u64,
-    /// How many messages then, as text.
+    /// The number of messages with that value, as a string.
     pub messages: String,
 }
 
-/// The notice that the honest nodes are in several groups without connections to each other.
+/// Returns a notice if the graph splits the honest nodes into several connected components.
 fn separate(scenario: &Scenario) -> Option<Notice> {
     let mut groups = scenario.groups()?;
     groups.retain(|group| group.iter().any(|&node| scenario.is_honest(node)));
@@ -112,7 +113,7 @@ fn separate(scenario: &Scenario) -> Option<Notice> {
     (groups.len() > 1).then_some(Notice::Groups { key, groups: groups.len() as u32 })
 }
 
-/// Reads a text without running it.
+/// Parses and validates a scenario's text, and describes the scenario without running it.
 pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Preview {
     let reading = Scenario::read(registry, text, source);
     let mut errors = reading.errors;
@@ -121,7 +122,7 @@ pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Previ
         reading.scenario.as_ref().and_then(|scenario| refusal(scenario, Record::Everything)),
     );
     let mut notices = reading.notices;
-    // After an error the scenario is not the one that was meant.
+    // Skip these notices after an error, because the remaining scenario is not what the user meant.
     notices.extend(reading.scenario.iter().filter(|_| valid_text).flat_map(about_run));
     Preview {
         ok: valid_text && errors.is_empty(),
@@ -167,13 +168,15 @@ fn cost(scenario: &Scenario) -> CostPreview {
     }
 }
 
-/// The notices about a run.
+/// The notices about a valid scenario: a disconnected graph, settings without effect, and the
+/// protocol's own.
 fn about_run(scenario: &Scenario) -> Vec<Notice> {
     let shared = separate(scenario).into_iter().chain(unused(scenario)).chain(overridden(scenario));
     shared.chain(scenario.protocol.notices(scenario)).collect()
 }
 
-/// The settings that were given, but have no effect without another one.
+/// A notice for each given setting that has no effect, because another setting that it needs is
+/// missing.
 fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let settings = &scenario.settings;
     let params = settings.params().filter(|param| settings.has(param.key));
@@ -193,7 +196,8 @@ fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     })
 }
 
-/// Whether `power` leaves a miner without any. Such a miner never wins, whatever `draw` is.
+/// Whether the setting `power` gives some miner no mining power. Such a miner never wins, whatever
+/// `draw` is.
 fn excludes_miners(scenario: &Scenario) -> bool {
     let Some(ParamValue::Weights(weights)) = scenario.settings.get("power") else { return false };
     weights.contains(&0) || weights == [bivouac_sim::MILLION]
@@ -206,7 +210,8 @@ fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let has_jitter = settings.has("latency") || scenario.network.regions.is_none();
     settings.params().filter(|param| settings.has(param.key)).filter_map(move |param| {
         let by = match param.key {
-            // The links of a client are always random.
+            // A client's links are always drawn from `graph_seed`, so with a client the key has an
+            // effect.
             "graph_seed" if !is_random && scenario.client_links == 0 => "graph",
             "jitter" if !has_jitter => "network",
             "values" if scenario.literals.is_some() && settings.int("values").is_some() => "inputs",

@@ -1,5 +1,5 @@
-//! What the properties of all algorithms share: which nodes count, the predicates on their values,
-//! and the replay that shows a monitor each state of a finished run.
+//! Building blocks for the properties of all algorithms: the fault status of nodes, predicates such
+//! as agreement and validity, and the replay that shows a monitor each state of a finished run.
 
 use crate::Scenario;
 use crate::monitor::{Finding, Judgement, Monitor, Property};
@@ -11,20 +11,22 @@ use bivouac_sim::{NodeId, Value};
 /// How a node has failed so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultStatus {
-    /// Not at all.
+    /// The node has not failed.
     Correct,
-    /// It has crashed, and runs again. It has to terminate.
+    /// The node has crashed and restarted. It is required to terminate, like a correct node.
     Restarted,
-    /// It has crashed, or is faulty and will only crash. Its input and its decision count.
+    /// The node has crashed, or is a faulty node that can only crash. Its input and decision still
+    /// count.
     Crashed,
-    /// It may lie, so nothing of it counts.
+    /// The node may lie, so properties ignore its input and decision.
     Byzantine,
 }
 
-/// The nodes at one moment, without clients, each with the value that a property is about.
+/// A snapshot of all nodes except clients: each one's fault status, and the value (such as its
+/// decision) that a property is about.
 #[derive(Clone, Debug)]
 pub struct Nodes<T> {
-    /// The role of each node, by id.
+    /// The fault status of each node, indexed by node id.
     pub roles: Vec<FaultStatus>,
     /// The value of each node, by id; `None` while it has none.
     pub values: Vec<Option<T>>,
@@ -32,11 +34,11 @@ pub struct Nodes<T> {
     pub has_commander: bool,
 }
 
-/// Gives a value its name, for a violation.
+/// A function that returns the display name of a value, for use in a violation.
 pub type Names<'a> = &'a dyn Fn(Value) -> String;
 
 impl<T: Copy + PartialEq> Nodes<T> {
-    /// The nodes before the start. None has a value.
+    /// The snapshot before the run starts, in which no node has a value yet.
     pub fn of(scenario: &Scenario) -> Self {
         let only_crash = scenario.strategy == Strategy::Crash;
         let mut roles = vec![FaultStatus::Correct; scenario.n as usize];
@@ -67,7 +69,8 @@ impl<T: Copy + PartialEq> Nodes<T> {
         self.those(|role| role != FaultStatus::Byzantine)
     }
 
-    /// The nodes that have to terminate.
+    /// The id and value of each node that is required to terminate: the correct and the restarted
+    /// ones.
     pub fn correct(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
         self.those(|role| matches!(role, FaultStatus::Correct | FaultStatus::Restarted))
     }
@@ -83,7 +86,8 @@ impl<T: Copy + PartialEq> Nodes<T> {
         found
     }
 
-    /// Every correct node has a value; for decisions, that is termination.
+    /// Checks that every correct node has a value, which for decisions is termination. If not, the
+    /// violation has the reason `otherwise`.
     pub fn all_have_one(&self, otherwise: ViolationReason) -> Finding {
         let waiting = self.correct().filter(|(_, value)| value.is_none()).map(|(node, _)| node);
         match waiting.collect::<Vec<_>>() {
@@ -93,7 +97,8 @@ impl<T: Copy + PartialEq> Nodes<T> {
         }
     }
 
-    /// The finding if no value so far is wrong. It is open while more can come.
+    /// The finding for a safety property that no value has violated so far: open while correct
+    /// nodes may still get values, then held, or vacuous if no node has one.
     fn so_far(&self, is_over: bool) -> Finding {
         if !is_over && self.correct().any(|(_, value)| value.is_none()) {
             Finding::Open
@@ -105,7 +110,7 @@ impl<T: Copy + PartialEq> Nodes<T> {
     }
 }
 
-/// The first two of these nodes that have different values.
+/// Returns a violation that names the first two of `nodes` with different values, if there are any.
 fn differing(
     nodes: impl Iterator<Item = (NodeId, Option<Value>)>,
     reason: ViolationReason,
@@ -118,15 +123,15 @@ fn differing(
 }
 
 impl Nodes<Value> {
-    /// No two nodes that are not Byzantine decide differently, also if one crashes later: uniform
-    /// agreement, and Lamport's IC1.
+    /// Checks uniform agreement (Lamport's IC1): no two non-Byzantine nodes decide differently,
+    /// even if one of them crashes later.
     pub fn agreement(&self, is_over: bool, name: Names) -> Finding {
         differing(self.honest(), ViolationReason::Disagreement, name)
             .unwrap_or_else(|| self.so_far(is_over))
     }
 
-    /// Non-uniform agreement: no two nodes that never crash decide differently. Only the end of the
-    /// run shows which these are.
+    /// Checks non-uniform agreement: no two nodes that never crash decide differently. This can
+    /// only be violated at the end of the run, when it is known which nodes never crash.
     pub fn nonuniform_agreement(&self, is_over: bool, name: Names) -> Finding {
         match differing(
             self.those(|role| role == FaultStatus::Correct),
@@ -138,13 +143,14 @@ impl Nodes<Value> {
         }
     }
 
-    /// The correct nodes that hold a value hold the same one.
+    /// Checks that all correct nodes that hold a value hold the same one.
     pub fn convergence(&self, is_over: bool, name: Names) -> Finding {
         differing(self.correct(), ViolationReason::Different, name)
             .unwrap_or_else(|| self.so_far(is_over))
     }
 
-    /// `objection` finds nothing wrong with the decision of any node that is not Byzantine.
+    /// Checks validity: `objection` is called with the decision of each non-Byzantine node, and
+    /// returns a violation if that decision is not allowed.
     pub fn validity(
         &self,
         is_over: bool,
@@ -154,7 +160,8 @@ impl Nodes<Value> {
         found.map_or_else(|| self.so_far(is_over), Finding::from)
     }
 
-    /// If node 0 has not failed, its order is decided: Lamport's IC2.
+    /// Checks Lamport's IC2: if the commander (node 0) is correct, every decision equals its
+    /// `order`.
     pub fn obeys(&self, order: Value, is_over: bool, name: Names) -> Finding {
         if self.roles[0] != FaultStatus::Correct {
             return Finding::Vacuous;
@@ -162,7 +169,7 @@ impl Nodes<Value> {
         self.decides_only(order, ViolationReason::NotOrder, is_over, name)
     }
 
-    /// If all these inputs are the same value, that is decided.
+    /// Checks that if all `inputs` are the same value, no other value is decided.
     pub fn keeps_unanimous(
         &self,
         mut inputs: impl Iterator<Item = Value>,
@@ -191,7 +198,8 @@ impl Nodes<Value> {
     }
 }
 
-/// The judgement on one state that is the last of its run, as an evaluator computes it.
+/// Evaluates `properties` on the final state of a run alone, for results that are computed without
+/// the engine.
 pub fn judge_last<S>(properties: Vec<Property<S>>, state: &S, end: Option<RunEnd>) -> Judgement {
     let mut monitor = Monitor::new(properties);
     monitor.observe(0, state, end);
@@ -201,7 +209,7 @@ pub fn judge_last<S>(properties: Vec<Property<S>>, state: &S, end: Option<RunEnd
 /// The index of an event, a node, and the value that the node has from that event on.
 pub type ValueChange<T> = (usize, NodeId, Option<T>);
 
-/// The changes that the events of one kind make, such as the decisions.
+/// Extracts the value changes that events of `kind` make, for example all decisions.
 pub fn changes(trace: &Trace, kind: EventKind) -> Vec<ValueChange<Value>> {
     let events = trace.events();
     let change =
@@ -212,13 +220,13 @@ pub fn changes(trace: &Trace, kind: EventKind) -> Vec<ValueChange<Value>> {
 /// A finished run of a built-in algorithm, whose states can be shown to a monitor.
 pub struct Replay<'a> {
     trace: &'a Trace,
-    /// From this event on, this node has this role.
+    /// The changes of fault status, as `(event index, node, new status)`.
     faults: Vec<(usize, NodeId, FaultStatus)>,
     end: Option<RunEnd>,
 }
 
 impl<'a> Replay<'a> {
-    /// The replay of `trace`. `end` is `None` if a limit has stopped the run before its end.
+    /// Prepares the replay of `trace`. `end` is `None` if a limit stopped the run before its end.
     pub fn new(scenario: &Scenario, trace: &'a Trace, end: Option<RunEnd>) -> Self {
         let kinds = [EventKind::CRASH, EventKind::RESTART, EventKind::CORRUPT, EventKind::RESTORE];
         let fault = |(kind, event): (EventKind, usize)| {
@@ -235,8 +243,8 @@ impl<'a> Replay<'a> {
         Self { trace, faults, end }
     }
 
-    /// Judges the run by `properties`. It begins with `nodes`, whose values change by `changes`.
-    /// These must be in the order of their events.
+    /// Replays the run and evaluates `properties` on each state. The first state is `nodes`, and
+    /// `changes`, which must be sorted by event, lead to the later ones.
     pub fn judge<T: Copy + PartialEq>(
         &self,
         properties: Vec<Property<Nodes<T>>>,

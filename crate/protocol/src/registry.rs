@@ -1,4 +1,5 @@
-//! The protocols that a scenario may name, and the tables that follow from them.
+//! The registry of the protocols that a scenario may name, with the tables that are derived from
+//! them.
 
 use crate::Protocol;
 use crate::report::{MISSED_ENTRIES, Measure};
@@ -11,7 +12,7 @@ use std::fmt;
 ///
 /// It leaks its lists of names, so make it once and keep it in a `static`.
 pub struct Registry {
-    /// Every protocol, in the order in which people choose between them.
+    /// Every protocol, in the order in which they are offered to the user.
     pub protocols: Vec<&'static dyn Protocol>,
     /// The parameters of all protocols.
     pub params: ParamTable,
@@ -22,12 +23,13 @@ pub struct Registry {
 }
 
 impl Registry {
-    /// The registry of `main` and then `library`. An error about `alg` suggests only those of `main`.
-    /// Without `python`, scenarios that contain Python are refused.
+    /// Builds the registry from the `main` protocols followed by the `library`. Error messages
+    /// suggest only the `main` ones. Without `python`, scenarios that contain Python are rejected.
     ///
     /// # Panics
-    /// If two kinds of event have the same number, if a step names an unknown kind of event, or if
-    /// a default is no value of its parameter's type.
+    ///
+    /// If two event kinds have the same number, if a step names an unknown event kind, or if a
+    /// default is not a valid value of its parameter's type.
     pub fn new(
         main: &[&'static dyn Protocol],
         library: &[&'static dyn Protocol],

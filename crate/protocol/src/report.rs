@@ -1,4 +1,4 @@
-//! The report on a finished run, as the command prints it and the page reads it.
+//! The report on a finished run, which the CLI prints and the page reads.
 
 use crate::limit::Limit;
 use crate::monitor::{Name, Verdicts};
@@ -26,14 +26,14 @@ pub struct Report {
     pub digest: String,
     /// How many messages there were.
     pub messages: MessageCounts,
-    /// How many rounds it took. Among generals these are rounds of messages; else they count until
-    /// the correct nodes agreed or decided, or until the run was given up.
+    /// The number of rounds. For the generals, these are the rounds of messages. Otherwise it is
+    /// the round in which the correct nodes agreed or decided, or in which the run was stopped.
     pub rounds: Round,
     /// The time of the last event. Like all times of a report, it is written in milliseconds.
     #[serde(rename = "duration_ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub duration: Tick,
-    /// The limit at which the run has ended; `None` if it came to its own end.
+    /// The limit that ended the run, or `None` if the run ended by itself.
     pub limit: Option<Limit>,
     /// The verdict on each property, by name.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, crate::monitor::Verdict>"))]
@@ -43,16 +43,17 @@ pub struct Report {
     pub terminated: bool,
     /// How properties are violated, the earliest first.
     pub violations: Vec<Violation>,
-    /// The error in a property in Python, if there is one. The run goes on without them.
+    /// The error that a property written in Python raised, if any. The run continues without
+    /// evaluating those properties.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub property_error: Option<Violation>,
-    /// What each node decided. A commander decides nothing. Where an observer ends a vote, this is
-    /// what each node held when all correct ones held the same.
+    /// Each node's decision, by node id; a commander has none. If an observer ended a vote, this is
+    /// the value that each node held when all correct nodes first agreed.
     pub decisions: Vec<Option<ValueName>>,
     /// One entry for each node.
     pub nodes: Vec<NodeReport>,
-    /// Further measures by name.
+    /// The algorithm-specific measures, by name.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
     pub measures: Measures,
     /// The effect of each entry of the schedule, in their order.
@@ -62,7 +63,7 @@ pub struct Report {
     /// The error with which a program failed, if one did.
     #[serde(skip)]
     pub error: Option<RunError>,
-    /// What the protocol adds.
+    /// Protocol-specific fields, which are flattened into the JSON.
     #[serde(flatten)]
     #[cfg_attr(feature = "types", ts(skip))]
     pub extension: Extension,
@@ -72,9 +73,9 @@ pub struct Report {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RunError {
-    /// The node whose program it was.
+    /// The node in which the error occurred.
     pub node: NodeId,
-    /// The moment.
+    /// The tick of the error, serialized in milliseconds.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub tick: Tick,
@@ -82,33 +83,35 @@ pub struct RunError {
     pub error: InputError,
 }
 
-/// Numbers of messages.
+/// How many messages a run sent, delivered and dropped.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct MessageCounts {
-    /// How many were sent. Silence is not a message.
+    /// The number of messages sent, not counting withheld ones.
     pub sent: u32,
-    /// How many arrived; `None` if the trace has no messages.
+    /// The number of messages delivered, or `None` if the trace does not record messages.
     pub delivered: Option<u32>,
-    /// How many were not delivered, for any reason; `None` if the trace has no messages.
+    /// The number of messages not delivered for any reason, or `None` if the trace does not record
+    /// messages.
     pub dropped: Option<u32>,
 }
 
-/// One node of a run.
+/// The outcome of a run for one node.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct NodeReport {
-    /// Its id.
+    /// The node's id.
     pub id: NodeId,
-    /// Whether it was never Byzantine, and is not crashed at the end.
+    /// Whether the node was never Byzantine, and is not crashed at the end.
     pub correct: bool,
-    /// What it decided.
+    /// The value that the node decided, if any.
     pub decision: Option<ValueName>,
-    /// What it holds at the end, if its protocol reports that.
+    /// The value that the node holds at the end, if the protocol reports that.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub holds: Option<ValueName>,
-    /// How many messages with each value reached it; empty if the trace has no messages.
+    /// How many messages with each value the node received. Empty if the trace does not record
+    /// messages.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
     pub heard: BTreeMap<ValueName, u32>,
 }
@@ -153,19 +156,21 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
     }
 }
 
-/// Writes ticks as milliseconds.
+/// Serializes ticks as milliseconds, for use with `serialize_with`.
 ///
 /// # Errors
-/// Those of the serializer.
+///
+/// If the serializer fails.
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "the signature is serde's")]
 pub fn as_milliseconds<S: Serializer>(ticks: &Tick, out: S) -> Result<S::Ok, S::Error> {
     out.serialize_f64(milliseconds(*ticks))
 }
 
-/// Writes ticks as milliseconds, and `None` as null.
+/// Serializes ticks as milliseconds and `None` as null, for use with `serialize_with`.
 ///
 /// # Errors
-/// Those of the serializer.
+///
+/// If the serializer fails.
 #[allow(clippy::ref_option, reason = "the signature is serde's")]
 pub fn as_optional_milliseconds<S: Serializer>(
     ticks: &Option<Tick>,
@@ -214,18 +219,18 @@ fn nodes(
 pub struct FaultReport {
     /// The entry as the scenario writes it.
     pub text: String,
-    /// Its event in the trace; `None` if it had no effect.
+    /// The index of the event that the entry caused, or `None` if the entry had no effect.
     pub event: Option<u32>,
-    /// The time of that event.
+    /// The tick of that event, serialized in milliseconds.
     #[serde(rename = "ms", serialize_with = "as_optional_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub tick: Option<Tick>,
-    /// Why it had no effect, if it had none.
+    /// If the entry had no effect, the reason.
     pub missed: Option<Missed>,
 }
 
-/// The effect of each entry of the scenario's schedule, in their order. The engine has put the
-/// requests of a log's client between them; these are left out.
+/// Reports the effect of each entry of the scenario's schedule, in order. Requests that the client
+/// of a replicated log added during the run are left out.
 fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
     let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
         text: entry_text(one, scenario.alphabet()),
@@ -238,18 +243,18 @@ fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
     given.filter_map(|entry| outcomes.find(|(one, _)| *one == entry)).map(report).collect()
 }
 
-/// What a protocol reports on a finished run. [`report`] makes the whole [`Report`] of it.
+/// The protocol-specific part of the report on a run. [`report`] completes it into a [`Report`].
 #[derive(Clone, Debug)]
 pub struct ProtocolReport {
     /// What each node decided, by id.
     pub decisions: Vec<Option<Value>>,
     /// What each node holds at the end, by id; empty if the report does not show that.
     pub held: Vec<Option<Value>>,
-    /// How many rounds it took.
+    /// The number of rounds that the run took.
     pub rounds: Round,
-    /// The limit at which it has ended, if there is one.
+    /// The limit that ended the run, if any.
     pub limit: Option<Limit>,
-    /// Further measures by name.
+    /// The algorithm-specific measures, by name.
     pub measures: Measures,
     /// The error with which a program failed, if one did.
     pub error: Option<RunError>,
@@ -258,7 +263,7 @@ pub struct ProtocolReport {
 }
 
 impl ProtocolReport {
-    /// The report on some decisions after this many rounds.
+    /// Creates a report with only the decisions and the number of rounds.
     pub fn of_decisions(decisions: Vec<Option<Value>>, rounds: Round) -> Self {
         Self {
             decisions,
@@ -271,7 +276,7 @@ impl ProtocolReport {
         }
     }
 
-    /// The report on a run whose nodes decide by themselves.
+    /// Creates a report from the decisions in `trace`, for protocols whose nodes call `decide`.
     pub fn of_trace(scenario: &Scenario, trace: &Trace) -> Self {
         let tally = trace.tally();
         let decisions = tally.decided.iter().map(|decided| decided.map(|(value, _)| value));
@@ -280,8 +285,8 @@ impl ProtocolReport {
     }
 }
 
-/// The round in which the last correct node decided. `None` if there are no rounds, or if a correct
-/// node has not decided. A commander never does.
+/// The round in which the last correct node decided. Returns `None` if the protocol has no rounds,
+/// or if some correct node has not decided, which is always true of a correct commander.
 fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>]) -> Option<Round> {
     let round = |node: NodeId| decided[node as usize].map(|(_, round)| round);
     let rounds: Option<Vec<Round>> = scenario.correct_nodes().map(round).collect();
@@ -291,23 +296,24 @@ fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>])
 /// Measures by name. All are whole numbers: counts, milliseconds, or shares per mille.
 pub type Measures = BTreeMap<Name, u64>;
 
-/// A measure: a whole number that a report may have.
+/// The declaration of a measure: a named integer that reports and sweeps may contain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Measure {
-    /// Its name in a report.
+    /// The name of the measure in a report.
     pub name: &'static str,
-    /// What it counts, such as `per_mille`.
+    /// The unit of the measure, such as `per_mille`.
     pub unit: &'static str,
-    /// The algorithms whose runs may have it.
+    /// The algorithms whose reports may contain this measure.
     pub algorithms: &'static [&'static str],
 }
 
-/// The unit of a measure that is a value, by number: 0 is `a`. Tables write its letter.
+/// The unit of a measure that holds a value's index instead of a quantity. Tables show the value's
+/// letter, such as `a` for 0.
 pub const VALUE: &str = "value";
 
 impl Measure {
-    /// Whether it is a value, and no quantity.
+    /// Whether this measure holds a value's index instead of a quantity.
     pub fn is_value(&self) -> bool {
         self.unit == VALUE
     }

@@ -1,6 +1,7 @@
 //! Rounds shares. Rounding never turns "nearly all" into "all", or "a few" into "none".
 
-/// A share as a whole number from 0 to `scale`, such as per cent. It is 0 if `whole` is.
+/// Computes `part / whole` as a rounded integer from 0 to `scale`, such as 100 for per cent. The
+/// result is 0 only if `part` is 0, and `scale` only if `part` equals `whole`.
 pub fn scaled(part: u64, whole: u64, scale: u64) -> u64 {
     match part {
         0 => 0,

@@ -1,5 +1,5 @@
-//! Runs of a scenario. A run advances by a budget of events at a time, and its result does not
-//! depend on the budgets.
+//! Runs a scenario. A run advances in slices with a budget of events, so that the caller can show
+//! progress or cancel in between. The result does not depend on the size of the slices.
 
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::encode::NamedColumn;
@@ -27,28 +27,31 @@ pub struct Run {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Progress {
-    /// Whether it is over.
+    /// Whether the run is over.
     pub done: bool,
     /// Messages sent so far.
     pub sent: u32,
-    /// How many messages there will be if nothing is cut off; `None` if that is not known.
+    /// The total number of messages if the run is not cut off, or `None` if that is not known.
     pub expected: Option<u32>,
 }
 
 impl Run {
-    /// Begins the run of a text.
+    /// Parses a scenario's text and starts a fully recorded run. Call [`Self::advance`] or
+    /// [`Self::finish`] next.
     ///
     /// # Errors
-    /// All that is wrong with the text, or that it costs too much.
+    ///
+    /// All errors in the text, or the error that the run would send too many messages.
     pub fn begin(registry: &'static Registry, text: &str) -> Result<Self, Vec<InputError>> {
         Self::of(Scenario::parse(registry, text)?, Record::Everything).map_err(|error| vec![error])
     }
 
-    /// Begins the run of a scenario. `record` says how much of it is kept; some protocols need
-    /// everything and keep it anyway.
+    /// Starts a run of `scenario`. `record` says how much of the trace is kept, although some
+    /// protocols always keep everything.
     ///
     /// # Errors
-    /// An error with the code `E_COST` if it would send more messages than a trace can hold.
+    ///
+    /// An error with the code `E_COST` if the run would send more messages than a trace can hold.
     pub fn of(scenario: Scenario, record: Record) -> Result<Self, InputError> {
         if let Some(refusal) = refusal(&scenario, record) {
             return Err(refusal);
@@ -59,7 +62,7 @@ impl Run {
         })
     }
 
-    /// Begins the run of a scenario message by message, whatever its size.
+    /// Starts a run in the engine, message by message, without checking whether it is too large.
     pub fn by_engine(scenario: Scenario, record: Record) -> Self {
         let running = scenario.protocol.start(&scenario, record);
         Self { scenario, running, done: false }
@@ -82,7 +85,7 @@ impl Run {
         self
     }
 
-    /// The scenario.
+    /// The scenario that is being run.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
@@ -97,18 +100,19 @@ impl Run {
         self.running.trace()
     }
 
-    /// The names of the values so far, by number.
+    /// The name of each value, indexed by its number. A Python program can add values during the
+    /// run.
     pub fn value_names(&self) -> Vec<ValueName> {
         self.running.value_names(&self.scenario)
     }
 
-    /// What the monitor has found in the finished run.
+    /// The verdicts on the properties of the finished run, with their history.
     pub fn judgement(&self) -> Judgement {
         self.running.judge(&self.scenario)
     }
 
-    /// The period of each round of a recorded run. Gossip and lotteries have none, nor have
-    /// programs that do not use rounds.
+    /// The time span of each round of a recorded run. Empty for gossip, lotteries, and programs
+    /// that do not use rounds.
     pub fn rounds(&self) -> Vec<RoundSpan> {
         if self.trace().keeps_all() { self.running.rounds(&self.scenario) } else { Vec::new() }
     }
@@ -124,7 +128,8 @@ impl Run {
     }
 }
 
-/// The error that a scenario has too many messages to run, if it has.
+/// Returns an error if the scenario would send too many messages to run, with suggestions for
+/// smaller settings.
 pub fn refusal(scenario: &Scenario, record: Record) -> Option<InputError> {
     let cost = Cost::of(scenario);
     let no_trace = record != Record::Everything
@@ -143,7 +148,8 @@ pub fn refusal(scenario: &Scenario, record: Record) -> Option<InputError> {
     Some(InputError::new(reason, "", &count_text(cost.messages), allowed))
 }
 
-/// A run in progress that writes a trace, with an engine or without.
+/// A run in progress that writes a trace, whether the engine simulates it or it is computed
+/// directly.
 pub trait TracedRun {
     /// The trace so far.
     fn trace(&self) -> &Trace;
@@ -151,12 +157,14 @@ pub trait TracedRun {
     fn faults(&self) -> &Faults;
     /// Handles at most `budget` events and says whether the run is over.
     fn advance(&mut self, budget: u32) -> bool;
-    /// What the monitor has found in the finished run; for a program, also before its end.
+    /// Evaluates the properties of the finished run. For a Python program, this also works before
+    /// the end.
     fn judge(&self, scenario: &Scenario) -> Judgement;
     /// The report on the run. `scenario.faulty` includes the nodes that became faulty during the
     /// run.
     fn report(&self, scenario: &Scenario, judgement: &Judgement) -> ProtocolReport;
-    /// The names of the values so far, by number.
+    /// The name of each value, indexed by its number. A Python program can add values during the
+    /// run.
     fn value_names(&self, scenario: &Scenario) -> Vec<ValueName> {
         scenario.value_names()
     }
@@ -165,26 +173,28 @@ pub trait TracedRun {
     fn columns(&self, _scenario: &Scenario) -> Vec<NamedColumn<'static>> {
         Vec::new()
     }
-    /// The period of each round, if the trace keeps all events.
+    /// The time span of each round. Requires a trace that keeps all events.
     fn rounds(&self, scenario: &Scenario) -> Vec<RoundSpan> {
         scenario.protocol.rounds(scenario, self.trace())
     }
 }
 
-/// A run in progress in an engine.
+/// A run in progress that the engine simulates, with the extra queries that the checker needs.
 pub trait ProtocolRun: TracedRun + Any {
-    /// The engine that runs now.
+    /// The engine that simulates this run.
     fn engine(&self) -> &Engine;
-    /// Whether it is known before the end that the run violates safety, or has an error.
+    /// Whether the run is already known to violate a safety property or to have an error, so that
+    /// the checker can stop early.
     fn has_failed(&self) -> bool {
         false
     }
-    /// Whether a safety property has reached a limit of its own, so that its verdict stays open.
+    /// Whether the linearizability check hit its search limit, so that its verdict stays open.
     fn is_linearizability_unknown(&self) -> bool {
         false
     }
 
-    /// When the correct nodes of the finished run were done, if they were.
+    /// The tick at which the correct nodes of the finished run were done, or `None` if they never
+    /// were.
     fn terminated(&self) -> Option<Tick> {
         Some(self.engine().now())
     }
@@ -192,25 +202,28 @@ pub trait ProtocolRun: TracedRun + Any {
     fn uses_chance(&self) -> bool {
         self.engine().trace().tally().tosses.iter().any(|&count| count > 0)
     }
-    /// How many steps its programs have taken.
+    /// The number of interpreter steps that the nodes' Python programs have taken.
     fn steps(&self) -> u64 {
         0
     }
-    /// How many steps its properties in Python have taken, with the copies for them.
+    /// The number of interpreter steps spent on properties written in Python, including copying
+    /// node state for them.
     fn property_steps(&self) -> u64 {
         0
     }
 }
 
-/// The run of a protocol that needs one engine and nothing else.
+/// A ready-made [`ProtocolRun`] for protocols that need no state outside the engine. The protocol
+/// supplies three functions.
 pub struct EngineRun {
     /// The engine with the protocol's nodes.
     pub engine: Box<Engine>,
-    /// See [`TracedRun::judge`].
+    /// Evaluates the properties of the finished run; see [`TracedRun::judge`].
     pub judge: fn(&Scenario, &Engine) -> Judgement,
-    /// See [`TracedRun::report`]. A limit that the engine has reached is added to it.
+    /// Builds the protocol's part of the report; see [`TracedRun::report`]. If the engine reached a
+    /// limit, that limit is filled in afterwards.
     pub report: fn(&Scenario, &Engine, &Judgement) -> ProtocolReport,
-    /// See [`TracedRun::columns`].
+    /// Builds the protocol's extra trace columns; see [`TracedRun::columns`].
     pub columns: fn(&Scenario, &Engine) -> Vec<NamedColumn<'static>>,
 }
 

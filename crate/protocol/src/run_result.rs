@@ -1,5 +1,6 @@
-//! What a sweep needs to know of one run. Where the protocol can evaluate the scenario without an
-//! engine, it does; both results are equal, apart from the duration.
+//! The summary of one run that a sweep needs. If the protocol can compute it without the engine,
+//! that faster way is used. Both ways give the same result, except that only the engine gives a
+//! duration.
 
 use crate::Scenario;
 use crate::limit::Limit;
@@ -16,22 +17,22 @@ pub struct RunResult {
     pub verdict: Verdicts,
     /// Whether all liveness properties are met.
     pub terminated: bool,
-    /// The limit at which it has ended, if there is one.
+    /// The limit that ended the run, if any.
     pub limit: Option<Limit>,
     /// The error of the program, or of a property in Python.
     pub error: Option<Box<RunError>>,
-    /// How many rounds it took.
+    /// The number of rounds that the run took.
     pub rounds: Round,
     /// How many messages were sent.
     pub sent: u64,
-    /// The tick of the last event. An evaluator does not know it.
+    /// The tick of the last event, or `None` if the result was computed without the engine.
     pub duration: Option<Tick>,
-    /// Further measures by name.
+    /// The algorithm-specific measures, by name.
     pub measures: Measures,
 }
 
 impl RunResult {
-    /// The result of a run that an evaluator has computed.
+    /// Creates the result of a run that was computed without the engine.
     pub fn new(judgement: Judgement, rounds: Round, sent: u64, measures: Measures) -> Self {
         let Judgement { verdicts: verdict, terminated, .. } = judgement;
         Self {
@@ -46,7 +47,8 @@ impl RunResult {
         }
     }
 
-    /// The result of one run; `None` for one that costs too much.
+    /// Computes the result of `scenario` in the fastest way. Returns `None` if the run would send
+    /// too many messages.
     pub fn of(scenario: Scenario) -> Option<Self> {
         if refusal(&scenario, Record::Sums).is_some() {
             return None;
@@ -54,8 +56,8 @@ impl RunResult {
         scenario.protocol.evaluate(&scenario).or_else(|| Self::by_engine(scenario))
     }
 
-    /// The result of one run in the engine, even if it could be evaluated; `None` if it costs too
-    /// much.
+    /// Computes the result with the engine, even if there is a faster way. Returns `None` if the
+    /// run would send too many messages.
     pub fn by_engine(scenario: Scenario) -> Option<Self> {
         if refusal(&scenario, Record::SumsOnly).is_some() {
             return None;
@@ -63,7 +65,8 @@ impl RunResult {
         Some(Self::of_report(Run::by_engine(scenario, Record::SumsOnly).finish().report()))
     }
 
-    /// The result of one run with its duration; `None` if it costs too much.
+    /// Computes the result from a traced run, so that it includes the duration. Returns `None` if
+    /// the run would send too many messages.
     pub fn with_duration(scenario: Scenario) -> Option<Self> {
         Some(Self::of_report(Run::of(scenario, Record::SumsOnly).ok()?.finish().report()))
     }

@@ -27,36 +27,37 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
-/// A valid scenario.
+/// A parsed and validated scenario, which determines a run completely.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
     /// How many nodes there are, without clients. The commander of generals is node 0.
     pub n: u32,
-    /// The ids of the faulty, ascending.
+    /// The ids of the faulty nodes, in ascending order.
     pub faulty: Vec<NodeId>,
     /// How the engine changes the messages of the faulty nodes.
     pub strategy: Strategy,
-    /// The registry with which it was read.
+    /// The registry of protocols with which this scenario was parsed.
     pub registry: &'static Registry,
-    /// Its protocol.
+    /// The algorithm that this scenario runs.
     pub protocol: &'static dyn Protocol,
-    /// The parameters of the protocol.
+    /// The protocol's own parameters. Read them with the method [`Scenario::config()`].
     pub config: Config,
     /// How many values there are to agree about.
     pub values: u8,
-    /// The names of the values, if they are literals of Python; `None` for letters and orders.
+    /// The names of the values if they are Python literals, or `None` if they are letters or
+    /// orders.
     pub literals: Option<Vec<ValueName>>,
-    /// What each node holds at the start; empty where the protocol has no inputs.
+    /// The input value of each node. Empty if the protocol has no inputs.
     pub inputs: Vec<Value>,
-    /// How messages travel.
+    /// The delays, losses and other properties of the network.
     pub network: NetworkConfig,
-    /// The tick before which the run ends, if there is one.
+    /// An optional time limit. Events at this tick or later are not handled.
     pub until: Option<Tick>,
-    /// Who can reach whom.
+    /// The topology: which nodes are linked.
     pub graph: Graph,
-    /// To how many nodes the client is linked at most; 0 if no client is part of the graph.
+    /// The maximum number of nodes that the client is linked to, or 0 if the graph has no client.
     pub client_links: u32,
-    /// The most messages that a run sends. After that no node sends any more.
+    /// The maximum number of messages in the run. Once it is reached, nothing more is sent.
     pub message_limit: u128,
     /// The names of the measures that the scenario defines, beside those of the algorithm.
     pub own_measures: Vec<Name>,
@@ -66,21 +67,22 @@ pub struct Scenario {
     pub seed: u64,
     /// The fault schedule, sorted.
     pub schedule: Vec<ScheduleEntry>,
-    /// Makes the source that adds faults during the run. Only the checker sets it; no text has one.
+    /// Creates the source that adds faults during the run. Only the checker sets this, and it
+    /// cannot be written in a scenario's text.
     pub fault_source: Option<SourceFactory>,
-    /// The moment at which the page opens the run.
+    /// The tick at which the page opens the run.
     pub at: Option<Tick>,
     /// The title of the run.
     pub title: Option<String>,
     /// The names of the nodes.
     pub names: Vec<String>,
-    /// The digest that the run is expected to have, or its beginning.
+    /// The digest that the run is expected to have, or a prefix of it.
     pub expected_digest: Option<String>,
-    /// The values that its text gives.
+    /// The parsed `key=value` pairs from which this scenario was built.
     pub settings: Settings,
 }
 
-/// Makes the source of faults for a run.
+/// Creates a fresh [`FaultSource`] for each run of a scenario.
 #[derive(Clone)]
 pub struct SourceFactory(pub Arc<dyn Fn() -> Box<dyn FaultSource> + Send + Sync>);
 
@@ -98,13 +100,14 @@ impl PartialEq for SourceFactory {
 
 impl Eq for SourceFactory {}
 
-/// The result of reading a text. If there are errors, the wrong keys of the scenario have their
-/// defaults.
+/// The result of parsing a scenario's text. Keys with errors fall back to their defaults, so there
+/// can be both a scenario and errors.
 #[derive(Clone, Debug)]
 pub struct Reading {
-    /// The scenario of the valid part; `None` if not even the algorithm is known.
+    /// The scenario that remains after invalid keys are dropped, or `None` if not even the
+    /// algorithm is known.
     pub scenario: Option<Scenario>,
-    /// What is wrong.
+    /// Everything that is wrong with the text.
     pub errors: Vec<InputError>,
     /// Notices about the scenario.
     pub notices: Vec<Notice>,
@@ -120,8 +123,8 @@ impl Reading {
         self.notices.contains(&Notice::Cut)
     }
 
-    /// Whether the only error is an invisible character in a program. That is a mistake of the
-    /// program, and no damage to a link.
+    /// Whether the only error is an invisible character in a Python program. That is a mistake in
+    /// the program, so the link must not be "repaired".
     fn has_only_invisible_character(&self, python: Python) -> bool {
         let is_invisible = |error| python.is_some_and(|it| it.is_invisible_character(error));
         self.error_count() == 1 && self.errors.iter().any(is_invisible)
@@ -167,10 +170,12 @@ impl Scenario {
         Reading { scenario, errors, notices }
     }
 
-    /// The valid scenario in a text, or all that is wrong with it.
+    /// Parses a scenario's text strictly. Use [`Self::read`] to get the valid part of a text with
+    /// errors.
     ///
     /// # Errors
-    /// Every error of the text.
+    ///
+    /// Every error in the text.
     pub fn parse(registry: &'static Registry, text: &str) -> Result<Self, Vec<InputError>> {
         let reading = Self::read(registry, text, Source::File);
         match reading.scenario {
@@ -179,10 +184,11 @@ impl Scenario {
         }
     }
 
-    /// The valid scenario of some settings.
+    /// Builds a scenario from settings that are already parsed.
     ///
     /// # Errors
-    /// All that is wrong with them.
+    ///
+    /// Every conflict between the settings, such as a faulty node that does not exist.
     pub fn of(registry: &'static Registry, settings: Settings) -> Result<Self, Vec<InputError>> {
         let mut errors = Vec::new();
         let scenario = scenario(registry, settings, &mut errors);
@@ -207,7 +213,8 @@ impl Scenario {
         Self::of(self.registry, settings).ok()
     }
 
-    /// The canonical text: the table's order, defaults omitted.
+    /// The canonical text of the scenario, with keys in the order of the parameter table and
+    /// defaults omitted.
     pub fn text(&self) -> String {
         self.settings.canonical()
     }
@@ -222,8 +229,8 @@ impl Scenario {
         self.settings.params().filter_map(|param| value(param.key)).collect()
     }
 
-    /// The value of a key as it follows from others. For built-in algorithms `faults` and `timing`
-    /// have defaults. They are never guessed for a program.
+    /// The default of `key`, if it is computed from other keys. `faults` and `timing` have defaults
+    /// for built-in algorithms, but are never guessed for a Python program.
     pub fn derived(&self, key: &str) -> Option<String> {
         let is_program = self.has_program();
         self.protocol.derived(self, key).or_else(|| match key {
@@ -238,7 +245,7 @@ impl Scenario {
         })
     }
 
-    /// The properties of its run.
+    /// The properties by which a run of this scenario is judged.
     pub fn properties(&self) -> Vec<PropertyInfo> {
         self.protocol.properties(self)
     }
@@ -255,7 +262,7 @@ impl Scenario {
         self.settings.algorithm()
     }
 
-    /// The names of its values in reports, by number.
+    /// The name of each value as reports show it, indexed by the value's number.
     pub fn value_names(&self) -> Vec<ValueName> {
         match &self.literals {
             Some(names) => names.clone(),
@@ -265,31 +272,33 @@ impl Scenario {
         }
     }
 
-    /// The name of a value, given the names of a run's values.
+    /// The name of `value` in `names`. Markers such as "no proposal" get their name from the
+    /// alphabet.
     pub fn value_name(&self, names: &[ValueName], value: Value) -> ValueName {
         let name = names.get(usize::from(value.0)).cloned();
         name.unwrap_or_else(|| self.alphabet().name(value).into())
     }
 
-    /// How its text calls values.
+    /// How this scenario's values are written: as orders or as letters.
     pub fn alphabet(&self) -> Alphabet {
         self.protocol.algorithm().alphabet
     }
 
-    /// The family of its algorithm.
+    /// The group of algorithms that selects the page's UI for this scenario.
     pub fn family(&self) -> Family {
         self.protocol.algorithm().family
     }
 
-    /// Whether its nodes run a program in Python.
+    /// Whether the nodes run a Python program.
     pub fn has_program(&self) -> bool {
         self.protocol.algorithm().has_program
     }
 
-    /// The parameters of its protocol, by their type.
+    /// The protocol's own parameters, downcast to their type `T`.
     ///
     /// # Panics
-    /// If the protocol has parameters of another type.
+    ///
+    /// If the protocol's parameters have another type.
     pub fn config<T: 'static>(&self) -> &T {
         self.config.get().expect("a protocol is asked only about its own scenarios")
     }
@@ -304,7 +313,8 @@ impl Scenario {
         self.n + self.clients()
     }
 
-    /// Whether a node is honest, at the start.
+    /// Whether `node` is not among the scenario's faulty nodes. The schedule may still corrupt or
+    /// crash it.
     pub fn is_honest(&self, node: NodeId) -> bool {
         self.faulty.binary_search(&node).is_err()
     }
@@ -324,7 +334,8 @@ impl Scenario {
         scenario
     }
 
-    /// The nodes that its schedule would make faulty.
+    /// The nodes that the schedule crashes, corrupts or restores, assuming that every entry takes
+    /// effect.
     pub fn made_faulty(&self) -> Vec<NodeId> {
         let made_faulty = self.schedule.iter().filter_map(ScheduleEntry::makes_faulty);
         made_faulty.filter(|&node| node < self.n).collect()
@@ -335,7 +346,8 @@ impl Scenario {
 /// larger graph would take longer than the whole rest of a preview.
 const DRAWS_MAX: u64 = 10_000;
 
-/// Builds the scenario of some settings. What is wrong with it goes to `errors`.
+/// Builds a scenario from `settings`. Invalid keys are added to `errors` and fall back to their
+/// defaults.
 pub fn scenario(
     registry: &'static Registry,
     mut settings: Settings,
@@ -395,8 +407,8 @@ pub fn scenario(
     scenario
 }
 
-/// Whether the seed decides only which nodes are faulty, and what the protocol itself draws. Then
-/// the scenario is valid with every seed.
+/// Whether the seed only affects which nodes are faulty and what the protocol itself draws. If so,
+/// the scenario is valid with every seed, and `reseeded` can skip validation.
 fn depends_little_on_seed(first: &Scenario, settings: &Settings) -> bool {
     let counted = !matches!(settings.get("t"), Some(ParamValue::Word(_)));
     counted && first.inputs.is_empty() && first.network.regions.is_none()
@@ -418,9 +430,10 @@ fn reseeded(first: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
     again
 }
 
-/// The parts of the engine that a scenario describes.
+/// Builds the parts of the engine from a scenario.
 impl Scenario {
-    /// All that its engine needs beside the nodes, without rounds and without an observer.
+    /// Builds the engine's [`Setup`] for this scenario. It has no rounds, observer or supervisor; a
+    /// protocol that needs them sets those fields.
     pub fn setup(&self, record: Record) -> Setup {
         let cost = Cost::of(self);
         let capacity = cost.messages.filter(|_| cost.exact).unwrap_or(0) as usize;
@@ -440,12 +453,12 @@ impl Scenario {
         }
     }
 
-    /// The network at the start.
+    /// Builds the network in its initial state.
     pub fn network(&self) -> Network {
         Network::new(&self.network, self.nodes(), self.seed)
     }
 
-    /// What chooses the messages of its faulty nodes.
+    /// Builds the adversary, which chooses what the faulty nodes send.
     pub fn adversary(&self) -> Adversary {
         let faulty = (0..self.nodes()).map(|node| !self.is_honest(node)).collect();
         Adversary::new(faulty, self.strategy, self.values, self.seed).with_inputs(&self.inputs)
@@ -467,7 +480,8 @@ impl Scenario {
         topology::neighbours(&self.graph, self.n, self.client_links, self.graph_seed)
     }
 
-    /// The connected components of the nodes. `None` if the graph is complete or too large.
+    /// The connected components of the graph. Returns `None` if the graph is complete, or too large
+    /// to analyse quickly.
     pub fn groups(&self) -> Option<Vec<Vec<NodeId>>> {
         let is_small = topology::draws(&self.graph, self.n) <= DRAWS_MAX;
         (self.graph != Graph::Complete && is_small)

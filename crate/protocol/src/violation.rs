@@ -1,5 +1,5 @@
-//! How a property is violated, as codes with parameters. Each language of the user interface has a
-//! sentence for each code.
+//! Describes how a property was violated, as a code with parameters. The CLI and the page have a
+//! translation for each code.
 
 use crate::monitor::Name;
 use crate::report::{RunError, as_milliseconds};
@@ -14,105 +14,112 @@ pub struct Violation {
     /// The name of the property; `error` for an error of the program.
     #[cfg_attr(feature = "types", ts(type = "string"))]
     pub property: Name,
-    /// When it is violated. It is written in milliseconds.
+    /// The tick of the violation, serialized in milliseconds.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub tick: Tick,
-    /// What is wrong.
+    /// The kind of violation, which also defines what `nodes` and `values` mean.
     pub reason: ViolationReason,
-    /// The nodes that show it. Sentences call them `first` and `last`.
+    /// The nodes involved. Translations refer to them as `first` and `last`.
     pub nodes: Vec<NodeId>,
-    /// The names of values, or entries of logs. Sentences call them `one` and `other`.
+    /// The names of the values or log entries involved. Translations refer to them as `one` and
+    /// `other`.
     pub values: Vec<String>,
-    /// By when it should have held, if it must hold eventually.
+    /// For a liveness property, how the run ended without meeting it. `None` for a safety property.
     pub end: Option<RunEnd>,
-    /// The error, or the `assert` that has failed in a property in Python.
+    /// The Python error, or the `assert` that failed in a property written in Python.
     pub error: Option<InputError>,
-    /// The nodes as a property in Python got them.
+    /// The state of each node as a property written in Python saw it.
     pub states: Vec<NodeFields>,
-    /// The commands of clients that show it, as ascending indices into the history of the run.
+    /// The client commands involved, as ascending indices into the run's history.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<u32>>"))]
     pub commands: Vec<u32>,
 }
 
-/// What is wrong, with the meaning of the nodes and values of its [`Violation`].
+/// The kind of a [`Violation`]. In the descriptions below, `first` and `last` are the first and
+/// last of its `nodes`, and `one` and `other` are its `values`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum ViolationReason {
-    /// `first` has decided `one`, and `last` has decided `other`.
+    /// Node `first` decided the value `one`, and node `last` decided the different value `other`.
     Disagreement,
-    /// `first` has decided `one`, but node 0 is correct and has ordered `other`.
+    /// Node `first` decided the value `one`, although node 0 is correct and ordered `other`.
     NotOrder,
-    /// `first` has decided `one`, but all honest nodes have started with `other`.
+    /// Node `first` decided the value `one`, although all honest nodes started with `other`.
     NotUnanimous,
-    /// `first` has decided `one`, which is none of `me.values`.
+    /// Node `first` decided `one`, which is not among the scenario's values (`me.values`).
     NotAValue,
-    /// `first` has decided `one`, which commits, but `last` has started with `other`.
+    /// Node `first` decided to commit (`one`), although node `last` voted to abort (`other`).
     Commit,
-    /// `first` has decided `one`, but all have started with `other`, and nothing has failed.
+    /// Node `first` decided to abort (`one`), although all nodes voted to commit (`other`) and
+    /// nothing failed.
     Abort,
-    /// `first` has decided `one`, which is no input, or is less than the input `other`.
+    /// Node `first` elected `one`, which is not an input or is less than the input `other`.
     NotLargest,
     /// The correct nodes hold `one`, but `other` was more common among them at the start.
     NotMostCommon,
-    /// The nodes have not decided.
+    /// The listed nodes have not decided.
     Undecided,
-    /// `first` holds `one`, and `last` holds `other`.
+    /// Node `first` holds the value `one`, and node `last` holds the different value `other`.
     Different,
-    /// The nodes do not have a payment.
+    /// A payment has not reached the listed nodes.
     Missing,
-    /// The chains of `first` and `last` differ in a confirmed block.
+    /// The chains of the nodes `first` and `last` differ in a confirmed block.
     Fork,
-    /// `first` has replaced a confirmed block.
+    /// Node `first` replaced a confirmed block in a reorganisation.
     Reversed,
-    /// The merchant `first` has shipped for a payment, and its chain has the other version.
+    /// The merchant, node `first`, shipped goods for a payment, but its chain now has the
+    /// conflicting payment.
     Merchant,
-    /// `first` commits the entry `one`, which no client has requested.
+    /// Node `first` committed the log entry `one`, which no client requested.
     Unrequested,
-    /// `last` commits `other` at the index where `first` has committed `one`.
+    /// Node `last` committed `other` at the log index where node `first` committed `one`.
     LogsDiffer,
-    /// `first` removes the committed entry `one`.
+    /// Node `first` removed the committed log entry `one`.
     Removed,
-    /// The nodes have not committed all commands of the client.
+    /// The listed nodes have not committed all of the client's commands.
     Uncommitted,
-    /// No order of the operations explains the results of `commands`. `one` is a text of them, and
-    /// the nodes have answered them.
+    /// No sequential order of the operations explains the results of `commands`. `one` describes
+    /// these commands, and the listed nodes answered them.
     NotLinearizable,
-    /// The `commands` have no answer. `one` is a text of them, and the nodes are their clients.
+    /// The `commands` were never answered. `one` describes them, and the listed nodes are their
+    /// clients.
     Unanswered,
-    /// A property in Python returns `False`, or fails an `assert`.
+    /// A property written in Python returned `False`, or failed an `assert`.
     False,
-    /// The program has an error in `first`.
+    /// The Python program raised an error in node `first`.
     Error,
-    /// A property in Python has an error.
+    /// A property written in Python raised an error.
     PropertyError,
 }
 
-/// The end of a run, at which all must hold that must hold eventually. A limit of time or of
-/// messages is no such end.
+/// The ways in which a run can end so that liveness properties must be met. Hitting a time or
+/// message limit is not among them, unless the algorithm treats the time limit as a deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum RunEnd {
-    /// No event is left.
+    /// The run came to rest, because no event is left.
     Rest,
-    /// The values of the nodes repeat for ever.
+    /// The nodes' values have entered a cycle, and would repeat forever.
     Cycle {
-        /// After so many rounds; 1 for a fixed point.
+        /// The length of the cycle in rounds, which is 1 for a fixed point.
         period: Round,
     },
     /// The last round is over.
     Rounds {
-        /// How many there were.
+        /// The number of rounds.
         rounds: Round,
-        /// Whether the run uses chance. Then this is only a bound.
+        /// Whether the run uses randomness. If so, missing the limit does not show that it would
+        /// never terminate.
         chance: bool,
     },
-    /// The deadline has come.
+    /// The time limit, which this algorithm treats as a deadline, has been reached.
     Deadline {
-        /// Whether the run uses chance. Then this is only a bound.
+        /// Whether the run uses randomness. If so, missing the deadline does not show that it would
+        /// never terminate.
         chance: bool,
     },
     /// The algorithm stops by its own rule.
@@ -123,7 +130,7 @@ pub enum RunEnd {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct NodeFields {
-    /// The node.
+    /// The node's id.
     pub node: NodeId,
     /// The fields that the properties can read, as in `term=2`, with `decision` and `crashed` if it
     /// has decided or crashed. Constants such as `n` are left out, and long values are shortened.
@@ -131,7 +138,8 @@ pub struct NodeFields {
 }
 
 impl Violation {
-    /// A violation as a predicate gives it. `reason` says what `nodes` and `values` mean.
+    /// Creates a violation for a predicate to return; the monitor fills in the property and the
+    /// tick. `reason` defines what `nodes` and `values` mean.
     pub fn new(reason: ViolationReason, nodes: Vec<NodeId>, values: Vec<String>) -> Self {
         let property = Name::default();
         let states = Vec::new();
@@ -148,12 +156,13 @@ impl Violation {
         }
     }
 
-    /// Whether its property must hold only eventually.
+    /// Whether the violated property is a liveness property.
     pub fn is_liveness(&self) -> bool {
         self.end.is_some()
     }
 
-    /// Whether both are about the same property, and both or neither are errors in it.
+    /// Whether both violations concern the same property, and either both or neither are errors
+    /// raised by that property.
     pub fn is_like(&self, other: &Self) -> bool {
         let is_error = |it: &Self| it.reason == ViolationReason::PropertyError;
         self.property == other.property && is_error(self) == is_error(other)

@@ -1,220 +1,228 @@
-//! What would be allowed in place of something that is refused, as codes with parameters.
+//! The part of an input error that says what would have been valid, as a code with parameters. The
+//! CLI and the page translate it into a hint such as "a whole number from 0 to 5".
 
 use crate::Extension;
 use crate::param_types::ParamType;
 use serde::Serialize;
 
-/// What is allowed: all that a parameter's type allows, or less where other values limit it.
+/// What the user could write in place of a rejected value. Each variant describes the valid input:
+/// either everything that the parameter's type allows, or less if other settings restrict it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Allowed {
-    /// A whole number whose greatest value follows from others.
+    /// An integer whose upper bound depends on other settings.
     IntUpTo {
-        /// The least.
+        /// The smallest allowed value.
         min: u32,
-        /// The greatest.
+        /// The largest allowed value.
         max: u32,
-        /// How the greatest follows from other parameters, such as `n - 2`.
+        /// How `max` is computed from other parameters, such as `n - 2`.
         formula: &'static str,
     },
-    /// An even number from 0.
+    /// An even number from 0 to `max`.
     EvenUpTo {
-        /// The greatest.
+        /// The largest allowed value.
         max: u32,
     },
-    /// One of several names.
+    /// One of a fixed list of names, with a suggestion for what was probably meant.
     Nearest {
-        /// The names.
+        /// The allowed names.
         values: &'static [&'static str],
-        /// The one that is most similar to what was given.
+        /// The allowed name that is most similar to the input.
         nearest: &'static str,
     },
     /// One of several names that depend on the scenario.
     OneOf {
-        /// The names.
+        /// The allowed names.
         values: Vec<String>,
     },
-    /// Ids from 0.
+    /// Node ids from 0 to `max`.
     IdsUpTo {
-        /// The greatest.
+        /// The largest valid node id.
         max: u32,
     },
-    /// Two different ids from 0.
+    /// Two different node ids from 0 to `max`.
     TwoIds {
-        /// The greatest.
+        /// The largest valid node id.
         max: u32,
     },
-    /// Ids from 0, but not all of them.
+    /// Some, but not all, of the node ids from 0 to `max`, as for one side of a partition.
     NotAllIds {
-        /// The greatest.
+        /// The largest valid node id.
         max: u32,
     },
     /// A path from the commander to the sender that fits the number of generals and the depth.
     PathsUpTo {
-        /// The greatest id.
+        /// The largest valid node id.
         max: u32,
-        /// The most ids before the receiver.
+        /// The maximum number of nodes on the path, not counting the receiver.
         hops: u32,
     },
     /// A square table of times, row by row.
     Square {
-        /// The most rows.
+        /// The maximum number of rows.
         max: u32,
     },
-    /// Values from a.
+    /// Values from `a` up to the letter `last`.
     ValuesUpTo {
-        /// The last.
+        /// The name of the last allowed value.
         last: &'static str,
     },
     /// A list with one entry for each node.
     OneEach {
-        /// How many nodes.
+        /// The number of nodes, and so the required length of the list.
         count: u32,
-        /// The least entry.
+        /// The smallest allowed entry.
         first: String,
-        /// The greatest entry.
+        /// The largest allowed entry.
         last: String,
     },
     /// A list with two coordinates for each node.
     Points {
-        /// How many nodes.
+        /// The number of nodes in the scenario.
         count: u32,
-        /// The most nodes.
+        /// The maximum number of nodes.
         max: u32,
     },
     /// A list with one value for each node.
     OneValueEach {
-        /// How many nodes.
+        /// The number of nodes, and so the required length of the list.
         count: u32,
     },
-    /// So many numbers, not all of them 0.
+    /// A list of `count` weights, of which at least one is not 0.
     Shares {
-        /// How many.
+        /// The required length of the list.
         count: u32,
     },
-    /// An entry of the fault schedule.
+    /// A well-formed entry of the fault schedule.
     Form {
-        /// The forms of entries with its verb.
+        /// Examples of valid entries with the same verb as the rejected one.
         form: &'static str,
     },
-    /// A dictionary from ids to literals of Python.
+    /// A Python dictionary that maps node ids to literals, giving the initial contents of their
+    /// disks.
     Disks {
-        /// The greatest id.
+        /// The largest valid node id.
         max: u32,
     },
     /// Pairs such as `TIMEOUT:200` that name constants of the program.
     Constants {
-        /// The names of its constants.
+        /// The names of the constants that the program defines.
         names: Vec<String>,
     },
-    /// Pairs such as `TIMEOUT:200`, but the program has no constants.
+    /// No value is valid: the key overrides constants, as in `TIMEOUT:200`, but the program has
+    /// none.
     NoConstants,
-    /// Clients only with a function `operation` beside the properties.
+    /// The scenario may only have clients if a function `operation` is defined next to its
+    /// properties.
     OperationFunction,
-    /// A key, an equals sign and a value.
+    /// A well-formed `key=value` pair.
     Pair,
-    /// The version of the grammar as the first pair.
+    /// The format version (`v=2`) must be the first pair.
     First,
-    /// No repetition.
+    /// The key may appear only once.
     Once,
     /// One of two keys, but not both.
     Either {
-        /// The key that is refused.
+        /// The key that is rejected.
         one: &'static str,
-        /// The key that stays.
+        /// The key that is kept.
         other: &'static str,
     },
-    /// The key only where one of these is set.
+    /// The key is only valid together with one of the settings in `needs`.
     OnlyWith {
-        /// Pairs such as `problem=generals`.
+        /// The settings that would make the key valid, such as `problem=generals`.
         needs: Vec<String>,
     },
     /// Only the complete graph, because the algorithm needs all links.
     AllLinks,
-    /// Another key in place of one of version 1.
+    /// The key belongs to version 1 of the format, and has a new name.
     Renamed {
         /// The new key.
         to: &'static str,
     },
     /// UTF-8 with valid percent-encoding.
     Utf8,
-    /// A list that is not longer than this.
+    /// A list with at most `max` entries.
     Entries {
-        /// The most entries.
+        /// The maximum number of entries.
         max: usize,
     },
-    /// A text that is not longer than this.
+    /// A text of at most `max` bytes.
     Bytes {
-        /// The most bytes.
+        /// The maximum length in bytes.
         max: usize,
     },
-    /// The packed part of a link, whole.
+    /// A complete link. The compressed part (`z=…`) of this one is cut off or corrupt.
     WholeLink,
-    /// The packed part beside the few keys that must be read before it, which are not in it.
+    /// In a compressed link, the version and the checksum must be outside the compressed part
+    /// (`z=…`), and all other keys inside it.
     UnpackedKeys,
-    /// A program without this error.
+    /// A Python program that does not have the error described here.
     ProgramError {
-        /// Its line, from 1.
+        /// The line of the error, starting at 1.
         line: u32,
-        /// Its column, from 1.
+        /// The column of the error, starting at 1.
         column: u32,
         /// What is wrong: a `Problem` of the interpreter.
         #[cfg_attr(feature = "types", ts(type = "Problem"))]
         problem: Extension,
-        /// The name of the exception in Python, unless a limit or a rule of Bivouac is broken.
+        /// The name of the Python exception. `None` if the program broke a limit or a rule of
+        /// Bivouac.
         exception: Option<String>,
-        /// The calls that led to it, the most recent last.
+        /// The calls that led to the error, with the most recent call last.
         #[cfg_attr(feature = "types", ts(type = "TracebackEntry[]"))]
         traceback: Extension,
     },
-    /// So many messages.
+    /// A run with at most `max` messages.
     Messages {
-        /// The most.
+        /// The maximum number of messages.
         max: u32,
     },
-    /// So many messages, for which other values would do.
+    /// A run with at most `max` messages, with suggestions for smaller settings.
     MessagesOr {
-        /// The most.
+        /// The maximum number of messages.
         max: u32,
-        /// The nearest pairs that would run.
+        /// The closest `key=value` changes with which the run would be small enough.
         nearest: Vec<String>,
     },
-    /// A whole fault model.
+    /// A complete fault model. Some of the keys that the checker needs are missing.
     Model,
     /// Synchronous timing, because the ends of rounds detect failures.
     Synchronous,
-    /// The scenario without a key that sets faults, because the checker chooses them.
+    /// The scenario must not set this fault itself, because the checker chooses the faults.
     Unchosen,
-    /// A schedule with only such faults as the fault model allows.
+    /// A schedule that contains only faults that the fault model allows.
     WithinModel,
-    /// A message without a path, because those of this algorithm have none.
+    /// A message selector without a relay path, because this algorithm's messages have no paths.
     NoPath,
-    /// The scenario without the key.
+    /// No value is valid, so the key must be removed.
     Nothing,
     /// Functions that are properties, or that are called.
     Properties,
     /// Valid TOML.
     Toml {
-        /// What the parser says, in English.
+        /// The TOML parser's error message, in English.
         problem: String,
     },
-    /// A string of TOML.
+    /// A TOML string.
     TomlString,
-    /// The cases of an assignment.
+    /// A list of at most `max` cases in an assignment.
     Cases {
-        /// The most.
+        /// The maximum number of cases.
         max: usize,
     },
-    /// The values of keys that vary in a sweep.
+    /// A valid sweep axis: a key with the list or range of values over which it varies.
     Axis,
-    /// All that the parameter's type allows.
+    /// Any value of the parameter's type.
     #[serde(untagged)]
     Type(ParamType),
 }
 
 impl Allowed {
-    /// One of these names. If one is similar to what was given, it is named.
+    /// Describes a choice among `values`. If one of them resembles the input `got`, it is
+    /// suggested.
     pub fn one_of(values: &'static [&'static str], got: &str) -> Self {
         match nearest(got, values.iter().copied()) {
             Some(nearest) if values.len() > 1 => Self::Nearest { values, nearest },
@@ -223,8 +231,8 @@ impl Allowed {
     }
 }
 
-/// The name that is most similar to what was given: the one with the fewest letters to change.
-/// `None` if more than half of the letters would have to change.
+/// The name with the smallest edit distance to `got`, for a "did you mean" hint. Returns `None` if
+/// more than half of the letters would have to change.
 pub fn nearest(got: &str, names: impl Iterator<Item = &'static str>) -> Option<&'static str> {
     let distance = |name: &&str| strsim::osa_distance(got, name);
     names.min_by_key(distance).filter(|name| 2 * distance(name) <= got.len().max(name.len()))

@@ -9,10 +9,11 @@ macro_rules! choice {
         pub enum $name { $($(#[$doc])* $variant,)+ }
 
         impl $name {
-            /// The names, in the order in which people choose.
+            /// The names of all variants, in the order in which they are offered to the user.
             pub const NAMES: &'static [&'static str] = &[$($text),+];
 
-            /// The variant with this name. The table of parameters has checked it.
+            /// Looks up a variant by name. Panics on an unknown name, so pass only a name that the
+            /// parameter table has validated.
             pub fn named(name: &str) -> Self {
                 match name {
                     $($text => Self::$variant,)+

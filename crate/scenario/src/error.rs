@@ -1,35 +1,36 @@
-//! What is wrong with a scenario's text, as codes with parameters. Their translations are in
+//! Errors and notices about a scenario's text, as codes with parameters. Their translations are in
 //! `crate/cli/translations`.
 
 use crate::allowed::Allowed;
 use crate::{labels, unescape};
 use serde::Serialize;
 
-/// One thing that is wrong with a scenario. Its `Display` is for developers.
+/// One error in a scenario. `Display` is for developers; users see a translation that is built from
+/// the fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[error("{code}: {key} is {got:?}, allowed is {allowed:?}")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct InputError {
-    /// Why it is refused.
+    /// The kind of error.
     pub reason: Reason,
-    /// The stable code for programs; see [`Reason::code`].
+    /// A stable code such as `E_VALUE`, for scripts that read the output; see [`Reason::code`].
     pub code: &'static str,
-    /// The key that is wrong; [`SCENARIO`] for the text as a whole.
+    /// The key whose value is wrong, or [`SCENARIO`] if the error concerns the whole text.
     pub key: String,
     /// The wrong value, shortened so that it can be shown.
     pub got: String,
-    /// What would be allowed.
+    /// What would have been valid instead.
     pub allowed: Allowed,
 }
 
-/// Why something is refused.
+/// The kind of an [`InputError`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Reason {
-    /// There is no value.
+    /// A required value is missing or empty.
     Missing,
-    /// The name is not known.
+    /// The value is not one of the known names.
     Unknown,
     /// The value is not allowed here.
     NotAllowed,
@@ -37,20 +38,20 @@ pub enum Reason {
     Unreadable,
     /// The text or the value has too many bytes.
     TooLong,
-    /// Only a newer version knows this.
+    /// The text uses a newer version of the format than this build understands.
     Newer,
-    /// The packed part of the link cannot be unpacked.
+    /// The compressed part of the link cannot be decompressed.
     Damaged,
-    /// The program has an error.
+    /// The scenario's Python program has an error.
     ProgramError,
     /// The scenario is valid, but its run would send too many messages.
     TooManyMessages,
-    /// The run would send too many messages by an estimate. Their number is random.
+    /// The number of messages is random, and its estimate is too high for the run to start.
     ProbablyTooManyMessages,
 }
 
 impl Reason {
-    /// The stable code for programs.
+    /// The stable error code, such as `E_VALUE`, on which scripts can rely.
     pub fn code(self) -> &'static str {
         match self {
             Self::Missing | Self::Unknown | Self::NotAllowed => "E_VALUE",
@@ -64,20 +65,21 @@ impl Reason {
     }
 }
 
-/// Stands in place of a key if the text as a whole is wrong.
+/// The value of [`InputError::key`] for an error that concerns the whole text instead of one key.
 pub const SCENARIO: &str = "scenario";
 
-/// The longest piece of somebody's input that an error repeats, in characters.
+/// The maximum number of characters of the user's input that an error message quotes.
 pub(crate) const GOT_MAX: usize = 60;
 
 impl InputError {
-    /// An error about a key; `got` is cut to a length that can be shown.
+    /// Creates an error about `key`. Both `key` and `got` are shortened and sanitised for display.
     pub fn new(reason: Reason, key: &str, got: &str, allowed: Allowed) -> Self {
         let shown = |text| labels::shown(text, GOT_MAX);
         Self { reason, code: reason.code(), key: shown(key), got: shown(got), allowed }
     }
 
-    /// A value that is missing, unknown or not allowed.
+    /// Creates an error about a bad value, and infers whether it is missing, unknown or not
+    /// allowed.
     pub fn value(key: &str, got: &str, allowed: Allowed) -> Self {
         let reason = match allowed {
             _ if got.is_empty() => Reason::Missing,
@@ -87,69 +89,69 @@ impl InputError {
         Self::new(reason, key, got, allowed)
     }
 
-    /// As [`Self::value`], for a percent-encoded value `raw`. People see it decoded.
+    /// Like [`Self::value`], but takes the percent-encoded value `raw` and decodes it for display.
     pub fn escaped(key: &str, raw: &str, allowed: Allowed) -> Self {
         Self::value(key, unescape(raw).as_deref().unwrap_or(raw), allowed)
     }
 
-    /// A text that has too many bytes.
+    /// Creates the error for a text of `bytes` bytes, where at most `max` are allowed.
     pub fn too_long(key: &str, bytes: usize, max: usize) -> Self {
         Self::new(Reason::TooLong, key, &bytes.to_string(), Allowed::Bytes { max })
     }
 
-    /// Whether no part of the text may be used: it needs rules that this version does not know, or
-    /// is too long to be read.
+    /// Whether this error makes the whole text unusable, because the text is from a newer version
+    /// or is too long. After other errors, the valid keys can still be used.
     pub(crate) fn refuses_all(&self) -> bool {
         matches!(self.reason, Reason::Newer | Reason::TooLong)
     }
 }
 
-/// A notice about a scenario that can be opened all the same.
+/// A warning about a scenario that can still be opened and run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "SCREAMING_SNAKE_CASE")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Notice {
-    /// A key is unknown. It is kept and changes nothing.
+    /// The text has an unknown key. The key is kept, but has no effect.
     Unknown {
-        /// The key.
+        /// The unknown key.
         key: String,
     },
     /// A key is unknown, and a known key was probably meant.
     Misspelt {
-        /// The key.
+        /// The unknown key.
         key: String,
-        /// The known key.
+        /// The known key that was probably meant.
         nearest: &'static str,
     },
-    /// The checksum does not fit the rest: the link was cut or changed.
+    /// The link's checksum does not match its content, so the link was truncated or edited.
     #[serde(rename = "E_CUT")]
     Cut,
     /// The link was damaged by another program, and has been repaired.
     Repaired,
     /// Some honest nodes cannot reach each other, so they may decide differently.
     Groups {
-        /// The key of the graph.
+        /// The key that defines the graph: `graph` or `edges`.
         key: &'static str,
-        /// How many groups without connections to each other there are.
+        /// The number of connected components that contain honest nodes.
         groups: u32,
     },
-    /// The text is of version 1, and its run may differ now.
+    /// The text was converted from version 1 of the format, and may now give a different run.
     Converted {
         /// The settings of the text that have changed or are gone, such as `hello=on`.
         differences: Vec<String>,
     },
-    /// A setting has no effect, because another setting has the wrong value.
+    /// A setting has no effect, because it only applies to other values of another setting.
     Unused {
-        /// Its key.
+        /// The key that has no effect.
         key: &'static str,
-        /// The settings with which it has an effect, such as `gossip=push`.
+        /// The settings under which the key would have an effect, such as `gossip=push`.
         needs: Vec<String>,
     },
     /// A setting has no effect, because another one takes precedence.
     Overridden {
-        /// Its key.
+        /// The key that has no effect.
         key: &'static str,
-        /// The other setting.
+        /// The key that takes precedence.
         by: &'static str,
     },
     /// The settings keep the attack of the faulty nodes from working. This notice names no key,

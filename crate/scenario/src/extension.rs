@@ -1,13 +1,13 @@
-//! Data that an algorithm adds to a report, a preview, an error or the header of a trace. The shared
-//! types serialize it without knowing its type.
+//! Data that an algorithm adds to a report, a preview, an error or the header of a trace. The
+//! shared types serialize it without knowing its type, so they need not depend on any algorithm.
 
 use serde::{Serialize, Serializer};
 use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
 
-/// A value of any type, or nothing by default. Reports, previews and headers flatten their
-/// extension, so that in JSON its fields appear among their own.
+/// A type-erased serializable value, empty by default. Reports, previews and headers flatten their
+/// extension, so in JSON its fields appear next to their own.
 #[derive(Clone, Default)]
 pub struct Extension(Option<Arc<dyn AnyExtension>>);
 

@@ -1,16 +1,16 @@
-//! Checks titles and names, because strangers write them and other people read them. They are
-//! short, composed (NFC), and have no invisible characters and no piles of marks that cover other
-//! lines. The page isolates their direction of writing from the text around them.
+//! Validates titles and node names, which come from links and so from untrusted authors. A label
+//! must be short and is normalised to NFC. It must not contain invisible characters, or stacks of
+//! combining marks that would cover other lines. The page isolates its text direction.
 
 use crate::unicode::{composed, is_mark};
 
-/// The most marks on one character. No script needs more.
+/// The maximum number of combining marks on one character. No writing system needs more.
 const MARKS_MAX: usize = 3;
 
-/// The composed text. `None` if it is longer than `max` characters, or has invisible characters or
-/// piles of marks.
+/// Returns `text` normalised to NFC. Returns `None` if the result is longer than `max` characters,
+/// or contains invisible characters or too many combining marks.
 pub fn checked(text: &str, max: usize) -> Option<String> {
-    // Composing makes a text at most three times shorter, so a longer text need not be composed.
+    // NFC shortens a text by at most a factor of three, so a longer text can be rejected at once.
     if text.chars().count() > max * 3 {
         return None;
     }
@@ -19,8 +19,8 @@ pub fn checked(text: &str, max: usize) -> Option<String> {
     (short && !text.chars().any(invisible) && !has_piles(&text)).then_some(text)
 }
 
-/// Control characters, direction overrides and isolates, zero-width characters, fillers, tags, and
-/// numbers that Unicode never uses for characters.
+/// Whether `c` is a control character, a direction override or isolate, a zero-width character, a
+/// filler, a tag or a Unicode noncharacter.
 fn invisible(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}'
@@ -32,8 +32,8 @@ fn invisible(c: char) -> bool {
         || matches!(c, '\u{fdd0}'..='\u{fdef}')
 }
 
-/// A part of the input as an error message repeats it: at most `max` characters, with a replacement
-/// character for each invisible one, and without piles of marks.
+/// Sanitises user input for quoting in an error message: keeps at most `max` characters, replaces
+/// invisible ones with U+FFFD, and drops excess combining marks.
 pub fn shown(input: &str, max: usize) -> String {
     let mut marks = 0;
     let mut seen = input.chars().map(|c| if invisible(c) { '\u{fffd}' } else { c }).filter(|&c| {

@@ -1,9 +1,12 @@
-//! The text of a scenario: `key=value` pairs, packed links, the table of parameters, and errors.
+//! Parses, validates and writes the text of a scenario. A scenario is a list of `key=value` pairs,
+//! such as `v=2&alg=om&n=7&t=2`, that fully determines a run. Links to the page contain this text.
 //!
-//! Each value is checked by the table, then all of them together by a [`ParamReader`]. The caller
-//! brings the algorithms and their parameters; this crate knows none.
+//! Each key is described by a [`params::Param`] with a type, a unit, a default and a role.
+//! Validation has two stages: [`Settings::parse`] checks each value on its own against this
+//! parameter table, and a [`ParamReader`] then checks the values against each other. The caller
+//! supplies the algorithms and their parameters, so this crate depends on none of them.
 //!
-//! A text is read by a table, and written in its canonical form:
+//! This example parses a text with one invalid value, and writes the rest in canonical form:
 //!
 //! ```
 //! use bivouac_scenario::params::{ParamTable, groups};

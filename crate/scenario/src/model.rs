@@ -1,6 +1,6 @@
-//! The fault model, which says what a checker may choose, and the problem that a program must
-//! solve. The model only bounds the checker: it changes no event and no verdict of a run. The
-//! exception is `channels=fifo`, by which the network keeps messages in order.
+//! The fault model, which says which faults the checker may choose, and the problem that a program
+//! must solve. The model only restricts the checker, and changes no event or verdict of a run. The
+//! one exception is `channels=fifo`, which makes the network deliver messages in order.
 
 use crate::params::Fallback::{Nothing, Value};
 use crate::params::{NODES_OR_NONE, Param, Role, choice, param};
@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 /// The value of `channels` for links that are reliable and keep their messages in order.
 pub const FIFO: &str = "fifo";
 
-/// The keys of every algorithm.
+/// The parameters that describe the fault model. Every algorithm has them.
 pub(crate) const PARAMS: &[Param] = &[
     param("faults", Role::Model, choice(FaultKind::NAMES), Nothing),
     param("t_max", Role::Model, NODES_OR_NONE, Nothing).unit("faulty"),
@@ -24,60 +24,62 @@ pub(crate) const PARAMS: &[Param] = &[
 crate::choice! {
     /// How nodes fail.
     FaultKind {
-        /// They stop for ever.
+        /// Faulty nodes crash and never come back.
         Crash = "crash",
-        /// They stop, and may come back with their disk.
+        /// Faulty nodes crash, and may restart with the contents of their disk.
         Restart = "restart",
-        /// They send anything.
+        /// Faulty nodes may send arbitrary messages.
         Byzantine = "byzantine",
     }
 }
 
 crate::choice! {
-    /// What a program must achieve.
+    /// The problem that a program must solve, which selects the properties by which it is judged.
     ProblemKind {
-        /// If all honest nodes have the same input, they decide it.
+        /// Nodes agree on one value. If all honest nodes have the same input, they must decide it.
         Consensus = "consensus",
-        /// As consensus, but only nodes that never crash have to agree.
+        /// Like `Consensus`, but only nodes that never crash have to agree.
         NonuniformConsensus = "nonuniform-consensus",
-        /// They decide any of the values.
+        /// Nodes agree on one value, which may be any of the scenario's values.
         Agreement = "agreement",
-        /// If node 0 is correct, they decide its input.
+        /// Nodes agree on one value. If node 0 is correct, that value must be its input.
         Broadcast = "broadcast",
-        /// As a broadcast, but only node 0 has an input, and only the others decide.
+        /// Like `Broadcast`, but only node 0 has an input, and only the other nodes decide.
         Generals = "generals",
-        /// As a broadcast, but if node 0 is faulty, all decide or none.
+        /// Like `Broadcast`, but if node 0 is faulty, either all correct nodes decide or none does.
         ReliableBroadcast = "reliable-broadcast",
-        /// Atomic commit: the first value only if all start with it.
+        /// Atomic commit: nodes may decide the first value (commit) only if all of them start with
+        /// it.
         Commit = "commit",
-        /// They decide the largest input of a correct node, or a larger input.
+        /// Leader election: nodes decide an input that is at least as large as that of every
+        /// correct node.
         Election = "election",
-        /// They commit all commands of a client in the same order.
+        /// Replicated log: nodes commit all commands of a client in the same order.
         Log = "log",
-        /// They answer the commands of clients as one key-value store would.
+        /// Replicated store: nodes answer client commands as a single key-value store would.
         Store = "store",
         /// Only the program's own properties count.
         Custom = "custom",
     }
 }
 
-/// A fault model.
+/// A fault model: the limits within which the checker may choose faults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Model {
     /// How nodes fail.
     pub faults: FaultKind,
-    /// The most faulty nodes.
+    /// The maximum number of faulty nodes.
     pub t: u32,
     /// The nodes that are never faulty.
     pub trusted: Vec<NodeId>,
     /// Whether messages may take any time until the network stabilises.
     pub asynchronous: bool,
-    /// Whether they may be lost and duplicated until then.
+    /// Whether messages may be lost and duplicated until the network stabilises.
     pub lossy: bool,
 }
 
 impl Model {
-    /// The model that some settings state; `None` without `faults` or `timing`.
+    /// Reads the fault model from `settings`. Returns `None` if `faults` or `timing` is missing.
     pub fn of(settings: &Settings) -> Option<Self> {
         Some(Self {
             faults: FaultKind::named(settings.word("faults")?),
@@ -88,7 +90,8 @@ impl Model {
         })
     }
 
-    /// The nodes that must be Byzantine for this schedule, ascending.
+    /// The nodes, in ascending order, that would have to be Byzantine for this model to allow
+    /// `schedule`.
     pub fn liars_of(&self, schedule: &[ScheduleEntry]) -> Vec<NodeId> {
         let liar = |entry: &ScheduleEntry| match entry {
             _ if self.allows(&[], std::slice::from_ref(entry)) => None,
@@ -136,7 +139,7 @@ impl Model {
 }
 
 impl ParamReader<'_> {
-    /// Refuses a model that does not fit `n` nodes.
+    /// Reports an error if `t_max` exceeds `n`, or if `trusted` names a node that does not exist.
     pub fn check_model(&mut self, n: u32) {
         if self.settings.has("t_max") {
             self.at_most("t_max", 0, n, "n");

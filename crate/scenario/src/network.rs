@@ -1,4 +1,4 @@
-//! Reads the graph, and how messages travel.
+//! Builds the graph and the network configuration from a scenario's settings.
 
 use crate::allowed::Allowed;
 use crate::param_types::ParamValue;
@@ -8,19 +8,19 @@ use bivouac_sim::network::{Churn, Latency, Messengers, NetworkConfig, Normal, Re
 use bivouac_sim::rng::{Purpose, below, draw};
 use bivouac_sim::{MILLION, Tick};
 
-/// The value of `network` that stands for the conflicts notebook's network (docs/origins.md).
+/// The value of `network` that selects the network of the conflicts notebook (`docs/origins.md`).
 pub const P2PSIMPY: &str = "p2psimpy";
 
 /// How many neighbours a node of a regular graph has by default, if there are enough nodes.
 const USUAL_DEGREE: u32 = 4;
 
-/// The most regions.
+/// The maximum number of regions in a latency table.
 const REGIONS_MAX: usize = 16;
 
 /// The three regions of p2psimpy's network.
 const P2PSIMPY_REGIONS: [&str; 3] = ["Ohio", "Ireland", "Tokyo"];
 
-/// The round trips between them that were measured in 2020, row by row.
+/// The round-trip times between the three regions as measured in 2020, in row-major order.
 const P2PSIMPY_LATENCIES: [Latency; 9] = {
     let ohio = Latency::InverseGamma { shape: 5.5409, least: 0.333_305, scale: 0.987_249 };
     let ireland = Latency::InverseGamma { shape: 6.436_046, least: 0.831_275, scale: 1.086_192 };
@@ -41,30 +41,32 @@ const P2PSIMPY_LATENCIES: [Latency; 9] = {
     ]
 };
 
-/// In p2psimpy's network a node is online and offline once a second, after this time.
+/// In the p2psimpy network, churn starts after this warm-up time. Each cycle of going offline and
+/// coming back then takes about `P2PSIMPY_CYCLE` ticks, which is one second.
 const P2PSIMPY_WARM_UP: Normal = Normal { mean: 1_500_000, sd: 200_000 };
 const P2PSIMPY_CYCLE: Tick = 1_000_000;
-/// In other networks that takes so many delays.
+/// In other networks, one churn cycle (online, then offline) takes this many message delays.
 const CYCLE_DELAYS: Tick = 10;
 
 choice! {
-    /// Who can reach whom.
+    /// The values of the key `graph`, which chooses the topology of the network.
     GraphKind {
-        /// Everybody reaches everybody.
+        /// Every node is linked to every other node.
         Complete = "complete",
-        /// A circle.
+        /// Each node is linked to the next one, and the last node to the first.
         Ring = "ring",
-        /// Rows and columns.
+        /// A nearly square grid, in which each node is linked to up to four adjacent nodes.
         Grid = "grid",
-        /// Each pair with the same probability (Erdős and Rényi).
+        /// Each pair of nodes is linked independently with the same probability (Erdős and Rényi).
         Random = "random",
-        /// The same number of random neighbours for all.
+        /// A random graph in which all nodes have the same number of neighbours.
         Regular = "regular",
     }
 }
 
 impl ParamReader<'_> {
-    /// How messages travel among `n` nodes, and `clients` after them. Nobody checks them.
+    /// Builds the network configuration for `n` nodes and `clients` clients. Message validation is
+    /// left off; a protocol that needs it sets it afterwards.
     pub fn network(&mut self, n: u32, clients: u32, seed: u64) -> NetworkConfig {
         self.at_most("miss", 0, n, "n");
         let regions = self.regions(n, clients, seed);
@@ -95,8 +97,8 @@ impl ParamReader<'_> {
         }
     }
 
-    /// The regions of `latency`, or else of p2psimpy's network. If those of the nodes are listed, a
-    /// client is in that of node 0.
+    /// Builds the regions from the key `latency`, or else from the p2psimpy network. If the key
+    /// `regions` lists the region of each node, clients are placed in the region of node 0.
     fn regions(&mut self, n: u32, clients: u32, seed: u64) -> Option<Regions> {
         let p2psimpy =
             || (P2PSIMPY_REGIONS.map(String::from).to_vec(), P2PSIMPY_LATENCIES.to_vec());
@@ -123,7 +125,8 @@ impl ParamReader<'_> {
         Some(Regions { names, table, of: (0..n + clients).map(|node| drawn(node) as u8).collect() })
     }
 
-    /// The names of the regions and their table, if `latency` is given and square.
+    /// Reads the key `latency` as region names and a latency matrix. Returns `None` if the key is
+    /// missing, or if the matrix is not square or too large, which is reported as an error.
     fn latencies(&mut self) -> Option<(Vec<String>, Vec<Latency>)> {
         let ParamValue::Times(times) = self.settings.get("latency")? else { return None };
         let count = times.len().isqrt();
@@ -135,7 +138,8 @@ impl ParamReader<'_> {
         Some((names, times.into_iter().map(Latency::Fixed).collect()))
     }
 
-    /// The graph of `n` nodes. An impossible one becomes an error and the default.
+    /// Reads the topology for `n` nodes. An impossible graph is reported as an error, and replaced
+    /// with the default.
     pub fn graph(&mut self, n: u32) -> Graph {
         if let Some(ParamValue::Edges(edges)) = self.settings.get("edges") {
             if edges.iter().any(|&(_, two)| two >= n) {

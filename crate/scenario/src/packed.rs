@@ -1,6 +1,6 @@
-//! The packed part of a link: the value of `z` is base64url of a deflate-raw stream that contains
-//! the other pairs. It may come from a stranger, so the unpacked text has a limit, and must not
-//! contain a packed part itself.
+//! Compressed ("packed") links. The value of the key `z` is a raw deflate stream in base64url,
+//! which contains the other pairs. Links are untrusted, so the decompressed text has a size limit
+//! and must not contain another `z`.
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, Reason};
@@ -12,19 +12,19 @@ use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 
-/// The key of the packed part.
+/// The key whose value holds the compressed pairs.
 const KEY: &str = "z";
 /// Base64url without padding. The unused bits of the last character are ignored.
 const BASE64URL: GeneralPurpose =
     GeneralPurpose::new(&alphabet::URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
-/// Whether a key is never packed, because it must be known before.
+/// Whether `key` stays outside the compressed part, as the version and the checksum do.
 fn is_beside(table: &ParamTable, key: &str) -> bool {
     table.role(key) == Some(Role::Text)
 }
 
-/// Removes the packed part from the pairs and unpacks it. `None` if there is none, or if it cannot
-/// be unpacked, which is an error.
+/// Removes the key `z` from `pairs` and returns its decompressed text. Returns `None` if there is
+/// no such key, or if decompression fails, which adds an error to `errors`.
 pub(super) fn take(
     table: &ParamTable,
     pairs: &mut Vec<Pair>,
@@ -39,7 +39,8 @@ pub(super) fn take(
     unpacked.map_err(|error| errors.push(error)).ok()
 }
 
-/// The pairs of what was unpacked, without those that may not be in it.
+/// Splits the decompressed text into pairs. Keys that must not be compressed are dropped and
+/// reported as errors.
 pub(super) fn pairs<'a>(
     table: &ParamTable,
     unpacked: &'a str,
@@ -60,13 +61,14 @@ fn damaged(got: &str, allowed: Allowed) -> InputError {
     InputError::new(Reason::Damaged, KEY, got, allowed)
 }
 
-/// Whether the whole scenario is in a part that cannot be unpacked. Then no other error is useful.
+/// Whether decompression failed and no setting is left outside the compressed part. Further errors,
+/// such as a missing algorithm, would then only mislead.
 pub(super) fn hides_all(table: &ParamTable, pairs: &[Pair], errors: &[InputError]) -> bool {
     let broken = errors.iter().any(|error| error.reason == Reason::Damaged);
     broken && pairs.iter().all(|(key, _)| is_beside(table, key))
 }
 
-/// The text that was packed. If it cannot be unpacked, what would be allowed.
+/// Decodes and decompresses the value of `z`. The error describes what would have been valid.
 fn unpack(packed: &str) -> Result<String, Allowed> {
     let bytes = BASE64URL.decode(packed).map_err(|_| Allowed::WholeLink)?;
     String::from_utf8(inflate(&bytes)?).map_err(|_| Allowed::Utf8)

@@ -1,19 +1,21 @@
-//! Settings as text, before they are validated, and how those of several sources are combined.
+//! Settings as raw `key=value` text before validation, and the merging of settings from several
+//! sources.
 //!
-//! Of two sources with the same key, the earlier one in this list wins:
+//! If two sources set the same key, the one that comes first in this list wins:
 //!
-//! 1. a change: an argument of the command, an axis of a sweep, or `with` in a question;
-//! 2. the scenario. In an assignment that is the model of the case, then that of the file;
-//! 3. the first line of the program, unless the scenario has `properties`;
-//! 4. the default of the algorithm.
+//! 1. an override: a CLI argument, an axis of a sweep, or `with` in a lesson's question;
+//! 2. the scenario. In an assignment, that is the model of the case, then the model of the file;
+//! 3. the program's first line (`# bivouac: …`), unless the scenario has `properties`;
+//! 4. the algorithm's default.
 //!
-//! A check takes the whole first line, and so does the command when it reads a program's file. Any other
-//! run takes only `problem`, `channels=fifo` and the keys of clients from it.
+//! A check uses the whole first line, and so does the CLI when it reads a program from a file. Any
+//! other run takes only `problem`, `channels=fifo` and the keys about clients from that line.
 
 use crate::text::escape;
 use std::fmt;
 
-/// The key of properties that somebody other than the program's author has stated.
+/// The key that holds Python properties written by someone other than the program's author, such as
+/// the teacher of an assignment.
 pub const PROPERTIES_KEY: &str = "properties";
 
 /// A list of `key=value`, still escaped. A malformed or repeated pair stays in the list, so that
@@ -21,12 +23,12 @@ pub const PROPERTIES_KEY: &str = "properties";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pairs(Vec<String>);
 
-/// The pairs of a scenario's text.
+/// Splits a scenario's text at `&` into `key=value` pieces, skipping empty ones.
 pub(crate) fn pieces(text: &str) -> impl Iterator<Item = &str> {
     text.split('&').filter(|piece| !piece.is_empty())
 }
 
-/// Without `=`, the value is empty.
+/// Splits a pair at its first `=`. If there is no `=`, the value is empty.
 pub(crate) fn key_and_value(pair: &str) -> (&str, &str) {
     pair.split_once('=').unwrap_or((pair, ""))
 }
@@ -39,12 +41,13 @@ pub(crate) fn first_line(program: &str) -> &str {
 }
 
 impl Pairs {
-    /// The pairs of a scenario's text, such as `alg=om&n=4`.
+    /// Splits a scenario's text, such as `alg=om&n=4`, into pairs.
     pub fn of(text: &str) -> Self {
         Self(pieces(text).map(String::from).collect())
     }
 
-    /// The pairs of a fault model, such as `n=3 f=1`. There, `t` means `t_max`.
+    /// Parses a fault model written with spaces, such as `n=3 f=1`. In this notation, `t` means
+    /// `t_max`.
     pub fn of_model(model: &str) -> Self {
         let pair = |word: &str| {
             let Some((key, value)) = word.split_once('=') else { return escape(word) };
@@ -60,7 +63,7 @@ impl Pairs {
         Self::of_model(first_line(program))
     }
 
-    /// Each key with its escaped value.
+    /// Iterates over the keys and their still percent-encoded values.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.iter().map(|pair| key_and_value(pair))
     }
@@ -93,7 +96,7 @@ impl Pairs {
         all
     }
 
-    /// Appends those `defaults` whose keys are missing.
+    /// Appends each pair of `defaults` whose key is not present yet.
     #[must_use]
     pub fn or(mut self, defaults: Self) -> Self {
         let missing = defaults.without(|key, _| self.has(key));
@@ -108,14 +111,14 @@ impl Pairs {
     }
 }
 
-/// From keys and escaped values.
+/// Collects keys and values that are already percent-encoded.
 impl<K: fmt::Display, V: fmt::Display> FromIterator<(K, V)> for Pairs {
     fn from_iter<I: IntoIterator<Item = (K, V)>>(pairs: I) -> Self {
         Self(pairs.into_iter().map(|(key, value)| format!("{key}={value}")).collect())
     }
 }
 
-/// The text of a scenario.
+/// Joins the pairs with `&`, giving the text of a scenario.
 impl fmt::Display for Pairs {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
         formatter.write_str(&self.0.join("&"))

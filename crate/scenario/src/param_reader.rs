@@ -1,5 +1,5 @@
-//! Reads values that were checked one by one, and refuses those that do not fit the others. A
-//! refused value becomes an error and is removed, so that the rest is a valid scenario.
+//! The second stage of validation: checks settings against each other, for example that `t` is at
+//! most `n`. A rejected value is reported as an error and removed, so the rest is a valid scenario.
 
 use crate::Alphabet;
 use crate::allowed::Allowed;
@@ -9,83 +9,91 @@ use crate::settings::Settings;
 use bivouac_sim::rng::{Purpose, Stream, below, draw};
 use bivouac_sim::{MILLION, NodeId, Value};
 
-/// The values of a text, and the errors found so far.
+/// Reads typed values from a scenario's settings, and collects errors about values that conflict.
 pub struct ParamReader<'a> {
-    /// The values.
+    /// The settings being read. Rejected keys are removed from them.
     pub settings: &'a mut Settings,
-    /// The errors.
+    /// The errors found so far.
     pub errors: &'a mut Vec<InputError>,
 }
 
 impl ParamReader<'_> {
-    /// A number that the table has a default for.
+    /// The integer value of `key`, or its default.
     ///
     /// # Panics
-    /// If it has none.
+    ///
+    /// If the key is not set and the parameter table has no default for it.
     pub fn int(&self, key: &str) -> u64 {
         self.settings.int(key).expect("the table has a default")
     }
 
-    /// A choice that the table has a default for.
+    /// The name chosen for `key`, or its default.
     ///
     /// # Panics
-    /// If it has none.
+    ///
+    /// If the key is not set and the parameter table has no default for it.
     pub fn word(&self, key: &str) -> &'static str {
         self.settings.word(key).expect("the table has a default")
     }
 
-    /// Refuses a key with this error.
+    /// Reports `error` and removes `key`, so that it falls back to its default.
     pub fn refuse_with(&mut self, key: &'static str, error: InputError) {
         self.errors.push(error);
         self.settings.forget(key);
     }
 
-    /// Refuses a key's value.
+    /// Reports the value of `key` as invalid and removes it. `allowed` says what would be valid.
     pub fn refuse(&mut self, key: &'static str, allowed: Allowed) {
         let got = self.settings.get(key).map_or_else(String::new, |setting| setting.plain());
         self.refuse_value(key, &got, allowed);
     }
 
-    /// Refuses a key for this part of its value.
+    /// Like [`Self::refuse`], but the error quotes only `got`, the offending part of the value.
     pub fn refuse_value(&mut self, key: &'static str, got: &str, allowed: Allowed) {
         self.errors.push(InputError::value(key, got, allowed));
         self.settings.forget(key);
     }
 
-    /// Refuses a number above a limit that follows from others, as `formula` says.
+    /// Rejects `key` if its value exceeds `max`. `min` and `formula` (how `max` is derived, such as
+    /// `n - 1`) only appear in the error message.
     pub fn at_most(&mut self, key: &'static str, min: u32, max: u32, formula: &'static str) {
         if self.settings.int(key).is_some_and(|number| number > u64::from(max)) {
             self.refuse(key, Allowed::IntUpTo { min, max, formula });
         }
     }
 
-    /// Refuses a key that has a meaning only with one of `needs`, such as `problem=generals`.
+    /// Rejects `key` if it is set, with the hint that it requires one of `needs`, such as
+    /// `problem=generals`. Call this when none of them holds.
     pub fn only_with(&mut self, key: &'static str, needs: &[String]) {
         if self.settings.has(key) {
             self.refuse(key, Allowed::OnlyWith { needs: needs.to_vec() });
         }
     }
 
-    /// A weight for each of `count` things, as whole numbers; 1 for all unless given.
+    /// Reads `key` as a list of `count` integer weights. If the key is missing or invalid, every
+    /// weight is 1.
     pub fn weights(&mut self, key: &'static str, count: u32) -> Vec<u64> {
         let equal = vec![1; count as usize];
         let Some(ParamValue::Weights(weights)) = self.settings.get(key) else { return equal };
         if weights.len() != count as usize || weights.iter().all(|&weight| weight == 0) {
             self.refuse(key, Allowed::Shares { count });
-            // A default of the algorithm must not come back when the valid part is read again.
+            // If the algorithm has a default, override it with equal weights. Otherwise parsing the
+            // valid part again would give different weights.
             if self.settings.get(key).is_some() {
                 self.settings.put(key, ParamValue::Weights(vec![MILLION; count as usize]));
             }
             return equal;
         }
-        // They are millionths. Whole numbers become what they were in the text.
+        // Weights are stored in millionths. Divide by the largest common power of ten, so that
+        // `3,1` in the text becomes 3 and 1 again.
         let divides = |power: &u64| weights.iter().all(|weight| weight.is_multiple_of(*power));
         let unit = (0..=MILLION.ilog10()).map(|it| 10_u64.pow(it)).rfind(divides).unwrap_or(1);
         weights.iter().map(|weight| weight / unit).collect()
     }
 }
 
-/// The faulty nodes of which `t` says how many there are: random ones, or else the last.
+/// Chooses the ids of the faulty nodes from the setting `t`, which is a count, a share or `random`.
+/// The ids are drawn from `seed` if `at_random` is set, and are otherwise the highest ones.
 pub(crate) fn chosen_ids(
     n: u32,
     t: Option<&ParamValue>,
@@ -101,7 +109,7 @@ pub(crate) fn chosen_ids(
     if at_random { random_ids(n, count as usize, seed) } else { (n - count as u32..n).collect() }
 }
 
-/// So many ids, drawn from a seed, in ascending order.
+/// Draws `count` distinct ids below `n` from `seed`, and returns them in ascending order.
 pub fn random_ids(n: u32, count: usize, seed: u64) -> Vec<NodeId> {
     let mut ids: Vec<NodeId> = (0..n).collect();
     Stream::new(seed, Purpose::FAULTY_IDS).shuffle(&mut ids);
@@ -111,8 +119,9 @@ pub fn random_ids(n: u32, count: usize, seed: u64) -> Vec<NodeId> {
 }
 
 impl ParamReader<'_> {
-    /// How many nodes. If the number is missing or wrong, the rest of the scenario is read
-    /// with four, the fewest that can tolerate a Byzantine node.
+    /// Reads `n`, the number of nodes. If it is missing or invalid, this reports an error and
+    /// returns 4, the fewest nodes that tolerate a Byzantine one, so that the other keys can still
+    /// be checked.
     pub fn node_count(&mut self) -> u32 {
         if let Some(n) = self.settings.int("n") {
             return n as u32;
@@ -124,7 +133,7 @@ impl ParamReader<'_> {
         4
     }
 
-    /// The ids of the faulty: as listed, or as many as were asked for.
+    /// Reads the ids of the faulty nodes, either from the list `faulty` or from the count `t`.
     pub fn faulty(&mut self, n: u32, seed: u64) -> Vec<NodeId> {
         if self.settings.ids("faulty").is_some_and(|ids| ids.iter().any(|&id| id >= n)) {
             self.refuse("faulty", Allowed::IdsUpTo { max: n - 1 });
@@ -141,7 +150,7 @@ impl ParamReader<'_> {
         chosen_ids(n, self.settings.get("t").as_ref(), self.settings.has("faulty"), seed)
     }
 
-    /// The names of the nodes.
+    /// Reads the display names of the nodes. More than `nodes` names are an error.
     pub fn names(&mut self, nodes: u32) -> Vec<String> {
         if self.settings.strings("names").len() > nodes as usize {
             self.refuse("names", Allowed::Entries { max: nodes as usize });
@@ -149,8 +158,8 @@ impl ParamReader<'_> {
         self.settings.strings("names")
     }
 
-    /// What each node holds at the start: as listed, or drawn by the shares.
-    /// Empty where the protocol has no inputs.
+    /// Reads each node's input value from `inputs`, or draws it at random with the weights in
+    /// `shares`. Returns an empty list if the protocol has no inputs.
     pub fn inputs(&mut self, n: u32, values: u8, seed: u64) -> Vec<Value> {
         if !self.settings.knows("inputs") {
             return Vec::new();
@@ -160,8 +169,8 @@ impl ParamReader<'_> {
         self.listed_inputs(n, values).unwrap_or_else(|| (0..n).map(drawn).collect())
     }
 
-    /// The letters that the key `inputs` lists. Refuses them unless there is one of the first `values`
-    /// letters for each of `n` nodes.
+    /// Reads the explicit list in `inputs`. It is rejected unless it has exactly `n` entries, each
+    /// one of the first `values` letters.
     pub fn listed_inputs(&mut self, n: u32, values: u8) -> Option<Vec<Value>> {
         let listed = match self.settings.get("inputs")? {
             ParamValue::Values(listed) => listed,
@@ -178,7 +187,7 @@ impl ParamReader<'_> {
     }
 }
 
-/// The value that a draw chooses when each value has its share.
+/// Uses the random `bits` to pick a value, with probabilities proportional to `shares`.
 fn pick(shares: &[u64], bits: u64) -> Value {
     let mut left = below(shares.iter().sum(), bits);
     let index = shares.iter().position(|&share| {

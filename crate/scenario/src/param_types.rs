@@ -1,4 +1,4 @@
-//! The types of parameters: how their values are read and written.
+//! The types that parameters can have, and how values of each type are parsed and written.
 
 use crate::allowed::Allowed;
 use crate::error::GOT_MAX;
@@ -11,105 +11,106 @@ use bivouac_sim::{MILLION, NodeId, Tick, VALUES_MAX, Value};
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
-/// The word for a number or for ids that the seed chooses.
+/// The keyword that lets the seed choose a count or ids, as in `t=random`.
 pub(crate) const RANDOM: &str = "random";
-/// The longest latency.
+/// The largest allowed latency in ticks (1,000 seconds).
 const LATENCY_MAX: Tick = 1_000_000_000;
-/// The most characters of a list of values.
+/// The maximum length of a list of Python literals, in characters.
 const LITERALS_MAX: usize = 40_000;
 
-/// What a parameter's value may be.
+/// The type of a parameter, which determines the syntax and the range of its values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum ParamType {
     /// A whole number.
     Int {
-        /// The least.
+        /// The smallest allowed value.
         #[cfg_attr(feature = "types", ts(type = "number"))]
         min: u64,
-        /// The greatest. It is written as text, because JavaScript has no such large numbers.
+        /// The largest allowed value. Serialized as a string, because it may exceed JavaScript's
+        /// integers.
         #[serde(serialize_with = "as_text")]
         #[cfg_attr(feature = "types", ts(type = "string"))]
         max: u64,
     },
-    /// A time with its unit.
+    /// A duration with a unit, such as `10ms` or `1.5s`.
     Time {
-        /// The fewest ticks.
+        /// The shortest allowed duration, in ticks.
         #[serde(serialize_with = "as_time")]
         #[cfg_attr(feature = "types", ts(type = "string"))]
         min: Tick,
-        /// The most.
+        /// The longest allowed duration, in ticks.
         #[serde(serialize_with = "as_time")]
         #[cfg_attr(feature = "types", ts(type = "string"))]
         max: Tick,
     },
-    /// A share from 0, such as `0.05` or `5%`.
+    /// A fraction or probability from 0 to `max`, such as `0.05` or `5%`.
     Share {
-        /// The greatest, in millionths.
+        /// The largest allowed value, in millionths.
         #[serde(serialize_with = "as_share")]
         #[cfg_attr(feature = "types", ts(type = "string"))]
         max: u32,
-        /// The distance between two, in millionths.
+        /// Values must be multiples of this step, in millionths.
         #[serde(serialize_with = "as_share")]
         #[cfg_attr(feature = "types", ts(type = "string"))]
         step: u32,
     },
     /// A number of nodes, a share of them, or `random`.
     Count {
-        /// The greatest number.
+        /// The largest allowed number of nodes.
         max: u32,
     },
     /// One of a list of names.
     Choice {
-        /// The names.
+        /// The allowed names.
         values: &'static [&'static str],
     },
-    /// Node ids, each once. Like all lists, they have commas between them.
+    /// A comma-separated list of distinct node ids.
     Ids,
     /// Node ids, or `random`.
     IdsOrRandom,
     /// A fault schedule. Its entries are read when the nodes and values are known.
     Schedule,
-    /// Pairs of ids, such as `0-1`.
+    /// A list of graph edges, each a pair of node ids such as `0-1`.
     Edges,
-    /// Times.
+    /// A comma-separated list of durations, such as `10ms,1s`.
     Times,
     /// Decimal numbers or percentages, of which only the ratios count.
     Weights,
-    /// Letters.
+    /// A comma-separated list of values written as letters, such as `a,b,a`.
     Values,
-    /// Values of a program: letters, integers, a list of Python, or `shuffled`.
+    /// Values for a Python program: letters, integers, a Python list literal, or `shuffled`.
     Literals,
-    /// Values of a program, or a number of letters.
+    /// Like `Literals`, but a single number `k` means the first `k` letters.
     CountOrLiterals,
-    /// Whole numbers.
+    /// A comma-separated list of integers from 0 to `max`.
     Numbers {
-        /// The greatest.
+        /// The largest allowed entry.
         max: u32,
     },
-    /// A text for people.
+    /// Free text that is shown to the user, such as a title.
     Text {
-        /// The most characters.
+        /// The maximum length in characters.
         max: usize,
     },
-    /// A program.
+    /// The source code of a Python program.
     Program {
-        /// The most characters.
+        /// The maximum length in characters.
         max: usize,
     },
-    /// Labels for people.
+    /// A comma-separated list of display names.
     Labels {
-        /// The most characters in each.
+        /// The maximum length of each name, in characters.
         max: usize,
     },
-    /// Four hexadecimal digits.
+    /// The checksum of a link: four hexadecimal digits.
     Checksum,
-    /// 8 to 16 hexadecimal digits.
+    /// The digest of a run, or a prefix of it: 8 to 16 hexadecimal digits.
     Digest,
 }
 
-// The signature is serde's.
+// `serialize_with` requires these functions to take their argument by reference.
 #[allow(clippy::trivially_copy_pass_by_ref)]
 fn as_text<S: serde::Serializer>(number: &u64, out: S) -> Result<S::Ok, S::Error> {
     out.collect_str(number)
@@ -125,46 +126,47 @@ fn as_share<S: serde::Serializer>(share: &u32, out: S) -> Result<S::Ok, S::Error
     out.serialize_str(&millionths_text((*share).into()))
 }
 
-/// A value of some kind, read and checked.
+/// The parsed and validated value of a parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParamValue {
     /// A whole number.
     Int(u64),
-    /// A time.
+    /// A duration in ticks.
     Time(Tick),
     /// A share, in millionths.
     Share(u64),
     /// The name of a choice.
     Word(&'static str),
-    /// Ids, ascending.
+    /// Node ids in ascending order.
     Ids(Vec<NodeId>),
-    /// A fault schedule, without escapes.
+    /// The text of a fault schedule, percent-decoded but not yet parsed into entries.
     Schedule(String),
-    /// Pairs of ids, the smaller first.
+    /// Graph edges, each with the smaller node id first.
     Edges(Vec<(NodeId, NodeId)>),
-    /// Times.
+    /// A list of durations in ticks.
     Times(Vec<Tick>),
     /// Weights, in millionths.
     Weights(Vec<u64>),
-    /// Values.
+    /// A list of values that the text gave as letters.
     Values(Vec<Value>),
     /// Whole numbers.
     Numbers(Vec<u32>),
-    /// A text, without escapes.
+    /// A text, percent-decoded.
     Text(String),
-    /// Several texts.
+    /// A list of texts, such as the names of the nodes.
     Texts(Vec<String>),
 }
 
 impl ParamType {
-    /// Reads the text after `key=`.
+    /// Parses `raw`, the percent-encoded text after `key=`, as a value of this type.
     ///
     /// # Errors
-    /// If it is badly escaped, or no value of this type.
+    ///
+    /// If `raw` is badly escaped, or is not a valid value of this type.
     pub fn read(&self, key: &str, raw: &str, python: Python) -> Result<ParamValue, InputError> {
         let pieces: Option<Vec<String>> = match self {
             Self::Labels { .. } => raw.split(',').map(unescape).collect(),
-            // People do not escape the sign of a percentage.
+            // Users write `5%` without escaping the `%`, so fall back to the raw text.
             Self::Share { .. } | Self::Count { .. } | Self::Weights => {
                 Some(vec![unescape(raw).unwrap_or_else(|| raw.into())])
             }
@@ -189,7 +191,8 @@ impl ParamType {
         })
     }
 
-    /// The first wrong entry of a list that is too long to be quoted in an error.
+    /// If `list` is too long to quote in an error message, finds the first invalid entry to quote
+    /// instead.
     fn wrong_entry<'a>(&self, list: &'a str, python: Python) -> Option<&'a str> {
         let has_entries = match self {
             Self::Ids
@@ -241,7 +244,8 @@ impl ParamType {
                 list(whole, weight).map(ParamValue::Weights)
             }
             Self::Values => list(whole, value).map(ParamValue::Values),
-            // A list is written without its spaces, and must not become a count by that.
+            // Spaces are removed before the test, because the canonical text removes them too:
+            // `1 2` must not be accepted as a list now and read back as the count 12.
             Self::CountOrLiterals if whole.replace(' ', "").parse::<i64>().is_ok() => {
                 number(whole.trim(), 2, VALUES_MAX.into()).map(ParamValue::Int)
             }
@@ -254,7 +258,8 @@ impl ParamType {
                 list(whole, small).map(ParamValue::Numbers)
             }
             Self::Text { max } => labels::checked(whole, max).map(ParamValue::Text),
-            // Only a parser of Python reads a program.
+            // `read` handles programs when a Python parser is available. Without one they are
+            // rejected.
             Self::Program { .. } => None,
             Self::Labels { max } => labels(pieces, max).map(ParamValue::Texts),
             Self::Checksum => hexadecimal(whole, 4..=4),
@@ -262,7 +267,7 @@ impl ParamType {
         }
     }
 
-    /// What would be allowed in place of `raw`.
+    /// Describes the valid values of this type, for an error about the input `raw`.
     pub fn allowed(&self, raw: &str) -> Allowed {
         match self {
             Self::Choice { values } => Allowed::one_of(values, raw),
@@ -272,7 +277,7 @@ impl ParamType {
 }
 
 impl ParamValue {
-    /// Whether it is an empty list or text. That means the same as no key.
+    /// Whether the value is an empty list or text, which is treated as if the key were missing.
     pub fn is_empty(&self) -> bool {
         match self {
             Self::Int(_) | Self::Time(_) | Self::Share(_) | Self::Word(_) => false,
@@ -281,7 +286,7 @@ impl ParamValue {
         }
     }
 
-    /// The value as the scenario's text has it.
+    /// Formats the value for a scenario's text, with percent-encoding.
     pub fn text(&self) -> String {
         match self {
             Self::Schedule(text) => escape_schedule(text),
@@ -291,12 +296,12 @@ impl ParamValue {
         }
     }
 
-    /// The value as text without percent-encoding, for people.
+    /// Formats the value for display, without percent-encoding.
     pub fn plain(&self) -> String {
         match self {
             Self::Int(number) => number.to_string(),
             Self::Time(ticks) => time_text(*ticks),
-            // Without its point it could be a number of nodes.
+            // Keep the decimal point: `t=1` would mean one node, not all of them.
             Self::Share(MILLION) => "1.0".into(),
             Self::Share(share) => millionths_text(*share),
             Self::Word(word) => (*word).into(),
@@ -320,7 +325,7 @@ fn hexadecimal(text: &str, length: RangeInclusive<usize>) -> Option<ParamValue> 
     (digits && length.contains(&text.len())).then(|| ParamValue::Text(text.into()))
 }
 
-/// Decimal digits without sign or leading zero, within the range.
+/// Parses a decimal integer in `min..=max`. Signs and leading zeros are rejected.
 pub(crate) fn number(text: &str, min: u64, max: u64) -> Option<u64> {
     let digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let plain = digits && (text == "0" || !text.starts_with('0'));
@@ -354,7 +359,7 @@ fn value(text: &str) -> Option<Value> {
     Alphabet::Letters.value(text).filter(|value| value.0 < VALUES_MAX)
 }
 
-/// Valid labels, without the empty ones at the end.
+/// Validates each label and drops empty ones from the end. Returns `None` if any label is invalid.
 fn labels(pieces: &[String], max: usize) -> Option<Vec<String>> {
     let mut labels =
         pieces.iter().map(|piece| labels::checked(piece, max)).collect::<Option<Vec<_>>>()?;

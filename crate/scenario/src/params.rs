@@ -1,6 +1,6 @@
-//! The table of parameters. The parser, the canonical text, the editor, the command's help and
-//! `docs/scenarios.md` use it. Each protocol declares its own parameters. This file puts them and
-//! those that all scenarios share into one table.
+//! The parameter table, which describes every key of a scenario. It is the single source for the
+//! parser, the canonical text, the page's settings editor, the CLI's help and `docs/scenarios.md`.
+//! Each protocol declares its own parameters, and [`ParamTable`] merges them with the shared ones.
 
 pub mod groups;
 
@@ -14,33 +14,36 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Param {
-    /// Its key in the text.
+    /// The key in a scenario's text, such as `n` in `n=7`.
     pub key: &'static str,
-    /// What its value may be.
+    /// The type of the value, including its allowed range.
     pub kind: ParamType,
     /// The value if the key is missing.
     pub default: Fallback,
-    /// Other defaults. Of each, the third text is the default if the first key has the second
-    /// value.
+    /// Conditional defaults as `(other key, its value, default)`. The first entry whose other key
+    /// has that value replaces `default`.
     pub defaults_with: &'static [(&'static str, &'static str, &'static str)],
-    /// What it is about.
+    /// The category of the parameter, which determines its place in the canonical text.
     pub role: Role,
-    /// Whether the editor shows it at first.
+    /// Whether the settings editor shows this parameter among the main settings.
     pub prominent: bool,
-    /// What a whole number counts, such as `rounds`; empty for anything else.
+    /// What an integer parameter counts, such as `rounds`. Empty for other types.
     pub unit: &'static str,
-    /// The key that leaves it without an effect, and without a default.
+    /// Another key that overrides this one. If that key is set, this parameter has no effect and no
+    /// default.
     pub overridden_by: Option<&'static str>,
-    /// Words that people try in place of its key. An error about them suggests it.
+    /// Words that users may try instead of the key, such as `nodes` for `n`. The notice about such
+    /// an unknown key suggests this parameter.
     #[serde(skip)]
     pub guesses: &'static [&'static str],
-    /// What must be chosen for the parameter to have an effect.
+    /// The values that other keys must have for this parameter to have an effect.
     pub needs: Needs,
-    /// The algorithms that have it; empty for all.
+    /// The algorithms that have this parameter. Empty means all algorithms.
     pub algorithms: &'static [&'static str],
 }
 
-/// Other keys, each with the values of which one is needed.
+/// Preconditions of a parameter: each entry is another key, and the values of which it must have
+/// one.
 pub type Needs = &'static [(&'static str, &'static [&'static str])];
 
 /// The value of a parameter whose key is missing.
@@ -48,22 +51,24 @@ pub type Needs = &'static [(&'static str, &'static [&'static str])];
 #[serde(tag = "type", content = "text", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Fallback {
-    /// This value, which the canonical text therefore omits.
+    /// A fixed default. The canonical text omits a key that has this value.
     Value(&'static str),
-    /// A value that follows from others, as a formula such as `min(t, n - 2)`.
+    /// A default that is computed from other keys. The text documents the formula, such as
+    /// `min(t, n - 2)`.
     Derived(&'static str),
-    /// Nothing: the key must be given.
+    /// There is no default, and the key must be given.
     Required,
-    /// Nothing: the scenario needs no value.
+    /// There is no default, and the key is optional.
     Nothing,
 }
 
-/// What a parameter is about. A canonical text has its keys in this order.
+/// The category of a parameter. The canonical text orders its keys by category, in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ParamRole"))]
 pub enum Role {
-    /// The text itself. These keys are never packed, and change no run.
+    /// Metadata of the text itself: version and checksum. These keys are never compressed, and do
+    /// not affect the run.
     Text,
     /// A whole number on which the cost of a run depends.
     Size,
@@ -71,51 +76,53 @@ pub enum Role {
     Faulty,
     /// What the algorithm does, and when it ends.
     Algorithm,
-    /// Who can reach whom.
+    /// The topology: which nodes are linked.
     Graph,
     /// How long messages take.
     Network,
     /// The fault model and the problem.
     Model,
-    /// Faults beside those of the faulty nodes. A checker chooses them itself.
+    /// Faults other than those of the faulty nodes, such as message loss. The checker chooses these
+    /// itself.
     Fault,
     /// The random seed.
     Seed,
-    /// What is only shown, and changes no run.
+    /// Display settings, such as the title, which do not affect the run.
     Label,
     /// A program or an assignment.
     Code,
 }
 
-/// The most nodes. With this many, a round of votes among neighbours may have a million messages.
+/// The maximum number of nodes. At this size, one round of a vote among neighbours may have a
+/// million messages.
 pub const NODES_MAX: u64 = 10_000;
-/// The latest time of a setting: about eleven days.
+/// The largest time that a setting may have, in ticks: about eleven days.
 pub const TICKS_MAX: Tick = 1_000_000_000_000;
 
-/// A number of rounds.
+/// The parameter type for a number of rounds.
 pub const ROUNDS: ParamType = ParamType::Int { min: 1, max: 10_000 };
-/// A number of nodes, from 1.
+/// The parameter type for a number of nodes that is at least 1.
 pub const NODES: ParamType = ParamType::Int { min: 1, max: NODES_MAX };
-/// A number of nodes, from 0.
+/// The parameter type for a number of nodes that may be 0.
 pub const NODES_OR_NONE: ParamType = ParamType::Int { min: 0, max: NODES_MAX };
-/// Any 64 bits.
+/// The parameter type for a random seed, which may be any 64-bit number.
 pub const SEED: ParamType = ParamType::Int { min: 0, max: u64::MAX };
-/// A probability.
+/// The parameter type for a probability from 0 to 1.
 pub const SHARE: ParamType = ParamType::Share { max: MILLION as u32, step: 1 };
-/// A time, more than 0.
+/// The parameter type for a positive duration.
 pub const DURATION: ParamType = ParamType::Time { min: 1, max: TICKS_MAX };
-/// A count, from 1.
+/// The parameter type for a general count that is at least 1.
 pub const SOME: ParamType = ParamType::Int { min: 1, max: 10_000 };
-/// The names of a switch.
+/// The choices of a parameter that is either on or off.
 pub const SWITCH: &[&str] = &["on", "off"];
 
-/// One of these names.
+/// The parameter type for a choice among the names in `values`.
 pub const fn choice(values: &'static [&'static str]) -> ParamType {
     ParamType::Choice { values }
 }
 
-/// The names in a table of choices, for [`choice`]. [`Settings::chosen`](crate::Settings::chosen)
-/// looks a name up again.
+/// Extracts the names from a table of `(name, meaning)` pairs, for use with [`choice`].
+/// [`Settings::chosen`](crate::Settings::chosen) maps the chosen name back to its meaning.
 pub const fn names<T, const N: usize>(choices: &[(&'static str, T); N]) -> [&'static str; N] {
     let mut names = [""; N];
     let mut index = 0;
@@ -126,7 +133,8 @@ pub const fn names<T, const N: usize>(choices: &[(&'static str, T); N]) -> [&'st
     names
 }
 
-/// A parameter without a unit that always has an effect.
+/// Declares a parameter with no unit and no preconditions. Refine it with the builder methods of
+/// [`Param`].
 pub const fn param(key: &'static str, role: Role, kind: ParamType, default: Fallback) -> Param {
     Param {
         key,
@@ -144,19 +152,19 @@ pub const fn param(key: &'static str, role: Role, kind: ParamType, default: Fall
 }
 
 impl Param {
-    /// Sets what must be chosen for it to have an effect.
+    /// Sets the values that other keys must have for this parameter to have an effect.
     #[must_use]
     pub const fn needs(self, needs: Needs) -> Self {
         Self { needs, ..self }
     }
 
-    /// Sets what its number counts.
+    /// Sets what the parameter's number counts, such as `rounds`.
     #[must_use]
     pub const fn unit(self, unit: &'static str) -> Self {
         Self { unit, ..self }
     }
 
-    /// Sets [other defaults](Self::defaults_with).
+    /// Sets defaults that depend on other keys, as `(other key, its value, default)`.
     #[must_use]
     pub const fn defaults_with(
         self,
@@ -165,25 +173,25 @@ impl Param {
         Self { defaults_with, ..self }
     }
 
-    /// Makes it one of the settings that are shown at first.
+    /// Makes the settings editor show this parameter among the main settings.
     #[must_use]
     pub const fn prominent(self) -> Self {
         Self { prominent: true, ..self }
     }
 
-    /// Sets the key beside which it has no effect.
+    /// Declares that this parameter has no effect if `key` is set.
     #[must_use]
     pub const fn overridden_by(self, key: &'static str) -> Self {
         Self { overridden_by: Some(key), ..self }
     }
 
-    /// Sets the unknown keys for which it is suggested.
+    /// Sets the wrong keys, such as `nodes` for `n`, for which a notice suggests this parameter.
     #[must_use]
     pub const fn guesses(self, guesses: &'static [&'static str]) -> Self {
         Self { guesses, ..self }
     }
 
-    /// The value of a text in the table.
+    /// Parses `text`, one of this parameter's defaults. Panics if the default is invalid.
     pub(crate) fn value(&self, text: &str, python: Python) -> ParamValue {
         self.kind.read(self.key, text, python).expect("a default is a value of its own type")
     }
@@ -194,29 +202,33 @@ impl Param {
     }
 }
 
-/// Lengths are compared first, because that is quick.
+/// The order used for the binary search of keys. Comparing lengths first is faster than comparing
+/// text.
 fn sort_key(key: &str) -> (usize, &str) {
     (key.len(), key)
 }
 
 /// The parameters of all algorithms.
 pub struct ParamTable {
-    /// In the order of the canonical text.
+    /// All parameters, in the order of the canonical text.
     params: Vec<Param>,
-    /// By [`sort_key`], with their defaults. These are read once: a sweep asks millions of times.
+    /// The same parameters ordered by [`sort_key`] for lookup, each with its parsed default.
+    /// Defaults are parsed once, because a sweep looks them up millions of times.
     sorted: Vec<(Param, Option<ParamValue>)>,
-    /// The algorithms that errors name.
+    /// The algorithms that error messages may suggest.
     suggested: Vec<&'static str>,
-    /// Reads the values that are written in Python.
+    /// The parser for values that are written in Python, if there is one.
     pub python: Python,
 }
 
 impl ParamTable {
-    /// The table of the parameters that `algorithms` declare, and of those that all share. An error
-    /// about a key of another algorithm names only those in `suggested`.
+    /// Builds the table from `params`, which the `algorithms` declare, and adds the shared
+    /// parameters. An error about a key of another algorithm mentions only the algorithms in
+    /// `suggested`.
     ///
     /// # Panics
-    /// If a default is no value of its parameter's type.
+    ///
+    /// If a default is not a valid value of its parameter's type.
     pub fn new(
         mut params: Vec<Param>,
         algorithms: &'static [&'static str],
@@ -246,14 +258,14 @@ impl ParamTable {
         self.entry(key, algorithm).map(|(param, _)| param)
     }
 
-    /// A parameter with its usual default.
+    /// Finds an algorithm's parameter by its key, together with its parsed unconditional default.
     pub(crate) fn entry(&self, key: &str, algorithm: &str) -> Option<&(Param, Option<ParamValue>)> {
         let start = self.sorted.partition_point(|(param, _)| sort_key(param.key) < sort_key(key));
         let mut same = self.sorted[start..].iter().take_while(|(param, _)| param.key == key);
         same.find(|(param, _)| param.belongs_to(algorithm))
     }
 
-    /// The role of a key of any algorithm.
+    /// The role of `key` in the first algorithm that has it, or `None` if the key is unknown.
     pub fn role(&self, key: &str) -> Option<Role> {
         self.params.iter().find(|param| param.key == key).map(|param| param.role)
     }

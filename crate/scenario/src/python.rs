@@ -5,7 +5,8 @@
 use crate::InputError;
 use bivouac_sim::Value;
 
-/// The parser, if the caller has one.
+/// An optional Python parser. With `None`, every part of a scenario that contains Python is
+/// rejected.
 pub type Python = Option<&'static dyn PythonParser>;
 
 /// Reads the Python in a scenario. `bivouac_programs::Parser` is the implementation.
@@ -19,10 +20,13 @@ pub trait PythonParser: Sync {
     /// The values of a list such as `a,b` or `['a', 'b']`; `None` unless all are letters.
     fn letters(&self, list: &str) -> Option<Vec<Value>>;
 
-    /// The text of a program, without a byte order mark and with Unix line ends.
+    /// Normalises the source of a program: removes a byte order mark and converts to Unix line
+    /// ends.
     ///
     /// # Errors
-    /// An error about `key` at the first control character.
+    ///
+    /// If the text contains a control character. The error is about `key` and points to the first
+    /// one.
     fn source(&self, key: &str, text: &str) -> Result<String, InputError>;
 
     /// Whether `error` is about an invisible character in a program.
@@ -32,10 +36,10 @@ pub trait PythonParser: Sync {
 /// The arguments of a schedule entry, such as `kind='vote'`.
 #[derive(Debug, Default)]
 pub struct Arguments {
-    /// Their canonical text, without parentheses.
+    /// The arguments in canonical form, without the parentheses.
     pub text: String,
-    /// How many have no name.
+    /// The number of positional arguments.
     pub positional: usize,
-    /// How many have a name.
+    /// The number of keyword arguments.
     pub named: usize,
 }

@@ -1,5 +1,5 @@
-//! Reads, checks and writes the fault schedule. An entry begins with its verb, and small words say
-//! what each number is. `docs/scenarios.md` has its forms.
+//! Parses, validates and writes the text of the fault schedule. An entry starts with a verb, and
+//! keywords label its numbers, as in `drop-0-to-1-msg-3`. `docs/scenarios.md` lists all forms.
 
 use crate::allowed::Allowed;
 use crate::param_types::{ParamValue, id, number};
@@ -13,9 +13,9 @@ use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use std::fmt::Display;
 
 const KEY: &str = "schedule";
-/// The most entries.
+/// The maximum number of entries in a schedule.
 const ENTRIES_MAX: usize = 20_000;
-/// The most characters in the parentheses of an entry.
+/// The maximum number of characters between the parentheses of an entry.
 pub const PAYLOAD_MAX: usize = 4_096;
 
 /// Each verb with examples of its entries.
@@ -39,13 +39,15 @@ const FORMS: [(&str, &str); 14] = [
     ),
 ];
 
-/// What the entries of a scenario may name.
+/// The nodes, values and messages that a scenario has, against which schedule entries are
+/// validated.
 pub struct Limits<'a> {
-    /// The names of the values.
+    /// How values are written: as orders (`r`, `a`) or as letters.
     pub alphabet: Alphabet,
     /// Whether a message may carry no proposal.
     pub proposals: bool,
-    /// What would be allowed in place of a message to a node that the protocol does not have.
+    /// Checks a message key and receiver against the protocol. If the protocol has no such message,
+    /// it returns what would be valid.
     pub message_error: &'a dyn Fn(&MessageKey, NodeId) -> Option<Allowed>,
     /// How many nodes there are, without clients.
     pub n: u32,
@@ -58,7 +60,8 @@ pub struct Limits<'a> {
 }
 
 impl ParamReader<'_> {
-    /// The fault schedule, sorted. Its first bad entry becomes an error.
+    /// Parses the fault schedule and returns its entries in sorted order. If an entry is invalid,
+    /// this reports the first such entry and returns an empty schedule.
     pub fn schedule(&mut self, limits: &Limits) -> Vec<ScheduleEntry> {
         let Some(whole) = self.settings.string(KEY) else { return Vec::new() };
         let alphabet = limits.alphabet;
@@ -103,7 +106,8 @@ pub(crate) fn entries(whole: &str, separator: char) -> impl Iterator<Item = &str
     })
 }
 
-/// What would be allowed in place of an entry that cannot be read.
+/// The hint for an entry that cannot be parsed: examples for its verb, or else the list of all
+/// verbs.
 fn form_of(entry: &str) -> Allowed {
     let known = |word| FORMS.iter().find(|(verb, _)| *verb == word);
     let found = entry.split(['-', '(']).find_map(known);
@@ -115,13 +119,14 @@ fn form_of(entry: &str) -> Allowed {
 struct Words<'a>(&'a [&'a str]);
 
 impl Words<'_> {
-    /// Takes the next word, if `read` can read it.
+    /// Consumes the next word if `read` can parse it, and returns the result.
     fn take<T>(&mut self, read: impl FnOnce(&str) -> Option<T>) -> Option<T> {
         let (first, rest) = self.0.split_first()?;
         read(first).inspect(|_| self.0 = rest)
     }
 
-    /// Takes a small word and the one after it, or neither.
+    /// Consumes the keyword `word` and the value after it, such as `at` and `5ms`. Consumes nothing
+    /// unless both match.
     fn after<T>(&mut self, word: &str, read: impl FnOnce(&str) -> Option<T>) -> Option<T> {
         let [first, second, rest @ ..] = self.0 else { return None };
         (*first == word).then(|| read(second))?.inspect(|_| self.0 = rest)
@@ -135,7 +140,7 @@ impl Words<'_> {
         self.after(word, |text| number(text, 1, max.into())).map(|count| count as u32)
     }
 
-    /// This id and those that follow it.
+    /// Returns `first` followed by all ids that come next, which are consumed.
     fn ids(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
         std::iter::successors(first, |_| self.take(id)).collect()
     }
@@ -148,7 +153,8 @@ impl Words<'_> {
         ids
     }
 
-    /// Which messages of a sender are meant.
+    /// Parses the words that select messages of `sender`: `msg`, `round`, `via`, or `from` and
+    /// `until`.
     fn which(&mut self, sender: NodeId) -> Option<Which> {
         if let Some(number) = self.count("msg", u32::MAX) {
             return Some(Which::Number(number));
@@ -247,12 +253,13 @@ fn on_link(
     Some(ScheduleEntry::On(selector, fault))
 }
 
-/// The key of an injected message. It is of round 1 and phase 1, unless it says otherwise.
+/// Builds the key of an injected message from its selector. Round and phase default to 1.
 fn key_of(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> Option<MessageKey> {
     let which = if which == Which::ALL { Which::Round(1, None) } else { which };
     match (which, alphabet) {
         (Which::Path(path), _) => Some(MessageKey::Path(path)),
-        // Only these rounds of OM(m) have one path for each sender.
+        // In OM(m), only rounds 1 and 2 have a single path per sender, so only they identify a
+        // message.
         (Which::Round(1, None), Alphabet::Orders) => path(&[from]).map(MessageKey::Path),
         (Which::Round(2, None), Alphabet::Orders) => path(&[0, from]).map(MessageKey::Path),
         (Which::Round(round, phase), Alphabet::Letters) => {
@@ -263,7 +270,8 @@ fn key_of(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> Option<
 }
 
 impl Limits<'_> {
-    /// What would be allowed in place of an entry that names a node or value that does not exist.
+    /// Validates `entry`. If it names a node, value or message that does not exist, returns what
+    /// would be valid.
     fn error(&self, entry: &ScheduleEntry) -> Option<Allowed> {
         match entry {
             ScheduleEntry::At(_, action) => self.action_error(action),
@@ -318,7 +326,7 @@ fn id_error(node: NodeId, nodes: u32) -> Option<Allowed> {
     (node >= nodes).then_some(Allowed::IdsUpTo { max: nodes - 1 })
 }
 
-/// An entry as a scenario writes it, before it is escaped.
+/// Formats a schedule entry as scenario text, such as `crash-2-at-5ms`, without percent-encoding.
 pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
     let says = |value: Option<Value>| named("says", value.map(|value| alphabet.name(value)));
     let (words, payload) = match entry {
@@ -357,7 +365,7 @@ pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
     if payload.is_empty() { words } else { format!("{words}({payload})") }
 }
 
-/// The shortest way to name the message with a key, for [`key_of`].
+/// The shortest selector that identifies the message with `key`. This is the inverse of [`key_of`].
 fn which_of(key: &MessageKey) -> Which {
     match (*key, key.round(), key.phase()) {
         (MessageKey::Path(path), 3.., _) => Which::Path(path),
@@ -377,7 +385,7 @@ fn link(Selector { from, to, which }: Selector) -> String {
     format!("-{from}-to-{to}{which}")
 }
 
-/// A small word and its value; nothing without a value.
+/// Formats `-word-value`, or returns an empty string if there is no value.
 fn named(word: &str, value: Option<impl Display>) -> String {
     value.map(|value| format!("-{word}-{value}")).unwrap_or_default()
 }

@@ -1,4 +1,5 @@
-//! The values that a text gives, checked one by one, and their canonical text.
+//! The first stage of validation: parses each value of a scenario's text on its own, and writes the
+//! canonical text.
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, Notice, Reason};
@@ -9,22 +10,25 @@ use crate::{packed, version_1};
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
 
-/// The values that a text gives. Unknown keys are kept as they are.
+/// The parsed `key=value` pairs of a scenario. Getters fall back to the defaults of the parameter
+/// table. Unknown keys are preserved, but have no effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     pub(crate) table: &'static ParamTable,
     algorithm: &'static str,
     given: BTreeMap<&'static str, ParamValue>,
     unknown: Vec<(String, String)>,
-    /// See [`Self::pin`].
+    /// The keys that the canonical text includes even if they have their default value.
     pinned: Vec<&'static str>,
 }
 
-/// The most unknown keys that are kept.
+/// The maximum number of unknown keys that are preserved.
 const UNKNOWN_MAX: usize = 64;
 
 impl Settings {
-    /// Reads a text. `None` if no part of it may be used; then `errors` says why.
+    /// Parses a scenario's text, decompressing it and converting it from version 1 if necessary.
+    /// Invalid values are left out and added to `errors`. Returns `None` if nothing is usable, for
+    /// example because the algorithm is unknown.
     pub fn parse(
         table: &'static ParamTable,
         text: &str,
@@ -57,8 +61,9 @@ impl Settings {
         settings.filter(|_| !errors.iter().any(InputError::refuses_all))
     }
 
-    /// Reads the pairs by the table of their algorithm; `None` if that is missing or unknown. A
-    /// wrong value becomes an error, and its key is left out.
+    /// Parses the pairs with the parameters of the algorithm that they name. Returns `None` if
+    /// `alg` is missing or unknown. An invalid value is reported as an error, and its key is left
+    /// out.
     fn read(
         table: &'static ParamTable,
         pairs: &[Pair],
@@ -83,12 +88,13 @@ impl Settings {
         Some(settings)
     }
 
-    /// The algorithm by name.
+    /// The name of the algorithm, which is the value of `alg`.
     pub fn algorithm(&self) -> &'static str {
         self.algorithm
     }
 
-    /// Changes to an algorithm with the same keys. Defaults that it does not share become given.
+    /// Switches to another algorithm that has the same keys. Where its defaults differ, the current
+    /// values are set explicitly, so that no value changes.
     pub fn change_algorithm(&mut self, algorithm: &'static str) {
         for Param { key, default, .. } in self.params() {
             let differs =
@@ -101,7 +107,7 @@ impl Settings {
         self.put("alg", ParamValue::Word(algorithm));
     }
 
-    /// Whether the algorithm has a key.
+    /// Whether `key` is a parameter of this scenario's algorithm.
     pub fn knows(&self, key: &str) -> bool {
         self.table.find(key, self.algorithm).is_some()
     }
@@ -151,7 +157,7 @@ impl Settings {
         if let Some(allowed) = refusal {
             return Err(InputError::escaped(key, raw, allowed));
         }
-        // The value may be a share such as `5%`, whose sign escapes nothing.
+        // The value may be a percentage such as `5%`, where the final `%` does not start an escape.
         let value = escaped_again(raw)
             .or_else(|| escaped_again(&format!("{}%25", raw.strip_suffix('%')?)))
             .ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
@@ -163,8 +169,8 @@ impl Settings {
         Ok((!key.starts_with("x_")).then(notice))
     }
 
-    /// The key that was probably meant. It or one of its guesses differs in at most a third of the
-    /// letters.
+    /// The known key that the user probably meant by `unknown`. The key, or one of its `guesses`,
+    /// must differ in at most a third of the letters.
     fn nearest_key(&self, unknown: &str) -> Option<&'static str> {
         let distance = |param: &Param| {
             let words = param.guesses.iter().chain([&param.key]);
@@ -174,29 +180,31 @@ impl Settings {
         (3 * distance(nearest) <= unknown.len()).then_some(nearest.key)
     }
 
-    /// What the table allows for one of the algorithm's keys.
+    /// Describes the valid values of `key`, for an error message. Panics if the algorithm has no
+    /// such key.
     pub(crate) fn allowed(&self, key: &str) -> Allowed {
         self.table.find(key, self.algorithm).expect("a key of the algorithm").kind.allowed("")
     }
 
-    /// Sets a key in place of what was given.
+    /// Sets the value of `key`, replacing any previous value.
     pub fn put(&mut self, key: &'static str, setting: ParamValue) {
         self.given.insert(key, setting);
     }
 
-    /// Makes the canonical text keep a given key even if it has its default.
+    /// Makes the canonical text include `key` if it was given, even if its value equals the
+    /// default.
     pub fn pin(&mut self, key: &'static str) {
         if !self.pinned.contains(&key) {
             self.pinned.push(key);
         }
     }
 
-    /// Removes a key, so that it has its default.
+    /// Removes the value of `key`, so that it falls back to its default.
     pub fn forget(&mut self, key: &'static str) {
         self.given.remove(key);
     }
 
-    /// Whether the key was given.
+    /// Whether `key` was set explicitly, as opposed to having its default.
     pub fn has(&self, key: &str) -> bool {
         self.given.contains_key(key)
     }
@@ -220,7 +228,7 @@ impl Settings {
         other.map(|(.., text)| param.value(text, self.table.python)).or_else(|| usual.clone())
     }
 
-    /// A whole number, given or by default.
+    /// The value or default of `key`, if that is an integer.
     pub fn int(&self, key: &str) -> Option<u64> {
         match self.get(key) {
             Some(ParamValue::Int(number)) => Some(number),
@@ -228,7 +236,7 @@ impl Settings {
         }
     }
 
-    /// A time, given or by default.
+    /// The value or default of `key` in ticks, if that is a duration.
     pub fn time(&self, key: &str) -> Option<Tick> {
         match self.get(key) {
             Some(ParamValue::Time(ticks)) => Some(ticks),
@@ -236,7 +244,7 @@ impl Settings {
         }
     }
 
-    /// A share in millionths, given or by default.
+    /// The value or default of `key` in millionths, if that is a share.
     pub fn share(&self, key: &str) -> Option<u64> {
         match self.get(key) {
             Some(ParamValue::Share(share)) => Some(share),
@@ -244,7 +252,7 @@ impl Settings {
         }
     }
 
-    /// A name of a choice, given or by default.
+    /// The value or default of `key`, if that is the name of a choice.
     pub fn word(&self, key: &str) -> Option<&'static str> {
         match self.get(key) {
             Some(ParamValue::Word(word)) => Some(word),
@@ -252,13 +260,14 @@ impl Settings {
         }
     }
 
-    /// What the name that `key` has stands for in `choices`; `None` if that name is not listed.
+    /// Looks up the name chosen for `key` in the table `choices`, and returns its meaning. Returns
+    /// `None` if the name is not listed.
     pub fn chosen<T: Copy>(&self, key: &str, choices: &[(&str, T)]) -> Option<T> {
         let word = self.word(key)?;
         choices.iter().find(|(name, _)| *name == word).map(|&(_, choice)| choice)
     }
 
-    /// The ids given.
+    /// The value of `key`, if that is a list of node ids.
     pub fn ids(&self, key: &str) -> Option<Vec<NodeId>> {
         match self.get(key) {
             Some(ParamValue::Ids(ids)) => Some(ids),
@@ -266,7 +275,7 @@ impl Settings {
         }
     }
 
-    /// Plain text given.
+    /// The value of `key`, if that is a text or a schedule.
     pub fn string(&self, key: &str) -> Option<String> {
         match self.get(key) {
             Some(ParamValue::Text(text) | ParamValue::Schedule(text)) => Some(text),
@@ -274,7 +283,7 @@ impl Settings {
         }
     }
 
-    /// Labels given.
+    /// The value of `key` if that is a list of labels, and otherwise an empty list.
     pub(crate) fn strings(&self, key: &str) -> Vec<String> {
         match self.get(key) {
             Some(ParamValue::Texts(texts)) => texts,
@@ -302,7 +311,7 @@ impl Settings {
     }
 }
 
-/// Whether the checksum, if there is one, is that of the other pairs.
+/// Whether the checksum in the key `c` matches the other pairs. A text without a checksum passes.
 fn checksum_fits(table: &ParamTable, pairs: &[Pair], checksum: fn(&str) -> String) -> bool {
     let Some((_, given)) = pairs.iter().find(|(key, _)| *key == "c") else { return true };
     let covered = pairs.iter().filter(|(key, _)| table.role(key) != Some(Role::Text));
@@ -310,7 +319,7 @@ fn checksum_fits(table: &ParamTable, pairs: &[Pair], checksum: fn(&str) -> Strin
         == checksum(&covered.map(|(key, raw)| format!("{key}={raw}")).collect::<Vec<_>>().join("&"))
 }
 
-/// The algorithm that the pairs name.
+/// Reads the key `alg`. Reports an error and returns `None` if it is missing or unknown.
 fn algorithm(
     table: &ParamTable,
     pairs: &[Pair],
@@ -328,8 +337,8 @@ fn algorithm(
     }
 }
 
-/// Whether a version that the table does not allow is a number, so that a newer program may know
-/// it.
+/// Whether `raw` is a positive integer. An unsupported version of this form is reported as coming
+/// from a newer Bivouac, not as a typo.
 fn is_number(raw: &str) -> bool {
     !raw.starts_with('0') && !raw.is_empty() && raw.bytes().all(|byte| byte.is_ascii_digit())
 }

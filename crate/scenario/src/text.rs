@@ -1,5 +1,6 @@
-//! The scenario's text, `key=value` joined by `&`: splitting, escaping, repairing and the checksum.
-//! The table of parameters knows the meaning of keys and values.
+//! The low-level syntax of a scenario, `key=value` pairs joined by `&`: splitting,
+//! percent-encoding, repairing damaged links, and the checksum. The meaning of keys is defined by
+//! the parameter table.
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, SCENARIO};
@@ -11,15 +12,17 @@ use std::fmt::Write;
 pub enum Source {
     /// The fragment of a share link. It must begin with its version.
     Link,
-    /// A file, an argument, or a line on the command's standard input.
+    /// A file, a CLI argument, or a line of the CLI's standard input. The version may be omitted.
     File,
 }
 
-/// The longest text in bytes: in a link, in a file, and after unpacking.
+/// The maximum length of a scenario's text in bytes, whether in a link, in a file or after
+/// decompression.
 pub const TEXT_MAX: usize = 1024 * 1024;
-/// The most pairs in one text. The table and the unknown keys that are kept are fewer together.
+/// The maximum number of pairs in one text. This exceeds the number of known keys plus preserved
+/// unknown keys, so no valid text reaches it.
 const PAIRS_MAX: usize = 256;
-/// The most characters in one key.
+/// The maximum length of a key, in characters.
 const KEY_LENGTH_MAX: usize = 24;
 
 /// A key and the text after its equals sign, still escaped.
@@ -50,7 +53,8 @@ pub(crate) fn split<'a>(text: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair
     pairs
 }
 
-/// Lower-case letters, digits and `_`, a letter first.
+/// Whether `text` is a well-formed key: a lower-case letter, followed by lower-case letters, digits
+/// or `_`.
 fn is_key(text: &str) -> bool {
     text.starts_with(|c: char| c.is_ascii_lowercase())
         && text.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'))
@@ -83,12 +87,12 @@ pub fn escape(text: &str) -> String {
     escape_all_but(text, b"-_.~,")
 }
 
-/// As [`escape`], but keeps parentheses, quotes and `=`, so that people can read the entries.
+/// Like [`escape`], but keeps parentheses, quotes and `=`, so that schedule entries stay readable.
 pub(crate) fn escape_schedule(text: &str) -> String {
     escape_all_but(text, b"-_.~,()'=")
 }
 
-/// Escapes an item of a list, and also its commas.
+/// Like [`escape`], but also encodes commas, for one item of a comma-separated list.
 pub(crate) fn escape_item(text: &str) -> String {
     escape_all_but(text, b"-_.~")
 }
@@ -104,8 +108,8 @@ fn escape_all_but(text: &str, marks: &[u8]) -> String {
     })
 }
 
-/// The same value, with its last character escaped if it is punctuation, because chat programs
-/// leave that out of a link.
+/// Percent-encodes the last character of `value` if it is punctuation, because chat programs drop
+/// trailing punctuation from links.
 pub(crate) fn with_safe_end(mut value: String) -> String {
     match value.pop() {
         Some(last) if !last.is_ascii_alphanumeric() => {
@@ -122,8 +126,8 @@ pub(crate) fn escaped_again(raw: &str) -> Option<String> {
     Some(with_safe_end(items.collect::<Option<Vec<_>>>()?.join(",")))
 }
 
-/// Characters that other programs and people leave at the end of a link. The last ones are escaped,
-/// as browsers write them.
+/// Punctuation that often gets attached to the end of a pasted link, and is stripped when the link
+/// is repaired. The last entries are the percent-encoded forms that browsers produce.
 const TAILS: [&str; 25] = [
     ")",
     ".",
@@ -151,11 +155,12 @@ const TAILS: [&str; 25] = [
     "%E2%80%9C",
     "%E2%80%99",
 ];
-/// Changes that other programs make inside a link, and the text before the change.
+/// Damage that other programs do inside a link, as `(damaged text, original text)`.
 const CHANGED: [(&str, &str); 13] = [
     ("&amp;", "&"),
     ("\\", ""),
-    // Markdown escapes punctuation. Other backslashes may belong to a program.
+    // Remove only the backslashes that Markdown puts before punctuation. Others may be part of a
+    // Python program.
     ("%5C_", "_"),
     ("%5C&", "&"),
     ("%5C=", "="),
@@ -169,20 +174,21 @@ const CHANGED: [(&str, &str); 13] = [
     ("%C2%AD", ""),
 ];
 
-/// The text without the changes of other programs; `None` if there are none.
+/// Undoes the damage that chat and mail programs do to links. Returns `None` if nothing was
+/// changed.
 pub fn repaired(text: &str) -> Option<String> {
     let mut plain: String = text.lines().map(str::trim).collect();
     for (changed, was) in CHANGED {
         plain = plain.replace(changed, was);
     }
-    // The whole text may have been escaped, with its own separators.
+    // The whole text may have been percent-encoded, including its `&` and `=` separators.
     for (escaped, was) in [("%26", "&"), ("%3D", "=")] {
         if !plain.contains(was) {
             plain = plain.replace(escaped, was).replace(&escaped.to_lowercase(), was);
         }
     }
     let mut whole = plain.as_str();
-    // An entry of the schedule may end with its own parenthesis.
+    // Strip only unbalanced `)`, because a schedule entry may legitimately end with one.
     let mut extra = whole.matches(')').count().saturating_sub(whole.matches('(').count());
     while let Some(shorter) = TAILS.iter().find_map(|tail| whole.strip_suffix(tail)) {
         if whole.ends_with(')') {
@@ -194,15 +200,15 @@ pub fn repaired(text: &str) -> Option<String> {
     (whole.len() < text.len()).then(|| whole.into())
 }
 
-/// What a text may have been before a mail filter escaped it a second time: the filter has changed
-/// either all escapes or only those of spaces. A program may contain `%20` itself, so only the
-/// checksum can confirm one of these texts.
+/// Two guesses at the original of a text that a mail filter has percent-encoded a second time: the
+/// filter changed either all escapes or only those of spaces. A Python program may itself contain
+/// `%20`, so a guess is used only if the checksum confirms it.
 pub fn escaped_once(text: &str) -> [String; 2] {
     [text.replace("%25", "%"), text.replace("%2520", "%20")]
 }
 
-/// The checksum of a text's pairs without `v` and `c`, in their order. It is the hash of the pairs
-/// without their escapes, because browsers and other programs add some.
+/// Computes the checksum of a link from its pairs other than `v` and `c`. The pairs are
+/// percent-decoded first, because browsers and other programs add escapes.
 pub fn checksum(pairs: &str) -> String {
     hash(unescape(pairs).as_deref().unwrap_or(pairs))
 }

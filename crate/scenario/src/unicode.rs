@@ -1,9 +1,8 @@
-//! Facts about characters from the tables of Unicode: how they are composed (NFC), and which ones
-//! are marks on others.
+//! Unicode support for labels: NFC normalisation, and the test for combining marks.
 //!
-//! The tables come from a crate that has a quarter of a megabyte. The page does not need it,
-//! because browsers have the same tables. If the feature `characters` is off, [`set_functions`]
-//! must be called with functions of the browser.
+//! With the feature `characters`, both come from a crate whose tables take a quarter of a megabyte.
+//! The page is built without it, because browsers have the same tables, and must pass the browser's
+//! implementations to [`set_functions`].
 
 #[cfg(feature = "characters")]
 mod tables {
@@ -22,19 +21,19 @@ mod tables {
 mod tables {
     use std::sync::OnceLock;
 
-    /// Composes a text; says whether a character is a mark.
+    /// The pair of functions that normalise a text to NFC and test for a combining mark.
     type Functions = (fn(&str) -> String, fn(char) -> bool);
 
     static FUNCTIONS: OnceLock<Functions> = OnceLock::new();
 
-    /// Sets the functions that compose a text and say whether a character is a mark. Only the first
-    /// call has an effect.
+    /// Installs the functions that normalise a text to NFC and test for a combining mark. Only the
+    /// first call has an effect.
     pub fn set_functions(composed: fn(&str) -> String, is_mark: fn(char) -> bool) {
         FUNCTIONS.get_or_init(|| (composed, is_mark));
     }
 
     pub(crate) fn composed(words: &str) -> String {
-        // ASCII is composed already.
+        // ASCII text is already in NFC.
         match FUNCTIONS.get() {
             Some((composed, _)) if !words.is_ascii() => composed(words),
             _ => words.into(),

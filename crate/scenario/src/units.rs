@@ -1,18 +1,20 @@
-//! Times and shares as people write them: `10ms`, `0.05` and `5%`.
+//! Parses and formats durations and shares in the notation of scenarios: `10ms`, `0.05` and `5%`.
 
 use bivouac_sim::{MILLION, MILLISECOND, Tick};
 
 const SECOND: Tick = 1_000 * MILLISECOND;
-/// The units of time, and how many ticks each has. Of two with the same end, the longer is first.
+/// The time units with their length in ticks. `us` and `ms` come before `s`, which is their suffix.
 const TIMES: [(&str, Tick); 4] =
     [("us", 1), ("ms", MILLISECOND), ("s", SECOND), ("min", 60 * SECOND)];
 
-/// The ticks of a time such as `1.5s`. `None` without a unit, and for a part of a microsecond.
+/// Parses a duration such as `1.5s` into ticks. Returns `None` if the unit is missing, or if the
+/// duration is not a whole number of microseconds.
 pub fn time(text: &str) -> Option<Tick> {
     TIMES.into_iter().find_map(|(unit, ticks)| scaled(text.strip_suffix(unit)?.trim_end(), ticks))
 }
 
-/// A time in milliseconds, or in seconds if it is that long and needs at most three decimals.
+/// Formats ticks as a duration: in seconds if it is at least one second and a whole number of
+/// milliseconds, and otherwise in milliseconds.
 pub fn time_text(ticks: Tick) -> String {
     if ticks >= SECOND && ticks.is_multiple_of(MILLISECOND) {
         format!("{}s", decimal(ticks, SECOND))
@@ -21,7 +23,8 @@ pub fn time_text(ticks: Tick) -> String {
     }
 }
 
-/// The millionths of a number such as `0.05`, `5%` or `30`. `None` for a part of a millionth.
+/// Parses a number such as `0.05`, `5%` or `30` into millionths. Returns `None` if it is not a
+/// whole number of millionths.
 pub fn millionths(text: &str) -> Option<u64> {
     match text.strip_suffix('%') {
         Some(percent) => scaled(percent.trim_end(), MILLION / 100),
@@ -29,12 +32,13 @@ pub fn millionths(text: &str) -> Option<u64> {
     }
 }
 
-/// Millionths as a decimal number.
+/// Formats millionths as a decimal number, for example 50,000 as `0.05`.
 pub fn millionths_text(millionths: u64) -> String {
     decimal(millionths, MILLION)
 }
 
-/// A decimal number times a factor, if that is a whole number.
+/// Parses the decimal number `text` and multiplies it by `factor`. Returns `None` unless the
+/// product is an exact integer.
 fn scaled(text: &str, factor: u64) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let digits = [whole, fraction].concat();
@@ -44,7 +48,8 @@ fn scaled(text: &str, factor: u64) -> Option<u64> {
     product.is_multiple_of(divisor).then(|| (product / divisor).try_into().ok())?
 }
 
-/// A quotient by a power of ten, without zeros at its end.
+/// Formats `number / divisor` as a decimal without trailing zeros. `divisor` must be a power of
+/// ten.
 fn decimal(number: u64, divisor: u64) -> String {
     let places = divisor.ilog10() as usize;
     let text = format!("{}.{:0places$}", number / divisor, number % divisor);

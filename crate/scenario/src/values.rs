@@ -4,24 +4,26 @@ use bivouac_sim::{NO_PROPOSAL, TAMPERED, VALUES_MAX, Value};
 use std::borrow::Cow;
 use std::sync::LazyLock;
 
-/// The most different values of a run. The engine reserves the greatest indices.
+/// The maximum number of distinct values in a run. Higher indices are reserved for the engine's
+/// markers.
 pub const TABLE_MAX: usize = 250;
 
-/// The name of a value in reports: a letter, or a literal of Python such as `7` or `'yes'`.
+/// The name of a value in reports: a letter, or a Python literal such as `7` or `'yes'`.
 pub type ValueName = Cow<'static, str>;
 
-/// The default order, and what silence counts as.
+/// The generals' order to retreat. It is the default order, which is assumed when a message is
+/// missing.
 pub const RETREAT: Value = Value(0);
 
-/// The other order.
+/// The generals' order to attack.
 pub const ATTACK: Value = Value(1);
 
-/// How values are called in a scenario's text.
+/// The naming scheme for values in a scenario's text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Alphabet {
     /// `r` and `a`: retreat and attack.
     Orders,
-    /// `a`, `b`, `c` and so on, after `h` `v9`, `v10` and so on, and `u` for no proposal.
+    /// The letters `a` to `h`, followed by `v9`, `v10` and so on. `u` means "no proposal".
     Letters,
 }
 
@@ -29,12 +31,13 @@ const ORDERS: [&str; 2] = ["r", "a"];
 
 const LETTERS: [&str; VALUES_MAX as usize] = ["a", "b", "c", "d", "e", "f", "g", "h"];
 
-/// The names after the letters. Only programs have so many values.
+/// The names `v9`, `v10` and so on, for values beyond the letters. Only Python programs have that
+/// many.
 static NUMBERED: LazyLock<Vec<String>> =
     LazyLock::new(|| (LETTERS.len() + 1..=TABLE_MAX).map(|number| format!("v{number}")).collect());
 
 impl Alphabet {
-    /// The names, by number.
+    /// The single-letter names, indexed by value.
     pub fn names(self) -> &'static [&'static str] {
         match self {
             Self::Orders => &ORDERS,

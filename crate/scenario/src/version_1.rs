@@ -1,7 +1,8 @@
-//! Turns a text of version 1 into one of version 2. No other module knows the old keys.
+//! Converts a scenario from version 1 of the format to version 2, so that old links still open. No
+//! other module knows the old keys.
 //!
-//! Version 1 had dots in lists, times in ticks, and shares per mille. What cannot be converted
-//! stays as it is, and so gets the error of version 2.
+//! Version 1 separated list items with dots, and gave times in ticks and shares in thousandths.
+//! Anything that cannot be converted is left unchanged, and the version 2 parser then reports it.
 
 use crate::pairs::first_line;
 use crate::param_reader::chosen_ids;
@@ -12,7 +13,7 @@ use crate::{Allowed, Notice, P2PSIMPY, ParamType};
 use bivouac_sim::NodeId;
 use bivouac_sim::network::topology::client_draws;
 
-/// Each old key with the one that has its task now.
+/// Each version 1 key with the version 2 key that replaces it.
 #[rustfmt::skip]
 const RENAMED: &[(&str, &str)] = &[
     ("bad", "faulty"), ("t_pm", "t"), ("pick", "faulty"), ("adv", "strategy"), ("do", "schedule"),
@@ -27,7 +28,7 @@ const RENAMED: &[(&str, &str)] = &[
     ("block_fanout", "fanout"), ("block_ttl", "ttl"), ("hello", "network"), ("validate", "network"),
 ];
 
-/// The old keys without a successor.
+/// The version 1 keys that have no equivalent in version 2.
 #[rustfmt::skip]
 const GONE: &[&str] = &[
     "then", "then_adv", "then_m", "then_f", "then_rounds", "order_seed", "links", "rewire_pm",
@@ -37,7 +38,7 @@ const GONE: &[&str] = &[
     "overdraft", "mine_sd", "valid", "block_max", "shop", "lead", "give_up", "copies", "receipts",
 ];
 
-/// Each old key and word with its new word.
+/// Renamed values, as `(version 1 key, old value, new value)`.
 #[rustfmt::skip]
 const WORDS: &[(&str, &str, &str)] = &[
     ("alg", "benor", "ben-or"), ("adv", "scripted", "honest"), ("adv", "cell", "course"),
@@ -51,18 +52,20 @@ const WORDS: &[(&str, &str, &str)] = &[
     ("downtime", "list", "0"), ("pick", "last", ""),
 ];
 
-/// The algorithms whose programs have changed.
+/// The library algorithms whose Python programs have changed since version 1, so their runs may
+/// differ.
 const REWRITTEN: &[&str] = &["ben-or", "consistency", "missing-line", "raft", "signed-messages"];
 
-/// What is allowed in place of an old key in a new text; `None` if it is no old key.
+/// The hint for a version 1 key that appears in a version 2 text: its new name, or that it was
+/// removed. Returns `None` if `key` is not a version 1 key.
 pub(crate) fn successor(key: &str) -> Option<Allowed> {
     let renamed =
         RENAMED.iter().find(|(old, _)| *old == key).map(|&(_, to)| Allowed::Renamed { to });
     renamed.or(GONE.contains(&key).then_some(Allowed::Nothing))
 }
 
-/// Whether these pairs are of version 1. Early links have a version of the rules, which goes with
-/// their checksum.
+/// Returns whether the pairs are in version 1. Early links also had a rules version `e`, which is
+/// removed here together with their checksum.
 pub(crate) fn recognise(pairs: &mut Vec<Pair>) -> bool {
     let is_old = pairs.first() == Some(&("v", "1"));
     if is_old && pairs.iter().any(|(key, _)| *key == "e") {
@@ -71,7 +74,8 @@ pub(crate) fn recognise(pairs: &mut Vec<Pair>) -> bool {
     is_old
 }
 
-/// The text of version 2. If its run may differ, a notice says why.
+/// Converts version 1 pairs to a version 2 text. If the run may differ from the original, this adds
+/// a notice that lists the affected settings.
 pub(crate) fn convert(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
     let pairs = pairs[1..].iter().filter(|(key, raw)| *key != "c" && !raw.is_empty());
     let pairs = pairs.map(|&(key, raw)| (key, raw.into())).collect();
@@ -81,7 +85,7 @@ pub(crate) fn convert(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
     if ["gossip", "lottery"].contains(&&*algorithm) {
         old.payments(algorithm == "lottery");
     }
-    // A frozen state did not end such a vote.
+    // With random tie-breaking, version 1 did not end a vote whose state had stopped changing.
     if old.get("tie") == Some("random") && algorithm != "om" {
         old.differences.push("tie=random".into());
     }
@@ -96,7 +100,8 @@ pub(crate) fn convert(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
     new.fold("v=2".into(), |text, pair| format!("{text}&{pair}"))
 }
 
-/// One pair, as far as it does not depend on others.
+/// Converts one version 1 pair to `key=value` in version 2, for all changes that do not depend on
+/// other keys.
 fn pair(key: &str, raw: &str) -> String {
     let share =
         |factor: u64| raw.parse::<u32>().ok().map(|it| millionths_text(u64::from(it) * factor));
@@ -122,14 +127,15 @@ fn time(ticks: &str) -> String {
     ticks.parse().map_or_else(|_| ticks.into(), time_text)
 }
 
-/// A program with the settings of its first line converted.
+/// Converts the settings in the `# bivouac:` line of a Python program to version 2.
 fn program(text: &str) -> String {
     let old =
         first_line(text).split_whitespace().filter_map(|word| Some((word, word.split_once('=')?)));
     old.fold(text.into(), |text, (word, (key, raw))| text.replacen(word, &pair(key, raw), 1))
 }
 
-/// Old pairs that are being changed, and the settings among them that version 2 does not have.
+/// The state of a conversion: the version 1 pairs being rewritten, and the settings found so far
+/// that version 2 cannot reproduce exactly (`differences`).
 struct Old<'a> {
     pairs: Vec<(&'a str, String)>,
     differences: Vec<String>,
@@ -159,15 +165,16 @@ impl<'a> Old<'a> {
         self.pairs.push((key, value.into()));
     }
 
-    /// Writes out an old default, and returns the value of the key.
+    /// Sets `key` to its version 1 `default` if it is missing, and returns the key's value.
     fn keep(&mut self, key: &'a str, default: &str) -> String {
         let value = self.take(key, default);
         self.set(key, &value);
         value
     }
 
-    /// Removes a key. It is a difference unless it has one of the values `same`. If the link does
-    /// not have the key, the difference is a default of its algorithm, so that is named.
+    /// Removes `key`, and records a difference unless its value (or else `default`) is in `same`.
+    /// If the link did not set the key, the difference comes from a default, so the algorithm is
+    /// named instead.
     fn drop_unless(&mut self, key: &str, default: &str, same: &[&str]) {
         let is_given = self.get(key).is_some();
         let value = self.take(key, default);
@@ -181,20 +188,22 @@ impl<'a> Old<'a> {
         }
     }
 
-    /// Notes a difference once.
+    /// Records a setting that version 2 cannot reproduce, unless it is already listed.
     fn differ(&mut self, difference: String) {
         if !self.differences.contains(&difference) {
             self.differences.push(difference);
         }
     }
 
-    /// Changes a value that is a difference.
+    /// Replaces the value of `key` with the `nearest` one in version 2, and records that as a
+    /// difference.
     fn replace(&mut self, key: &'a str, nearest: &str) {
         self.drop_unless(key, "", &[""]);
         self.set(key, nearest);
     }
 
-    /// Returns the old name of the algorithm, and settles keys that have become one.
+    /// Converts the algorithm and merges keys that became one in version 2. Returns the algorithm's
+    /// old name.
     fn algorithm(&mut self) -> String {
         let name = self.get("alg").unwrap_or_default().to_owned();
         if let Ok(receipts @ 1..) = self.take("receipts", "0").parse::<u64>() {
@@ -208,11 +217,12 @@ impl<'a> Old<'a> {
         } else if REWRITTEN.contains(&&*name) {
             self.replace("alg", &name);
         }
-        // A message could make several hops in one round.
+        // In version 1, a message could make several hops in one round, so programs with rounds may
+        // differ.
         if self.get("py").is_some_and(|program| program.contains("end_round")) {
             self.differences.push("end_round".into());
         }
-        // With the first of each two, the second had no effect.
+        // In each of these pairs of keys, the first one overrode the second in version 1.
         for (first, second) in
             [("problem", "promise"), ("domain", "values"), ("p_ppm", "p_pm"), ("bad", "pick")]
         {
@@ -261,7 +271,8 @@ impl<'a> Old<'a> {
         );
     }
 
-    /// Gossip and the lottery. Their network and their client have constants now.
+    /// Converts the settings of gossip and the lottery. Many settings of their network and client
+    /// became constants in version 2.
     fn payments(&mut self, is_lottery: bool) {
         let is_course = self.get("loc") == Some("course");
         let of_network = |ideal, course| [if is_course { course } else { ideal }];
@@ -313,7 +324,7 @@ impl<'a> Old<'a> {
         }
     }
 
-    /// Returns the kind of the client.
+    /// Converts the settings of the client that makes payments, and returns the kind of client.
     fn client(&mut self, is_course: bool, is_lottery: bool) -> String {
         if self.get("clients") == Some("0") || self.get("produce_count") == Some("0") {
             self.pairs.retain(|(key, _)| !key.starts_with("produce_") && *key != "ties");
@@ -353,7 +364,8 @@ impl<'a> Old<'a> {
     }
 
     fn lottery(&mut self, service: &str, has_client: bool) {
-        // Miners stopped at `blocks`, and caught up in another way.
+        // Every lottery differs: in version 1, miners stopped at `blocks` and caught up in another
+        // way.
         self.differ("alg=lottery".into());
         self.keep("mine_mean", "1500000");
         if self.get("mine") == Some("normal") {
@@ -363,7 +375,7 @@ impl<'a> Old<'a> {
         if let Some("two_blocks" | "censor") = self.get("adv") {
             self.replace("adv", "honest");
         }
-        // Payments and blocks have one fanout and one time to live now.
+        // In version 2, payments and blocks share one fanout and one time to live.
         for (key, default, of_blocks, block_default) in
             [("fanout", "3", "block_fanout", "6"), ("ttl", "4", "block_ttl", "3")]
         {
@@ -379,7 +391,8 @@ impl<'a> Old<'a> {
                 self.set(key, &value);
             }
         }
-        // The merchant ships when a payment is confirmed. Only the double spend depends on that.
+        // In version 2 the merchant ships once a payment is confirmed, so `ship` and `confirm`
+        // merge. Only the double-spend attack depends on `ship`.
         let is_private = self.get("adv") == Some("private");
         let (kept, other) = if is_private { ("ship", "confirm") } else { ("confirm", "ship") };
         let depth = self.take(kept, if is_private { "2" } else { "6" });
@@ -387,7 +400,8 @@ impl<'a> Old<'a> {
         self.set("confirm", &depth);
     }
 
-    /// The mean of each round trip becomes the latency. The client's region is left out.
+    /// Converts the round-trip distributions in `lat` to fixed latencies of half their mean. The
+    /// client's region is dropped.
     fn latency(&mut self) {
         let trips = self.take("lat", "");
         let trips: Vec<Vec<u64>> = trips
@@ -419,7 +433,8 @@ impl<'a> Old<'a> {
         }
     }
 
-    /// Makes one schedule of the four old ways to write faults.
+    /// Merges the four version 1 keys for faults (`do`, `say`, `part`, `down_list`) into one
+    /// schedule.
     fn schedule(&mut self, algorithm: &str) {
         let mut faulty = self.faulty();
         let mut list = |key| unescape(&self.take(key, "")).unwrap_or_default();
@@ -427,7 +442,7 @@ impl<'a> Old<'a> {
         let mut old: Vec<&str> = entries(&old, '.').filter(|it| !it.is_empty()).collect();
         old.sort_by_key(|entry| entry.split('-').next().and_then(|tick| tick.parse::<u64>().ok()));
         let mut new: Vec<String> = old.iter().map(|it| entry(it, algorithm, &mut faulty)).collect();
-        // A lie had no effect while its sender was honest.
+        // In version 1, a scripted lie had no effect while its sender was honest.
         if !lies.is_empty() && old.iter().any(|entry| entry.contains("-turn-")) {
             self.differences.push("say".into());
         }
@@ -470,7 +485,8 @@ impl<'a> Old<'a> {
     }
 }
 
-/// An entry of `do`. `faulty` are the Byzantine nodes before it, and then after it.
+/// Converts one entry of the version 1 key `do`. `faulty` lists the currently Byzantine nodes, and
+/// is updated if the entry turns one.
 fn entry(old: &str, algorithm: &str, faulty: &mut Vec<NodeId>) -> String {
     let (head, payload) = old.split_at(old.find('(').unwrap_or(old.len()));
     let words: Vec<&str> = head.split('-').collect();
@@ -509,7 +525,8 @@ fn entry(old: &str, algorithm: &str, faulty: &mut Vec<NodeId>) -> String {
     new + payload
 }
 
-/// The link and the value of a message, which was named by its path or by its round and phase.
+/// Converts a version 1 message reference, given by path or by round and phase, into a version 2
+/// selector and the message's value.
 fn message<'a>(words: &[&'a str], algorithm: &str) -> Option<(String, &'a str)> {
     let [name @ .., from, to, value] = words else { return None };
     let which = match (algorithm, name) {

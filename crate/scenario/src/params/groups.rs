@@ -1,4 +1,4 @@
-//! The parameters that all protocols have, or several.
+//! Declarations of the parameters that all or several protocols share.
 
 use super::Fallback::{Derived, Nothing, Required, Value};
 use super::Role::{Algorithm, Fault, Faulty, Graph, Label, Network, Seed, Size, Text};
@@ -6,42 +6,44 @@ use super::{DURATION, NODES, NODES_MAX, Param, ROUNDS, SEED, SHARE, TICKS_MAX, c
 use crate::network::{GraphKind, P2PSIMPY};
 use crate::param_types::ParamType;
 
-/// How many nodes there are.
+/// The parameter `n`: the number of nodes.
 pub const N: Param =
     param("n", Size, NODES, Required).unit("nodes").prominent().guesses(&["nodes", "generals"]);
 
-/// What the faulty nodes may do, and what they do by default.
+/// Declares the parameter `strategy`, which chooses what faulty nodes do, with the given choices
+/// and default.
 pub const fn strategy(names: &'static [&'static str], default: &'static str) -> Param {
     let param = param("strategy", Faulty, choice(names), Value(default));
     param.prominent().guesses(&["adversary", "attack", "behaviour", "behavior"])
 }
 
-/// The time limit of a run.
+/// The parameter `until`: the time limit of a run.
 pub const UNTIL: Param =
     param("until", Algorithm, DURATION, Nothing).guesses(&["duration", "time", "limit"]);
 
-/// The number of nodes, and the limits of a run in rounds and in time.
+/// The parameters `n`, `rounds` and `until`: the number of nodes, and the limits of a run.
 pub const SIZE_AND_LIMITS: &[Param] =
     &[N, param("rounds", Algorithm, ROUNDS, Value("1000")).unit("rounds"), UNTIL];
 
-/// What each node holds at the start.
+/// The parameters `inputs` and `shares`, which set each node's input value.
 pub const INPUTS: &[Param] = &[param("inputs", Algorithm, ParamType::Values, Nothing), SHARES];
 
-/// How likely each value is as a random input.
+/// The parameter `shares`: the relative probability of each value when inputs are drawn at random.
 pub const SHARES: Param =
     param("shares", Algorithm, ParamType::Weights, Nothing).overridden_by("inputs");
 
-/// A graph in which everybody reaches everybody.
+/// The parameter `graph` for algorithms that only work on a complete graph.
 pub const COMPLETE_GRAPH: &[Param] =
     &[param("graph", Graph, choice(&["complete"]), Value("complete"))];
 
-/// Any graph. It goes together with [`GRAPH_DETAILS`].
+/// Declares the parameter `graph` for algorithms that work on any topology. Use it together with
+/// [`GRAPH_DETAILS`].
 pub const fn graph(default: &'static str) -> Param {
     let param = param("graph", Graph, choice(GraphKind::NAMES), Value(default));
     param.overridden_by("edges").guesses(&["topology"])
 }
 
-/// The further parameters of any graph.
+/// The parameters that refine `graph`: edge probability, degree, explicit edges and seed.
 #[rustfmt::skip]
 pub const GRAPH_DETAILS: &[Param] = &[
     param("p", Graph, SHARE, Value("0.4")).needs(&[("graph", &["random"])]).overridden_by("edges"),
