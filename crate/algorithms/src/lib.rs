@@ -1,8 +1,8 @@
-//! The algorithms that are written in Rust, one in each folder. The lottery uses the nodes of
-//! gossip, and Ben-Or the votes of neighbours. `tests/core/architecture.rs` allows no other import
-//! between folders.
+//! The algorithms that are implemented in Rust, one per module. The lottery reuses the nodes of
+//! `gossip`, and Ben-Or reuses the vote counting of `neighbours`. `tests/core/architecture.rs`
+//! allows no other import between these modules.
 //!
-//! Three generals are too few for one traitor:
+//! This example shows that three generals cannot tolerate one traitor:
 //!
 //! ```
 //! use bivouac_algorithms::generals::{OmReport, OralMessages};

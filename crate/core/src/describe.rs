@@ -1,5 +1,5 @@
-//! Everything that a scenario can contain, as data: for the editor, and for people who write
-//! scenarios.
+//! A machine-readable description of all algorithms, parameters and measures. The page's settings
+//! editor and the CLI's help are built from it.
 
 use crate::REGISTRY;
 use bivouac_protocol::report::Measure;
@@ -8,7 +8,7 @@ use bivouac_scenario::params::Param;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Everything that a scenario can contain.
+/// All algorithms, parameters and measures that a scenario or report can contain.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Description {
@@ -20,7 +20,7 @@ pub struct Description {
     pub library: BTreeMap<&'static str, &'static str>,
     /// The parameters, in the order of the canonical text.
     pub params: &'static [Param],
-    /// Further measures that a report may have.
+    /// The algorithm-specific measures that a report may contain.
     pub measures: &'static [Measure],
 }
 

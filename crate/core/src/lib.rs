@@ -1,7 +1,12 @@
-//! Deterministic simulation of distributed agreement: a scenario in, a trace out.
+//! The Bivouac library: deterministic simulation of consensus algorithms. This crate holds the list
+//! of all protocols, and re-exports what the CLI and the page need from the other crates.
 //!
 //! A scenario, its seed included, determines the trace byte for byte, on every machine. Nothing
 //! here reads a clock, a file or the order of a hash map.
+//!
+//! Long work is done in slices. A run, a check, the grading of an assignment and a lesson's
+//! question each have a method `advance` that takes a budget, so the caller can show progress or
+//! cancel between slices. No result depends on the size of the slices or on the number of threads.
 //!
 //! ```
 //! use bivouac::{REGISTRY, Run};
@@ -43,7 +48,7 @@ pub use bivouac_analysis::questions;
 pub use bivouac_programs as programs;
 pub use bivouac_protocol::rounding;
 
-/// The text of scenarios, and what it describes.
+/// Parsing and validation of scenarios.
 pub mod scenario {
     pub use bivouac_protocol::cost;
     pub use bivouac_protocol::scenario::{Reading, Scenario};
@@ -53,7 +58,7 @@ pub mod scenario {
     };
 }
 
-/// The record of a run, and its buffer for the page.
+/// The trace of a run, and its encoding as a buffer for the page.
 pub mod trace {
     pub use bivouac_protocol::encode;
     pub use bivouac_sim::trace::*;

@@ -6,18 +6,19 @@ use bivouac_programs::{LIBRARY, OWN_PROGRAM, Parser};
 use bivouac_protocol::{Protocol, Registry};
 use std::sync::LazyLock;
 
-/// The algorithms that agree on one value, in the order in which people choose between them.
+/// The algorithms that agree on one value, in the order in which they are offered to the user.
 static ONE_VALUE: &[&dyn Protocol] =
     &[&generals::OralMessages, &neighbours::MAJORITY, &neighbours::NEIGHBOURS, &ben_or::BenOr];
 
 static PAYMENTS: &[&dyn Protocol] = &[&gossip::Gossip, &lottery::Lottery];
 
-/// All protocols of Bivouac. Whatever reads the text of a scenario takes it.
+/// All protocols of Bivouac. Pass this registry to any function that parses a scenario.
 pub static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {
     let library: Vec<_> = LIBRARY.iter().map(|program| program as &dyn Protocol).collect();
     Registry::new(&[ONE_VALUE, &[&OWN_PROGRAM], PAYMENTS].concat(), &library, Some(&Parser))
 });
 
-/// Only the algorithms in Rust, for the page's small core. It refuses scenarios that contain Python.
+/// Only the algorithms written in Rust, for the page's small WebAssembly build. It rejects
+/// scenarios that contain Python.
 pub static REGISTRY_WITHOUT_PROGRAMS: LazyLock<Registry> =
     LazyLock::new(|| Registry::new(&[ONE_VALUE, PAYMENTS].concat(), &[], None));

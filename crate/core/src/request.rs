@@ -1,10 +1,10 @@
-//! What the page can ask of the core. `crate/wasm` answers.
+//! The requests that the page can send to the core. `crate/wasm` answers them.
 
 use crate::check::Series;
 use serde::Deserialize;
 
-/// In JavaScript, an object with one property, such as `{ run: { text } }`. `text` is a scenario.
-/// A fraction of a `tick` is dropped.
+/// A request from the page. In JavaScript it is an object with one property, such as
+/// `{ run: { text } }`. A field `text` is a scenario, and a fractional `tick` is rounded down.
 #[derive(Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -12,34 +12,39 @@ use serde::Deserialize;
 pub enum Request {
     /// All algorithms, settings and measures.
     Describe {},
-    /// Checks a scenario. A text from a file need not begin with its version.
+    /// Validates a scenario and returns its preview. With `file`, the text need not start with its
+    /// version.
     Parse { text: String, file: bool },
     /// Runs a scenario and records its trace.
     Run { text: String },
-    /// The series of a check that begins with the run of this number.
+    /// Plans a check as a list of series (batches of runs), starting with the run number `from`.
     CheckPlan { from: u32 },
-    /// Searches one of them.
+    /// Searches one series of a check. Different workers can search different series in parallel.
     CheckSeries { text: String, series: Series },
-    /// Does the rest of the check that has these series, or as little as possible if it is stopped.
+    /// Completes a check from its searched `series` and returns the report. With `is_stopped`, it
+    /// does as little further work as possible.
     Check { text: String, series: Vec<Series>, is_stopped: bool },
     /// The assignments that come with Bivouac, each with its name.
     Assignments {},
     /// Reads an assignment: its TOML, or the name of one that comes with Bivouac.
     Assignment { source: String },
-    /// Grades a program in the case with this index.
+    /// Grades `program` on the case with the index `case` of the assignment `source`.
     Grade { source: String, case: usize, program: String },
-    /// What reports a general of the last run has at a moment, and their majorities.
+    /// The tree of reports and majorities that general `node` of the last run has at `tick`.
     ReportTree { tick: f64, node: u32 },
-    /// What a node's program did in its last call up to a moment. Null stands for any node.
+    /// What the program of `node` did in its last handler call up to `tick`. A null `node` means
+    /// any node.
     ProgramCall { tick: f64, node: Option<u32> },
     /// The scenarios of the cells of a sweep. An axis is a text such as `n=4,7,10`.
     Cells { text: String, axes: Vec<String> },
-    /// The seed and the value of a fact for the runs from `from` up to, not including, `to`.
+    /// Runs the samples numbered `from..to` of a scenario, and returns the seed and the value of
+    /// `fact` for each.
     Sample { text: String, fact: String, from: u32, to: u32 },
-    /// Sums up such runs: as the share of the value `marked`, or else as their mean.
+    /// Summarises the results of `Sample`: as the share of runs with the value `marked`, or else as
+    /// their mean.
     RunSet { text: String, fact: String, marked: Option<String>, runs: Vec<(String, String)> },
-    /// A question of a lesson about a scenario.
+    /// Computes the answer to a lesson's question about a scenario.
     Question { question: String, text: String },
-    /// A new seed.
+    /// Draws a fresh random seed from the system's random source.
     RandomSeed {},
 }

@@ -22,7 +22,8 @@ impl TypeVisitor for Declarations {
     }
 }
 
-/// The types that the page sends or gets as a whole. Their parts are found by themselves.
+/// The top-level types that the page sends or receives. The types of their fields are found
+/// automatically.
 type Roots = (
     (crate::Request, crate::describe::Description, preview::Preview, encode::Header),
     (protocol::report::Report, protocol::run::Progress, programs::ProgramCall),

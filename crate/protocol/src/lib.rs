@@ -116,8 +116,9 @@ pub trait Protocol: Sync {
 
     // The other methods have defaults.
 
-    /// Rewrites the settings into their canonical form before [`Self::configure`] reads them. For
-    /// example, an unchanged copy of a library program is replaced with that algorithm's name.
+    /// Rewrites the settings into their canonical form before they are validated, and may change
+    /// the algorithm. For example, a library algorithm whose program was edited becomes the user's
+    /// own program, and an unchanged copy of the program is dropped.
     fn normalize(&self, _reader: &mut ParamReader) {}
 
     /// The clients of a run; by default none.

@@ -1,5 +1,5 @@
-//! Gives the core functions of the browser that know Unicode, and the browser the message of a
-//! panic.
+//! Connects the core to the browser at start-up: installs the browser's Unicode functions, and
+//! turns panics into JavaScript exceptions.
 
 use bivouac::scenario::unicode;
 use js_sys::{JsString, RegExp};

@@ -1,6 +1,9 @@
-//! The boundary between the core and JavaScript. Requests and answers are plain objects, and the
-//! trace of a run is one `ArrayBuffer`. [`serve`](worker::serve) answers them in a worker, [`call`]
-//! without one.
+//! The WebAssembly interface between the core and JavaScript. Requests and answers are plain
+//! objects, and the trace of a run is one `ArrayBuffer`. [`serve`](worker::serve) answers requests
+//! in a web worker, and [`call`] answers them synchronously.
+//!
+//! The site ships two builds of this crate. The feature `small` leaves out Python programs and the
+//! analysis, and the page uses that build until a request needs the full one.
 
 pub mod browser;
 mod messages;
@@ -17,13 +20,15 @@ use session::{SESSION, Session, SliceResult};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// How much a run or a search does between two looks at the memory.
+/// The budget of one slice in [`call`], in events. Memory use is checked between slices.
 const AMOUNT: u32 = 100_000;
 
-/// Answers a request and returns when a run or a search is over. For scripts that have no worker.
+/// Answers a request synchronously, blocking until a run or a search is over. This is for scripts
+/// that have no worker.
 ///
 /// # Errors
-/// An `Error` with the properties of `EngineFailure`.
+///
+/// Throws an `Error` with the properties of `EngineFailure`.
 #[wasm_bindgen(skip_typescript)]
 pub fn call(request: JsValue) -> Result<JsValue, JsValue> {
     let request = serde_wasm_bindgen::from_value(request)?;

@@ -7,12 +7,12 @@ use serde_wasm_bindgen::{Serializer, preserve};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// What a page sends.
+/// A message from the page to the worker.
 #[derive(Deserialize)]
 pub(crate) struct PageMessage {
-    /// The answer has the same id.
+    /// The id of the request, which the worker repeats in its responses.
     pub(crate) id: u32,
-    /// `None` cancels the job `id`.
+    /// The request, or `None` to cancel the job that has this `id`.
     pub(crate) request: Option<Request>,
 }
 
@@ -69,11 +69,11 @@ export type Response =
 export function call<R extends Request>(request: R): AnswerTo<R>;
 "#;
 
-/// What a worker sends.
+/// A message from the worker to the page.
 #[derive(Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub(crate) enum Response {
-    /// It has started.
+    /// The worker has started and accepts requests.
     Ready,
     /// How far a run or a search has come.
     Progress {
@@ -87,11 +87,11 @@ pub(crate) enum Response {
         #[serde(serialize_with = "preserve::serialize")]
         value: JsValue,
     },
-    /// Why there is no answer.
+    /// The request `id` failed or was cancelled.
     Failure { id: u32, error: Failure },
 }
 
-/// The answer to `run`.
+/// The answer to a `run` request: the encoded trace and the report.
 #[derive(Serialize)]
 pub(crate) struct RunAnswer<R> {
     #[serde(serialize_with = "preserve::serialize")]
@@ -99,7 +99,7 @@ pub(crate) struct RunAnswer<R> {
     pub(crate) report: R,
 }
 
-/// Why there is no answer.
+/// The reason why a request failed, with an error code and any errors in the scenario.
 #[derive(Serialize)]
 pub(crate) struct Failure {
     code: &'static str,
@@ -112,7 +112,7 @@ impl Failure {
         Self { code, message: message.into(), errors: Vec::new() }
     }
 
-    /// An error in the calling code, which no scenario can cause.
+    /// Creates the failure for a bug in the calling code, as opposed to an error in a scenario.
     pub(crate) fn misuse(message: &str) -> Self {
         Self::new("E_CALL", message)
     }
@@ -132,8 +132,8 @@ impl From<InputError> for Failure {
     }
 }
 
-/// A plain object. A missing value is `null`, and a map has its keys as properties. The core's
-/// types have numbers above 2^53 as text already.
+/// Converts `value` to a plain JavaScript object, with `null` for `None` and maps as objects. The
+/// core's types already serialize numbers above 2^53 as strings.
 pub(crate) fn to_js(value: &impl Serialize) -> JsValue {
     value.serialize(&Serializer::json_compatible()).expect("the core's types have plain forms")
 }

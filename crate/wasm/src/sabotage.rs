@@ -6,7 +6,7 @@ use std::hint::black_box;
 /// How many bytes are allocated at a time.
 const PIECE: usize = 16 << 20;
 
-/// Fails as the scenario asks, if it does.
+/// Triggers the failure that the key `x_sabotage` in `text` asks for, if any.
 pub(crate) fn fail_as_asked(text: &str) {
     match bivouac::scenario::Pairs::of(text).get("x_sabotage") {
         Some("panic") => panic!("sabotaged"),

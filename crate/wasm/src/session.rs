@@ -1,5 +1,6 @@
-//! The state of an instance: its run, and the run or search in progress. Short requests are
-//! answered at once, a run or a search advances step by step.
+//! The state of one WebAssembly instance: its last run, and the job in progress. Short requests are
+//! answered at once. A run, a check, a grading or a question is a job, which `Session::advance`
+//! drives in slices.
 
 use crate::messages::{Failure, RunAnswer, to_js};
 use crate::trace_buffer::TraceBuffer;
@@ -19,25 +20,28 @@ thread_local! {
     pub(crate) static SESSION: RefCell<Session> = const { RefCell::new(Session::new()) };
 }
 
-/// In the small core, the match arms after a guard with this constant are dead code.
+/// Whether this is the small build. Match arms after a guard on this constant are then dead code,
+/// so the compiler leaves out the analysis.
 const IS_SMALL: bool = cfg!(feature = "small");
 
-/// A run that needs more bytes than this is ended. The linker sets a higher maximum, so that there
-/// is memory for the report.
+/// The memory limit in bytes, above which a run is aborted. The linker's maximum is higher, so that
+/// there is room for the report.
 const MEMORY_MAX: usize = 232 << 20;
 
-/// In the size of a step, one run of a search counts as so many events.
+/// When a slice budget is converted from events to runs of a search, one run counts as this many
+/// events.
 const EVENTS_PER_RUN: u32 = 64;
 
 pub(crate) struct Session {
     /// The run in progress, or the last one. Requests such as `ReportTree` are about it.
     run: Option<Run>,
     work: Option<Work>,
-    /// The last checker and its text, because a check comes in many requests.
+    /// The most recent checker with its scenario text. It is cached because one check spans many
+    /// requests.
     checker: Option<(String, Checker)>,
 }
 
-/// The work in progress.
+/// The job in progress.
 enum Work {
     Run,
     Grade(Box<Grader>),
@@ -46,7 +50,7 @@ enum Work {
     Question(Box<Inquiry>),
 }
 
-/// The result of a step.
+/// The result of advancing a job by one slice.
 pub(crate) enum SliceResult {
     /// How far the work has come.
     Progress(JsValue),
@@ -59,8 +63,8 @@ impl Session {
         Self { run: None, work: None, checker: None }
     }
 
-    /// Answers a request. A run or a search begins in place of the work before it, and has no
-    /// answer yet.
+    /// Handles a request. Returns the answer of a short request at once. A long one replaces the
+    /// current job and returns `None`; call [`Self::advance`] until it is done.
     pub(crate) fn begin(&mut self, request: Request) -> Result<Option<JsValue>, Failure> {
         Ok(Some(match request {
             Request::Run { text } => return self.begin_run(&text),
@@ -121,7 +125,7 @@ impl Session {
     }
 
     fn begin_run(&mut self, text: &str) -> Result<Option<JsValue>, Failure> {
-        // The last run is removed before, so that two traces are never in memory together.
+        // Drop the previous run first, so that two traces are never in memory at the same time.
         *self = Self::new();
         self.run = Some(Run::of(Scenario::parse(registry(), text)?, Record::Everything)?);
         self.work = Some(Work::Run);
@@ -150,7 +154,7 @@ impl Session {
         Ok(None)
     }
 
-    /// Ends the work.
+    /// Cancels the job in progress.
     pub(crate) fn stop(&mut self) {
         self.work = None;
     }
@@ -191,7 +195,8 @@ impl Session {
         Ok(SliceResult::Done(answer?))
     }
 
-    /// Ends a run that needs too much memory. The number of its messages was only an estimate.
+    /// Aborts the run if it uses too much memory. That can happen when its number of messages was
+    /// only estimated.
     fn check_memory(&mut self) -> Result<(), Failure> {
         if memory_bytes() <= MEMORY_MAX {
             return Ok(());
@@ -223,7 +228,7 @@ fn no_general() -> Failure {
     Failure::misuse("the scenario has no such general")
 }
 
-/// How much memory the instance has taken.
+/// The size of the WebAssembly memory in bytes, or 0 on other targets.
 fn memory_bytes() -> usize {
     #[cfg(target_arch = "wasm32")]
     return core::arch::wasm32::memory_size(0) << 16;

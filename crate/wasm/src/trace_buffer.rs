@@ -1,10 +1,10 @@
-//! The trace of a run as an `ArrayBuffer`. It is written in parts outside the instance's memory,
-//! which has no room for a long trace and its buffer together.
+//! Writes the encoded trace piece by piece into a JavaScript `ArrayBuffer`, because the WebAssembly
+//! memory has no room for both a long trace and its encoding.
 
 use bivouac::trace::encode::Sink;
 use js_sys::Uint8Array;
 
-/// A buffer that is being written.
+/// A [`Sink`] that writes into a JavaScript byte array.
 #[derive(Default)]
 pub(crate) struct TraceBuffer {
     pub(crate) bytes: Uint8Array,

@@ -10,42 +10,45 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort, Performance};
 
-/// How long a slice should take: long enough to be efficient, short enough to stop at once.
+/// The target duration of a slice in milliseconds: long enough to be efficient, and short enough to
+/// cancel promptly.
 const SLICE_MS: f64 = 8.0;
 /// The time between two reports of progress.
 const PROGRESS_MS: f64 = 40.0;
-/// How much the first slice does. The measured speed sets the size of the next ones.
+/// The budget of the first slice, in events. Later slices are sized from the measured speed.
 const FIRST_AMOUNT: f64 = 500.0;
 const AMOUNT_MIN: f64 = 64.0;
 
 thread_local! {
-    /// Set by [`serve`].
+    /// The state of this worker. It is `None` until [`serve`] is called.
     static WORKER: RefCell<Option<Worker>> = const { RefCell::new(None) };
 }
 
 struct Worker {
     scope: DedicatedWorkerGlobalScope,
     clock: Performance,
-    /// A message to this port begins the next slice, after all messages that came before.
+    /// Posting to this port schedules the next slice, behind any messages that are already waiting.
     next_slice: MessagePort,
     work: Option<Slicing>,
 }
 
-/// The run or the search in progress.
+/// The scheduling state of the job in progress.
 #[derive(Clone, Copy)]
 struct Slicing {
     id: u32,
-    /// The size of the next slice.
+    /// The budget of the next slice, in events.
     amount: f64,
-    /// When progress was last reported.
+    /// The time of the last progress report, in milliseconds on the worker's clock.
     reported: f64,
 }
 
-/// Starts to answer messages. The caller passes this module's own functions [`on_message`] and
-/// [`compute_slice`], because closures of Rust would have other names in every build.
+/// Starts answering messages from the page. The caller passes in this module's own exports
+/// [`on_message`] and [`compute_slice`], because Rust closures would get different names in every
+/// build.
 ///
 /// # Panics
-/// Outside a worker.
+///
+/// If it is called outside a worker.
 #[wasm_bindgen]
 pub fn serve(on_message: &Function, compute_slice: &Function) {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
@@ -62,10 +65,11 @@ pub fn serve(on_message: &Function, compute_slice: &Function) {
     WORKER.set(Some(worker));
 }
 
-/// Handles a message of the page.
+/// Handles a message from the page.
 ///
 /// # Panics
-/// Before [`serve`], or for a message of another type.
+///
+/// If [`serve`] has not been called, or if the message is malformed.
 #[wasm_bindgen]
 pub fn on_message(event: &MessageEvent) {
     let message: PageMessage =
@@ -76,7 +80,8 @@ pub fn on_message(event: &MessageEvent) {
 /// Computes the next slice of the run or the search in progress.
 ///
 /// # Panics
-/// Before [`serve`].
+///
+/// If [`serve`] has not been called.
 #[wasm_bindgen]
 pub fn compute_slice() {
     with_worker(Worker::slice);

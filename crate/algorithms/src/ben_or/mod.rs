@@ -1,11 +1,11 @@
-//! Random agreement: Ben-Or, "Another advantage of free choice", PODC 1983, protocols A and B.
-//! Read `node.rs` first, which has the honest node.
+//! Randomised agreement: Ben-Or, "Another advantage of free choice", PODC 1983, protocols A and B.
+//! Start reading at `node.rs`, which implements the honest node.
 //!
 //! A round has two phases. Phase 1: send your value, wait for n - f messages, and propose the value
 //! that enough of them have, or none. Phase 2: send your proposal and wait for n - f messages. If
 //! enough of them propose the same value, adopt it; if many do, decide it; if too few do, toss a
 //! coin. Protocol B tolerates f Byzantine nodes if n > 5f, and protocol A tolerates f crashes if
-//! n > 2f. The conflicts notebook has a third variant with fixed thresholds.
+//! n > 2f. The conflicts notebook (`docs/origins.md`) has a third variant with fixed thresholds.
 //!
 //! Validity: if all honest nodes have the same input, only that value may be decided. In protocol A
 //! the inputs of all nodes count, because a node does not lie before it crashes.
@@ -35,7 +35,7 @@ use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, Record, Trace};
 
-/// Random agreement.
+/// The [`Protocol`] for Ben-Or's randomised agreement (`alg=ben-or`).
 pub struct BenOr;
 
 const STEPS: &[AlgorithmStep] = &[

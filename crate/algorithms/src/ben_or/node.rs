@@ -1,8 +1,8 @@
-//! A node of random agreement.
+//! The honest node of Ben-Or's algorithm.
 //!
-//! Messages carry their round and phase, and early ones wait. A node that has decided goes on for
-//! one more round. After that it is silent, until it receives a message of a node that still goes
-//! on. So nobody waits in vain, and all are silent when all have decided.
+//! Messages carry their round and phase, and those that arrive early are buffered. A node that has
+//! decided takes part in one more round. It then stays silent unless it hears from a node that is
+//! still running. This way no node waits forever, and the run ends once all have decided.
 
 use super::params::{BenOrConfig, Coin, Variant};
 use crate::neighbours::{Vote, VoteCounts};
@@ -17,32 +17,33 @@ use std::collections::BTreeMap;
 /// The messages of one phase of one round. Only the first of each sender counts.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 struct PhaseMessages {
-    /// In the order of their arrival.
+    /// The values of the messages, in the order of their arrival.
     values: Vec<Value>,
-    /// By id, whether a message of this node is among them.
+    /// For each node id, whether a message from that node has been counted.
     senders: Vec<bool>,
 }
 
-/// In phase 2 of the conflicts notebook's variant, a node adopts or decides a value with more
-/// proposals than this.
+/// The fixed phase 2 thresholds of the conflicts notebook's variant. A node adopts a value with
+/// more than `COURSE_ADOPT` proposals, and decides it with more than `COURSE_DECIDE`.
 const COURSE_ADOPT: u32 = 5;
 const COURSE_DECIDE: u32 = 15;
 
-/// A node.
+/// A node that runs Ben-Or's algorithm.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct BenOrNode {
     me: NodeId,
     n: u32,
     config: BenOrConfig,
-    /// How many messages of a phase it waits for.
+    /// The number of messages that the node waits for in each phase, normally n - f.
     waits_for: usize,
     value: Value,
     round: Round,
     phase: u8,
-    /// The messages for this phase and later ones.
+    /// The messages received for the current phase and for later ones, by round and phase.
     heard: BTreeMap<(Round, u8), PhaseMessages>,
     decided: Option<Round>,
-    /// Whether it has stopped sending, because it has decided and no node needs its messages.
+    /// Whether the node has stopped sending, because it has decided and no other node needs its
+    /// messages.
     silent: bool,
 }
 
@@ -121,7 +122,7 @@ impl Node for BenOrNode {
 }
 
 impl BenOrNode {
-    /// Sends a value to everybody, itself included.
+    /// Broadcasts `value` for the current round and phase to all nodes, including this one.
     fn send(&self, value: Value, cx: &mut Context<Vote>) {
         let step = StepKey { round: self.round, phase: self.phase, from: self.me };
         for to in 0..self.n {
@@ -129,7 +130,7 @@ impl BenOrNode {
         }
     }
 
-    /// Ends a phase with these messages.
+    /// Completes the current phase with the values in `heard`, and starts the next phase.
     fn end_phase(&mut self, heard: &[Value], cx: &mut Context<Vote>) {
         if self.phase == 1 {
             let proposal = self.proposal(heard);
@@ -150,7 +151,8 @@ impl BenOrNode {
         }
     }
 
-    /// Phase 1: the value that enough messages have, or no proposal.
+    /// Phase 1: returns the value to propose, which needs more than n/2 messages in protocol A and
+    /// more than (n + f)/2 otherwise. Returns `NO_PROPOSAL` if no value has that many.
     fn proposal(&self, heard: &[Value]) -> Value {
         let counts = votes(heard);
         let enough = match self.config.variant {
@@ -161,7 +163,8 @@ impl BenOrNode {
         leader.filter(|&value| 2 * counts.count(value) > enough).unwrap_or(NO_PROPOSAL)
     }
 
-    /// Phase 2: adopt, decide, or toss a coin.
+    /// Phase 2: adopts the most proposed value if it has enough proposals, and decides it if it has
+    /// many. Otherwise tosses a coin for the next value.
     fn conclude(&mut self, heard: &[Value], cx: &mut Context<Vote>) {
         let counts = votes(heard);
         let unsure = heard.len() as u32 - counts.total();
@@ -194,7 +197,7 @@ impl BenOrNode {
     }
 }
 
-/// The votes among some messages. No proposal is no vote.
+/// Counts the values in `heard`, ignoring messages that propose nothing.
 fn votes(heard: &[Value]) -> VoteCounts {
     VoteCounts::of(heard.iter().copied().filter(|&value| value != NO_PROPOSAL))
 }

@@ -1,4 +1,4 @@
-//! The parameters of random agreement.
+//! The parameters of Ben-Or's algorithm.
 
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Value};
@@ -9,21 +9,21 @@ use bivouac_scenario::{ParamReader, choice};
 use bivouac_sim::Round;
 use bivouac_sim::byzantine_strategies::Strategy;
 
-/// The parameters of random agreement.
+/// The validated settings of a scenario with `alg=ben-or`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BenOrConfig {
-    /// Which version of the protocol.
+    /// The version of the protocol, which sets the thresholds.
     pub variant: Variant,
-    /// How many faulty nodes it is set up for.
+    /// The number of faulty nodes that the thresholds are chosen to tolerate.
     pub f: u32,
-    /// Who tosses a coin.
+    /// Whether each node tosses its own coin, or all share one.
     pub coin: Coin,
-    /// The most rounds.
+    /// The maximum number of rounds.
     pub rounds: Round,
 }
 
 choice! {
-    /// Which version of the protocol.
+    /// The values of the key `variant`: which version of Ben-Or's algorithm the nodes run.
     Variant {
         /// The conflicts notebook's version, with fixed thresholds.
         Course = "course",
@@ -35,11 +35,11 @@ choice! {
 }
 
 choice! {
-    /// Who tosses a coin.
+    /// The values of the key `coin`: where a node's random bit comes from.
     Coin {
-        /// Each node has its own.
+        /// Each node tosses its own coin.
         Local = "local",
-        /// All nodes share one.
+        /// All nodes see the same coin toss in each round.
         Common = "common",
     }
 }
@@ -66,12 +66,12 @@ const PARAMS: &[Param] = &[
     param("miss", Fault, NODES_OR_NONE, Value("0")).unit("messages"),
 ];
 
-/// All parameters.
+/// All parameters of Ben-Or's algorithm, including the shared groups.
 pub(super) fn params() -> Vec<Param> {
     [PARAMS, SIZE_AND_LIMITS, INPUTS, COMPLETE_GRAPH].concat()
 }
 
-/// Reads the parameters.
+/// Validates the settings and builds a [`BenOrConfig`].
 pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
     let Members { n, faulty, .. } = *members;
     reader.at_most("f", 0, n - 1, "n - 1");

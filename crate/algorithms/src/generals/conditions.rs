@@ -9,7 +9,8 @@ use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 
-/// What OM(m) assumes, beside a reliable network.
+/// The assumptions of OM(m), other than a reliable network. A variant is reported if a run breaks
+/// it.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(tag = "name", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -17,14 +18,14 @@ use serde::Serialize;
 pub enum GeneralsAssumption {
     /// The generals decide by the recursive majorities of OM(m).
     RecursiveRule,
-    /// OM(m) tolerates at most `m` traitors. With `has_crash`, crashed generals are among the
-    /// `traitors` of the run.
+    /// OM(m) tolerates at most `m` traitors, but the run has `traitors`. `has_crash` says that this
+    /// count includes crashed generals.
     FewTraitors { m: u32, traitors: u32, has_crash: bool },
-    /// The `traitors` of the run need `needed` generals, whatever the algorithm.
+    /// With `traitors` traitors, any algorithm with oral messages needs at least `needed` generals.
     GeneralsForTraitors { traitors: u32, needed: u32, has_crash: bool },
-    /// OM(`m`) needs `needed` generals.
+    /// OM(m) with the depth `m` needs at least `needed` generals.
     GeneralsForDepth { m: u32, needed: u32 },
-    /// Each message arrives in time.
+    /// Every message arrives before the time limit.
     Timely,
 }
 

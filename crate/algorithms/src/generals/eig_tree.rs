@@ -1,5 +1,6 @@
-//! The reports that one lieutenant has received, as a tree of paths, and the two rules that decide
-//! by it (exponential information gathering).
+//! The exponential information gathering (EIG) tree, in which a lieutenant stores the values
+//! ("reports") that it has received, indexed by relay path. The recursive and the flat decision
+//! rule both read this tree.
 //!
 //! Level k has one report for each path of k + 1 generals that does not contain this lieutenant.
 //! The paths that continue one path have consecutive numbers, so a majority is taken over a slice.
@@ -9,19 +10,19 @@ use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::message_key::Path;
 use bivouac_sim::{NodeId, Round, Value};
 
-/// The report of a path.
+/// What a lieutenant has received along one relay path.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) enum Received {
-    /// None yet.
+    /// No message has arrived yet.
     Nothing,
-    /// None, and none will come.
+    /// The round has ended without the message, so it will never arrive.
     Silence,
-    /// A value.
+    /// The message arrived with this value.
     Value(Value),
 }
 
 impl Received {
-    /// The value that it counts as: silence is RETREAT.
+    /// The value to relay and count for this report. A missing message counts as RETREAT.
     pub(crate) fn counts_as(self) -> Value {
         match self {
             Self::Value(value) => value,
@@ -29,35 +30,36 @@ impl Received {
         }
     }
 
-    /// Its vote, if there is one already.
+    /// The vote that this report contributes, or `None` while the message may still arrive.
     fn vote(self) -> Option<Value> {
         (self != Self::Nothing).then(|| self.counts_as())
     }
 }
 
-/// Votes and their majority.
+/// A count of the votes for both orders, with the resulting majority.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Votes {
     /// Votes for ATTACK.
     pub attack: u32,
     /// Votes for RETREAT.
     pub retreat: u32,
-    /// Their majority; `None` without votes.
+    /// The majority value, or `None` if there are no votes.
     pub answer: Option<Value>,
 }
 
-/// The reports of one lieutenant, by path.
+/// The reports that one lieutenant has received, indexed by relay path.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct EigTree {
     n: u32,
     me: NodeId,
     levels: Vec<Vec<Received>>,
-    /// How many reports are still to come.
+    /// The number of paths for which neither a value nor silence has been recorded.
     pub(super) missing: u32,
 }
 
 impl EigTree {
-    /// An empty tree of m + 1 levels; the commander's has none.
+    /// Creates the empty tree of general `me`, with m + 1 levels. The commander's tree has no
+    /// levels.
     pub(crate) fn new(n: u32, m: u32, me: NodeId) -> Self {
         let depth = if me == super::COMMANDER { 0 } else { m + 1 };
         let sizes = (0..depth).scan(1, |size, level| {
@@ -75,8 +77,7 @@ impl EigTree {
         self.missing == 0
     }
 
-    /// Records the report of a path. The first one counts.
-    /// Says whether it is the first one of this path.
+    /// Stores `report` for `path`, unless that path already has one. Returns whether it was stored.
     pub(crate) fn record(&mut self, path: &[u16], report: Received) -> bool {
         let index = self.index(path);
         let slot = &mut self.levels[path.len() - 1][index];
@@ -95,14 +96,14 @@ impl EigTree {
         indices.map(|(index, _)| self.path(round, index)).collect()
     }
 
-    /// The votes by which the lieutenant decides in OM(m).
+    /// Computes the top-level votes and the decision of OM(m), by recursive majorities.
     pub(crate) fn resolve(&self) -> Votes {
         if self.levels.is_empty() { Votes::default() } else { self.resolve_path(0, 0) }
     }
 
-    /// OM(m), step 3, for the path with this index in the level `depth`. Its report and the
-    /// majorities of the paths that continue it are votes. A tie is RETREAT. A report that may still
-    /// come does not vote.
+    /// Step 3 of OM(m) for the path at `index` in level `depth`. The votes are the path's own
+    /// report and the majority of each path that extends it. A tie gives RETREAT, and reports that
+    /// may still arrive are not counted.
     pub(crate) fn resolve_path(&self, depth: usize, index: usize) -> Votes {
         let relays = if depth + 1 < self.levels.len() { self.relays(depth) } else { 0 };
         let continuations = index * relays..(index + 1) * relays;
@@ -129,12 +130,12 @@ impl EigTree {
         &self.levels
     }
 
-    /// How many paths continue each path of a level.
+    /// The number of children that each path in level `depth` has.
     pub(crate) fn relays(&self, depth: usize) -> usize {
         self.n as usize - 2 - depth
     }
 
-    /// The flat rule: every report counts as one vote. `tie` says what a tie is.
+    /// Applies the flat rule: one majority over all received reports, with `tie` as the tie-break.
     pub(crate) fn count(&self, tie: Tie) -> Votes {
         let reports = self.levels.iter().flatten().map(|heard| match heard {
             Received::Value(value) => Some(*value),
@@ -143,13 +144,13 @@ impl EigTree {
         Votes::of(reports, tie.decision(self.direct().counts_as()))
     }
 
-    /// The order as the commander sent it.
+    /// The order that this lieutenant received directly from the commander.
     fn direct(&self) -> Received {
         self.levels.first().map_or(Received::Nothing, |level| level[0])
     }
 
-    /// The number of a path in its level. Each relay is a digit: its rank among those who could be
-    /// next.
+    /// The index of `path` within its level. The index is a mixed-radix number, in which each
+    /// relay's digit is its rank among the generals that could have come next.
     pub(super) fn index(&self, path: &[u16]) -> usize {
         let relays = &path[1..];
         relays.iter().enumerate().fold(0, |index, (depth, &hop)| {
@@ -160,7 +161,7 @@ impl EigTree {
         })
     }
 
-    /// The path with this number in its level.
+    /// The path at `index` in the level of `round`. This is the inverse of `index`.
     pub(super) fn path(&self, round: Round, mut index: usize) -> Path {
         let mut ranks = Vec::new();
         for depth in (0..usize::from(round) - 1).rev() {
@@ -177,7 +178,7 @@ impl EigTree {
 }
 
 impl Votes {
-    /// Counts votes; a tie has the answer `tied`.
+    /// Counts `votes`, skipping each `None`. If there is a tie, the majority is `tied`.
     fn of(votes: impl Iterator<Item = Option<Value>>, tied: Value) -> Self {
         let mut attack = 0_u32;
         let mut retreat = 0_u32;

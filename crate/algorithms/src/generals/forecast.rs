@@ -1,5 +1,5 @@
-//! Facts about a run that may be too large to carry out: how many reports its generals receive,
-//! and what they decide.
+//! Predicts the outcome of OM(m) without running it, for the preview: how many reports each general
+//! receives, and what it decides. This also works for runs that are too large to simulate.
 
 use super::COMMANDER;
 use super::fast_evaluation::{self, Evaluator};
@@ -17,7 +17,8 @@ use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Value};
 use serde::Serialize;
 
-/// The most paths that are evaluated while somebody types.
+/// The maximum number of paths that a preview evaluates, so that it stays fast while the user
+/// types.
 const PATHS_MAX: u128 = 1 << 18;
 
 /// What OM(m) adds to the preview of a scenario.
@@ -28,11 +29,13 @@ pub struct GeneralsPreview {
     pub m: u32,
     /// The commander's order before any lie.
     pub order: &'static str,
-    /// How the run will end, where a formula exists.
+    /// The predicted outcome, if the traitors' strategy is simple enough for a closed formula.
     pub forecast: Option<Forecast>,
-    /// What the loyal decide, where the run would have too many messages.
+    /// The decisions of the loyal lieutenants under OM(m). Only computed if the run is too large to
+    /// simulate.
     pub loyal_decisions: Option<LoyalDecisions>,
-    /// The result by the scenario's rule, where the run would have too many messages.
+    /// The decisions and verdicts under the scenario's rule. Only computed if the run is too large
+    /// to simulate.
     pub result: Option<ResultWithoutRun>,
 }
 
@@ -85,7 +88,7 @@ impl GeneralsPreview {
     }
 }
 
-/// How a run will end, by a formula.
+/// The outcome of a run as predicted by a closed formula.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Forecast {
@@ -97,27 +100,27 @@ pub struct Forecast {
     pub recursive: RuleOutcome,
 }
 
-/// The reports that reach a node.
+/// How many reports of each order one general receives.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct HeardCounts {
-    /// Reports of attack, as text.
+    /// The number of reports that say attack, as a string because it may be huge.
     pub a: String,
-    /// Reports of retreat, as text.
+    /// The number of reports that say retreat, as a string because it may be huge.
     pub r: String,
     /// The decision if every report counts as a vote.
     pub decision: Named,
 }
 
-/// What the loyal decide, however many messages the run would have.
+/// The decisions of the loyal lieutenants under OM(m), computed without simulating the messages.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct LoyalDecisions {
     /// The decision of each node; `None` for the commander and for traitors.
     pub decisions: Vec<Named>,
-    /// Whether they agree.
+    /// The verdict on agreement (IC1): all loyal lieutenants decide the same.
     pub agreement: Verdict,
-    /// Whether they obey a loyal commander.
+    /// The verdict on validity (IC2): the loyal lieutenants obey a loyal commander.
     pub validity: Verdict,
     /// How many paths had to be evaluated.
     #[cfg_attr(feature = "types", ts(type = "number"))]
@@ -137,8 +140,8 @@ struct GeneralForecast {
     recursive: Option<Value>,
 }
 
-/// How a run will end if all traitors always send the same value, or the truth. `None` for other
-/// runs, and for counts beyond 128 bits.
+/// Predicts the outcome of a run in which the traitors always send one fixed value, or the truth.
+/// Returns `None` for any other run, and if a count overflows 128 bits.
 fn forecast(scenario: &Scenario) -> Option<Forecast> {
     if !scenario.is_reliable() || scenario.until.is_some() {
         return None;

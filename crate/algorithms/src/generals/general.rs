@@ -11,7 +11,7 @@ use bivouac_sim::message_key::{MessageKey, Path};
 use bivouac_sim::node::{Context, Message, Node};
 use bivouac_sim::{NodeId, Round, Value};
 
-/// "The generals along `path` said `value`."
+/// A message of OM(m), also called a report. It means "the generals along `path` said `value`".
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct OralMessage {
     path: Path,
@@ -24,7 +24,8 @@ impl OralMessage {
         Self { path, value }
     }
 
-    /// See [`Node::forge`]. It has no other fields.
+    /// Builds the message that a schedule injects; see [`Node::forge`]. Returns `None` unless `key`
+    /// is a path and `fields` is empty.
     pub(crate) fn forged(key: MessageKey, value: Value, fields: &str) -> Option<Self> {
         let MessageKey::Path(path) = key else { return None };
         fields.is_empty().then_some(Self { path, value })
@@ -130,7 +131,7 @@ impl General {
         }
     }
 
-    /// Sends `value` along `path` to all who are not on it.
+    /// Sends `value` with the relay path `path` to every general that is not on that path.
     fn send_to_the_rest(&self, path: Path, value: Value, cx: &mut Context<OralMessage>) {
         for to in (0..self.n).filter(|&to| !path.passes(to)) {
             cx.send(to, OralMessage { path, value });

@@ -1,14 +1,15 @@
 //! Oral messages, OM(m): Lamport, Shostak, Pease, "The Byzantine Generals Problem", TOPLAS 1982,
-//! section 3. Read `general.rs` first, which has the loyal general.
+//! section 3. Start reading at `general.rs`, which implements the loyal general.
 //!
 //! Step 1: the commander sends his order to every lieutenant. Step 2: a lieutenant that receives a
 //! value along a path of at most m generals acts as the commander of OM(m-1) and sends it to all
 //! who are not on the path. Step 3: each lieutenant takes the majority of what it received
-//! (`eig_tree.rs`, `ties.rs`). Silence counts as RETREAT. With `rule=flat` the same messages are
-//! sent, and every report counts as a vote.
+//! (`eig_tree.rs`, `ties.rs`). A received value is called a report, and a missing report counts as
+//! RETREAT. With `rule=flat` the same messages are sent, but a lieutenant takes one majority over
+//! all reports instead of recursive majorities.
 //!
-//! A decision is valid if the lieutenants obey a loyal commander. `params.rs` lists what
-//! traitors can do. Sweeps and huge runs use [`fast_evaluation`] in place of the engine.
+//! A decision is valid if the lieutenants obey a loyal commander. `params.rs` lists what traitors
+//! can do. Sweeps and huge runs use [`fast_evaluation`] in place of the engine.
 
 mod conditions;
 mod eig_tree;
@@ -51,7 +52,7 @@ use bivouac_sim::{NodeId, Round};
 /// The commander's id.
 pub const COMMANDER: NodeId = 0;
 
-/// Oral messages.
+/// The [`Protocol`] for the oral messages algorithm OM(m) (`alg=om`).
 pub struct OralMessages;
 
 const STEPS: &[AlgorithmStep] = &[
@@ -109,7 +110,8 @@ impl Protocol for OralMessages {
         Cost::exact(messages(scenario.n.into(), om.m.into()))
     }
 
-    /// Every event is recorded in any case: the answers by both rules are read from them.
+    /// Always records every event, whatever `record` says, because the report computes the
+    /// decisions under both rules from the events.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let record = if record == Record::Everything { record } else { Record::Events };
         let setup = Setup { rounds: rounds(scenario), ..scenario.setup(record) };
@@ -149,7 +151,8 @@ impl Protocol for OralMessages {
         params::path_error(key.hops(), to, n, config.get::<OmConfig>().map_or(0, |om| om.m))
     }
 
-    /// The rounds of OM(m) overlap in time, so a round has no period. Each message has its round.
+    /// Returns no spans, because the rounds of OM(m) overlap in time. Each message still records
+    /// its own round.
     fn rounds(&self, _: &Scenario, _: &Trace) -> Vec<RoundSpan> {
         Vec::new()
     }

@@ -32,39 +32,42 @@ const COMMANDER_ORDER_DRAWS: Purpose = Purpose(2);
 /// The parameters of OM(m).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OmConfig {
-    /// How many times reports are relayed.
+    /// The depth m of OM(m): how many times a value is relayed.
     pub m: u32,
     /// The commander's order, before any lie.
     pub order: bivouac_sim::Value,
-    /// Which rule decides.
+    /// How a lieutenant decides from its reports: by recursive majorities or by one flat count.
     pub rule: Rule,
     /// The decision if the flat count is a tie.
     pub tie: Tie,
 }
 
 choice! {
-    /// The commander's order: whether the city can be attacked.
+    /// The values of the key `order`: what the commander orders.
     Order {
-        /// The city can be attacked.
+        /// The commander orders an attack.
         Attack = "attack",
-        /// It cannot.
+        /// The commander orders a retreat.
         Retreat = "retreat",
-        /// Chance decides.
+        /// The order is drawn from the seed.
         Random = "random",
     }
 }
 
 choice! {
-    /// Which of two rules decides.
+    /// The values of the key `rule`: how a lieutenant decides from the reports that it has
+    /// received.
     Rule {
-        /// OM(m): the majority of each level of reports, up to the first.
+        /// The rule of OM(m): take majorities recursively, from the longest relay paths up to the
+        /// order.
         Recursive = "recursive",
-        /// Every report counts as a vote.
+        /// Take a single majority in which every report is one vote. Lamport's theorem does not
+        /// cover this rule.
         Flat = "flat",
     }
 }
 
-/// The most generals; with m = 1 they send about a million messages.
+/// The maximum number of generals. With m = 1, that many send about a million messages.
 const GENERALS_MAX: u64 = 1_000;
 
 #[rustfmt::skip]
@@ -77,11 +80,11 @@ pub(super) const PARAMS: &[Param] = &[
     param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
     param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")).needs(&[("rule", &["flat"])]),
     param("messengers", Network, choice(&["own", "each"]), Value("own")).prominent(),
-    // The generals stop waiting, so late messages count as lost.
+    // Here the time limit counts as a fault: the generals stop waiting, so late messages are lost.
     Param { role: Fault, ..UNTIL },
 ];
 
-/// Reads the parameters.
+/// Validates the settings and builds an [`OmConfig`].
 pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
     let deepest = members.n.saturating_sub(2);
     reader.at_most("m", 0, deepest, "n - 2");

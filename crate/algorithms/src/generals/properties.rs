@@ -43,7 +43,8 @@ fn generals(scenario: &Scenario) -> GeneralsDecisions {
     Nodes { has_commander: true, ..Nodes::of(scenario) }
 }
 
-/// The judgement on a finished run. A time-out ends it, too: the generals stop waiting and decide.
+/// Evaluates the properties of a finished run. Reaching the time limit counts as a regular end,
+/// because the generals then stop waiting and decide.
 pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let decisions = changes(engine.trace(), EventKind::DECIDE);
     let replay = Replay::new(scenario, engine.trace(), Some(RunEnd::Rest));
@@ -56,7 +57,7 @@ pub(super) fn judge_decisions(scenario: &Scenario, decisions: &[Option<Value>]) 
     judge_last(properties(scenario), &generals, Some(RunEnd::Rest))
 }
 
-/// The decisions by name, with their verdicts on agreement and validity.
+/// Converts `decisions` to value names, and adds their verdicts on agreement and validity.
 pub(super) fn answer(scenario: &Scenario, decisions: &[Option<Value>]) -> RuleOutcome {
     let verdicts = judge_decisions(scenario, decisions).verdicts;
     let agreement = verdicts["agreement"];

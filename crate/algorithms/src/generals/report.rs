@@ -23,28 +23,29 @@ pub struct OmReport {
     pub m: u32,
     /// The commander's order before any lie.
     pub order: &'static str,
-    /// The decision of all loyal lieutenants, if they agree.
+    /// The common decision of the loyal lieutenants, or `None` if they disagree.
     pub plan: Named,
-    /// Every report counts as a vote.
+    /// The outcome under the flat rule, where every report is one vote.
     pub flat: RuleOutcome,
-    /// OM(m).
+    /// The outcome under the recursive majorities of OM(m).
     pub recursive: RuleOutcome,
 }
 
-/// The decisions by one of two rules.
+/// The decisions and verdicts that one decision rule (flat or recursive) gives.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RuleOutcome {
     /// The decision of each node.
     pub decisions: Vec<Named>,
-    /// Whether the loyal agree.
+    /// The verdict on agreement (IC1): all loyal lieutenants decide the same.
     pub agreement: Verdict,
-    /// Whether they obey a loyal commander.
+    /// The verdict on validity (IC2): the loyal lieutenants obey a loyal commander.
     pub validity: Verdict,
 }
 
 impl OmReport {
-    /// The part of a report, if it is one of OM(m).
+    /// Extracts the OM(m) fields from `report`. Returns `None` if the report is about another
+    /// algorithm.
     pub fn of(report: &Report) -> Option<&Self> {
         report.extension.get()
     }

@@ -1,5 +1,5 @@
-//! The reports of one lieutenant at a moment with the majorities that lead to its decision.
-//! The trees are built from the trace.
+//! Rebuilds a lieutenant's tree of reports at any tick from the trace, with the majorities that
+//! lead to its decision, so that the page can draw it.
 
 use super::eig_tree::{EigTree, Received, Votes};
 use super::params::OmConfig;
@@ -14,16 +14,18 @@ use serde::Serialize;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ReportTree {
-    /// The moment.
+    /// The tick at which the tree is taken.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub tick: Tick,
-    /// The lieutenant.
+    /// The id of the lieutenant.
     pub node: NodeId,
-    /// The levels; the first is the commander's order. None for the commander.
+    /// The levels of the tree, starting with the commander's order. Empty if `node` is the
+    /// commander.
     pub levels: Vec<Level>,
 }
 
-/// The paths of one length, with one entry for each in every column.
+/// One level of a [`ReportTree`]: all relay paths of the same length. Each vector has one entry per
+/// path, and each string one character per path.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Level {
@@ -31,26 +33,28 @@ pub struct Level {
     pub relays: u32,
     /// The sender: the last node of the path.
     pub from: Vec<NodeId>,
-    /// The report: `a`, `r`, `s` for silence that was noticed, `-` for nothing yet.
+    /// The report of each path: `a` (attack), `r` (retreat), `s` (noticed as missing) or `-`
+    /// (nothing yet).
     pub heard: String,
-    /// The message that brought it, if there is one.
+    /// For each path, the index in the trace of the message that brought its report, if any.
     pub message: Vec<Option<u32>>,
-    /// Votes for attack: the report itself and the majorities of the paths that continue it.
+    /// For each path, the votes for attack among its own report and the majorities of its children.
     pub attack: Vec<u32>,
-    /// Votes for retreat.
+    /// For each path, the votes for retreat, counted in the same way.
     pub retreat: Vec<u32>,
-    /// Their majority: `a`, `r`, or `-` without a vote.
+    /// The majority for each path: `a`, `r`, or `-` if there is no vote yet.
     pub answer: String,
-    /// `1` where no report of the path or its continuations is missing.
+    /// For each path, `1` if its report and those of all its descendants are known, and otherwise
+    /// `0`.
     pub complete: String,
 }
 
-/// The decisions of one general.
+/// One general's vote counts under both decision rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct VotesByRule {
-    /// Every report counts as a vote.
+    /// The count under the flat rule, where every report is one vote.
     pub(super) flat: Votes,
-    /// OM(m).
+    /// The top-level count under the recursive rule of OM(m).
     pub(super) recursive: Votes,
 }
 
@@ -161,7 +165,7 @@ fn messages(tree: &EigTree, trace: &Trace, tick: Tick, node: NodeId) -> Vec<Vec<
     found
 }
 
-/// Whether neither the path nor one that continues it misses a report.
+/// For each level and path, whether the reports of the path and of all its descendants are known.
 fn complete(tree: &EigTree) -> Vec<Vec<bool>> {
     let mut levels: Vec<Vec<bool>> = Vec::new();
     for (depth, level) in tree.levels().iter().enumerate().rev() {

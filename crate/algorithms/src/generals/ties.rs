@@ -11,9 +11,9 @@ pub(super) const RECURSIVE_TIE: Value = RETREAT;
 choice! {
     /// The values of the key `tie`: the decision if the count of `rule=flat` is a tie.
     Tie {
-        /// The default order.
+        /// A tie gives the default order, retreat.
         Retreat = "retreat",
-        /// The order as the commander sent it.
+        /// A tie gives the order that the lieutenant received directly from the commander.
         First = "first",
     }
 }

@@ -15,9 +15,10 @@ use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
 
 struct Vote {
-    /// The arrival or the silence that completes the vote. Its node counts the vote.
+    /// The index of the `ARRIVE` or `SILENCE` event that makes this vote certain. The event's node
+    /// is the lieutenant that counts the vote.
     event: u32,
-    /// The general for which the vote stands.
+    /// The general whose vote this is.
     from: u16,
     value: Value,
     /// Whether the vote is the default for a single message that never came.
@@ -43,7 +44,7 @@ fn votes(scenario: &Scenario, trace: &Trace) -> Vec<Vote> {
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<_> = (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
     let mut votes = Vec::new();
-    // By lieutenant and branch, how many reports are recorded.
+    // The number of reports recorded so far, by lieutenant and by branch of its tree.
     let mut recorded = vec![vec![0_u32; trees.len()]; trees.len()];
     for_each_report(trace, trace.ticks(), |event, node, path, report| {
         let tree = &mut trees[node as usize];

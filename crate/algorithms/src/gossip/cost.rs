@@ -1,13 +1,14 @@
-//! An estimate of the messages of gossip. They depend on chance, so they cannot be counted beforehand.
+//! Estimates the number of messages in a gossip run. It depends on random choices, so it cannot be
+//! computed exactly in advance.
 
 use super::params::{BALANCE, Client, GossipConfig, PAY_EVERY, PING_EVERY, Service, until};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::cost::Cost;
 use bivouac_sim::Tick;
 
-/// How many timers of a node cost as much as a message.
+/// For the cost estimate, this many timer events count as one message.
 const TIMERS_A_MESSAGE: u128 = 4;
-/// A payment usually reaches all nodes within so many intervals.
+/// The number of gossip intervals within which a payment usually reaches all nodes.
 const USUAL_INTERVALS: Tick = 20;
 
 /// About how many messages a run of gossip sends; saturates at `u128::MAX`.
@@ -18,15 +19,16 @@ pub(super) fn messages(scenario: &Scenario) -> u128 {
     payment_messages(scenario, gossip, duration.min(until(scenario)))
 }
 
-/// The cost of about so many `messages`, where `u128::MAX` stands for too many to count.
+/// Wraps an estimated number of `messages` in a [`Cost`]. `u128::MAX` means too many to count.
 pub(crate) fn estimate(messages: u128) -> Cost {
     Cost::about((messages < u128::MAX).then_some(messages))
 }
 
-/// A payment is this large on average.
+/// The average amount of a payment, in coins.
 const COINS_A_PAYMENT: u32 = 5;
 
-/// How many payments clients make. One that cheats stops when its money is spent.
+/// Estimates the number of payments within `duration` ticks. A cheating client stops when its money
+/// is spent.
 fn payments(gossip: &GossipConfig, duration: Tick) -> u128 {
     let client = &gossip.client;
     let times = duration.saturating_sub(client.from).div_ceil(PAY_EVERY);
@@ -37,8 +39,8 @@ fn payments(gossip: &GossipConfig, duration: Tick) -> u128 {
     u128::from(times.min(client.count.min(covered).into()))
 }
 
-/// How many copies follow from one that a node sends to `first` others, if each receiver sends it
-/// on to `fanout` others, up to `hops` times.
+/// The total number of copies of a message that a node sends to `first` receivers, if each receiver
+/// forwards it to `fanout` others, up to `hops` times.
 pub(crate) fn passed_on(first: f64, fanout: f64, hops: u32) -> f64 {
     (0..=hops).map(|hop| first * libm::pow(fanout, hop.into())).sum()
 }
@@ -63,7 +65,8 @@ fn payment_copies(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) ->
         }
 }
 
-/// Messages that make links and check them.
+/// Estimates the hello and ping messages with which nodes of the p2psimpy network maintain their
+/// links.
 fn link_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> u128 {
     let n = u128::from(scenario.n);
     let links = scenario.links();
@@ -72,7 +75,8 @@ fn link_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> 
     if gossip.is_p2psimpy { links + checks } else { 0 }
 }
 
-/// Messages about links and payments.
+/// Estimates all messages about links and payments within `duration` ticks. Blocks are not
+/// included.
 pub(crate) fn payment_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> u128 {
     let times = |every: u64| u128::from(duration / every);
     let asked = match gossip.service {

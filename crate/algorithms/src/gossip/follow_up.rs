@@ -1,5 +1,6 @@
-//! Gossip may leave honest nodes with different versions of a payment. An ordinary run of another
-//! algorithm can decide between them: its inputs are the versions that the nodes hold.
+//! Builds follow-up scenarios for a conflict. Gossip may leave honest nodes with different versions
+//! of a payment, and an ordinary run of a consensus algorithm can then decide between them, with
+//! the versions that the nodes hold as its inputs.
 
 use super::ledger::{A, B};
 use bivouac_protocol::Scenario;
@@ -8,8 +9,9 @@ use bivouac_scenario::params::Role;
 use bivouac_sim::{TAMPERED, Value};
 use std::collections::BTreeMap;
 
-/// The inputs of a decision; `None` unless correct nodes hold both versions. A node without a
-/// genuine version starts with the one that more of them hold, and on a tie with a.
+/// Derives the inputs of a follow-up run from the versions in `held`. Returns `None` unless correct
+/// nodes hold both versions. A node with no version, or a tampered one, starts with the version
+/// that more correct nodes hold, or with `a` on a tie.
 pub(super) fn inputs(scenario: &Scenario, held: &[Option<Value>]) -> Option<Vec<Value>> {
     let holders =
         |version| scenario.correct_nodes().filter(|&it| held[it as usize] == Some(version)).count();
@@ -21,9 +23,10 @@ pub(super) fn inputs(scenario: &Scenario, held: &[Option<Value>]) -> Option<Vec<
     (a > 0 && b > 0).then(|| held.iter().map(input).collect())
 }
 
-/// By algorithm, the scenario with these inputs. It has the nodes of gossip, and their graph if the
-/// algorithm can do without some links. In OM(m), node 0 orders its version: a is attack, b
-/// retreat. An algorithm that refuses the scenario is left out.
+/// Builds the text of a follow-up scenario with these `inputs` for each suitable algorithm. It
+/// keeps the nodes of the gossip run, and also its graph if the algorithm supports incomplete
+/// graphs. In OM(m), node 0 orders its own version: `a` is attack and `b` retreat. Algorithms that
+/// reject the scenario are left out.
 pub(super) fn scenarios(gossip: &Scenario, inputs: &[Value]) -> BTreeMap<&'static str, String> {
     let pair = |key: &str, value: ParamValue| format!("&{key}={}", value.text());
     let names = gossip.names.iter().take(gossip.n as usize).cloned().collect();
@@ -47,7 +50,8 @@ pub(super) fn scenarios(gossip: &Scenario, inputs: &[Value]) -> BTreeMap<&'stati
     ];
     let canonical = |(name, settings)| {
         let text = format!("v=2&alg={name}&{nodes}{settings}");
-        // The page's small core has no programs. The whole core validates the text when it opens.
+        // The page's small WebAssembly build has no Python algorithms, so it cannot validate this
+        // text. The full build validates it when the user opens it.
         if gossip.registry.protocols.iter().all(|protocol| protocol.name() != name) {
             return Some((name, text));
         }

@@ -7,16 +7,17 @@ use bivouac_sim::{NodeId, SubjectId, Tick, Value};
 /// The RNG stream for the amounts and hashes of payments.
 pub(crate) const PAYMENT_DRAWS: Purpose = Purpose(22);
 
-/// The id of a payment: its client and its number. All versions of a payment have the same id.
+/// The id of a payment, which combines the client's id and a serial number. Conflicting versions of
+/// a payment share one id.
 pub type PaymentId = SubjectId;
 
-/// The id of a block: the node that made it, and its number.
+/// The id of a block, which combines the miner's id and a serial number.
 pub type BlockId = SubjectId;
 
 /// The block that every chain starts with.
 pub const GENESIS: BlockId = SubjectId::MAX - 1;
 
-/// How many bits of an id are the number.
+/// The number of low bits in a payment or block id that hold the serial number.
 const NTH_BITS: u32 = 16;
 
 /// The most payments that one client, or blocks that one node, can make.
@@ -27,17 +28,17 @@ pub(crate) const A: Value = Value(0);
 /// The version of a payment that a cheating client records, and sends to its other neighbours.
 pub(crate) const B: Value = Value(1);
 
-/// The id of a payment or a block.
+/// Builds the id of a payment or block from its creator and its serial number.
 pub(crate) fn number(creator: NodeId, sequence: u32) -> SubjectId {
     (creator << NTH_BITS) | sequence.min(NTH_MAX)
 }
 
-/// The node that made it.
+/// The client or miner that created the payment or block with this id.
 pub(crate) fn creator(subject_id: SubjectId) -> NodeId {
     subject_id >> NTH_BITS
 }
 
-/// Its number among those of its creator.
+/// The serial number of a payment or block among those of its creator.
 pub(crate) fn sequence_of(subject_id: SubjectId) -> u32 {
     subject_id & NTH_MAX
 }
@@ -50,18 +51,19 @@ pub fn name_of(subject_id: SubjectId) -> String {
 /// One version of a payment.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Payment {
-    /// Which payment. All versions have the same id.
+    /// The payment's id, which all its versions share.
     pub id: PaymentId,
     /// Which version: a, b, or changed by a faulty node.
     pub version: Value,
-    /// How much is paid.
+    /// The amount in coins.
     pub amount: u32,
-    /// What the client has left after it. It is negative if the client has overdrawn its account.
+    /// The client's balance after this payment. It is negative if the client has overdrawn its
+    /// account.
     pub balance: i32,
 }
 
 impl Payment {
-    /// Whether it is a payment of `Client::Honest`, which costs nothing.
+    /// Whether this is a payment of an honest client, which always has the amount 0.
     pub fn is_plain(&self) -> bool {
         self.amount == 0
     }
@@ -70,31 +72,31 @@ impl Payment {
 /// A payment with all its versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PaymentVersions {
-    /// When the client made it.
+    /// The tick at which the client made the payment.
     pub tick: Tick,
     /// The first version.
     pub a: Payment,
-    /// The second version, if there is one.
+    /// The conflicting second version, if the client cheats.
     pub b: Option<Payment>,
 }
 
 impl PaymentVersions {
-    /// The version that the client records: the last one.
+    /// The version that the client itself records: `b` if there is one, and otherwise `a`.
     pub fn recorded(&self) -> Payment {
         self.b.unwrap_or(self.a)
     }
 }
 
-/// A block.
+/// A block of payments in the blockchain.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Block {
-    /// Its id.
+    /// The block's id.
     pub id: BlockId,
-    /// The block before it.
+    /// The id of the block that this one extends.
     pub parent: BlockId,
-    /// How many blocks come before it, the first one included.
+    /// The height of the block. The genesis block has height 0, and its children have height 1.
     pub height: u32,
-    /// Its payments, in order.
+    /// The payments in the block, in order.
     pub payments: Vec<Payment>,
 }
 
@@ -107,20 +109,21 @@ bivouac_sim::event_kinds! {
     PRODUCE = 19, "produce";
     /// A client does not pay, because its account does not cover the payment.
     SKIP = 20, "skip";
-    /// A node keeps a version of a payment.
+    /// A node stores the first version of a payment that it receives.
     STORE = 21, "store";
     /// A node wins the lottery and makes a block.
     MINE = 22, "mine";
-    /// A node's chain has a new last block.
+    /// A node's main chain grows and has a new head.
     HEAD = 23, "head";
-    /// A node's chain has a new last block, and lacks blocks of its old chain. The round says how
-    /// many.
+    /// A reorganisation: a node switches to another branch. The event's `round` is the number of
+    /// blocks that it abandons.
     REORGANISE = 24, "reorganise";
-    /// A payment is final in a node's chain.
+    /// A payment has enough confirmations in a node's chain to count as final.
     CONFIRM = 25, "confirm";
-    /// A payment that was final is not in its chain any more, or in another version.
+    /// A reorganisation removes a final payment from a node's chain, or replaces it with the other
+    /// version.
     REVERSE = 26, "reverse";
-    /// The merchant ships.
+    /// The merchant ships the goods for a confirmed payment.
     SHIP = 27, "ship";
 }
 

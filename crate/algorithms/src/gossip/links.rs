@@ -1,5 +1,5 @@
-//! The links of a node: the nodes that sent a hello, in that order, and when each sent its last
-//! message.
+//! A gossip node's table of links: the neighbours that have sent it a hello, in that order, and
+//! when each was last heard from.
 
 use bivouac_sim::{NodeId, Tick};
 
@@ -7,14 +7,15 @@ use bivouac_sim::{NodeId, Tick};
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Links {
     order: Vec<NodeId>,
-    /// By node. A node has few links, so a sorted list is faster than a map.
+    /// The tick of each neighbour's last message, sorted by node id. A node has few links, so a
+    /// sorted list is faster than a map.
     last_message: Vec<(NodeId, Tick)>,
-    /// Whether links are given from the start and never checked.
+    /// Whether the links are fixed from the start, so that no hellos or pings are needed.
     given: bool,
 }
 
 impl Links {
-    /// Links to all these nodes for the whole run, without a hello.
+    /// Creates fixed links to all `neighbours`, which last for the whole run and need no hello.
     pub(crate) fn given(neighbours: &[NodeId]) -> Self {
         Self { order: neighbours.to_vec(), last_message: Vec::new(), given: true }
     }
@@ -24,12 +25,12 @@ impl Links {
         &self.order
     }
 
-    /// Whether there is a link to a node that can be reached.
+    /// Whether there is currently a link to `neighbour`, which must be a neighbour in the graph.
     pub(crate) fn has(&self, neighbour: NodeId) -> bool {
         self.given || self.index(neighbour).is_ok()
     }
 
-    /// Whether links have to be checked.
+    /// Whether the links must be maintained with hellos and pings, instead of being fixed.
     pub(crate) fn are_kept(&self) -> bool {
         !self.given
     }
@@ -52,7 +53,7 @@ impl Links {
         true
     }
 
-    /// Notes a message from a node.
+    /// Records that a message from `neighbour` arrived at `now`, which keeps the link alive.
     pub(crate) fn note_message(&mut self, neighbour: NodeId, now: Tick) {
         if let Ok(index) = self.index(neighbour) {
             self.last_message[index].1 = now;
@@ -67,7 +68,7 @@ impl Links {
         self.order.iter().copied().filter(silent).collect()
     }
 
-    /// Where the last message of a node is, or would be.
+    /// The position of `neighbour` in `last_message`, or the position at which to insert it.
     fn index(&self, neighbour: NodeId) -> Result<usize, usize> {
         self.last_message.binary_search_by_key(&neighbour, |&(other, _)| other)
     }

@@ -1,4 +1,4 @@
-//! The measures of payments: how far and how fast they spread. A lottery has them, too.
+//! The measures of how far and how fast payments spread. Both gossip and the lottery report them.
 
 use super::ledger::{self, PaymentId, PaymentVersions};
 use super::{GossipNode, StoredPayment, until};
@@ -29,8 +29,8 @@ pub(crate) const OF_PAYMENTS: &[Measure] = &[
     measure("settled", "payments"),
 ];
 
-/// Payments of the last two seconds before the time limit are left out of some measures: they had
-/// no time to spread.
+/// Payments made within this time (two seconds) before the time limit are left out of some
+/// measures, because they had no time to spread.
 const TIME_TO_SPREAD: Tick = 2_000_000;
 
 /// The measures of a finished run.
@@ -56,14 +56,16 @@ fn per_mille(part: usize, whole: usize) -> u64 {
     rounding::scaled(part as u64, whole as u64, 1_000)
 }
 
-/// Messages and bytes that honest nodes handled.
+/// Adds the measures `received` and `bytes`: the messages that honest nodes handled, and their
+/// size.
 fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
     let handled = || scenario.correct_nodes().map(|id| trace.tally().handled[id as usize]);
     measures.insert("received".into(), handled().map(|(messages, _)| u64::from(messages)).sum());
     measures.insert("bytes".into(), handled().map(|(_, bytes)| bytes).sum());
 }
 
-/// The shares of honest nodes that hold the version that the client recorded, another one, or none.
+/// Adds the shares of honest nodes that hold the version that the client recorded (`true_pm`),
+/// another version (`false_pm`), or none (`none_pm`), averaged over all payments.
 fn shares(measures: &mut Measures, nodes: &[&GossipNode], payments: &[PaymentVersions]) {
     let cells = nodes.len() * payments.len();
     let mut same = 0;
@@ -79,7 +81,7 @@ fn shares(measures: &mut Measures, nodes: &[&GossipNode], payments: &[PaymentVer
     measures.insert("none_pm".into(), per_mille(cells - any, cells));
 }
 
-/// How many nodes payments reached, and how fast.
+/// Adds the measures of how many nodes each payment reached, and how fast.
 fn spreading(
     measures: &mut Measures,
     until: Tick,
@@ -126,7 +128,8 @@ fn spreading(
     );
 }
 
-/// How long payments took, and how many copies of them arrived.
+/// Adds the mean and 95th percentile of the time that payments took to reach nodes, and the mean
+/// number of copies that a node received.
 fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a StoredPayment)>) {
     let mut delays = Vec::new();
     let mut seen = 0;
@@ -147,7 +150,8 @@ fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a St
     }
 }
 
-/// How many payments there were, and how much clients spent that they did not have.
+/// Adds the measures `payments`, the number of payments, and `overdraft`, how far the client's
+/// balance fell below zero.
 fn money(measures: &mut Measures, payments: &[PaymentVersions]) {
     let lowest = payments.iter().map(|payment| payment.recorded().balance).min().unwrap_or(0);
     measures.insert("payments".into(), payments.len() as u64);

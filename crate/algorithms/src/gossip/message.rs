@@ -8,11 +8,11 @@ use bivouac_sim::node::{Message, MessageMeta, Validated};
 use bivouac_sim::{NOTHING, SubjectId, Value};
 use std::rc::Rc;
 
-/// A message.
+/// A message between gossip nodes or miners.
 #[derive(Clone, Debug)]
 pub(crate) struct GossipMessage {
     key: SequenceKey,
-    /// Its size when it was sent.
+    /// The size of the message in bytes at the time when it was sent.
     bytes: u32,
     content: Content,
 }
@@ -20,27 +20,29 @@ pub(crate) struct GossipMessage {
 /// The content of a message.
 #[derive(Clone, Debug)]
 pub(crate) enum Content {
-    /// "I am here." The receiver makes a link.
+    /// Announces the sender. The receiver adds a link to it.
     Hello,
-    /// "Are you there?"
+    /// Checks whether the receiver is still reachable.
     Ping,
-    /// "I am."
+    /// Answers a `Ping`.
     Pong,
-    /// "I have removed the link to you."
+    /// Tells the receiver that the sender has removed the link between them.
     Bye,
-    /// A payment, and how many more times it is sent on.
+    /// A payment with its time to live: how many more times it may be forwarded.
     Payment(Payment, u32),
-    /// The payments that the sender has; with ranges, the last one of each client.
+    /// The ids of the payments that the sender has. With `gossip=ranged`, only the last id of each
+    /// client.
     KnownIds(KnownIds),
-    /// Payments that the sender has and the receiver does not.
+    /// The ids of payments that the sender has and the receiver lacks.
     News(Rc<[PaymentId]>),
-    /// "Send me these payments."
+    /// Asks the receiver for the payments with these ids.
     Request(Rc<[PaymentId]>),
     /// The payments that were asked for.
     Response(Rc<[Payment]>),
-    /// A block, and how many more times it is sent on.
+    /// A block with its time to live: how many more times it may be forwarded.
     Block(Rc<Block>, u32),
-    /// "Send me this block and its ancestors. My chain has the blocks of this locator."
+    /// Asks for a block and its ancestors. The list is a block locator: a sample of the sender's
+    /// chain, from which the receiver can tell where to stop.
     BlockRequest(BlockId, Rc<[BlockId]>),
     /// The block that was asked for, and then the ancestors that the receiver may lack.
     Blocks(Rc<[Rc<Block>]>),
@@ -49,14 +51,15 @@ pub(crate) enum Content {
 /// The list of payments that a sender has.
 #[derive(Clone, Debug)]
 pub(crate) enum KnownIds {
-    /// As it was when the message was sent.
+    /// A snapshot of the list at the time when the message was sent.
     AsSent(Rc<[PaymentId]>),
-    /// As it is when the message is read: p2psimpy's network passes the list itself, not a copy.
+    /// A live view of the sender's list, which may grow while the message is in transit. This
+    /// reproduces p2psimpy, which passes the list by reference.
     Live(SharedIds),
 }
 
 impl KnownIds {
-    /// The payments.
+    /// The ids of the listed payments, as the receiver would read them now.
     pub(crate) fn ids(&self) -> Rc<[PaymentId]> {
         match self {
             Self::AsSent(ids) => Rc::clone(ids),
@@ -78,17 +81,19 @@ const DATA: u32 = 68;
 const PLAIN_DATA: u32 = 60;
 
 impl GossipMessage {
-    /// A message with its place among those of its sender, and the size of its content.
+    /// Creates a message. `bytes` is the size of `content`, which the caller computes once for all
+    /// copies.
     pub(crate) fn new(key: SequenceKey, bytes: u32, content: Content) -> Self {
         Self { key, bytes, content }
     }
 
-    /// Its content.
+    /// The payload of the message.
     pub(crate) fn content(&self) -> &Content {
         &self.content
     }
 
-    /// Its kind. Data are payments and blocks. Control messages ask for them, or keep links up.
+    /// The message's kind in the trace. Payments and blocks have the class `data`, and messages
+    /// that request them or maintain links have the class `control`.
     pub(crate) fn kind(&self) -> MessageKind {
         let (name, class) = match self.content {
             Content::Hello => ("hello", "control"),
@@ -106,7 +111,7 @@ impl GossipMessage {
         MessageKind { name: name.into(), class: Some(class) }
     }
 
-    /// How many times its content has been sent on.
+    /// The number of hops that the content has travelled, including this one.
     pub(crate) fn hop(&self) -> u16 {
         self.key.hop
     }
@@ -142,7 +147,8 @@ impl Message for GossipMessage {
         MessageMeta {
             subject_id,
             bytes: match self.content {
-                // The list may have grown on the way.
+                // A live list of ids may have grown since the message was sent, so compute its size
+                // again.
                 Content::KnownIds(KnownIds::Live(_)) => self.content.bytes(),
                 _ => self.bytes,
             },
@@ -199,7 +205,7 @@ impl Message for GossipMessage {
 }
 
 impl Content {
-    /// Its size in bytes, with the data as text.
+    /// The size of the message in bytes, assuming that its data is encoded as text.
     pub(crate) fn bytes(&self) -> u32 {
         let ids = |ids: &[PaymentId]| ids.iter().map(|&id| id_bytes(id)).sum::<u32>();
         match self {

@@ -1,9 +1,9 @@
 //! Gossip: Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987.
-//! Read `node.rs` first, which has the honest node.
+//! Start reading at `node.rs`, which implements the honest node.
 //!
 //! A node that receives a payment sends it on to a few neighbours (push), or regularly asks a few
-//! neighbours for payments that it does not have (pull). The network of p2psimpy has push, pull,
-//! pull with ranges, and push with pull. There are also flooding, and no sending on at all.
+//! neighbours for payments that it does not have (pull). `params.rs` lists all variants, including
+//! flooding and those of p2psimpy (`docs/origins.md`).
 //!
 //! A node keeps the first version of a payment that it receives. Clients make payments and receive
 //! nothing. Where nodes hold different versions in the end, another run may decide on one
@@ -45,7 +45,7 @@ use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use serde::Serialize;
 
-/// Gossip among nodes.
+/// The [`Protocol`] for gossip (`alg=gossip`).
 pub struct Gossip;
 
 pub(crate) const ALGORITHM: Algorithm = Algorithm {
@@ -142,17 +142,17 @@ impl Protocol for Gossip {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PaymentsHeader {
-    /// The terms of payments.
+    /// The client's starting balance and the merchant's rules.
     pub payments: PaymentTerms,
 }
 
-/// The terms for the client and the merchant.
+/// The fixed conditions of the payments in a run, which the page needs to explain them.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PaymentTerms {
-    /// What the client has at first.
+    /// The client's starting balance in coins.
     pub balance: u32,
-    /// The merchant, in a lottery.
+    /// The node that acts as the merchant. Only a lottery has one.
     pub merchant: Option<NodeId>,
     /// How many confirmations a payment needs before the merchant ships; 0 without a lottery.
     pub confirmations: u32,

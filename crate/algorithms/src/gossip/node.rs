@@ -29,15 +29,15 @@ const ROUND: Timer = 5;
 
 /// The part of a node that makes and keeps blocks. Gossip only carries them.
 pub(crate) trait BlockProducer: Any {
-    /// The run begins.
+    /// Called once when the run begins.
     fn start(&mut self, cx: &mut Context<GossipMessage>);
-    /// The node becomes Byzantine, or honest.
+    /// Called when the schedule makes the node Byzantine, or honest again.
     fn set_byzantine(&mut self, now: Tick, byzantine: bool);
     /// The height of the node's chain.
     fn height(&self) -> u32;
-    /// The timer [`WIN`] of `node` has expired.
+    /// Called when the mining timer [`WIN`] of `node` expires.
     fn wake(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
-    /// `node` has received a message about blocks.
+    /// Called when `node` receives a block or a request for blocks.
     fn receive(
         &mut self,
         node: &mut GossipNode,
@@ -47,21 +47,23 @@ pub(crate) trait BlockProducer: Any {
     );
 }
 
-/// A node or a client.
+/// A participant in gossip: either a node that stores and forwards payments, or a client that makes
+/// them.
 pub(crate) struct GossipNode {
     me: NodeId,
-    /// The first id of a client.
+    /// The lowest id that belongs to a client. All lower ids are nodes.
     clients_from: NodeId,
     gossip: Rc<GossipConfig>,
-    /// The nodes that it can reach, ascending.
+    /// The node's neighbours in the graph, in ascending order.
     neighbours: Vec<NodeId>,
     links: Links,
     store: Store,
     wallet: Option<Wallet>,
     miner: Option<Box<dyn BlockProducer>>,
-    /// How many messages it has sent.
+    /// The number of messages sent so far, which serves as the serial number of the next one.
     sent: u32,
-    /// With so many payments it is done, if the run ends when all are.
+    /// If the run ends once all payments are delivered: the number of payments after which this
+    /// node is done.
     expected: Option<usize>,
 }
 
@@ -205,7 +207,8 @@ impl Node for GossipNode {
 }
 
 impl GossipNode {
-    /// Sends a hello to all nodes that it can reach, and sets its timers.
+    /// Starts the node: sends a hello to its neighbours if links must be maintained, and sets its
+    /// timers.
     fn greet(&mut self, cx: &mut Context<GossipMessage>) {
         if self.links.are_kept() {
             let neighbours = self.neighbours.clone();
@@ -293,7 +296,7 @@ impl GossipNode {
         self.store.add(recorded, cx.now);
     }
 
-    /// Keeps a payment if it is new, and says whether it is.
+    /// Stores `payment` unless a version of it is already stored. Returns whether it was new.
     fn keep(&mut self, from: NodeId, payment: Payment, cx: &mut Context<GossipMessage>) -> bool {
         let new = self.store.add(payment, cx.now);
         if new {
@@ -306,7 +309,7 @@ impl GossipNode {
         new
     }
 
-    /// Keeps a payment that was sent on its own, and sends it on.
+    /// Handles a pushed payment: stores it, and forwards it if the gossip variant and `ttl` allow.
     fn receive_payment(
         &mut self,
         from: NodeId,
@@ -330,7 +333,8 @@ impl GossipNode {
         }
     }
 
-    /// Sends a few nodes the list of its payments, so that they answer with what it does not have.
+    /// Sends the ids of this node's payments to a few random neighbours, which answer with the ids
+    /// that it lacks.
     fn pull(&mut self, cx: &mut Context<GossipMessage>) {
         let known = if self.gossip.is_p2psimpy && self.gossip.service != Service::Ranged {
             KnownIds::Live(self.store.shared_ids())
@@ -349,8 +353,8 @@ impl GossipNode {
         }
     }
 
-    /// Compares two lists of payments: sends the ids that the other node does not have, and asks
-    /// for those that this one does not have.
+    /// Compares this node's payments with `theirs`, the list of node `from`. Tells `from` which ids
+    /// it lacks, and requests those that this node lacks.
     fn compare(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
         let ranged = self.gossip.service == Service::Ranged;
         let lacks = |id: &PaymentId| {
@@ -367,7 +371,7 @@ impl GossipNode {
         self.request_missing(from, theirs, cx);
     }
 
-    /// Asks for the payments that it does not have.
+    /// Asks node `from` for the payments in its list `theirs` that this node lacks.
     fn request_missing(
         &mut self,
         from: NodeId,
@@ -401,7 +405,7 @@ impl GossipNode {
         links
     }
 
-    /// A number of them, drawn at random.
+    /// Draws up to `count` random linked nodes, never choosing `from` or a client.
     pub(crate) fn some_links(
         &self,
         count: u32,
@@ -436,7 +440,7 @@ impl GossipNode {
         }
     }
 
-    /// The nodes that it can reach, ascending. The client may be among them.
+    /// The node's neighbours in the graph, in ascending order. The client may be among them.
     pub(crate) fn neighbours(&self) -> &[NodeId] {
         &self.neighbours
     }
@@ -446,7 +450,8 @@ impl GossipNode {
         (self.miner.as_deref()? as &dyn Any).downcast_ref()
     }
 
-    /// Lends the node to its block producer, which sends through it.
+    /// Calls `act` with the block producer and this node, if there is a block producer. It is taken
+    /// out of the node meanwhile, so that both can be borrowed mutably.
     fn with_miner(&mut self, act: impl FnOnce(&mut dyn BlockProducer, &mut Self)) {
         if let Some(mut miner) = self.miner.take() {
             act(&mut *miner, self);
@@ -454,21 +459,22 @@ impl GossipNode {
         }
     }
 
-    /// How it passes on payments and blocks.
+    /// The settings that say how this node forwards payments and blocks.
     pub(crate) fn gossip(&self) -> &GossipConfig {
         &self.gossip
     }
 
-    /// The payments that it keeps.
+    /// The payments that this node has stored.
     pub(crate) fn store(&self) -> &Store {
         &self.store
     }
 }
 
-/// Uniform gossip: in each round every node turns to one random node (Karp and others, "Randomized
+/// Uniform gossip, in which every node contacts one random node per round (Karp et al., "Randomized
 /// rumor spreading", FOCS 2000).
 impl GossipNode {
-    /// Sends its payments to a random node, asks that node for others, or both.
+    /// Performs one round with a random node: pushes this node's payments to it, pulls from it, or
+    /// both.
     fn gossip_with_one(&mut self, cx: &mut Context<GossipMessage>) {
         let one = self.some_links(1, None, cx);
         if self.gossip.service != Service::UniformPull {
@@ -483,7 +489,8 @@ impl GossipNode {
         cx.wake_in(self.gossip.interval, ROUND);
     }
 
-    /// Sends the payments that the other node lacks, of those that it had when the round began.
+    /// Answers a pull from node `from` with the payments that are missing from its list `theirs`.
+    /// Only payments that this node had before the current round are sent.
     fn answer(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
         let round = self.gossip.round_at(cx.now);
         let early = |id: &PaymentId| {

@@ -1,4 +1,4 @@
-//! The parameters of gossip as types, and how they are read.
+//! The parameters of gossip, and the configuration that is built from them.
 
 use bivouac_protocol::{Clients, Scenario};
 use bivouac_scenario::params::Fallback::{Derived, Value};
@@ -10,20 +10,22 @@ use bivouac_sim::Tick;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::network::{Normal, Validation};
 
-/// How long a node waits before it first asks, beyond one interval.
+/// The random extra delay before a node's first pull, which is added to one interval.
 pub(crate) const PULL_AFTER: Normal = Normal { mean: 200_000, sd: 100_000 };
-/// How often a node of p2psimpy's network checks its links, and after how long without a message it
-/// gives one up.
+/// In the p2psimpy network, a node checks its links every `PING_EVERY` ticks, and drops a link
+/// after `SILENCE` ticks without a message.
 pub(crate) const PING_EVERY: Tick = 500_000;
 pub(crate) const SILENCE: Tick = 3_000_000;
-/// How often the client pays, and what it has at first.
+/// The time between two payments of the client in ticks, and its starting balance in coins.
 pub(crate) const PAY_EVERY: Tick = 200_000;
 pub(crate) const BALANCE: u32 = 100;
 /// To how many of its neighbours an honest client sends a payment.
 pub(crate) const CLIENT_FANOUT: u32 = 5;
-/// The most messages of a run. It may send more than was estimated, up to this limit.
+/// The message limit for runs with payments. It is higher than usual, because a run may exceed its
+/// estimate.
 const MESSAGES_MAX: u128 = 4_000_000;
-/// Without `until`, periodic gossip goes on for at most so many intervals after the last payment.
+/// If `until` is not set, periodic gossip continues for at most this many intervals after the last
+/// payment.
 const INTERVALS_MAX: Tick = 200;
 
 /// The parameters of gossip.
@@ -31,17 +33,19 @@ const INTERVALS_MAX: Tick = 200;
 pub(crate) struct GossipConfig {
     /// How nodes pass on payments.
     pub service: Service,
-    /// To how many nodes a payment or block is sent on, or how many are asked.
+    /// The number of neighbours to which a payment or block is forwarded, or from which a node
+    /// pulls.
     pub fanout: u32,
-    /// How many times it is sent on after its first hop.
+    /// The time to live: how many times a payment or block is forwarded after its first hop.
     pub ttl: u32,
-    /// How often a node asks, or how long a round takes.
+    /// The time between two pulls, or the length of a round of uniform gossip, in ticks.
     pub interval: Tick,
-    /// Whether nodes behave as in p2psimpy's network. They make links by a hello and check them by
-    /// pings. A list of payments in a message still grows on its way, because it is no copy.
+    /// Whether nodes behave as in p2psimpy (`docs/origins.md`). They then create links with a hello
+    /// and check them with pings, and a list of payments in a message keeps growing while it is in
+    /// transit.
     pub is_p2psimpy: bool,
-    /// Whether nodes go on pinging a neighbour whose link they have given up, and link to it again.
-    /// Miners do. In p2psimpy's gossip a link that was given up is lost for good.
+    /// Whether nodes keep pinging a neighbour whose link they have dropped, and link to it again.
+    /// Miners do this. In p2psimpy's gossip, a dropped link is lost for good.
     pub restores_links: bool,
     /// What receivers check.
     pub validation: Validation,
@@ -51,39 +55,40 @@ pub(crate) struct GossipConfig {
     pub ends_when_delivered: bool,
 }
 
-/// What the client does.
+/// The behaviour of the client that makes the payments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ClientConfig {
-    /// Whether it makes two versions of each payment.
+    /// Whether the client is honest, makes two conflicting versions of each payment, or is absent.
     pub kind: Client,
-    /// To how many nodes it is linked at most; 0 if there is no client.
+    /// The maximum number of nodes that the client is linked to, or 0 if there is no client.
     pub links: u32,
-    /// When it first pays.
+    /// The tick of the client's first payment.
     pub from: Tick,
-    /// How many times at most.
+    /// The maximum number of payments.
     pub count: u32,
-    /// Whether a payment that its account does not cover counts, too. Else it tries until the end.
+    /// Whether an attempt that the balance does not cover counts towards `count`. If not, the
+    /// client keeps trying until the run ends.
     pub counts_skips: bool,
-    /// Whether its account must cover only the first version of a payment, as in the conflicts
+    /// Whether the balance only has to cover the first version of a payment, as in the conflicts
     /// notebook.
     pub may_overdraw: bool,
 }
 
 impl Service {
-    /// Whether nodes gossip in rounds, each with one random node. A payment is not sent on
-    /// otherwise.
+    /// Whether this is uniform gossip, where payments spread only in rounds, with one random
+    /// partner per node.
     pub(crate) fn has_rounds(self) -> bool {
         matches!(self, Self::UniformPush | Self::UniformPull | Self::UniformPushPull)
     }
 
-    /// Whether nodes act again and again, so that a run never comes to rest.
+    /// Whether nodes act on a repeating timer, so that the run never comes to rest by itself.
     pub(crate) fn is_periodic(self) -> bool {
         !matches!(self, Self::Push | Self::Flood | Self::Direct)
     }
 }
 
 impl GossipConfig {
-    /// The round at a tick: 0 before the first.
+    /// The round of uniform gossip at `tick`, which is 0 before the first round.
     pub(crate) fn round_at(&self, tick: Tick) -> u64 {
         tick / self.interval
     }
@@ -93,7 +98,8 @@ impl GossipConfig {
         Clients { count: u32::from(self.client.links > 0), links: self.client.links }
     }
 
-    /// The default of `until`. Without intervals, a run comes to rest by itself.
+    /// The default of `until`, in ticks. Non-periodic gossip comes to rest by itself, so it gets
+    /// the maximum.
     pub(super) fn time_limit(&self) -> Tick {
         let last_payment = self.client.from + Tick::from(self.client.count) * PAY_EVERY;
         if self.service.is_periodic() {
@@ -105,19 +111,20 @@ impl GossipConfig {
 }
 
 choice! {
-    /// How nodes pass on payments.
+    /// The values of the key `gossip`: how nodes spread payments.
     Service {
-        /// Push: each copy is sent on to a few nodes.
+        /// Push: a node forwards each copy that it receives to a few random neighbours.
         Push = "push",
         /// Pull: each node regularly asks a few others for payments that it does not have.
         Pull = "pull",
-        /// Pull with ranges: a node sends only the highest number of each client.
+        /// Pull with ranges: a node lists only the highest payment number of each client, not every
+        /// id.
         Ranged = "ranged",
         /// Push and pull.
         PushPull = "push_pull",
-        /// Flooding: a new payment is sent on to all neighbours.
+        /// Flooding: a node forwards each new payment to all its neighbours.
         Flood = "flood",
-        /// Nothing is sent on. Whoever makes something sends it to all neighbours.
+        /// No forwarding. A payment or block reaches only the nodes to which its creator sends it.
         Direct = "direct",
         /// The textbook's push: in each round every node sends what it has to a random node.
         UniformPush = "uniform_push",
@@ -129,13 +136,14 @@ choice! {
 }
 
 choice! {
-    /// What the client does.
+    /// The values of the key `client`: how the client that makes payments behaves.
     Client {
-        /// There is none.
+        /// The run has no client, and so no payments.
         None = "none",
-        /// It makes one version of each payment.
+        /// The client makes one version of each payment.
         Honest = "honest",
-        /// It cheats: half of its neighbours get another version of each payment.
+        /// The client double-spends: half of its neighbours get a different version of each
+        /// payment.
         Conflicting = "conflicting",
     }
 }
@@ -148,13 +156,13 @@ pub(crate) fn adjust(scenario: &mut Scenario, validation: Validation, time_limit
     scenario.message_limit = MESSAGES_MAX;
 }
 
-/// The tick before which a run with payments ends.
+/// The time limit of a run with payments, in ticks. `adjust` ensures that there is one.
 pub(crate) fn until(scenario: &Scenario) -> Tick {
     scenario.until.expect("`adjust` has set a limit")
 }
 
-/// Reads the parameters. In an ideal network the client pays at once, and each version of a payment
-/// begins at one node.
+/// Builds a [`GossipConfig`] from the settings. In the ideal network the client starts paying at
+/// once, and each version of a payment enters at a single node.
 pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
     let is_p2psimpy = reader.word("network") == P2PSIMPY;
     let kind = Client::named(reader.word("client"));

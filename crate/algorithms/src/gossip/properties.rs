@@ -20,7 +20,8 @@ pub(crate) fn name(version: Value) -> String {
     Alphabet::Letters.name(version).into()
 }
 
-/// About the versions that nodes have stored.
+/// The properties of one payment: it reaches every correct node (delivery), and they all store the
+/// same version (convergence).
 fn of_gossip() -> Vec<Property<Versions>> {
     vec![
         Property::eventually("delivery", "delivery", |nodes: &Versions, _| {
@@ -45,7 +46,7 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     Judgement::of_all(list(), each)
 }
 
-/// The changes that the events of some kinds make, for each payment that was made.
+/// For each payment, the changes of its version at each node that events of the given `kinds` make.
 pub(crate) fn changes(
     trace: &Trace,
     kinds: &[EventKind],

@@ -23,13 +23,13 @@ pub struct PaymentsExtension {
     pub payments: Vec<PaymentReport>,
 }
 
-/// The decisions about one payment.
+/// The outcome of the run for one payment.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PaymentReport {
     /// The client's name and the payment's number.
     pub id: String,
-    /// The payment's number in the trace.
+    /// The payment's id, as it appears in the trace's `subject_id` columns.
     pub subject: PaymentId,
     /// The version that each node received first.
     pub inputs: Vec<Named>,
@@ -38,13 +38,15 @@ pub struct PaymentReport {
     /// The verdicts on this payment, by name. A lottery has them only if its trace is kept.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, bivouac_protocol::monitor::Verdict>"))]
     pub verdict: Verdicts,
-    /// How many rounds it took; where payments are put into blocks, the height of the chain.
+    /// The number of gossip rounds that the payment took to spread or, in a lottery, the height of
+    /// the chain.
     pub rounds: u16,
-    /// If honest nodes of gossip hold different versions, and the trace is kept: by algorithm, the
-    /// scenario in which it decides between them.
+    /// Follow-up scenarios by algorithm name, which decide between the versions of this payment.
+    /// Only filled if honest gossip nodes hold different versions and the trace is kept.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
     pub decide: BTreeMap<&'static str, String>,
-    /// In a lottery, if all correct miners have confirmed one version: how long they took to agree.
+    /// In a lottery, if all correct miners have confirmed the same version: when their chains
+    /// settled on it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub settled: Option<Settlement>,
@@ -54,18 +56,19 @@ pub struct PaymentReport {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Settlement {
-    /// It is written in milliseconds.
+    /// The tick from which all correct miners kept the version, serialized in milliseconds.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub tick: Tick,
-    /// How many blocks were mined between the payment and that moment, also stale and secret ones.
+    /// The number of blocks mined between the payment and `tick`, including stale and secret ones.
     pub blocks: u32,
     /// The name of the version.
     pub version: &'static str,
 }
 
 impl PaymentReport {
-    /// The payments of a report; none if it is about another algorithm.
+    /// Extracts the payments from `report`. Empty if the report is about an algorithm without
+    /// payments.
     pub fn all(report: &Report) -> &[Self] {
         report.extension.get::<PaymentsExtension>().map_or(&[], |fields| &fields.payments)
     }
@@ -74,7 +77,7 @@ impl PaymentReport {
 /// How a run has ended for one payment.
 #[derive(Default)]
 pub(crate) struct Outcome {
-    /// By node, the version that it ends with.
+    /// For each node, the version of the payment that it ends with.
     pub(crate) decided: Vec<Option<Value>>,
     // The other fields become those of `PaymentReport`.
     pub(crate) rounds: Round,
@@ -103,7 +106,8 @@ pub(super) fn report(
     })
 }
 
-/// The report on a finished run with payments. `outcome` gets the nodes without the client.
+/// Builds the report on a finished run with payments. `outcome` computes the result for one
+/// payment, and is given all nodes except the client.
 pub(crate) fn report_with(
     scenario: &Scenario,
     engine: &Engine,

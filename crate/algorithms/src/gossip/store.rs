@@ -6,23 +6,23 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A payment that is kept.
+/// A payment in a node's store, with statistics about its arrival.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct StoredPayment {
     /// The version that arrived first.
     pub payment: Payment,
-    /// When it arrived.
+    /// The tick at which the first copy arrived.
     pub tick: Tick,
     /// How many copies of any version have arrived.
     pub seen: u32,
 }
 
-/// A list of payments that grows while others have it.
+/// A shared, growing list of payment ids. Every clone sees the ids that are added later.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct SharedIds(Rc<RefCell<Vec<PaymentId>>>);
 
 impl SharedIds {
-    /// Its ids now.
+    /// A snapshot of the ids that are in the list now.
     pub(crate) fn ids(&self) -> Rc<[PaymentId]> {
         self.0.borrow().as_slice().into()
     }
@@ -35,7 +35,7 @@ pub(crate) struct Store {
     order: Vec<PaymentId>,
     /// The ids of `order`, shared with the messages that list them.
     shared_ids: SharedIds,
-    /// The highest known number of each client.
+    /// For each client, the highest payment number that this node has heard of.
     highest: BTreeMap<NodeId, u32>,
 }
 
@@ -45,7 +45,7 @@ impl Store {
         self.ids().iter().filter_map(|&id| Some(self.get(id)?.payment))
     }
 
-    /// Keeps a payment, unless a version of it is kept already, and says whether it is new.
+    /// Stores `payment` unless a version of it is already stored. Returns whether it was new.
     pub(crate) fn add(&mut self, payment: Payment, now: Tick) -> bool {
         self.note_id(payment.id);
         if let Some(stored) = self.payments.get_mut(&payment.id) {
@@ -68,12 +68,12 @@ impl Store {
         &self.order
     }
 
-    /// The ids as a shared list for messages. It is no copy, so it grows with the store.
+    /// The ids as a live list for messages. It is not a copy, so it grows with the store.
     pub(crate) fn shared_ids(&self) -> SharedIds {
         self.shared_ids.clone()
     }
 
-    /// The last payment of each client that is kept.
+    /// The id of the last stored payment of each client.
     pub(crate) fn last_of_each(&self) -> Vec<PaymentId> {
         let mut last: Vec<PaymentId> = self.payments.keys().rev().copied().collect();
         last.dedup_by_key(|id| creator(*id));
@@ -87,7 +87,8 @@ impl Store {
         *highest = (*highest).max(sequence_of(id));
     }
 
-    /// The payments that must exist but are not kept, by client and number.
+    /// The ids of payments that are not stored but must exist, because a payment with the same or a
+    /// higher number is known.
     pub(crate) fn missing(&self) -> Vec<PaymentId> {
         let all = self.highest.iter().flat_map(|(&client, &highest)| {
             (1..=highest).map(move |sequence| number(client, sequence))

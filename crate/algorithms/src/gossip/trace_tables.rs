@@ -1,9 +1,9 @@
 //! The tables that gossip and lotteries add to an encoded trace: payments, blocks, and the versions
 //! of payments in messages.
 //!
-//! A message or a block names its first row of `contents` or `block_payments`, and has `count` rows.
-//! A payment has one or two `versions`, of which the client records the last. `hashes` has the
-//! letters of two hashes for each payment.
+//! A message refers to `count` consecutive rows of `contents`, and a block to rows of
+//! `block_payments`. A payment has one or two `versions`, of which the client records the last.
+//! `hashes` holds the letters of two display hashes per payment.
 
 use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
 use bivouac_protocol::Scenario;
@@ -12,10 +12,10 @@ use bivouac_sim::engine::Engine;
 use bivouac_sim::rng::{below, draw};
 use bivouac_sim::trace::Trace;
 
-/// The letters of a hash.
+/// The number of letters in the hash that the page shows for a payment.
 const HASH_LENGTH: usize = 20;
 
-/// The columns of all these tables.
+/// Builds the columns of the payment and block tables.
 pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
     let contents = trace.contents();

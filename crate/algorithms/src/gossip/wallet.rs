@@ -6,7 +6,7 @@ use super::params::{BALANCE, Client, ClientConfig};
 use bivouac_sim::rng::{Purpose, below};
 use bivouac_sim::{NodeId, Tick, Value};
 
-/// The most that a payment can be.
+/// The largest amount of a payment, in coins.
 const AMOUNT_MAX: u64 = 9;
 
 /// The account of a client.
@@ -14,24 +14,24 @@ const AMOUNT_MAX: u64 = 9;
 pub(crate) struct Wallet {
     me: NodeId,
     config: ClientConfig,
-    /// How many times it tried to pay, and how many times it did.
+    /// The number of attempts to pay. `paid` counts those that succeeded.
     tries: u32,
     paid: u32,
     balance: i32,
 }
 
 impl Wallet {
-    /// The account at the start.
+    /// Creates the account of client `me` with its starting balance.
     pub(crate) fn new(me: NodeId, config: &ClientConfig) -> Self {
         Self { me, config: config.clone(), tries: 0, paid: 0, balance: BALANCE.cast_signed() }
     }
 
-    /// What the client does.
+    /// The settings of the client that owns this account.
     pub(crate) fn config(&self) -> &ClientConfig {
         &self.config
     }
 
-    /// Whether it will pay again.
+    /// Whether the client has more periodic payments to make.
     pub(crate) fn goes_on(&self) -> bool {
         let done = if self.config.counts_skips { self.tries } else { self.paid };
         done < self.config.count.min(NTH_MAX)

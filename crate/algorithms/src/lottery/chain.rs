@@ -1,42 +1,42 @@
-//! The blocks that a miner has, and its chain: the longest valid one. A chain is valid if no payment
-//! is in it twice, in whichever version. A fork of equal length does not replace the chain, unless
-//! `ties.rs` says so.
+//! A miner's tree of blocks and its main chain, which is the longest valid branch. A branch is
+//! valid if it contains no payment twice, in any version. A branch of equal length does not replace
+//! the main chain, unless `ties.rs` says so.
 
 use crate::gossip::ledger::{Block, BlockId, GENESIS, Payment, PaymentId};
 use bivouac_sim::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A tree of blocks, and the chain that counts.
+/// The tree of blocks that one miner knows, and its main chain.
 #[derive(Clone, Debug)]
 pub(crate) struct Chain {
-    /// The blocks and their ids, by id.
+    /// The sorted ids of the blocks in the tree. `blocks` holds the blocks in the same order.
     ids: Vec<BlockId>,
     blocks: Vec<Rc<Block>>,
-    /// Blocks whose parent is missing, by that parent.
+    /// Orphan blocks, keyed by the id of the missing parent that they wait for.
     waiting: BTreeMap<BlockId, Vec<Rc<Block>>>,
-    /// The ids of all blocks that arrived, also of those that wait or are invalid.
+    /// The ids of all blocks that have arrived, including orphans and invalid blocks.
     heard: BTreeSet<BlockId>,
-    /// The ids of the chain that counts, from height 1 on.
+    /// The ids of the blocks in the main chain, from height 1 to the head.
     main: Vec<BlockId>,
-    /// The payments in the chain that counts: their versions, and the heights of their blocks.
+    /// The payments in the main chain, each with its version and the height of its block.
     included_payments: BTreeMap<PaymentId, (Value, u32)>,
 }
 
-/// The effect of a block.
+/// The result of adding a block to a [`Chain`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Added {
-    /// None: it was there already, or is invalid.
+    /// Nothing changed, because the block was already known or is invalid.
     Nothing,
-    /// It waits for the block before it, which is missing.
+    /// The block is an orphan, and waits for its missing parent.
     Waits,
-    /// It is in the tree. If another chain counts now, this is the number of blocks of the old
-    /// chain that are not in the new one.
+    /// The block was added to the tree. If the head changed, this holds the depth of the
+    /// reorganisation, which is 0 if the main chain only grew.
     Grown(Option<u32>),
 }
 
 impl Chain {
-    /// A chain with the first block only.
+    /// Creates a chain that has only the genesis block.
     pub(crate) fn new() -> Self {
         Self {
             ids: Vec::new(),
@@ -48,17 +48,17 @@ impl Chain {
         }
     }
 
-    /// The last block of the chain that counts.
+    /// The id of the last block of the main chain.
     pub(crate) fn head(&self) -> BlockId {
         self.main.last().copied().unwrap_or(GENESIS)
     }
 
-    /// How many blocks it has after the first.
+    /// The height of the main chain, which is its number of blocks after the genesis block.
     pub(crate) fn height(&self) -> u32 {
         self.main.len() as u32
     }
 
-    /// A block.
+    /// The block with this id, if it is in the tree.
     pub(crate) fn block(&self, id: BlockId) -> Option<&Rc<Block>> {
         self.ids.binary_search(&id).ok().map(|index| &self.blocks[index])
     }
@@ -68,7 +68,7 @@ impl Chain {
         self.heard.contains(&id)
     }
 
-    /// Whether `block` is in the chain that counts.
+    /// Whether `block` is part of the main chain.
     pub(crate) fn is_on_main_chain(&self, block: &Block) -> bool {
         self.main.get(block.height as usize - 1) == Some(&block.id)
     }
@@ -78,15 +78,15 @@ impl Chain {
         block.parent != GENESIS && self.block(block.parent).is_none()
     }
 
-    /// Its block locator, as in Bitcoin: the blocks 1, 2, 4, 8, ... from the end of the chain that
-    /// counts. From these another node sees about where the two chains fork.
+    /// The block locator, as in Bitcoin: the ids of the blocks 1, 2, 4, 8, ... from the end of the
+    /// main chain. Another node can tell from them roughly where the two chains fork.
     pub(crate) fn locator(&self) -> Rc<[BlockId]> {
         let depths = std::iter::successors(Some(1), |depth| Some(2 * depth));
         let indices = depths.map_while(|depth| self.main.len().checked_sub(depth));
         indices.map(|index| self.main[index]).collect()
     }
 
-    /// How many blocks come before it, the first one included.
+    /// The height of the block `id`, or 0 for the genesis block and for unknown blocks.
     pub(crate) fn height_of(&self, id: BlockId) -> u32 {
         self.block(id).map_or(0, |block| block.height)
     }
@@ -99,12 +99,12 @@ impl Chain {
         self.ancestors(last).flat_map(|block| &block.payments).any(|other| other.id == payment.id)
     }
 
-    /// The payments of the chain that counts, each with its version and its block's height.
+    /// The payments in the main chain, each with its version and the height of its block.
     pub(crate) fn included_payments(&self) -> impl Iterator<Item = (PaymentId, Value, u32)> + '_ {
         self.included_payments.iter().map(|(&id, &(version, height))| (id, version, height))
     }
 
-    /// The version of a payment in the chain that counts, if it is this many blocks deep.
+    /// The version of payment `id` in the main chain, if it has at least `deep` confirmations.
     pub(crate) fn version(&self, id: PaymentId, deep: u32) -> Option<Value> {
         let &(version, height) = self.included_payments.get(&id)?;
         (self.height() + 1 >= height + deep).then_some(version)
@@ -115,7 +115,8 @@ impl Chain {
         std::iter::successors(self.block(id), |block| self.block(block.parent))
     }
 
-    /// Adds a block and those that waited for it.
+    /// Adds `block` and any orphans that waited for it, and switches to a longer branch if one
+    /// results.
     pub(crate) fn add(&mut self, block: &Rc<Block>) -> Added {
         self.heard.insert(block.id);
         if self.block(block.id).is_some() {
@@ -143,14 +144,16 @@ impl Chain {
         Added::Grown((self.head() != old).then(|| self.reorg_depth(old)))
     }
 
-    /// Changes to the chain that ends in `id`, which is as long as the present one.
+    /// Makes the branch that ends in `id` the main chain. It must be as long as the current main
+    /// chain.
     pub(crate) fn change_to(&mut self, id: BlockId) -> Added {
         let old = self.head();
         self.set_head(id);
         Added::Grown(Some(self.reorg_depth(old)))
     }
 
-    /// Adds a block after its parent. Returns false if the block is invalid.
+    /// Adds a block whose parent is in the tree, and updates the main chain. Returns `false` if the
+    /// block is invalid.
     fn attach(&mut self, block: &Rc<Block>) -> bool {
         if !self.is_valid(block) {
             return false;
@@ -171,7 +174,7 @@ impl Chain {
         }
     }
 
-    /// Whether no payment of the block is in its chain already.
+    /// Whether `block` contains no payment twice, and none that its ancestors already contain.
     fn is_valid(&self, block: &Block) -> bool {
         let same = |one: &Payment, two: &Payment| one.id == two.id;
         let payments = &block.payments;
@@ -180,7 +183,7 @@ impl Chain {
         !twice && !payments.iter().any(|payment| self.has_up_to(block.parent, payment))
     }
 
-    /// Appends a block to the chain that counts.
+    /// Appends `block` to the main chain and indexes its payments.
     fn enter(&mut self, block: &Block) {
         self.main.push(block.id);
         for payment in &block.payments {
@@ -188,7 +191,7 @@ impl Chain {
         }
     }
 
-    /// Makes the chain that ends in `head` the one that counts.
+    /// Rebuilds the main chain so that it ends in `head`.
     fn set_head(&mut self, head: BlockId) {
         self.main.clear();
         self.included_payments.clear();
@@ -199,7 +202,8 @@ impl Chain {
         }
     }
 
-    /// How many blocks up to `old` are not in the chain that counts.
+    /// The depth of a reorganisation: how many blocks of the branch that ends in `old` are not in
+    /// the main chain.
     pub(crate) fn reorg_depth(&self, old: BlockId) -> u32 {
         self.ancestors(old).take_while(|block| !self.is_on_main_chain(block)).count() as u32
     }

@@ -8,11 +8,12 @@ use bivouac_scenario::Extension;
 use bivouac_sim::NodeId;
 use serde::Serialize;
 
-/// A block should take this many times as long as a message. Then about one height in ten has a
-/// fork.
+/// The block time should be at least this many message delays. At that ratio, about one height in
+/// ten has a fork.
 const SAFE_DELAYS_PER_BLOCK: u64 = 10;
 
-/// What the lottery assumes, beside a reliable network.
+/// The assumptions of the lottery, other than a reliable network. A variant is reported if a run
+/// breaks it.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(tag = "name", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -23,7 +24,8 @@ pub enum LotteryAssumption {
     RareForks,
 }
 
-/// The conditions of a lottery.
+/// The conditions for a safe lottery: an honest majority of the power, and blocks that are rare
+/// enough.
 pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
     let lottery: &LotteryConfig = scenario.config();
     let attackers = lottery.attackers(&scenario.schedule);
@@ -57,7 +59,8 @@ fn honest_majority(
     Condition::at_least("honest_power>faulty_power", power(&honest), power(&attackers) + 1)
 }
 
-/// A rule of thumb, and no theorem.
+/// The condition that blocks are at least ten message delays apart. This is a rule of thumb, not a
+/// theorem.
 fn block_gap(scenario: &Scenario, lottery: &LotteryConfig) -> Condition {
     let gap = match lottery.mining {
         Mining::Normal => lottery.block_time / u64::from(scenario.n),

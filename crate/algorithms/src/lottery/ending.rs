@@ -1,9 +1,9 @@
-//! When a lottery ends, and what is still undecided then. Miners never stop by themselves, so a
-//! supervisor outside the nodes ends the run.
+//! Decides when a lottery ends, and what is still undecided then. Miners never stop by themselves,
+//! so a supervisor outside the nodes ends the run.
 //!
-//! It waits for each correct node that can get blocks, until its chain has `blocks` blocks. After
-//! the last fault, that chain must also be `confirmations` blocks longer than any that the node
-//! could reach at that moment.
+//! The supervisor waits until every correct node that can receive blocks has a chain of `blocks`
+//! blocks. If there were faults, each chain must also be `confirmations` blocks longer than the
+//! longest one that the node could reach at the last fault, so that the nodes have time to recover.
 
 use super::attacks::Policy;
 use super::chain::Chain;
@@ -15,9 +15,9 @@ use bivouac_sim::NodeId;
 use bivouac_sim::engine::{Engine, Supervisor};
 use std::collections::BTreeMap;
 
-/// A race is undecided if the attacker would still catch up with a greater chance than this.
+/// A race counts as undecided while the attacker's probability of catching up exceeds this value.
 const CATCH_UP_CHANCE_MAX: f64 = 0.001;
-/// No limit on how often a block is passed on.
+/// A hop limit that allows a block to be forwarded any number of times.
 const ANY_HOPS: u32 = u32::MAX;
 
 /// The supervisor that ends a lottery.
@@ -25,7 +25,8 @@ const ANY_HOPS: u32 = u32::MAX;
 pub(crate) struct Ending {
     blocks: u32,
     confirmations: u32,
-    /// How many faults had been applied when `awaited` was computed; `None` while more will come.
+    /// The number of applied faults at the time when `awaited` was computed, or `None` while the
+    /// schedule has more to come.
     faults: Option<u32>,
     /// The nodes that the run waits for, each with the height that it has to reach.
     awaited: BTreeMap<NodeId, u32>,
@@ -83,7 +84,7 @@ impl Supervisor for Ending {
     }
 }
 
-/// The miners of a run and the links between them, with the faults that are in force now.
+/// A view of a run's miners and of the links between them, taking the current faults into account.
 #[derive(Clone, Copy)]
 pub(super) struct Miners<'a> {
     pub(super) engine: &'a Engine,
@@ -94,7 +95,7 @@ impl<'a> Miners<'a> {
         self.engine.nodes()
     }
 
-    /// `None` for the client.
+    /// The miner of `node`, or `None` if `node` is the client.
     fn get(self, node: NodeId) -> Option<&'a Miner> {
         self.nodes()[node as usize].miner()
     }
@@ -114,13 +115,13 @@ impl<'a> Miners<'a> {
         miners.max_by_key(|miner| miner.chain.height())
     }
 
-    /// Whether `node` is a miner that runs and whose messages are sent.
+    /// Whether `node` is a miner that is neither crashed nor silent.
     fn takes_part(self, node: NodeId) -> bool {
         !self.engine.faults().crashed(node)
             && self.get(node).is_some_and(|miner| miner.policy != Policy::Silent)
     }
 
-    /// The nodes that take part, ascending.
+    /// The ids of the miners that are neither crashed nor silent, in ascending order.
     fn taking_part(self) -> impl Iterator<Item = NodeId> {
         (0..self.nodes().len() as NodeId).filter(move |&node| self.takes_part(node))
     }
@@ -159,7 +160,7 @@ impl<'a> Miners<'a> {
         found
     }
 
-    /// The connected components of the nodes that take part.
+    /// The connected components of the miners that are neither crashed nor silent.
     fn groups(self) -> Vec<Vec<NodeId>> {
         let mut seen = vec![false; self.nodes().len()];
         let mut groups = Vec::new();
@@ -171,7 +172,8 @@ impl<'a> Miners<'a> {
         groups
     }
 
-    /// By id, whether a node mines public blocks, or is near enough to one that does.
+    /// For each node, whether it mines public blocks or is within forwarding distance of a node
+    /// that does.
     fn gets_blocks(self) -> Vec<bool> {
         let gossip = self.nodes()[0].gossip();
         let hops = match gossip.service {
@@ -197,8 +199,8 @@ impl<'a> Miners<'a> {
         }
     }
 
-    /// Each attacker whose chain is secret or not yet accepted by all, with the correct nodes that it
-    /// is connected to.
+    /// The ongoing races: one for each attacker whose chain is secret or not yet accepted by all,
+    /// against the correct nodes that it is connected to.
     pub(super) fn races(self) -> Vec<Race<'a>> {
         let mut races = Vec::new();
         if self
@@ -223,8 +225,8 @@ impl<'a> Miners<'a> {
         races
     }
 
-    /// The power with which `group` makes the public chain longer. A second block of one height adds
-    /// nothing, so the share of such blocks so far is taken off.
+    /// The mining power with which `group` extends the public chain. A second block at the same
+    /// height adds nothing, so the power is reduced by the share of such blocks so far.
     fn effective_power(self, group: &[NodeId]) -> f64 {
         let mut power = vec![0; self.nodes().len()];
         for &node in group {
@@ -240,11 +242,11 @@ impl<'a> Miners<'a> {
     }
 }
 
-/// The chain of an attacker against the longest chain of a correct node.
+/// A race between an attacker's chain and the longest chain of a correct node.
 pub(super) struct Race<'a> {
     attacker: &'a Miner,
     public: &'a Chain,
-    /// See [`Miners::effective_power`].
+    /// The power that extends the public chain; see [`Miners::effective_power`].
     public_power: f64,
 }
 
@@ -261,7 +263,8 @@ impl Race<'_> {
         libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX
     }
 
-    /// Whether a selfish miner is ahead. It publishes its chain before the others catch up.
+    /// Whether the attacker is a selfish miner whose secret chain is ahead. It would publish that
+    /// chain before the others catch up.
     fn is_led_by_selfish_miner(&self) -> bool {
         self.attacker.policy == Policy::Selfish
             && self.attacker.attack.private_height() > self.public.height()

@@ -1,5 +1,5 @@
-//! What the papers expect of many runs of a lottery. A formula is given only for a scenario that
-//! meets its assumptions, so that it can stand beside the runs.
+//! Closed formulas from the literature for the mean result of many lottery runs. A formula is only
+//! offered if the scenario meets its assumptions, so that it can be compared with the simulation.
 
 use super::attacks::Policy;
 use super::params::{Leader, LotteryConfig, Mining};
@@ -8,20 +8,22 @@ use bivouac_protocol::Scenario;
 use bivouac_sim::MILLION;
 use serde::Serialize;
 
-/// The papers assume that blocks arrive at once. Here the time between two blocks is at least this
-/// many times the delay.
+/// The papers assume that blocks arrive instantly. A scenario qualifies if its block time is at
+/// least this many message delays.
 const IDEAL_DELAYS_PER_BLOCK: u64 = 100;
-/// The papers assume a race without end. This is the chance of a win that a run may cut off.
+/// The papers assume an endless race, but a run stops at its last block. This is the largest
+/// tolerated probability that the attacker would have won only after that.
 const CUT_OFF_MAX: f64 = 0.005;
-/// A selfish miner's last blocks are still secret when a run ends. They matter little in a run of
-/// at least this many blocks.
+/// The minimum number of blocks for the selfish mining formula. The attacker's last blocks are
+/// still secret when a run ends, which distorts shorter runs.
 const SELFISH_BLOCKS_MIN: u32 = 100;
-/// With a greater share of the power, its secret chain is too long to be ignored.
+/// The largest share of the power for which the selfish mining formula is offered. Above it, the
+/// chain that is still secret at the end is too long to ignore.
 const SELFISH_POWER_MAX: f64 = 0.4;
 
 /// A payment counts as safe if the chance of losing it is below this.
 const RISK_MAX: f64 = 0.01;
-/// The most confirmations that [`safe_confirmations`] tries.
+/// The largest number of confirmations that [`safe_confirmations`] tries.
 const CONFIRMATIONS_MAX: u32 = 96;
 
 /// The mean of a measure according to a formula.
@@ -49,7 +51,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
         .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
     let q = attacker_share(scenario, lottery);
     let blocks = f64::from(lottery.blocks);
-    // The honest miners alone reach the last block in half of the time.
+    // Require that the honest miners alone would reach the last block in half of the time limit.
     let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
     let is_fast = lottery.block_time >= IDEAL_DELAYS_PER_BLOCK * scenario.network.delay;
     let is_ideal =

@@ -10,24 +10,26 @@ use bivouac_sim::node::{Context, NodeEvent};
 use bivouac_sim::{NodeId, Tick, Value};
 use std::collections::BTreeMap;
 
-/// What a node knows about final and shipped payments.
+/// One node's record of which payments are confirmed and, if the node is the merchant, shipped.
 #[derive(Clone, Debug)]
 pub(crate) struct Merchant {
-    /// How many confirmations make a payment final, and whether this node then ships the goods.
+    /// The number of confirmations that make a payment final. `ships` says whether this node is the
+    /// merchant.
     confirmations: u32,
     ships: bool,
-    /// The payments in its chain: the version, and since when the chain has had it without a break.
+    /// The payments in the node's main chain, each with its version and the tick since which it has
+    /// been there without interruption.
     kept: BTreeMap<PaymentId, (Value, Tick)>,
     /// The final payments, with their versions.
     confirmed: BTreeMap<PaymentId, Value>,
-    /// The latest state of each payment for which it has shipped.
+    /// The latest state of each payment for which the merchant has shipped.
     shipped: BTreeMap<PaymentId, Sale>,
-    /// All states that `shipped` has had, by time.
+    /// The history of `shipped`: every state of every sale, in chronological order.
     pub(super) sales: Vec<Sale>,
 }
 
 impl Merchant {
-    /// No payment is final yet.
+    /// Creates the record of node `me`, with no confirmed payments.
     pub(crate) fn new(lottery: &LotteryConfig, me: NodeId) -> Self {
         Self {
             confirmations: lottery.confirmations,
@@ -39,22 +41,24 @@ impl Merchant {
         }
     }
 
-    /// For how many payments it has shipped.
+    /// The number of payments for which the merchant has shipped.
     pub(crate) fn shipped(&self) -> usize {
         self.shipped.len()
     }
 
-    /// How many of these are not in its chain any more.
+    /// The number of payments for which the merchant has shipped, but that are no longer in its
+    /// chain.
     pub(crate) fn unpaid(&self) -> usize {
         self.shipped.values().filter(|sale| !sale.is_paid).count()
     }
 
-    /// Since when its chain has had the present version of a payment.
+    /// The tick since which the node's chain has contained the current version of payment `id`.
     pub(crate) fn kept_since(&self, id: PaymentId) -> Option<Tick> {
         self.kept.get(&id).map(|&(_, tick)| tick)
     }
 
-    /// Checks a chain whose head was `old_head` until now.
+    /// Updates the record after the head of `chain` has moved on from `old_head`, and reports the
+    /// payments that are confirmed, reversed or shipped as a result.
     pub(super) fn check(
         &mut self,
         chain: &Chain,

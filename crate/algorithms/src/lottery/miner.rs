@@ -20,7 +20,7 @@ use bivouac_sim::{NOTHING, NodeId, Round, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The part of a node that takes part in the lottery.
+/// The mining part of a gossip node: its chain, its lottery ticket and, if Byzantine, its attack.
 #[derive(Debug)]
 pub(super) struct Miner {
     pub(super) me: NodeId,
@@ -30,12 +30,13 @@ pub(super) struct Miner {
     pub(super) merchant: Merchant,
     /// When the miner wins next.
     pub(super) ticket: Ticket,
-    /// How many blocks it has made.
+    /// The number of blocks that this miner has made, which numbers the next one.
     pub(super) made: u32,
-    /// What it does with its blocks. An honest miner publishes them.
+    /// What the miner does with the blocks that it wins. An honest miner publishes them.
     pub(super) policy: Policy,
     pub(super) attack: Attack,
-    /// In a recorded run: each change of its chain or its tip, and the blocks that it mined in secret.
+    /// The history of the miner's head and mining tip. Like `secret_blocks`, it is only kept in a
+    /// recorded run.
     pub(super) tips: Vec<Tip>,
     pub(super) secret_blocks: Vec<BlockId>,
 }
@@ -48,7 +49,8 @@ impl BlockProducer for Miner {
 
     fn wake(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
         if self.policy == Policy::Relay {
-            // The member that has mined for this one may have left the pool.
+            // Check the policy again, because the pool member that mined for this one may have left
+            // the pool.
             self.choose_policy(cx.now, true);
         } else if self.wins(cx) {
             if !self.mine_in_secret(node.store(), cx) {
@@ -111,8 +113,8 @@ impl Miner {
         miner
     }
 
-    /// The parent of the miner's next block. With normal times it is chosen before the miner waits,
-    /// as in the lottery of Blockchain Engineering (docs/origins.md).
+    /// The parent of the miner's next block. With `draw=normal`, the parent is fixed before the
+    /// miner starts waiting, as in the lottery of Blockchain Engineering (`docs/origins.md`).
     pub(super) fn tip(&self) -> BlockId {
         match self.policy {
             Policy::Private => self.attack.tip(),
@@ -152,7 +154,8 @@ impl Miner {
         block
     }
 
-    /// Adds a block to the chain. If the chain has a new head, reports that and tells the merchant.
+    /// Adds `block` to the miner's tree. If the head changes, records that in the trace and updates
+    /// the confirmed payments.
     pub(super) fn add(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
         let old_head = self.chain.head();
         let added = match self.chain.add(block) {
@@ -184,7 +187,8 @@ impl Miner {
             Service::Flood => is_new,
             _ => ttl > 0,
         };
-        // Most blocks are known already. Then only the owner of a private chain may react.
+        // Fast path for a known block that is not forwarded. Only a double spender may still react
+        // to it.
         if !is_passed_on && self.policy != Policy::Private && self.chain.block(block.id).is_some() {
             return;
         }
@@ -248,14 +252,14 @@ fn pass_on(
 pub(super) struct SharedLottery {
     pub(super) config: LotteryConfig,
     pub(super) pool: RefCell<Pool>,
-    /// The power of all miners together.
+    /// The total mining power of all miners.
     pub(super) total: u64,
-    /// Whether the miners keep the facts of [`super::trace_tables`].
+    /// Whether miners record their history for the tables in [`super::trace_tables`].
     pub(super) is_recorded: bool,
 }
 
 impl SharedLottery {
-    /// The lottery of a scenario.
+    /// Creates the state that all miners of `scenario` share.
     pub(super) fn new(scenario: &Scenario, config: &LotteryConfig, record: Record) -> Rc<Self> {
         Rc::new(Self {
             config: config.clone(),

@@ -1,10 +1,13 @@
-//! Agreement by lottery: Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System", 2008. Read
-//! `miner.rs` first, which has the honest miner.
+//! Agreement by lottery, or Nakamoto consensus: Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash
+//! System", 2008. Start reading at `miner.rs`, which implements the honest miner.
 //!
-//! From time to time a node wins the right to make a block of payments (`winners.rs`). It puts the
-//! block on top of the longest chain that it knows (`chain.rs`, and `ties.rs` for forks of equal
-//! length). The nodes of [`crate::gossip`] pass payments and blocks on. What Byzantine miners do is
-//! in `attacks/`.
+//! From time to time a node wins the right to make a block of payments (`winners.rs`). It appends
+//! the block to the longest chain that it knows (`chain.rs`, and `ties.rs` for forks of equal
+//! length). The nodes of [`crate::gossip`] spread the payments and blocks. The strategies of
+//! Byzantine miners are in `attacks/`.
+//!
+//! Miners never stop by themselves and know no limits, so a supervisor outside the nodes ends the
+//! run (`ending.rs`).
 
 mod attacks;
 mod chain;
@@ -44,7 +47,7 @@ use miner::{Miner, SharedLottery};
 use params::LotteryConfig;
 use serde::Serialize;
 
-/// Agreement by lottery: Nakamoto consensus.
+/// The [`Protocol`] for agreement by lottery, or Nakamoto consensus (`alg=lottery`).
 pub struct Lottery;
 
 static ALGORITHM: Algorithm = Algorithm {

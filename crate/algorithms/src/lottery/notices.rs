@@ -20,7 +20,7 @@ pub(super) fn notices(scenario: &Scenario) -> Vec<Notice> {
 }
 
 fn unused_keys(scenario: &Scenario) -> impl Iterator<Item = Notice> {
-    // With `t=random`, other seeds have faulty miners.
+    // With `t=random`, other seeds may have faulty miners, so the keys are not unused.
     let has_no_faulty = scenario.faulty.is_empty() && scenario.settings.word("t").is_none();
     let is_unused = move |key: &&str| has_no_faulty && scenario.settings.has(key);
     let notice = |key| Notice::Unused { key, needs: vec!["t>0".into(), "faulty".into()] };

@@ -11,12 +11,12 @@ use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 use bivouac_sim::{MILLION, NodeId, Tick};
 
-/// The most payments in a block.
+/// The maximum number of payments in a block.
 pub(super) const PAYMENTS_PER_BLOCK_MAX: usize = 100;
-/// The most blocks of a chain.
+/// The maximum height of a chain.
 pub(super) const BLOCKS_MAX: u64 = 60_000;
-/// Without `until`, a lottery may go on after its last fault for this many times as long as its
-/// blocks should take.
+/// If `until` is not set, the time limit is this many times the expected mining time, counted from
+/// the last fault.
 const SLOWNESS_MAX: Tick = 100;
 
 /// The parameters of a lottery.
@@ -26,25 +26,26 @@ pub(super) struct LotteryConfig {
     pub gossip: GossipConfig,
     /// What Byzantine miners do.
     pub strategy: Policy,
-    /// How a winner is drawn.
+    /// How the winners of the lottery are drawn.
     pub mining: Mining,
-    /// The mean time until somebody wins; with normal times, until one node does.
+    /// The mean time between blocks, in ticks. With `draw=normal`, it is the mean time for each
+    /// single miner instead.
     pub block_time: Tick,
-    /// Each node's weight in the lottery; 0 if it may not win.
+    /// Each node's mining power, as a relative weight. A node with 0 never wins.
     pub power: Vec<u64>,
     /// The miners that are Byzantine at the start.
     pub faulty: Vec<NodeId>,
-    /// How many nodes win a slot.
+    /// The number of winners in each slot, with `draw=slots`.
     pub winners: u32,
-    /// Who may win.
+    /// Whether all miners can win, or only the honest ones.
     pub leader: Leader,
     /// How many confirmations a payment needs before the merchant ships. The block with the
     /// payment is the first.
     pub confirmations: u32,
     /// The merchant: the first honest node.
     pub merchant: NodeId,
-    /// The share of the honest miners that go on with a faulty miner's block if two chains are
-    /// equally long, in millionths.
+    /// The probability, in millionths, that an honest miner switches to an attacker's block when
+    /// two chains are equally long (Eyal and Sirer's gamma).
     pub gamma: u64,
     /// The height at which a run without faults ends.
     pub blocks: u32,
@@ -73,7 +74,7 @@ impl LotteryConfig {
 }
 
 choice! {
-    /// How a winner is drawn.
+    /// The values of the key `draw`: how the winners of the lottery are drawn.
     Mining {
         /// Each node wins after a normally distributed time, whatever the others do, as in the
         /// lottery of Blockchain Engineering (docs/origins.md). Its standard deviation is a fifth
@@ -81,28 +82,28 @@ choice! {
         Normal = "normal",
         /// Each node may win at any moment, with a probability proportional to its power.
         Exponential = "exponential",
-        /// Time has slots, and each slot has its winners.
+        /// Time is divided into slots, and a fixed number of winners is drawn for each slot.
         Slots = "slots",
     }
 }
 
 choice! {
-    /// Who may win.
+    /// The values of the key `leader`: which miners can win the lottery.
     Leader {
-        /// All nodes.
+        /// Every miner can win.
         Any = "any",
-        /// Only honest nodes.
+        /// Only honest miners can win.
         Honest = "honest",
     }
 }
 
-/// The services by which a block goes to some neighbours, not to all.
+/// The values of `gossip` with which a block is forwarded to only some of the neighbours.
 const PUSHES: &[(&str, &[&str])] = &[(
     "gossip",
     &["push", "pull", "ranged", "push_pull", "uniform_push", "uniform_pull", "uniform_push_pull"],
 )];
 
-/// The parameters of a lottery beside those of payments.
+/// The lottery's own parameters, in addition to those that it shares with gossip.
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
     strategy(&names(&STRATEGIES), "withhold"),
@@ -126,14 +127,15 @@ pub(super) const PARAMS: &[Param] = &[
     Param { default: Derived("the last fault + 100 * blocks * block_time"), ..UNTIL },
 ];
 
-/// Reads the parameters.
+/// Validates the settings and builds a [`LotteryConfig`].
 pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryConfig {
     let Members { n, faulty, .. } = *members;
     reader.at_most("winners", 1, n, "n");
     let strategy =
         reader.settings.chosen("strategy", &STRATEGIES).expect("the table has a default");
     let is_private = strategy == Policy::Private;
-    // The attacker makes the second version of the payment himself.
+    // In a double spend the attacker creates the second version of the payment, so the client must
+    // be honest.
     if is_private && reader.word("client") != "honest" {
         reader.refuse("client", Allowed::Either { one: "client", other: "strategy=private" });
     }
@@ -175,7 +177,8 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
     }
 }
 
-/// A weight for each node: as listed, or from the one share that the faulty nodes have together.
+/// Reads the key `power` as one weight per node. The key is either a full list, or a single number:
+/// the share of the power that the faulty miners have together.
 fn power(reader: &mut ParamReader, &Members { n, faulty, .. }: &Members) -> Vec<u64> {
     let Some(ParamValue::Weights(weights)) = reader.settings.get("power") else {
         return vec![1; n as usize];

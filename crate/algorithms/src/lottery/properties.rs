@@ -20,16 +20,17 @@ const SAME_CHAIN: &str = "same_chain";
 const FINALITY: &str = "finality";
 const NO_DOUBLE_SPEND: &str = "no_double_spend";
 
-/// The chain of a node.
+/// The state of one node's main chain, as the lottery's properties see it.
 #[derive(Clone, Copy, PartialEq)]
 struct Head {
-    /// The index of its last block.
+    /// The index of the chain's last block in the `Tree`.
     block: usize,
-    /// Whether the node has replaced a confirmed block to get it.
+    /// Whether the node replaced a confirmed block when it switched to this chain.
     reverses: bool,
     /// An honest miner that has confirmed another block at a height that this chain confirms.
     conflicts_with: Option<NodeId>,
-    /// Whether it has the other version of a payment for which the node has shipped.
+    /// Whether this chain contains the conflicting version of a payment for which the node has
+    /// shipped.
     double_spend: bool,
 }
 
@@ -38,7 +39,7 @@ struct Head {
 struct Tree(Vec<(u32, Option<usize>)>);
 
 impl Tree {
-    /// A block and those before it.
+    /// The indices of `block` and its ancestors, newest first.
     fn ancestors(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
         std::iter::successors(block, |&child| self.0[child].1)
     }
@@ -48,12 +49,14 @@ impl Tree {
     }
 }
 
-/// By height from 1, the first block that an honest miner has confirmed there, and that miner.
+/// For each height from 1 on, the first block that any honest miner confirmed there, and that
+/// miner.
 #[derive(Default)]
 struct CommonPrefix(Vec<(usize, NodeId)>);
 
 impl CommonPrefix {
-    /// `node` confirms the chain that ends in `last`. Returns a miner that has confirmed another one.
+    /// Records that `node` confirms the chain that ends in `last`. If that conflicts with a block
+    /// that a miner confirmed earlier, returns that miner.
     fn confirm(&mut self, tree: &Tree, last: Option<usize>, node: NodeId) -> Option<NodeId> {
         let mut new = Vec::new();
         for block in tree.ancestors(last) {
@@ -68,7 +71,8 @@ impl CommonPrefix {
     }
 }
 
-/// Confirmed blocks stay, and are the same for all (common prefix: Garay, Kiayias, Leonardos 2015).
+/// Checks finality for one node: it never replaces a confirmed block, and its confirmed blocks
+/// match those of the others (common prefix: Garay, Kiayias, Leonardos 2015).
 fn finality(node: NodeId, head: Head) -> Option<Violation> {
     if head.reverses {
         return Some(Violation::new(ViolationReason::Reversed, vec![node], Vec::new()));
@@ -80,8 +84,8 @@ fn no_double_spend(node: NodeId, head: Head) -> Option<Violation> {
     head.double_spend.then(|| Violation::new(ViolationReason::Merchant, vec![node], Vec::new()))
 }
 
-/// A block is confirmed when it is `confirm` blocks deep. Different chains violate nothing if the
-/// nodes `can_agree` later.
+/// The lottery's properties, where a block is confirmed once it is `confirm` blocks deep. If the
+/// nodes `can_agree` later, differing chains leave `same_chain` open instead of violating it.
 fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
     let none_has = |fault: fn(NodeId, Head) -> Option<Violation>| {
         move |nodes: &Nodes<Head>, _| {
@@ -124,8 +128,8 @@ fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> 
     }
 }
 
-/// About the versions that are confirmed in the chains. It is no property of the run, which may end
-/// with payments that are too new.
+/// The per-payment property that all correct nodes confirm the same version. It is not a property
+/// of the whole run, because the run may end before its latest payments are confirmed.
 fn of_confirmations() -> Vec<Property<Versions>> {
     vec![Property::eventually("confirmation", "confirmation", |nodes: &Versions, is_over| {
         match nodes.all_have_one(ViolationReason::Missing) {
@@ -165,7 +169,8 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let is_cut_off = is_too_long || judgement.verdicts[SAME_CHAIN] == Verdict::Open;
     judgement.limit =
         early_limit.or(may_reverse.then_some(Limit::Race)).or(is_cut_off.then_some(Limit::Blocks));
-    // Only the page asks about single payments. In a sweep that would be a sixth of the time.
+    // Judge single payments only in a recorded run, for the page. In a sweep this would take a
+    // sixth of the time.
     let confirmed = trace.keeps_all().then(|| changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
     judgement.with_subjects(each_payment(
         scenario,
@@ -175,7 +180,7 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     ))
 }
 
-/// The judgement on the chains that the nodes have had.
+/// Replays how each node's main chain changed during the run, and evaluates the properties on it.
 fn judge_chains(
     scenario: &Scenario,
     lottery: &LotteryConfig,
@@ -189,7 +194,8 @@ fn judge_chains(
         Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
     let events = trace.events();
     let mut heads: Vec<ValueChange<Head>> = Vec::new();
-    // What the merchant has shipped for, and the height of its chain.
+    // The payment versions for which the merchant has shipped, and the height of the merchant's
+    // chain.
     let mut shipped = BTreeMap::<PaymentId, Value>::new();
     let mut height = 0_u32;
     let mut prefix = CommonPrefix::default();

@@ -54,8 +54,8 @@ pub(super) fn report(
     report
 }
 
-/// Each node ends with the version that is confirmed in its chain. `mined` has the tick of each
-/// block, ascending.
+/// The outcome of one payment, where each node ends with the version that its chain has confirmed.
+/// `mined` holds the tick of every block in ascending order.
 fn outcome(
     scenario: &Scenario,
     nodes: &[GossipNode],
@@ -86,7 +86,7 @@ fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], en
     let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
     let all = ledger::blocks(engine.trace()).into_iter();
     let blocks: BTreeMap<BlockId, &Block> = all.map(|(_, block)| (block.id, block)).collect();
-    // Another block may still win at the last height.
+    // Ignore the last height, because a competing block could still win there.
     let settled = best.height().saturating_sub(1);
     let mut at = vec![0_usize; settled as usize + 1];
     for block in blocks.values().filter(|block| block.height <= settled) {
@@ -100,7 +100,8 @@ fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], en
     measures.insert("stale".into(), (made - settled as usize) as u64);
     let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
     measures.insert("heads".into(), heads.len() as u64);
-    // Otherwise the end of the run would cost a selfish miner all blocks of its last race.
+    // Count a selfish miner's leading secret chain as the winner. Otherwise the end of the run
+    // would cost it all blocks of its last race.
     let winner = leading_secret_chain(engine).unwrap_or(best);
     let main = winner.ancestors(winner.head()).filter(|block| block.height <= best.height());
     let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));

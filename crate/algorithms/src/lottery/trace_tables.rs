@@ -1,6 +1,6 @@
-//! What a lottery states about itself in an encoded trace: each miner's power and tip, the secret
-//! blocks, and the merchant's sales. A row holds from its tick on. A secret block has the message
-//! that published it.
+//! The tables that a lottery adds to an encoded trace: each miner's power and tip, the secret
+//! blocks, and the merchant's sales. Each row is valid from its tick on. The row of a secret block
+//! refers to the message that published it.
 
 use super::attacks::Policy;
 use super::ending::Miners;
@@ -17,14 +17,14 @@ use std::collections::BTreeMap;
 pub(super) struct Tip {
     pub(super) tick: Tick,
     pub(super) node: NodeId,
-    /// The last block of its chain.
+    /// The last block of the miner's main chain.
     pub(super) head: BlockId,
-    /// The parent of its next block. It differs from `head` in a private chain, and with
-    /// `draw=normal`.
+    /// The block on which the miner is mining. It can differ from `head` during a double spend, and
+    /// with `draw=normal`.
     pub(super) mines_on: BlockId,
-    /// Whether another member of its pool mines for it.
+    /// Whether another member of the miner's pool mines on its behalf.
     pub(super) is_relay: bool,
-    /// How many blocks of its old chain it has given up.
+    /// The number of blocks of its previous chain that the miner abandoned with this change.
     pub(super) replaced: u32,
 }
 
@@ -63,7 +63,7 @@ impl Tip {
 pub(super) struct Sale {
     pub(super) tick: Tick,
     pub(super) payment: PaymentId,
-    /// The version for which it has shipped.
+    /// The version of the payment for which the merchant shipped.
     pub(super) version: Value,
     /// Whether that version is in the merchant's chain.
     pub(super) is_paid: bool,
@@ -71,7 +71,7 @@ pub(super) struct Sale {
     pub(super) head: BlockId,
 }
 
-/// The columns of all these tables; none without miners.
+/// Builds the columns of the lottery's tables. Empty if the run has no miners.
 pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
     let miners: Vec<&Miner> = Miners { engine }.all().collect();

@@ -51,17 +51,19 @@ pub(super) fn winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<No
     winners
 }
 
-/// How many times all miners together may draw. A run ends when one has used up its equal share.
+/// The limit on lottery draws for all miners together. The run ends when one miner has used up its
+/// equal share.
 const DRAWS_MAX: u64 = 4_000_000;
 
-/// A miner's current draw.
+/// A miner's current lottery ticket: when it wins next, and on which block.
 #[derive(Debug)]
 pub(super) struct Ticket {
     /// The head of the miner's chain when it drew. With `draw=normal` it builds on that block.
     pub(super) parent: BlockId,
     /// How many times the miner has drawn.
     pub(super) drawn: u64,
-    /// When the miner's timer expires; `None` if the timer only makes it draw again.
+    /// The tick at which the miner wins, or at which its next slot begins. `None` if its timer only
+    /// triggers a new draw.
     pub(super) due: Option<Tick>,
 }
 
@@ -71,7 +73,8 @@ impl Miner {
         self.lottery.pool.borrow().power[self.me as usize]
     }
 
-    /// Sets its timer for its next win, or for an earlier change of the pool.
+    /// Draws a new ticket, and sets the miner's timer for its next win or for an earlier change of
+    /// the pool.
     pub(super) fn wait(&mut self, cx: &mut Context<GossipMessage>) {
         let redraw = self.lottery.pool.borrow().next_redraw(cx.now, self.me);
         self.ticket.due = self.draw(cx).filter(|&due| redraw.is_none_or(|redraw| due <= redraw));
@@ -81,7 +84,8 @@ impl Miner {
         self.record_tip(cx.now);
     }
 
-    /// The tick of its next win, or of the next slot. `None` if it has no power.
+    /// Draws the tick of the miner's next win or, with slots, returns the start of the next slot.
+    /// Returns `None` if the miner has no power.
     fn draw(&mut self, cx: &Context<GossipMessage>) -> Option<Tick> {
         let power = self.power();
         if power == 0 {
@@ -102,13 +106,15 @@ impl Miner {
         Some(cx.now + waits)
     }
 
-    /// Whether the run has to end, because it has drawn too often or has no id for a further block.
+    /// Whether the run must end, because this miner has drawn too often or has run out of block
+    /// ids.
     pub(super) fn is_exhausted(&self) -> bool {
         self.ticket.drawn * self.lottery.config.power.len() as u64 > DRAWS_MAX
             || self.made >= NTH_MAX
     }
 
-    /// Whether it wins now. A timer that is late has expired while the node was crashed.
+    /// Whether the miner wins now that its timer has fired. A timer that fires late expired while
+    /// the node was crashed, and does not win.
     pub(super) fn wins(&self, cx: &Context<GossipMessage>) -> bool {
         if self.ticket.due.is_none_or(|due| cx.now > due) {
             return false;

@@ -1,10 +1,10 @@
-//! A majority vote without an engine: round by round instead of message by message. Sweeps use it
-//! for speed, and large runs because their messages would not fit into a trace.
+//! Computes a majority vote without the engine, round by round instead of message by message.
+//! Sweeps use this for speed, and large runs use it because their messages would not fit into a
+//! trace. Tests check that the values equal those of the engine, at the same ticks.
 //!
-//! It needs a network in which no message gets lost. A round lasts longer than any message takes,
-//! so no vote is late. A node votes again only if that can change something: it has heard another
-//! value, it had a random tie, or it has still to decide. The values equal those of the engine, at
-//! the same ticks.
+//! This requires a network that loses no messages. A round lasts longer than any message takes, so
+//! no vote is late. A worklist makes a node vote again only if that can change something: it has
+//! heard a different value, it broke a tie at random, or it has yet to decide.
 
 use super::params::{Stop, Update, VotingConfig};
 use super::trace_tables::{Count, Turn};
@@ -21,19 +21,19 @@ use bivouac_sim::trace::{EventKind, NONE, Trace};
 use bivouac_sim::{NOTHING, NodeId, Round, Tick, Value};
 use std::ops::Range;
 
-/// The run ends with the round in which values have changed this often. A longer trace would not
-/// fit into the memory of the page.
+/// The limit on value changes. The run ends after the round in which it is reached, because a
+/// longer trace would not fit into the page's memory.
 const CHANGES_MAX: u32 = 1_000_000;
-/// The run ends with the round in which this many messages have been sent. That bounds its time.
-/// The largest grid stays below this limit even with the greatest allowed `rounds`.
+/// The limit on messages, which bounds the computing time. The run ends after the round in which it
+/// is reached. The largest grid stays below it, even with the maximum of `rounds`.
 const MESSAGES_MAX: u32 = 500_000_000;
 
-/// A vote in progress.
+/// The state of a majority vote that is being computed without the engine.
 pub(super) struct VoteEvaluation {
     voting: VotingConfig,
     adversary: Adversary,
     observer: Observer,
-    /// The time between the turns of two nodes; in a synchronous vote, the length of a round.
+    /// The ticks between the turns of two nodes or, in a synchronous vote, the length of a round.
     slot: Tick,
     until: Tick,
     links: Adjacency,
@@ -42,20 +42,21 @@ pub(super) struct VoteEvaluation {
     voters: Vec<VoterState>,
     /// The worklist: the nodes that must vote again, as indices into `order`.
     due: BitSet,
-    /// The round that has begun last, and the tick of the latest event.
+    /// The current round. `now` is the tick of the latest event.
     round: Round,
     now: Tick,
     /// How many messages all honest nodes together send in a round.
     honest_links: u64,
     changes: u32,
     correct_decided: u32,
-    /// What each node holds.
+    /// The current value of each node.
     held: Vec<Value>,
-    /// What each node decided by itself, and in which round.
+    /// Each node's decision and its round. Nodes decide only with `stop=decided`.
     pub(super) decided: Vec<Option<(Value, Round)>>,
-    /// How many messages were sent. Silence is not a message.
+    /// The number of messages sent, not counting withheld ones.
     pub(super) sent: u64,
-    /// The limit that has ended the vote, unless it is that of rounds.
+    /// The limit that ended the vote, if any. The limit on rounds is tracked by the observer
+    /// instead.
     pub(super) limit: Option<Limit>,
     /// The changes of values, the decisions and the crashes, if they are recorded.
     pub(super) trace: Option<Trace>,
@@ -63,29 +64,31 @@ pub(super) struct VoteEvaluation {
     pub(super) turns: Vec<Turn>,
 }
 
-/// What the evaluation keeps of a node beside its value.
+/// The bookkeeping for one node, apart from its value.
 struct VoterState {
-    /// Its index in the order of votes.
+    /// The node's position in the voting order.
     turn: u32,
-    /// How many neighbours it has, and how many of their latest votes equal its own value.
+    /// The number of neighbours. `agreeing` counts those whose latest vote equals this node's
+    /// value.
     degree: u32,
     agreeing: u32,
-    /// The round in which its value has changed last.
+    /// The round in which the node's value last changed.
     changed_in: Round,
     is_crashed: bool,
-    /// Its RNG stream for ties, before the round is mixed in.
+    /// The node's RNG stream for breaking ties, before the round is mixed in.
     tie_draw: DrawState,
 }
 
 /// The graph in compressed sparse rows. Each edge is two links, one at each of its nodes.
 struct Adjacency {
-    /// By node, the index of its first link. One more entry ends the last node's links.
+    /// For each node, the index of its first link. A final extra entry marks the end of the last
+    /// node's links.
     first: Vec<u32>,
-    /// By link, the node at its other end.
+    /// For each link, the node at its other end.
     neighbour: Vec<NodeId>,
-    /// By link, the index of the other link of its edge.
+    /// For each link, the index of the link in the opposite direction.
     opposite: Vec<u32>,
-    /// By link, the last vote of the neighbour; [`NOTHING`] if there is none.
+    /// For each link, the neighbour's latest vote, or [`NOTHING`] if there is none.
     heard: Vec<Value>,
 }
 
@@ -95,7 +98,8 @@ impl Adjacency {
         for list in neighbours {
             first.push(first[first.len() - 1] + list.len() as u32);
         }
-        // Neighbours are in ascending order, so each node is the next one in its neighbours' lists.
+        // Adjacency lists are sorted, so visiting nodes in id order meets the opposite links in
+        // order too.
         let mut next = first.clone();
         let neighbour = neighbours.concat();
         let mut opposite = Vec::with_capacity(neighbour.len());
@@ -111,11 +115,11 @@ impl Adjacency {
     }
 }
 
-/// A set of small numbers.
+/// A set of small integers, stored as one bit each.
 struct BitSet(Vec<u64>);
 
 impl BitSet {
-    /// The numbers below `size`.
+    /// Creates the set of all numbers below `size`.
     fn full(size: u32) -> Self {
         let mut set = Self(vec![0; size.div_ceil(u64::BITS) as usize]);
         (0..size).for_each(|number| set.insert(number));
@@ -126,8 +130,8 @@ impl BitSet {
         self.insert_if(true, number);
     }
 
-    /// Inserts `number` if `condition` holds. It has no branch, which the processor would
-    /// mispredict.
+    /// Inserts `number` if `condition` holds. Written without a branch, which the processor would
+    /// often mispredict.
     fn insert_if(&mut self, condition: bool, number: u32) {
         self.0[(number / u64::BITS) as usize] |= u64::from(condition) << (number % u64::BITS);
     }
@@ -146,7 +150,8 @@ impl BitSet {
 }
 
 impl VoteEvaluation {
-    /// The vote of a reliable scenario, after all nodes have sent their first value.
+    /// Starts the vote of a scenario without network faults, and lets every node send its input. If
+    /// `trace` is given, value changes are recorded in it.
     pub(super) fn new(scenario: &Scenario, trace: Option<Trace>) -> Self {
         let voting: &VotingConfig = scenario.config();
         let order = match voting.update {
@@ -203,7 +208,7 @@ impl VoteEvaluation {
         &self.observer.observation
     }
 
-    /// What each node holds, in the form in which an engine gives it.
+    /// The current value of each node, in the same form as `Engine::held` returns it.
     pub(super) fn held_by_nodes(&self) -> Vec<Option<Value>> {
         self.held.iter().copied().map(Some).collect()
     }
@@ -220,7 +225,7 @@ impl VoteEvaluation {
     fn take_turns(&mut self) -> bool {
         let begin = Tick::from(self.round) * self.observer.every;
         self.round += 1;
-        // In a synchronous vote, these nodes send when all have voted.
+        // In a synchronous vote, nodes send only after all have voted, so collect the senders here.
         let mut senders = Vec::new();
         let mut from = 0;
         while let Some(turn) = self.due.take_next(from) {
@@ -268,7 +273,7 @@ impl VoteEvaluation {
         }
     }
 
-    /// The time is over in the round that begins at the tick `begin`.
+    /// Ends the vote at the time limit, which falls into the round that starts at the tick `begin`.
     fn end_at_until(&mut self, begin: Tick) {
         if self.voting.update == Update::InPlace {
             let turns = (0..self.order.len() as u32).map(|turn| self.tick_of(turn, begin));
@@ -293,7 +298,8 @@ impl VoteEvaluation {
         look.again.is_none()
     }
 
-    /// A node takes the value that wins, and may decide. Says whether its value has changed.
+    /// Lets `node` count its votes, adopt the winning value and possibly decide. Returns whether
+    /// its value changed.
     fn vote(&mut self, node: NodeId) -> bool {
         let index = node as usize;
         let voter = &mut self.voters[index];
@@ -366,7 +372,7 @@ impl VoteEvaluation {
         for link in self.links.of(from) {
             let vote = self.adversary.value_sent(&key, self.links.neighbour[link], held);
             self.sent += u64::from(vote.is_some());
-            // Where nodes vote one after another, silence leaves the last vote in force.
+            // If nodes vote in turn, a withheld vote leaves the sender's previous vote in force.
             if vote.is_some() || self.voting.update == Update::Sync {
                 self.deliver(link, vote.unwrap_or(NOTHING));
             }
@@ -376,13 +382,15 @@ impl VoteEvaluation {
                 self.note(EventKind::CRASH, from, NOTHING);
             }
         }
-        // A faulty node may send other values next round. Once it sends nothing, it stays silent.
+        // Keep a faulty node on the worklist, because it may send other lies next round. Once it
+        // sends nothing, it stays silent.
         if self.sent > sent_before {
             self.due.insert(self.voters[from as usize].turn);
         }
     }
 
-    /// The node at the other end of `link` hears this vote.
+    /// Delivers `vote` to the node at the other end of `link`, and puts that node on the worklist
+    /// if its value may change.
     #[inline]
     fn deliver(&mut self, link: usize, vote: Value) {
         let before =
@@ -391,7 +399,8 @@ impl VoteEvaluation {
         let own = self.held[receiver];
         let voter = &mut self.voters[receiver];
         voter.agreeing = voter.agreeing + u32::from(vote == own) - u32::from(before == own);
-        // A node that agrees with most of its neighbours keeps its value, by every rule.
+        // Under every rule, a node that agrees with more than half of its neighbours keeps its
+        // value.
         let may_change = 2 * voter.agreeing <= voter.degree;
         self.due.insert_if(may_change && vote != before, voter.turn);
     }

@@ -10,7 +10,7 @@ use bivouac_scenario::params::Fallback::Value;
 use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS};
 use bivouac_scenario::params::{Param, Role, choice, param};
 
-/// Majority among all.
+/// The protocol `alg=majority`, in which each node adopts the majority value of all nodes.
 pub static MAJORITY: MajorityVote = MajorityVote {
     algorithm: &Algorithm { name: "majority", ..*NEIGHBOURS.algorithm },
     params: &[SIZE_AND_LIMITS, INPUTS, PARAMS, COMPLETE_GRAPH],

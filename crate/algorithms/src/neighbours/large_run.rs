@@ -1,4 +1,5 @@
-//! The run of a large vote among neighbours. It is evaluated, and its trace has no messages.
+//! Runs a large vote among neighbours with the fast evaluation instead of the engine. The trace
+//! records the changes of values, but no messages.
 
 use super::fast_evaluation::VoteEvaluation;
 use super::{properties, report, trace_tables, voter};
@@ -8,11 +9,11 @@ use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{RoundSpan, Trace};
 
-/// The most nodes of a vote in the engine; a larger one is evaluated. With this many on a grid, a
-/// million messages last for a thousand rounds.
+/// The largest number of nodes for which a vote is simulated in the engine; larger votes use the
+/// fast evaluation. On a grid of this size, a million messages last for a thousand rounds.
 pub(super) const SIMULATED_NODES_MAX: u32 = 256;
 
-/// An evaluation in progress.
+/// A large vote in progress, which is computed round by round without the engine.
 pub(super) struct LargeRun {
     vote: VoteEvaluation,
     /// Always empty: a run with a schedule needs the engine.
@@ -35,7 +36,7 @@ impl TracedRun for LargeRun {
         &self.faults
     }
 
-    /// A round counts as one event for each node.
+    /// Converts `budget` from events to rounds, counting each round as one event per node.
     fn advance(&mut self, budget: u32) -> bool {
         let rounds = budget.div_ceil(self.vote.decided.len() as u32);
         (0..rounds).any(|_| self.vote.next_round())

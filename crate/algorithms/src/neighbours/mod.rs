@@ -1,14 +1,14 @@
 //! Majority among neighbours, the local majority rule: Goles and Olivos, "Periodic behaviour of
-//! generalized threshold functions", Discrete Mathematics 1980. Read `voter.rs` first, which has
-//! the honest node.
+//! generalized threshold functions", Discrete Mathematics 1980. Start reading at `voter.rs`, which
+//! implements the honest node.
 //!
 //! In each round every node sends its value to its neighbours and takes the most common value that
 //! they sent (`vote_counts.rs`, `ties.rs`). In the paper all nodes vote at once, and in the
-//! conflicts notebook one after another. A node without neighbours keeps its value. The nodes must
-//! converge, and to a value that was among the most common ones at the start.
+//! conflicts notebook (`docs/origins.md`) one after another. A node without neighbours keeps its
+//! value. The nodes must converge, and to a value that was among the most common ones at the start.
 //!
-//! `params.rs` lists what liars can do. `full_majority.rs` is the case of a complete graph.
-//! Sweeps and large runs use `fast_evaluation.rs` in place of the engine.
+//! `params.rs` lists what liars can do. `full_majority.rs` is the case of a complete graph. Sweeps
+//! and large runs use `fast_evaluation.rs` in place of the engine.
 
 mod fast_evaluation;
 mod full_majority;
@@ -43,16 +43,17 @@ use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use fast_evaluation::VoteEvaluation;
 use large_run::{LargeRun, SIMULATED_NODES_MAX};
 
-/// A majority vote, among all or among neighbours.
+/// The [`Protocol`] for both majority votes: among all nodes (`alg=majority`) and among neighbours
+/// (`alg=neighbours`).
 pub struct MajorityVote {
     algorithm: &'static Algorithm,
-    /// The parameters that not all majority votes have.
+    /// The parameters that are specific to this kind of vote.
     params: &'static [&'static [Param]],
-    /// Whether everybody votes with everybody.
+    /// Whether this is the vote among all nodes, on a complete graph.
     among_all: bool,
 }
 
-/// Majority among neighbours.
+/// The protocol `alg=neighbours`, in which each node adopts the majority value of its neighbours.
 pub static NEIGHBOURS: MajorityVote = MajorityVote {
     algorithm: &Algorithm {
         name: "neighbours",
@@ -139,7 +140,8 @@ impl Protocol for MajorityVote {
         let mut vote = VoteEvaluation::new(scenario, None);
         loop {
             let is_over = vote.next_round();
-            // Only the engine knows at which message its limit ends the run.
+            // Fall back to the engine, because only it can tell at which message the limit ends the
+            // run.
             if !is_large && u128::from(vote.sent) >= MESSAGES_MAX {
                 return None;
             }

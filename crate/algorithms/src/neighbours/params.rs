@@ -33,22 +33,22 @@ pub struct VotingConfig {
     pub rule: VoteRule,
     /// Which value wins a tie.
     pub tie: Tie,
-    /// When nodes vote.
+    /// Whether nodes vote one after another or all at once.
     pub update: Update,
     /// Whether a node's own value counts as a vote.
     pub own_vote: bool,
-    /// Who ends the run.
+    /// Whether an observer ends the run, or each node decides by itself.
     pub stop: Stop,
     /// With `stop=decided`: how many rounds a node's value must stay unchanged before the node
     /// decides. With `stop=agreed`: how many rounds the run continues after the correct nodes
     /// agree.
     pub stable: Round,
-    /// The most rounds.
+    /// The maximum number of rounds.
     pub rounds: Round,
 }
 
 choice! {
-    /// How many votes a value needs.
+    /// The values of the key `rule`: how many votes a value needs for a node to adopt it.
     VoteRule {
         /// More than half of the votes.
         Strict = "strict",
@@ -60,7 +60,7 @@ choice! {
 }
 
 choice! {
-    /// When nodes vote.
+    /// The values of the key `update`: the order in which nodes vote within a round.
     Update {
         /// One after another: later nodes see the new values of the earlier ones.
         InPlace = "in_place",
@@ -70,9 +70,9 @@ choice! {
 }
 
 choice! {
-    /// Who ends the run.
+    /// The values of the key `stop`: what ends the run.
     Stop {
-        /// An observer that sees what all honest nodes hold.
+        /// An observer outside the nodes ends the run when all correct nodes hold the same value.
         Agreed = "agreed",
         /// Each node decides by itself when its value has been stable for some rounds.
         Decided = "decided",
@@ -121,9 +121,11 @@ pub(super) const PARAMS: &[Param] = &[
     param("positions", Label, ParamType::Numbers { max: POSITION_MAX }, Nothing),
 ];
 
-/// The coordinate of the right edge and of the bottom of the picture.
+/// The largest coordinate in `positions`, which corresponds to the right or bottom edge of the
+/// picture.
 const POSITION_MAX: u32 = 1000;
-/// The page draws a larger network in ways that have no use for `positions`.
+/// The largest network that may have `positions`. The page draws larger ones in layouts that do not
+/// use them.
 const POSITIONED_NODES_MAX: u32 = 60;
 
 /// Refuses `positions` unless it has an x and a y for each of `n` nodes. Only the page reads it.
@@ -134,7 +136,8 @@ pub(super) fn check_positions(reader: &mut ParamReader, n: u32) {
     }
 }
 
-/// Reads the parameters. `among_all` says that everybody votes with everybody.
+/// Builds a [`VotingConfig`] from the settings. `among_all` selects the vote among all nodes, which
+/// is synchronous and counts a node's own value.
 pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool) -> Config {
     let rounds = reader.settings.int("rounds").map(|rounds| rounds as Round);
     Config::new(VotingConfig {

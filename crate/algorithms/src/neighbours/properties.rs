@@ -1,5 +1,5 @@
-//! The properties of majority votes. Convergence and validity are about the values that nodes hold.
-//! Agreement is about decisions, which there are only where nodes stop by themselves.
+//! The properties of majority votes. Convergence and validity concern the values that nodes hold.
+//! Agreement concerns decisions, so it only applies with `stop=decided`.
 
 use super::fast_evaluation::VoteEvaluation;
 use super::params::{Stop, VotingConfig};
@@ -33,7 +33,8 @@ fn value_properties(scenario: &Scenario) -> Vec<Property<Values>> {
     ]
 }
 
-/// No value was more common among the correct nodes at the start than the one that they end with.
+/// Checks validity: the value on which the correct nodes end must have been among the most common
+/// of their inputs.
 fn validity(nodes: &Values, inputs: &[Value], is_over: bool) -> Finding {
     let [(_, Some(value))] = nodes.distinct()[..] else {
         return if is_over { Finding::Vacuous } else { Finding::Open };
@@ -68,7 +69,8 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
     )
 }
 
-/// Whether later rounds depend on random numbers. A liar that flips its value uses none.
+/// Whether later rounds depend on random numbers, so that a vote that has not converged still
+/// might.
 fn uses_chance(scenario: &Scenario) -> bool {
     let random = [Strategy::Random, Strategy::Equivocate, Strategy::Crash];
     scenario.config::<VotingConfig>().tie == Tie::Random
@@ -93,7 +95,7 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     judge_trace(scenario, engine.trace(), engine.observation().expect("each vote has an observer"))
 }
 
-/// The judgement on the trace of a vote, whose observer has seen `seen`.
+/// Evaluates the properties on the trace of a vote. `seen` is what the observer found.
 pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation) -> Judgement {
     let replay = Replay::new(scenario, trace, end(scenario, seen));
     let by = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));

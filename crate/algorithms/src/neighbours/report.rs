@@ -42,15 +42,16 @@ pub(super) fn result(scenario: &Scenario, vote: &VoteEvaluation) -> RunResult {
     RunResult { limit, ..RunResult::new(judgement, rounds, vote.sent, measures) }
 }
 
-/// The report on a vote at whose end the nodes hold `held`, and have decided `decided`.
+/// Builds the report from the final state of a vote: each node's value in `held`, and its decision
+/// in `decided`.
 fn of_end(
     scenario: &Scenario,
     observation: &Observation,
     held: &[Option<Value>],
     decided: &[Option<(Value, Round)>],
 ) -> ProtocolReport {
-    // If only an observer knows when the vote is over, a node's decision is the value that it held
-    // when all honest nodes held the same one.
+    // With `stop=agreed`, nodes never decide. If the vote converged, their final values count as
+    // decisions.
     let decisions = if scenario.config::<VotingConfig>().stop == Stop::Decided {
         decided.iter().map(|decided| decided.map(|(value, _)| value)).collect()
     } else {
@@ -88,7 +89,8 @@ fn measures(
         measures.insert("winner_pm".into(), share);
     }
     if decided.iter().any(Option::is_some) {
-        // If several values are equally common in the end, none of them is wrong.
+        // Count the decisions that differ from the final majority. If several values tie for it,
+        // all of them count as right.
         let decisions = scenario.correct_nodes().filter_map(|node| decided[node as usize]);
         let wrong = decisions.filter(|(value, _)| !leaders.contains(value));
         measures.insert("wrong_stops".into(), wrong.count() as u64);

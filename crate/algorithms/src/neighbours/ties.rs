@@ -10,11 +10,11 @@ choice! {
     Tie {
         /// Among the tied values, the value whose sender has the lowest id.
         First = "first",
-        /// The value the node holds.
+        /// The node keeps the value that it holds.
         Own = "own",
-        /// A random one of them.
+        /// One of the tied values, drawn at random.
         Random = "random",
-        /// The first one in the alphabet.
+        /// The tied value that comes first in the alphabet.
         Lowest = "lowest",
     }
 }

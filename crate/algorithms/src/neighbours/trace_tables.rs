@@ -10,28 +10,28 @@ use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, NONE, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 
-/// One node counts its votes.
+/// One turn of a node: it counts its votes and may change its value.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Turn {
     pub(super) tick: Tick,
     pub(super) node: NodeId,
     pub(super) round: Round,
-    /// Its value before and after the turn.
+    /// The node's value before the turn. `after` is its value after the turn.
     pub(super) before: Value,
     pub(super) after: Value,
     pub(super) count: Count,
 }
 
-/// What the rule makes of some votes.
+/// The result of counting the votes in one turn.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Count {
     outcome: Outcome,
-    /// The votes for the most common value, and all votes.
+    /// The number of votes for the most common value. `total` is the number of all votes.
     most: u16,
     total: u16,
 }
 
-/// The numbers are part of the table's format.
+/// How a count ended. The numbers are part of the trace table's format.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum Outcome {
     NoVotes = 0,
@@ -41,7 +41,7 @@ enum Outcome {
 }
 
 impl Count {
-    /// `winner` is the result of [`VoteCounts::winner`].
+    /// Summarises a count of `votes`. `winner` is the result of [`VoteCounts::winner`].
     pub(super) fn new(votes: &VoteCounts, voting: &VotingConfig, winner: Option<Value>) -> Self {
         let mut leaders = votes.leading();
         let most = leaders.next().map_or(0, |leader| votes.count(leader));
@@ -62,7 +62,7 @@ pub(super) struct TurnLog {
     /// For each turn and neighbour, the counted message as an index into all messages that the voter
     /// has received. [`NONE`] for a missing vote.
     ballots: Vec<u32>,
-    /// The same index for the latest message of each neighbour.
+    /// For each neighbour, the index of its latest message among all that the voter has received.
     latest: Vec<u32>,
     received: u32,
 }
@@ -78,7 +78,8 @@ impl TurnLog {
         }
     }
 
-    /// A message arrives: from the neighbour with this index, or else from another node.
+    /// Records the arrival of a message. `neighbour` is the sender's index among the voter's
+    /// neighbours, or `None` if the sender is not a neighbour.
     pub(super) fn add_message(&mut self, neighbour: Option<usize>) {
         if let Some(index) = neighbour {
             self.latest[index] = self.received;
@@ -86,7 +87,7 @@ impl TurnLog {
         self.received += 1;
     }
 
-    /// `heard` has the counted vote of each neighbour.
+    /// Records a turn. `heard` holds the vote of each neighbour that was counted in it.
     pub(super) fn add_turn(&mut self, turn: Turn, heard: &[Option<Value>]) {
         self.turns.push(turn);
         let ballots = heard.iter().zip(&self.latest);
@@ -94,8 +95,8 @@ impl TurnLog {
     }
 }
 
-/// Both tables for a run in the engine. A turn has one ballot for each neighbour, in the order of
-/// their ids, from the row `turns.ballots` on.
+/// Builds the tables `turns` and `ballots` for a run in the engine. Each turn has one ballot per
+/// neighbour, in id order, starting at the row that `turns.ballots` gives.
 pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
     let mut received = vec![Vec::new(); scenario.n as usize];

@@ -3,11 +3,12 @@
 use super::params::{VoteRule, VotingConfig};
 use bivouac_sim::{VALUES_MAX, Value};
 
-/// Votes by value, and the order in which the values first came up.
+/// The number of votes for each value, and the order in which the values first appeared.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct VoteCounts {
     counts: [u32; VALUES_MAX as usize],
-    /// The values that came up, by number.
+    /// The distinct values in the order of their first vote. Only the first `distinct` entries are
+    /// used.
     order: [u8; VALUES_MAX as usize],
     distinct: u8,
 }
@@ -51,8 +52,8 @@ impl VoteCounts {
         came.filter(move |&value| self.count(value) == most)
     }
 
-    /// The value that wins; `None` if none has enough votes. Then a node keeps its value. `draw`
-    /// gives random bits, and is called only if they break a tie.
+    /// The winning value under the rules in `voting`, or `None` if the node keeps its value because
+    /// none wins. `draw` supplies random bits, and is only called to break a tie at random.
     #[inline]
     pub fn winner(&self, voting: &VotingConfig, draw: impl FnOnce() -> u64) -> Option<Value> {
         let leaders = self.leading();
@@ -76,7 +77,7 @@ mod tests {
         VoteCounts::of(votes.iter().copied().map(Value))
     }
 
-    /// The number of the value that wins by the rules that some keys choose.
+    /// The winning value among `votes` under the settings `keys`, such as `tie=random`.
     fn winner(votes: &[u8], keys: &str, chance: u64) -> Option<u8> {
         let text = format!("alg=neighbours&n=9&{keys}");
         let scenario = Scenario::parse(&crate::REGISTRY, &text).expect("a valid scenario");

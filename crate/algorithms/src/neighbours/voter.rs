@@ -25,7 +25,7 @@ pub(super) const TIE_BREAK_DRAWS: Purpose = Purpose(11);
 /// A voter's only timer.
 const ROUND_TIMER: Timer = 0;
 
-/// The value that its sender holds in a round.
+/// The message in which a node tells another its value for a round.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Vote {
     step: StepKey,
@@ -38,7 +38,8 @@ impl Vote {
         Self { step, value }
     }
 
-    /// See [`Node::forge`]. It has no other fields.
+    /// Builds the vote that a schedule injects; see [`Node::forge`]. Returns `None` unless `key`
+    /// has a round and `fields` is empty.
     pub(crate) fn forged(key: MessageKey, value: Value, fields: &str) -> Option<Self> {
         let MessageKey::Step(step) = key else { return None };
         fields.is_empty().then_some(Self { step, value })
@@ -59,25 +60,25 @@ impl Message for Vote {
     }
 }
 
-/// A node of a vote.
+/// A node in a majority vote.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Voter {
     me: NodeId,
     config: VoterConfig,
-    /// The receivers of its votes, whose votes it counts.
+    /// The nodes to which this node sends its votes, and whose votes it counts.
     neighbours: Vec<NodeId>,
     value: Value,
-    /// In how many rounds it has voted.
+    /// The number of rounds in which this node has voted.
     round: Round,
     /// The last vote of each neighbour.
     heard: Vec<Option<Value>>,
-    /// For how many rounds its value has been the same.
+    /// The number of rounds for which the node's value has not changed.
     stable: Round,
     decided: bool,
-    /// Whether it counts votes when it wakes next; else it sends its own.
+    /// Whether the node counts votes at its next wake-up. If `false`, it sends its own vote then.
     counts_next: bool,
-    /// Only a recorded run has one. A node without neighbours has none, because the limit of
-    /// messages would not bound its size.
+    /// The log of turns for the trace, kept only in a recorded run. A node without neighbours has
+    /// no log, because the message limit would not bound its size.
     pub(super) log: Option<TurnLog>,
 }
 
@@ -85,9 +86,10 @@ pub struct Voter {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct VoterConfig {
     voting: VotingConfig,
-    /// How long it takes until all votes have arrived.
+    /// The ticks that it takes for all votes to arrive.
     slot: Tick,
-    /// Where nodes vote one after another: this node's place in the order, and how many there are.
+    /// If nodes vote one after another, this node's position in the order. `turns` is the number of
+    /// nodes.
     turn: Tick,
     turns: Tick,
 }
@@ -246,7 +248,7 @@ impl Node for Voter {
 }
 
 impl Voter {
-    /// Sends its value to its neighbours.
+    /// Sends this node's value to its neighbours, as its vote for the next round.
     fn send_vote(&self, cx: &mut Context<Vote>) {
         let step = StepKey { round: self.round + 1, phase: 1, from: self.me };
         for &to in &self.neighbours {
@@ -254,7 +256,8 @@ impl Voter {
         }
     }
 
-    /// Takes the value that wins among the votes, unless it has decided.
+    /// Performs one turn: counts the votes and adopts the winning value. A node that has decided
+    /// keeps its value.
     fn vote(&mut self, cx: &mut Context<Vote>) {
         self.round += 1;
         if self.decided {
@@ -291,7 +294,8 @@ impl Voter {
         }
     }
 
-    /// The votes of its neighbours in the order of their ids, and its own if that counts.
+    /// Counts the latest votes of the neighbours in id order, plus the node's own value if
+    /// `own_vote` is on.
     fn votes(&self) -> VoteCounts {
         let own = self.config.voting.own_vote.then_some(self.value);
         VoteCounts::of(self.heard.iter().flatten().copied().chain(own))

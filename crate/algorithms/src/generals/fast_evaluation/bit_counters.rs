@@ -1,20 +1,21 @@
-//! Sixty-four small counters in a few words. Bit i of each word is a binary digit of counter i, so
-//! one addition of a mask counts in all of them at once.
+//! Bit-sliced counters: 64 small counters stored in a few words. Word d holds binary digit d of
+//! every counter, so adding one mask increments up to 64 counters at once.
 
-/// Counters with `P` binary digits. The lowest digit is first.
+/// 64 counters of `P` bits each, with the word of the least significant bits first.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct BitCounters<const P: usize>([u64; P]);
 
 impl<const P: usize> BitCounters<P> {
-    /// A counter with at least this value is full, see [`Self::full`].
+    /// The threshold at which a counter's top bit is set. Such a counter is called full.
     const HALF: u64 = 1 << (P - 1);
 
-    /// All counters have this value.
+    /// Creates counters that all have the value `count`.
     pub(super) fn all(count: u64) -> Self {
         Self(std::array::from_fn(|digit| (count >> digit & 1).wrapping_neg()))
     }
 
-    /// Counters that are full after `need` votes. At most `HALF - 1` votes may follow.
+    /// Creates counters that become full after `need` increments. At most `HALF - 1` more may
+    /// follow, or they overflow.
     pub(super) fn full_with(need: u32) -> Self {
         Self::all(Self::HALF - u64::from(need).min(Self::HALF))
     }
@@ -41,13 +42,14 @@ impl<const P: usize> BitCounters<P> {
         }
     }
 
-    /// The counters that have reached `HALF`.
+    /// The mask of the counters that are full, which means that they have reached `HALF`.
     #[inline]
     pub(super) fn full(&self) -> u64 {
         self.0[P - 1]
     }
 
-    /// The counters that are not full, but can be after this many more votes.
+    /// The mask of the counters that are not full, but could become full with `votes` more
+    /// increments.
     #[inline]
     pub(super) fn undecided(&self, votes: u32) -> u64 {
         self.at_least(Self::HALF as u32 - votes) & !self.full()
@@ -57,7 +59,8 @@ impl<const P: usize> BitCounters<P> {
     #[inline]
     fn at_least(&self, need: u32) -> u64 {
         let digits = self.0.iter().enumerate();
-        // Without a branch, because `need` changes from path to path.
+        // Written without a branch, because `need` changes from path to path and would be
+        // mispredicted.
         digits.fold(u64::MAX, |reached, (index, digit)| {
             let zero = u64::from(need >> index & 1).wrapping_sub(1);
             (reached & digit) | ((reached | digit) & zero)

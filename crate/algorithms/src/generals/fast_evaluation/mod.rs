@@ -1,14 +1,16 @@
-//! OM(m) without an engine, for many runs or huge ones. The results equal those of the engine.
+//! Computes the result of OM(m) directly, without simulating messages, for sweeps and for runs that
+//! are too large for the engine. Tests check that the results equal those of the engine.
 //!
-//! Paths are evaluated depth first. The receivers of a path are the bits of a word, and their
-//! majorities are counted side by side. So it accepts at most 64 generals, with any strategy,
-//! if all messages arrive and there is no schedule.
+//! Relay paths are evaluated depth first. A set of generals is a 64-bit mask, so the majorities of
+//! all receivers are counted in parallel. This works for at most 64 generals with any strategy,
+//! provided that all messages arrive and there is no fault schedule.
 //!
-//! If only the decisions of the loyal are needed, most paths are pruned. Lemma 1 (Lamport, Shostak,
-//! Pease 1982): OM(d) keeps IC2 if there are more than 2k + d generals, k of them traitors. After a
-//! path of h hops, d is m + 1 - h and n + 1 - h generals are left, so the depth cancels out. If a
-//! loyal general sends and n > 2k + m, k being the traitors that are not on the path, all loyal
-//! receivers resolve what he sent, whatever the traitors do.
+//! If only the decisions of the loyal lieutenants are needed, most paths are pruned by Lemma 1 of
+//! Lamport, Shostak and Pease (1982): OM(d) satisfies IC2 if there are more than 2k + d generals,
+//! of whom k are traitors. After a path of h hops, d is m + 1 - h and n + 1 - h generals are left,
+//! so the depth cancels out. Hence if a loyal general sends and n > 2k + m, where k counts the
+//! traitors that are not on the path, all loyal receivers resolve the value that this general sent,
+//! whatever the traitors do.
 
 mod bit_counters;
 mod receiver_masks;
@@ -23,26 +25,26 @@ use bivouac_sim::message_key::{HOPS_MAX, Path};
 use bivouac_sim::{NodeId, Round, Value};
 use receiver_masks::{ReceiverMasks, StrategyMasks};
 
-/// The most messages that are counted.
+/// The largest number of messages that [`evaluate`] is willing to count.
 const MESSAGES_MAX: u128 = 1 << 32;
 
-/// The result of a run of generals.
+/// The result of a run of OM(m), computed without the engine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OmEvaluation {
-    /// What each general decides by OM(m); `None` for the commander.
+    /// Each general's decision under the recursive rule of OM(m), or `None` for the commander.
     pub recursive: Vec<Option<Value>>,
-    /// What each decides if every report counts as a vote.
+    /// Each general's decision under the flat rule, where every report is one vote.
     pub flat: Vec<Option<Value>>,
-    /// How many reports reach each general: of RETREAT, then of ATTACK.
+    /// For each general, the number of reports received, as `[RETREAT, ATTACK]`.
     pub heard: Vec<[u64; 2]>,
-    /// How many messages are sent. Silence is not a message.
+    /// The number of messages sent, not counting withheld ones.
     pub sent: u64,
-    /// The last round in which one is sent.
+    /// The last round in which a message is sent.
     pub rounds: Round,
 }
 
 impl OmEvaluation {
-    /// The decisions by one of the rules.
+    /// Each general's decision under `rule`.
     pub fn by(&self, rule: Rule) -> &[Option<Value>] {
         match rule {
             Rule::Recursive => &self.recursive,
@@ -51,14 +53,16 @@ impl OmEvaluation {
     }
 }
 
-/// The result of a scenario's run; `None` if the scenario is not accepted.
+/// Computes the full result of `scenario`. Returns `None` if the scenario needs the engine or has
+/// too many messages to count.
 pub fn evaluate(scenario: &Scenario) -> Option<OmEvaluation> {
     let evaluator = Evaluator::new(scenario).filter(|it| it.messages() <= MESSAGES_MAX)?;
     Some(evaluator.evaluate(&StrategyMasks::new(scenario)))
 }
 
-/// What the loyal lieutenants decide by OM(m); `None` for the others. `None` for all if the
-/// scenario is not accepted, or if its [`Evaluator::cost`] is above `cost_max`.
+/// Computes the decision of each loyal lieutenant under OM(m), with `None` for the other generals.
+/// Returns `None` if the scenario needs the engine, or if its [`Evaluator::cost`] exceeds
+/// `cost_max`.
 pub fn decisions(scenario: &Scenario, cost_max: u128) -> Option<Vec<Option<Value>>> {
     let evaluator = Evaluator::new(scenario).filter(|it| it.cost() <= cost_max)?;
     let attackers =
@@ -71,17 +75,19 @@ pub fn decisions(scenario: &Scenario, cost_max: u128) -> Option<Vec<Option<Value
 pub struct Evaluator {
     /// How many generals there are, the commander included.
     n: u32,
-    /// How many times reports are relayed.
+    /// The depth m of OM(m): how many times a value is relayed.
     m: u32,
     /// Whether the order is ATTACK.
     attack: bool,
-    /// The traitors.
+    /// The set of traitors, as a bit mask over their ids.
     traitors: u64,
     tie: Tie,
 }
 
 impl Evaluator {
-    /// The evaluator of a scenario, whatever it costs; `None` if it is not accepted.
+    /// Creates an evaluator without checking its cost. Returns `None` if the scenario needs the
+    /// engine: more than 64 generals, too great a depth, network faults, a schedule or a time
+    /// limit.
     pub fn new(scenario: &Scenario) -> Option<Self> {
         let om: &OmConfig = scenario.config();
         let small = scenario.n <= 64 && om.m < HOPS_MAX as u32;
@@ -94,7 +100,7 @@ impl Evaluator {
         })
     }
 
-    /// All but the commander.
+    /// The bit mask of all generals except the commander.
     fn lieutenants(&self) -> u64 {
         u64::MAX >> (64 - self.n) & !(1 << COMMANDER)
     }
@@ -116,12 +122,12 @@ impl Evaluator {
         self.n > 2 * traitors + self.m
     }
 
-    /// How many messages there are, silence included.
+    /// The total number of messages, including those that traitors withhold.
     fn messages(&self) -> u128 {
         messages(self.n.into(), self.m.into()).unwrap_or(u128::MAX)
     }
 
-    /// How many messages `round` has, silence included. The first round is 1.
+    /// The number of messages in `round` (starting at 1), including those that traitors withhold.
     fn messages_in(&self, round: u32) -> u64 {
         (1..=round).map(|hops| u64::from(self.n - hops)).product()
     }
@@ -156,7 +162,8 @@ impl Evaluator {
         longer[traitors as usize]
     }
 
-    /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`.
+    /// What `sender` sends to each general in the mask `to`, after receiving a value along the path
+    /// `before`. `attack` says whether that value was ATTACK.
     #[inline]
     fn sent(
         &self,
@@ -173,7 +180,8 @@ impl Evaluator {
         }
     }
 
-    /// Evaluates and counts all messages.
+    /// Walks all paths without pruning, to get the decisions under both rules and the message
+    /// counts.
     fn evaluate(&self, lies: &StrategyMasks) -> OmEvaluation {
         let mut counts = ReportCounts::new();
         let attackers = Walk { evaluator: *self, lies, counter: &mut counts }.run();
@@ -205,16 +213,17 @@ impl Evaluator {
         bits.sum()
     }
 
-    /// The decisions of the generals in `whose`, of which those in `attack` attack.
+    /// Expands bit masks into one decision per general: ATTACK for those in `attack`, RETREAT for
+    /// the others, and `None` for those not in `whose`.
     fn decisions(&self, attack: u64, whose: u64) -> Vec<Option<Value>> {
         let value = |id: u32| if attack >> id & 1 == 1 { ATTACK } else { RETREAT };
         (0..self.n).map(|id| (whose >> id & 1 == 1).then(|| value(id))).collect()
     }
 }
 
-/// One pass over the paths. In its methods, `to` are the generals that are not on the path, and
-/// `heard` those of them that received ATTACK along it. If paths are pruned, the result is right
-/// only for the generals in `wanted`.
+/// One depth-first traversal of the relay paths. In its methods, the mask `to` holds the generals
+/// that are not on the current path, and `heard` those of them that received ATTACK along it. When
+/// paths are pruned, the result is only correct for the generals in `wanted`.
 struct Walk<'a, C> {
     evaluator: Evaluator,
     lies: &'a StrategyMasks,
@@ -222,7 +231,7 @@ struct Walk<'a, C> {
 }
 
 impl<C: ReportCounter> Walk<'_, C> {
-    /// The lieutenants that decide ATTACK by OM(m).
+    /// Runs the traversal, and returns the mask of the lieutenants that decide ATTACK under OM(m).
     fn run(&mut self) -> u64 {
         let om = self.evaluator;
         let to = om.lieutenants();
@@ -235,21 +244,23 @@ impl<C: ReportCounter> Walk<'_, C> {
         self.resolve(&Path::from_origin(COMMANDER), order.attack, to, om.loyal_lieutenants())
     }
 
-    /// OM(m), step 3, for a path that is relayed: who resolves ATTACK.
+    /// Step 3 of OM(m) for a `path` whose value is relayed further. Returns the mask of the
+    /// generals whose majority for this path is ATTACK.
     #[inline]
     fn resolve(&mut self, path: &Path, heard: u64, to: u64, wanted: u64) -> u64 {
         if u32::from(path.round()) < self.evaluator.m {
             self.majority::<false, 7>(path, heard, to, wanted)
         } else if !C::PRUNES && self.evaluator.traitors.count_ones() <= 6 {
-            // Seven votes fit into four digits, which are faster.
+            // With at most six traitors there are at most seven votes to add, so faster 4-bit
+            // counters suffice.
             self.majority::<true, 4>(path, heard, to, wanted)
         } else {
             self.majority::<true, 7>(path, heard, to, wanted)
         }
     }
 
-    /// [`Self::resolve`] with counters of `DIGITS` bits. `LAST` says that the relays are the last
-    /// ones.
+    /// Implements [`Self::resolve`] with counters of `DIGITS` bits. `LAST` is set if the next
+    /// relays are in the final round.
     fn majority<const LAST: bool, const DIGITS: usize>(
         &mut self,
         path: &Path,
@@ -282,7 +293,7 @@ impl<C: ReportCounter> Walk<'_, C> {
             if open == 0 {
                 break;
             }
-            // Traitors come first: fewer paths continue theirs.
+            // Take traitors first, because Lemma 1 prunes more of the paths that extend theirs.
             let traitors = relays & om.traitors;
             let relay = if LAST || traitors == 0 { relays } else { traitors }.trailing_zeros();
             relays &= !(1 << relay);
@@ -315,32 +326,35 @@ fn majority_of_groups(need: u32, holding: [u64; 2], sent: [u64; 2]) -> u64 {
 trait ReportCounter {
     /// Whether paths are skipped that cannot change the decision of a loyal general.
     const PRUNES: bool;
-    /// These generals receive ATTACK.
+    /// Counts one ATTACK report for each general in the mask `receivers`.
     fn attack(&mut self, _receivers: u64) {}
-    /// All who are not on the path receive ATTACK this many times.
+    /// Counts `reports` ATTACK reports for every general that is not on the current path.
     fn attack_to_all(&mut self, _reports: u32) {}
-    /// These generals receive nothing.
+    /// Counts one withheld message in `round` for each general in the mask `receivers`.
     fn silence(&mut self, _round: Round, _receivers: u64) {}
-    /// A relay is added to the path.
+    /// Called when the walk appends `relay` to the current path.
     fn enter(&mut self, _relay: NodeId) {}
-    /// It is removed again.
+    /// Called when the walk removes `relay` from the current path again.
     fn leave(&mut self, _relay: NodeId) {}
 }
 
-/// Counts nothing. The decisions of traitors have no meaning then.
+/// A [`ReportCounter`] that counts nothing and so allows pruning. The decisions that it yields for
+/// traitors are meaningless.
 struct Pruned;
 
 impl ReportCounter for Pruned {
     const PRUNES: bool = true;
 }
 
-/// The reports of each general. The counters have enough digits for [`MESSAGES_MAX`].
+/// A [`ReportCounter`] that counts the reports of every general. Its counters are wide enough for
+/// [`MESSAGES_MAX`].
 struct ReportCounts {
     attack: BitCounters<34>,
     silence: BitCounters<34>,
     /// How many reports of ATTACK went to all who were not on the path.
     to_all: u64,
-    /// How many of these each general missed, because it was on the path.
+    /// For each general, how many of the `to_all` reports it did not get because it was on the
+    /// path.
     missed: [u64; 64],
     /// How many messages of each round were never sent.
     silent: [u64; HOPS_MAX + 1],
@@ -352,7 +366,8 @@ impl ReportCounts {
         Self { attack: zero, silence: zero, to_all: 0, missed: [0; 64], silent: [0; HOPS_MAX + 1] }
     }
 
-    /// How many of the reports that a lieutenant expects say RETREAT, and how many ATTACK.
+    /// The reports that lieutenant `id` received, as `[RETREAT, ATTACK]`. `expected` is the number
+    /// that it would receive if none were withheld.
     fn reports(&self, id: NodeId, expected: u64) -> [u64; 2] {
         let attack = self.attack.count(id) + self.to_all - self.missed[id as usize];
         [expected - attack - self.silence.count(id), attack]

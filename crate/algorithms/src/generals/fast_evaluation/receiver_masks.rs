@@ -10,7 +10,8 @@ use bivouac_sim::message_key::{MessageKey, Path};
 use bivouac_sim::rng::{Counter, DrawState};
 use bivouac_sim::{NodeId, Value};
 
-/// The messages to a set of receivers. A receiver in neither mask gets RETREAT.
+/// What one sender sends to each receiver, as bit masks over ids. A receiver in neither mask gets
+/// RETREAT.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct ReceiverMasks {
     /// The receivers that get ATTACK.
@@ -33,7 +34,7 @@ impl ReceiverMasks {
         self.silence = others.silence | u64::from(value.is_none()) << receiver;
     }
 
-    /// The messages to `to`, one after another.
+    /// Builds the masks by calling `value` for each receiver in the mask `to`.
     fn each(to: u64, value: impl Fn(NodeId) -> Option<Value>) -> Self {
         let mut masks = Self::default();
         set_bits(to).for_each(|receiver| masks.set(receiver, value(receiver)));
@@ -41,19 +42,20 @@ impl ReceiverMasks {
     }
 }
 
-/// How a strategy chooses its values.
+/// The fastest way to compute a strategy's lies for many receivers.
 #[derive(Debug)]
 enum Choice {
-    /// By receiver and true value: the messages of a sender that has RETREAT, and of one that has
-    /// ATTACK.
+    /// The lie depends only on the receiver and the true value, so the masks are precomputed: first
+    /// for a sender that holds RETREAT, then for one that holds ATTACK.
     ByValue([ReceiverMasks; 2]),
-    /// By a draw for each message. Its last counter is the receiver's.
+    /// The lie is a random draw for each message. Holds the RNG stream and each receiver's hashed
+    /// counter.
     Drawn(DrawState, Vec<Counter>),
-    /// In another way, so that each message has to be asked for.
+    /// There is no shortcut, so the adversary is asked about each message.
     ByMessage,
 }
 
-/// The strategy of a scenario of at most 64 generals.
+/// Computes the traitors' lies as bit masks, for a scenario with at most 64 generals.
 #[derive(Debug)]
 pub(super) struct StrategyMasks {
     adversary: Adversary,
@@ -77,8 +79,9 @@ impl StrategyMasks {
         Self { adversary, choice }
     }
 
-    /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`. The
-    /// commander has it from nobody.
+    /// What the traitor `sender` sends to each general in the mask `to`, after receiving a value
+    /// along the path `before` (`None` for the commander). `attack` says whether that value was
+    /// ATTACK.
     #[inline]
     pub(super) fn sent(
         &self,

@@ -25,19 +25,19 @@ pub(super) const STRATEGIES: [(&str, Policy); 5] = [
 /// What a miner does with the blocks that it wins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Policy {
-    /// It makes a block and sends it.
+    /// Honest mining: the miner publishes each block at once.
     Publish,
-    /// It acts as an honest node, but the adversary withholds all that it sends.
+    /// The miner acts honestly, but the adversary withholds all its messages.
     Silent,
-    /// It makes a block and sends it to nobody.
+    /// The miner makes blocks and never publishes them.
     Withhold,
-    /// It makes a private chain with the other version of each payment. When the merchant has
-    /// shipped and the private chain is longer than the public one, it publishes the chain. It
-    /// never gives up: if that chain is overtaken, it goes on with it in secret.
+    /// Double spend: the miner builds a private chain with the conflicting version of each payment.
+    /// It publishes the chain once the merchant has shipped and the private chain is longer than
+    /// the public one. If that chain is overtaken later, the miner resumes it in secret.
     Private,
-    /// It keeps its blocks secret until others find one.
+    /// Selfish mining: the miner keeps its blocks secret until others find a block.
     Selfish,
-    /// It only passes blocks on. Another member of its pool mines with its power.
+    /// The miner only forwards blocks, because another member of its pool mines with its power.
     Relay,
 }
 
@@ -52,7 +52,8 @@ pub(super) struct Attack {
     pub(super) double_spend: Option<Rc<Block>>,
     /// The height of the public chain, as far as a selfish miner knows it.
     public: u32,
-    /// The height at which a selfish miner last published a chain that only tied with the public one.
+    /// The height at which a selfish miner last published a chain of the same length as the public
+    /// one, starting a race.
     race: Option<u32>,
 }
 
@@ -79,8 +80,8 @@ impl Attack {
 }
 
 impl Miner {
-    /// Takes the policy of an honest or a Byzantine miner, and gives up the private chain. A new one
-    /// begins at the miner's head.
+    /// Sets the miner's policy for being honest or Byzantine, and discards its private chain. A new
+    /// private chain would start at the miner's current head.
     pub(super) fn choose_policy(&mut self, now: Tick, byzantine: bool) {
         self.policy = match byzantine {
             false => Policy::Publish,
@@ -92,8 +93,9 @@ impl Miner {
         self.record_tip(now);
     }
 
-    /// Chooses the policy again, because the schedule may have changed the pool before the start. A
-    /// double spend has one block from the start.
+    /// Prepares the attack at the start of the run. The policy is chosen again, because the
+    /// schedule may already have changed the pool. A double spender starts with one pre-mined
+    /// block.
     pub(super) fn begin_attack(&mut self, cx: &mut Context<GossipMessage>) {
         self.choose_policy(cx.now, self.policy != Policy::Publish);
         if self.policy == Policy::Private {
@@ -101,7 +103,7 @@ impl Miner {
         }
     }
 
-    /// Makes a block without sending it, if the policy says so. Returns whether it has.
+    /// Mines a block without publishing it, if the policy calls for that. Returns whether it did.
     pub(super) fn mine_in_secret(
         &mut self,
         store: &Store,
@@ -119,7 +121,8 @@ impl Miner {
         true
     }
 
-    /// Publishes the secret blocks whose time has come. An honest miner has none.
+    /// Publishes secret blocks if the attack's rules call for it now. Does nothing for an honest
+    /// miner.
     pub(super) fn release_secret_blocks(
         &mut self,
         node: &mut GossipNode,

@@ -1,5 +1,6 @@
-//! The power of each miner. Faulty miners with `private` or `selfish` are one pool, as in the papers:
-//! its first member mines with the power of all, and the others only pass blocks on.
+//! Tracks the mining power of each miner. With the strategy `private` or `selfish`, all faulty
+//! miners form one pool, as in the papers: the first member mines with the power of all, and the
+//! others only forward blocks.
 
 use super::Policy;
 use crate::lottery::params::LotteryConfig;
@@ -15,20 +16,21 @@ pub(crate) struct PowerChange {
     pub(crate) power: u64,
 }
 
-/// The pool of the attacker, and the power that it leaves to each miner.
+/// The attackers' mining pool, and the resulting power of each miner.
 #[derive(Debug)]
 pub(crate) struct Pool {
-    /// Whether the strategy makes faulty miners a pool.
+    /// Whether the strategy is one in which the faulty miners form a pool.
     exists: bool,
-    /// Those of the start by id, then those that have joined later.
+    /// The current members: first the initial ones in id order, then those that joined later.
     members: Vec<NodeId>,
-    /// By node, its power outside the pool.
+    /// Each node's own mining power, before pooling.
     own_power: Vec<u64>,
-    /// By node, the power with which it mines now.
+    /// The power with which each node mines now, after pooling.
     pub(crate) power: Vec<u64>,
     /// The history of `power`, by time. A node without an entry has no power.
     pub(crate) changes: Vec<PowerChange>,
-    /// The nodes that are members at any time, if there are several. Ascending.
+    /// The nodes that are in the pool at any time of the run, in ascending order. Empty if there is
+    /// only one.
     candidates: Vec<NodeId>,
     /// The ticks at which the schedule corrupts or restores a node. Ascending.
     change_ticks: Vec<Tick>,
@@ -60,7 +62,8 @@ impl Pool {
         self.members.first().is_some_and(|&first| first != node)
     }
 
-    /// `node` becomes faulty, or honest. A new member does not take over the secret chain.
+    /// Adds `node` to the pool or removes it, when it becomes faulty or honest. A new member does
+    /// not take over the secret chain.
     pub(crate) fn set_member(&mut self, now: Tick, node: NodeId, is_member: bool) {
         self.members.retain(|&member| member != node);
         if is_member && self.exists {
@@ -72,8 +75,9 @@ impl Pool {
         self.update_power(now);
     }
 
-    /// The next tick at which `node` has to draw again, because its power may have changed. The
-    /// schedule acts after the timers of a tick, so that is one tick after the change.
+    /// The next tick at which `node` must draw its mining time again, because its power may have
+    /// changed. That is one tick after the change, since the schedule is applied after the timers
+    /// of a tick.
     pub(crate) fn next_redraw(&self, now: Tick, node: NodeId) -> Option<Tick> {
         self.candidates.binary_search(&node).ok()?;
         self.change_ticks.iter().find(|&&tick| tick >= now).map(|tick| tick + 1)

@@ -16,7 +16,8 @@ impl Miner {
         let attack = &mut self.attack;
         let height = self.chain.height();
         if attack.private.last().is_none_or(|last| last.id != self.chain.head()) {
-            // The chain of the others is longer.
+            // The public chain has overtaken the private one, so the miner abandons its secret
+            // blocks.
             attack.private.clear();
             return Vec::new();
         }
