@@ -1,5 +1,6 @@
-//! An assignment: a task, starting code, and cases that earn points. Each case is a check in a
-//! fault model that the program cannot change. `docs/assignments.md` describes the file.
+//! Assignments for students: a task, starter code, and test cases that earn points. Each case runs
+//! the checker in a fault model that the student's program cannot change. `docs/assignments.md`
+//! describes the file format.
 
 mod grader;
 mod table;
@@ -27,62 +28,63 @@ macro_rules! sources {
 pub const SHIPPED: [(&str, &str); 4] =
     sources!("floodset" "double-spend" "raft-election" "replicated-store");
 
-/// The most bytes of a file.
+/// The maximum size of an assignment file, in bytes.
 pub const SOURCE_MAX: usize = 65_536;
 const CASES_MAX: usize = 50;
 const RUNS: u32 = 2_000;
-/// In millions of steps.
+/// The default budget of a case, in millions of interpreter steps.
 const BUDGET: u32 = 100;
-/// One run may take this part of the budget.
+/// A single run may use at most the case's budget divided by this number.
 const RUNS_IN_BUDGET: u32 = 20;
 
 const KEYS: &[&str] = &["title", "task", "start", "model", "properties", "runs", "budget", "case"];
 const CASE_KEYS: &[&str] = &["name", "points", "model", "properties", "schedule", "runs", "budget"];
 
-/// An assignment that can be graded. Its texts are by language, such as `en`; a text that names no
-/// language is under `en`.
+/// A parsed and validated assignment. Translatable texts are maps from a language tag such as `en`
+/// to the text. A text that names no language is stored under `en`.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Assignment {
-    /// Its TOML.
+    /// The TOML source of the assignment.
     pub source: String,
-    /// At most 80 characters.
+    /// The title by language, with at most 80 characters.
     pub title: BTreeMap<String, String>,
-    /// What students must do.
+    /// The description of the task, by language.
     pub task: BTreeMap<String, String>,
-    /// The program with which they begin.
+    /// The starter code that students receive.
     pub start: String,
-    /// At least one.
+    /// The cases that are graded. There is at least one.
     pub cases: Vec<AssignmentCase>,
 }
 
-/// A check that earns all of its points or none.
+/// One graded case of an assignment: a check that earns either all of its points or none.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct AssignmentCase {
-    /// By language.
+    /// The name of the case, by language.
     pub name: BTreeMap<String, String>,
-    /// What it earns.
+    /// The points that a program earns by passing this case.
     pub points: u32,
-    /// Its settings for people, such as `n=4 f=1`.
+    /// The fault model in readable form, such as `n=4 f=1`.
     pub model: String,
-    /// The functions in Python that must hold; perhaps none.
+    /// The Python source of the properties that must hold. May be empty.
     pub properties: String,
-    /// The faults of its first runs, as the key `schedule` writes them; perhaps none.
+    /// A fault schedule for the case's first runs, in the syntax of the key `schedule`. May be
+    /// empty.
     pub schedule: String,
     /// How many runs must pass.
     pub runs: u32,
-    /// How many million steps they may take together.
+    /// The total budget for all runs of the case, in millions of interpreter steps.
     pub budget: u32,
-    /// Its scenario without a program.
+    /// The text of the case's scenario, to which the student's program is added.
     pub scenario: String,
 }
 
-/// The first mistake in a file.
+/// The first error found in an assignment file.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct AssignmentError {
-    /// Its line, from 1.
+    /// The line of the error, starting at 1.
     pub line: usize,
     /// What is wrong, and what is allowed.
     pub error: InputError,
@@ -97,10 +99,12 @@ pub fn shipped(registry: &'static Registry) -> Vec<(&'static str, Assignment)> {
 }
 
 impl Assignment {
-    /// Reads its TOML, or finds it by its name in [`SHIPPED`].
+    /// Parses an assignment. `source` is either TOML or the name of an assignment in [`SHIPPED`].
     ///
     /// # Errors
-    /// The file is no TOML, has a wrong key or value, or has a case that cannot be checked.
+    ///
+    /// If the text is not valid TOML, has an invalid key or value, or has a case that cannot be
+    /// checked.
     pub fn read(registry: &'static Registry, source: &str) -> Result<Self> {
         let source = SHIPPED.iter().find(|(name, _)| *name == source).map_or(source, |it| it.1);
         let source = bivouac_interpreter::source_text(source);
@@ -122,7 +126,8 @@ impl Assignment {
 }
 
 impl AssignmentCase {
-    /// The settings of a case win over those of the file, and its properties come after them.
+    /// Parses one case. Its settings override those of the file, and its properties are appended to
+    /// the file's.
     fn read(registry: &'static Registry, file: &TomlTable, case: &TomlTable) -> Result<Self> {
         let both = |key| Ok([file.get(key).string_or_empty()?, case.get(key).string_or_empty()?]);
         let number = |key, min, max, default| {
@@ -163,14 +168,16 @@ impl AssignmentCase {
         Ok(read)
     }
 
-    /// The scenario of its model, which is tried with a program that does nothing.
+    /// Builds the scenario text for this case, and validates it by creating a checker with an empty
+    /// program.
     fn checked_scenario(
         &self,
         registry: &'static Registry,
     ) -> std::result::Result<String, InputError> {
         let limit = Pairs::from_iter([("steps_max", self.budget / RUNS_IN_BUDGET)]);
         let pairs = Pairs::of("v=2&alg=program").or(Pairs::of_model(&self.model)).or(limit);
-        // Even without a function, this key shuts out the program's properties and its first line.
+        // Always set `properties`, even without a function, because that key disables the student's
+        // own properties and `# bivouac:` line.
         let properties = if self.properties.is_empty() { "pass" } else { &self.properties };
         let text = format!("{pairs}&properties={}", escape(properties));
         let idle = format!("{text}&py=pass");
@@ -195,19 +202,21 @@ impl AssignmentCase {
     }
 }
 
-/// Whether a key would replace the program or the text, so that a model cannot have it.
+/// Whether `key` is forbidden in a case's model, because it would replace the algorithm, the
+/// program or the scenario's format.
 fn is_reserved(registry: &'static Registry, key: &str) -> bool {
     key == "alg" || key == "z" || matches!(registry.params.role(key), Some(Role::Text | Role::Code))
 }
 
-/// The keys that the error about an unknown one lists.
+/// The keys to suggest when a case's model has an unknown key.
 fn model_keys(registry: &'static Registry) -> Vec<String> {
     let of_programs = registry.params.all().iter().filter(|param| param.belongs_to("program"));
     let of_model = of_programs.filter(|param| matches!(param.role, Role::Size | Role::Model));
     of_model.map(|param| param.key.into()).collect()
 }
 
-/// An error in the properties of the file, which come first, or in those of the case.
+/// Finds the line in the assignment file for an error in the combined properties, which consist of
+/// the file's (`common`) followed by the case's.
 fn locate_in_properties(
     file: &TomlTable,
     case: &TomlTable,

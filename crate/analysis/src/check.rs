@@ -1,8 +1,21 @@
-//! The checker: searches the runs that a fault model allows for one that violates a property. It
-//! judges nothing itself: it reads the verdicts of each run. So a counterexample is an ordinary
-//! scenario, with the same verdicts wherever it runs.
+//! The checker, which searches the runs that a fault model allows for one that violates a property.
+//! It makes no verdicts itself, but reads those of each run. It adds faults only as entries of the
+//! schedule, so a counterexample is an ordinary scenario that replays without the checker.
 //!
-//! A [`Job`] is a whole check. A [`Checker`] has what its parts share: the model, and a way to run a case.
+//! A [`Job`] is a whole check: a random search, then the [`exhaustive`] search, then shrinking. A
+//! [`Checker`] holds what these stages share: the fault model, and the means to run one case.
+//!
+//! The parts of the random search are:
+//!
+//! * `swarm.rs`: the engine's source of faults. It asks `period.rs` for network faults and
+//!   `lies.rs` for Byzantine messages.
+//! * `late.rs` and `cuts.rs`: a few planned runs with long or late faults.
+//! * `series.rs`: batches of runs with a work limit. Later runs fork from the unusual steps that
+//!   `novelty.rs` found in earlier ones, which means that they repeat the run up to that step and
+//!   then get new faults.
+//! * `unjudged.rs`: which runs do not count.
+//! * `shrink.rs`: removes the faults that a counterexample does not need.
+//! * `story.rs`: explains which handlers led to the violation.
 
 mod cuts;
 pub mod exhaustive;
@@ -46,63 +59,68 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use swarm::Swarm;
 
-/// A message takes about as much time as so many steps of a program.
+/// For measuring work, one message counts as this many interpreter steps, which take about as long.
 const MESSAGE_STEPS: u64 = 20;
 
-/// So many runs have the schedule of an assignment's case, each with other inputs and another seed.
+/// The number of runs that use the fixed schedule of an assignment's case, each with different
+/// inputs and a different seed.
 const GIVEN_RUNS: u32 = 10;
 
-/// Where the random choices of a run come from: all that is needed to repeat it.
+/// Identifies the random choices of a run of the search. This is all that is needed to repeat the
+/// run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CheckOrigin"))]
 pub struct Origin {
-    /// It begins like the run with this number.
+    /// The number of the fresh run whose choices this run repeats until its first fork.
     first: u32,
-    /// Where its faults change, by time.
+    /// The points at which this run's faults diverge from those of its ancestors, in chronological
+    /// order.
     #[cfg_attr(feature = "types", ts(inline))]
     forks: Vec<Fork>,
 }
 
-/// A moment from which on a run has other faults than the run that it begins like.
+/// A point at which a run diverges from an earlier run: up to `tick` they are equal, and then it
+/// gets new faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 struct Fork {
     #[cfg_attr(feature = "types", ts(type = "number"))]
     tick: Tick,
-    /// The node that has run a handler at that tick.
+    /// The node that ran a handler at `tick`.
     actor: NodeId,
-    /// The number of the run from which the new faults follow.
+    /// The run number from which the new faults are drawn.
     run: u32,
 }
 
 impl Origin {
-    /// The run with this number, if it learns from no other one.
+    /// The origin of the run numbered `run`, if it starts afresh instead of forking from another
+    /// run.
     pub fn fresh(run: u32) -> Self {
         Self { first: run, forks: Vec::new() }
     }
 
-    /// The number of the run, from 0.
+    /// The number of this run within the search, starting at 0.
     pub fn run(&self) -> u32 {
         self.forks.last().map_or(self.first, |fork| fork.run)
     }
 }
 
-/// All that a search chooses for one run.
+/// One concrete run that a search has chosen: its seed, inputs, Byzantine nodes and fault schedule.
 #[derive(Clone, Debug)]
 pub struct Case {
     /// The seed of coins and jitter.
     pub seed: u64,
     /// The input of each node; empty if the algorithm has none.
     pub inputs: Vec<Value>,
-    /// The Byzantine nodes, ascending.
+    /// The ids of the Byzantine nodes, in ascending order.
     pub byzantine: Vec<NodeId>,
-    /// What they do apart from the schedule: a value of `strategy`.
+    /// The value of the key `strategy`: how the Byzantine nodes lie, in addition to the schedule.
     pub strategy: &'static str,
     /// The faults, sorted.
     pub schedule: Vec<ScheduleEntry>,
 }
 
-/// An algorithm with its fault model.
+/// An algorithm together with its fault model, from which the searches create and execute runs.
 #[derive(Clone, Debug)]
 pub struct Checker {
     /// The scenario without faults.
@@ -112,65 +130,69 @@ pub struct Checker {
     strategies: Vec<&'static str>,
     scale: setup::Scale,
     vocabulary: vocabulary::Vocabulary,
-    /// The strings that liars may put into messages.
+    /// String constants of the program that Byzantine nodes may put into messages.
     words: Arc<[Data]>,
-    /// The schedule of an assignment's case, or none.
+    /// The fixed schedule of an assignment's case. Empty otherwise.
     given: Vec<ScheduleEntry>,
     steps: Arc<AtomicU64>,
     property_steps: Arc<AtomicU64>,
 }
 
-/// A run that the checker has made.
+/// A finished run of the checker, with its result.
 struct Outcome {
     run: Box<dyn ProtocolRun>,
-    /// `None` if the run is not judged.
+    /// The violation that the run shows. `None` if there is none, or if the run is not judged.
     violation: Option<Violation>,
     is_judged: bool,
 }
 
 impl Checker {
-    /// The fault model.
+    /// The fault model within which this checker chooses faults.
     pub fn model(&self) -> &Arc<Model> {
         &self.model
     }
 
-    /// The work of all its runs so far, in steps of a program.
+    /// The work of all runs so far, in interpreter steps. Messages are counted as steps too.
     pub fn steps(&self) -> u64 {
         self.steps.load(Relaxed)
     }
 
-    /// The steps of the properties in Python in all its runs so far. [`Self::steps`] has none of them.
+    /// The steps that properties written in Python took in all runs so far. They are not included
+    /// in [`Self::steps`].
     pub fn property_steps(&self) -> u64 {
         self.property_steps.load(Relaxed)
     }
 
-    /// The work of all its runs so far, with that of their properties.
+    /// The total work so far: the steps of the runs plus those of their properties.
     fn work(&self) -> u64 {
         self.steps() + self.property_steps()
     }
 
-    /// A run with its faults written down, and what it violates.
+    /// Executes the random run `origin`. Returns it as a case whose schedule lists all its faults,
+    /// together with its violation, if any.
     pub fn case(&self, origin: &Origin) -> (Case, Option<Violation>) {
         let (case, swarm) = Swarm::draw(self, origin);
         let (run, violation) = self.execute(&case, Some(swarm.into_factory()));
         let entries = run.engine().faults().outcomes().map(|(entry, _)| entry);
-        // The requests of the log's client follow from the seed.
+        // Leave out the requests that the log's client added, because a replay derives them from
+        // the seed.
         let is_chosen =
             |entry: &&ScheduleEntry| !entry.is_request() || case.schedule.contains(entry);
         let schedule = entries.filter(is_chosen).cloned().collect();
         (Case { schedule, ..case }, violation)
     }
 
-    /// What a case violates.
+    /// Runs `case` and returns its violation, if any.
     pub fn violation(&self, case: &Case) -> Option<Violation> {
         self.execute(case, None).1
     }
 
-    /// The scenario of a case, as it is read from its text. A violation does not end a run, so that
-    /// of a program gets a time limit after it.
+    /// Converts `case` into a scenario, by way of its text. A violation does not end a run, so a
+    /// program's scenario gets a time limit just after the violation.
     ///
     /// # Errors
-    /// The schedule is too long for a text.
+    ///
+    /// If the schedule is too long for a scenario's text.
     pub fn scenario(&self, case: &Case) -> Result<Scenario, Vec<InputError>> {
         let mut settings = self.settings(case);
         if let (run, Some(violation)) = self.execute(case, None)
@@ -189,7 +211,7 @@ impl Checker {
         case.schedule.iter().map(|entry| entry_text(entry, self.base.alphabet())).collect()
     }
 
-    /// The parameters of the program, if the algorithm is one.
+    /// The configuration of the Python program, or `None` for a built-in algorithm.
     fn program(&self) -> Option<&ProgramConfig> {
         self.base.has_program().then(|| self.base.config())
     }
@@ -208,7 +230,7 @@ impl Checker {
         self.program().map(|program| program.problem)
     }
 
-    /// How many clients a program has.
+    /// The number of clients of a Python program, or 0 for a built-in algorithm.
     fn clients(&self) -> u32 {
         if self.is_program() { self.base.clients() } else { 0 }
     }
@@ -218,7 +240,7 @@ impl Checker {
         (0..self.base.n).filter(|node| !self.model.trusted.contains(node)).collect()
     }
 
-    /// Whether something must hold eventually.
+    /// Whether the scenario has any liveness property.
     fn has_goal(&self) -> bool {
         self.base.properties().iter().any(|property| property.kind == PropertyKind::Eventually)
     }
@@ -239,7 +261,8 @@ impl Checker {
         late::case(self, run).or_else(|| cuts::case(self, run))
     }
 
-    /// Whether each run has another random graph.
+    /// Whether each run gets a different random graph, because the scenario does not fix
+    /// `graph_seed`.
     fn varies_graph(&self) -> bool {
         self.base.graph.is_random() && !self.base.settings.has("graph_seed")
     }
@@ -277,7 +300,8 @@ impl Checker {
         (run, violation)
     }
 
-    /// Runs a case, and asks `goes_on` after each event of a program whether the run should go on.
+    /// Runs `case`, with further faults from `source`. For a Python program, `goes_on` is called
+    /// after each event, and can end the run by returning `false`.
     fn observe(
         &self,
         case: &Case,
@@ -313,7 +337,8 @@ impl Checker {
         case: &Case,
         source: Option<SourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Scenario) {
-        // A program is parsed once.
+        // Clone the base scenario instead of rebuilding it, so that the Python program is parsed
+        // only once.
         let mut scenario = if self.is_program() {
             let mut scenario = self.base.clone();
             scenario.seed = case.seed;
@@ -332,12 +357,14 @@ impl Checker {
     }
 }
 
-/// The client of a log waits for the requests of the schedule, so it may miss the deadline.
+/// Whether a liveness violation may be the checker's own fault: the client of a log waits for
+/// scheduled requests, which can make it miss the deadline.
 fn holds_up_client(violation: &Violation, case: &Case) -> bool {
     violation.is_liveness() && case.schedule.iter().any(ScheduleEntry::is_request)
 }
 
-/// Timers that fire early put clocks apart, and the deadline gives nodes no time to make up for that.
+/// Whether a missed deadline may be due to timers that the checker fired early. They desynchronise
+/// the nodes' clocks, and the deadline allows no extra time to recover from that.
 fn may_be_slow(violation: &Violation, engine: &Engine) -> bool {
     let is_early = |entry: &_| matches!(entry, &ScheduleEntry::At(_, Action::Timeout(..)));
     matches!(violation.end, Some(RunEnd::Deadline { .. }))

@@ -1,7 +1,7 @@
-//! Analyses of many runs: the checker, assignments, sweeps, and the questions of lessons. Whatever
-//! here reads the text of a scenario takes the [`Registry`] of the protocols.
+//! Analyses of many runs: the checker, assignments, sweeps, and the questions of lessons. Every
+//! function here that parses a scenario takes the [`Registry`] of protocols.
 //!
-//! The checker finds out how many generals it takes to tolerate one traitor:
+//! In this example, the checker finds out how many generals it takes to tolerate one traitor:
 //!
 //! ```
 //! use bivouac_algorithms::generals::OralMessages;
@@ -28,8 +28,8 @@ use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::{Pairs, escape, unescape};
 
-/// A text in which settings can be replaced: of this version, not packed, and without a checksum.
-/// One that has errors stays as it is.
+/// Rewrites `text` so that its settings can be replaced: in the current version, uncompressed and
+/// without a checksum. A text with errors is returned unchanged.
 pub fn plain_text(registry: &'static Registry, text: &str) -> String {
     let pairs = Pairs::of(text);
     let is_sealed = pairs.get("v") == Some("1") || pairs.has("c") || pairs.has("z");
@@ -61,7 +61,7 @@ mod tests {
     use bivouac_protocol::{Protocol, Registry};
     use std::sync::LazyLock;
 
-    /// The protocols that the unit tests name.
+    /// The registry of the protocols that the unit tests use.
     pub(crate) static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {
         let protocols: [&dyn Protocol; _] = [
             &generals::OralMessages,

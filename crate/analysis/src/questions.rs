@@ -41,7 +41,7 @@ use bivouac_sim::trace::Outcome;
 use expected::{Answers, Expected, number};
 use serde::Serialize;
 
-/// The values among which the smallest is sought.
+/// The range of values that a `smallest` question tries.
 const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
 
 /// The answer if there is no decision, or no smallest value.
@@ -67,7 +67,7 @@ const SUBJECTS: &[&str] = &[
 pub struct QuestionAnswer {
     /// The answer: a value, a verdict, a number, yes or no.
     pub answer: String,
-    /// A scenario whose run shows it, if one run can.
+    /// The text of a scenario whose run demonstrates the answer, if a single run can.
     pub scenario: Option<String>,
     /// The runs behind an answer about many runs. `is less` has two sets: without the changes, and
     /// with them.
@@ -84,28 +84,31 @@ impl QuestionAnswer {
     }
 }
 
-/// A question that is answered in slices, so that a long check can be stopped. It is evaluated again
-/// after each check, until it needs no further one.
+/// A question that is answered in slices, so that a long check can be stopped. Whenever the
+/// evaluation needs a check, that check is run, and the question is then evaluated again with its
+/// result.
 #[derive(Debug)]
 pub struct Inquiry {
     registry: &'static Registry,
     question: String,
     scenario: String,
-    /// The results of its checks so far, in the order in which it needs them.
+    /// The results of the finished checks, in the order in which the evaluation asks for them.
     reports: Vec<Result<CheckReport, Vec<InputError>>>,
     job: Option<Job>,
 }
 
-/// The checks of one evaluation of a question.
+/// Supplies check results to one evaluation of a question.
 struct Checks<'a> {
     known: std::slice::Iter<'a, Result<CheckReport, Vec<InputError>>>,
-    /// The first one whose result is not known. The evaluation then does not count.
+    /// The first check whose result is not known yet. If this is set, the evaluation's answer is
+    /// discarded.
     missing: Option<Result<Job, Vec<InputError>>>,
 }
 
 impl Checks<'_> {
-    /// The result of checking the algorithm of the run `text`, with so many random runs and the
-    /// exhaustive search of `options`. An empty list of errors if it is not known.
+    /// The result of checking the algorithm of the scenario `text`, with `runs` random runs and the
+    /// exhaustive search `options`. If it is not known yet, this requests the check and returns an
+    /// empty list of errors.
     fn report(
         &mut self,
         registry: &'static Registry,
@@ -132,7 +135,8 @@ impl Inquiry {
         Self { registry, question, scenario: scenario.into(), reports: Vec::new(), job: None }
     }
 
-    /// Works for so many slices of a [`Job`]. Returns the result of [`answer`] once it is known.
+    /// Works for at most `slices` slices of a [`Job`]. Returns the result of [`answer`] once it is
+    /// known, and `None` until then.
     pub fn advance(&mut self, slices: u32) -> Option<Result<QuestionAnswer, Vec<InputError>>> {
         if let Some(job) = &mut self.job {
             if !job.advance(slices) {
@@ -152,11 +156,13 @@ impl Inquiry {
     }
 }
 
-/// Answers a question about the scenario of a text.
+/// Answers `question` about the scenario with the text `scenario`, blocking until it is done. The
+/// module documentation gives the grammar of questions.
 ///
 /// # Errors
-/// All that is wrong with the scenario, or an error that lists how questions begin, or which
-/// answers the subject can have.
+///
+/// The errors in the scenario, or an error that lists the valid subjects, or the answers that the
+/// subject can have.
 pub fn answer(
     registry: &'static Registry,
     question: &str,
@@ -223,7 +229,8 @@ fn evaluate(
     Ok(QuestionAnswer::new(decision, &text))
 }
 
-/// Whether a subject has the expected answer in `text`. `before` is that without the changes.
+/// Answers `subject is expected` for the scenario `text`. `before` is the scenario without the
+/// question's changes, which `is less` compares against.
 fn compare(
     registry: &'static Registry,
     checks: &mut Checks,
@@ -247,7 +254,8 @@ fn compare(
             return Ok(QuestionAnswer { answer: yes_or_no(less).into(), runs, ..before });
         }
     };
-    // If few runs should be counted and few are, the run that is shown is not one of them.
+    // Show a run that supports the answer. If the question wants few marked runs and gets few, that
+    // is an unmarked run.
     let example = found.runs.first().filter(|runs| runs.statistic == "percent");
     let scenario = example.and_then(|runs| runs.example(yes != wants_few)).or(found.scenario);
     Ok(QuestionAnswer { answer: yes_or_no(yes).into(), scenario, ..found })
@@ -268,7 +276,8 @@ fn node_id(text: &str, run: &Run) -> Result<NodeId, Vec<InputError>> {
     id.ok_or_else(|| vec![InputError::value("question", text, Allowed::IdsUpTo { max })])
 }
 
-/// The text of a scenario with other settings.
+/// Applies `changes`, the `key=value` pairs after `with`, to the text of a scenario. An empty value
+/// removes the key.
 fn changed(registry: &'static Registry, scenario: &str, changes: &str) -> String {
     if changes.is_empty() {
         return scenario.into();
@@ -309,7 +318,8 @@ fn refuse_unknown_keys(
     Ok(())
 }
 
-/// Whether a pair gives the number of the faulty nodes, or their ids. One replaces the other.
+/// Whether this pair sets the number or the ids of the faulty nodes. A change to either must remove
+/// the other.
 fn sets_faulty(registry: &'static Registry, key: &str, value: &str) -> bool {
     let mut params =
         registry.params.all().iter().filter(|it| it.role == Role::Faulty && it.key == key);
@@ -341,9 +351,9 @@ fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
     heard
 }
 
-/// The least value of a setting with which a question is answered with yes. Values that the
-/// scenario does not allow are passed over. The run shows why the value before is not enough, if
-/// one run can.
+/// Answers `smallest key where condition`: the least value of `key` for which `condition` is
+/// answered with yes. Values that the scenario does not allow are skipped. If possible, the
+/// answer's scenario shows why the previous value is not enough.
 fn smallest(
     registry: &'static Registry,
     checks: &mut Checks,
@@ -366,7 +376,7 @@ fn smallest(
                 failing = reply.scenario;
                 found = Ok(QuestionAnswer::showing(NONE, None));
             }
-            // The condition is no question that is answered with yes.
+            // The condition is not a yes-or-no question.
             Ok(_) => return Err(no_question(condition)),
             Err(errors) if found.is_err() && errors.iter().all(|it| it.key == "question") => {
                 found = Err(errors);
@@ -377,7 +387,8 @@ fn smallest(
     found
 }
 
-/// Whether the checker finds a counterexample: `500 tries`. If so, that run is shown.
+/// Answers `breaks in 500 tries`: whether the random search finds a counterexample. If so, the
+/// answer's scenario is that run.
 fn breaks(
     registry: &'static Registry,
     checks: &mut Checks,
@@ -392,7 +403,8 @@ fn breaks(
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }
 
-/// Whether a check with the default settings finds that all properties hold. If not, a counterexample is shown.
+/// Answers `holds in every run` with a default check: `yes`, `no` with a counterexample, or
+/// `unknown` if the exhaustive search was incomplete.
 fn holds(
     registry: &'static Registry,
     checks: &mut Checks,
@@ -466,7 +478,7 @@ mod tests {
         assert!([ask("agreement", &six), ask("validity", &six)].contains(&"violated".into()));
     }
 
-    /// Ben-Or's bound for peers that lie: more than five times as many peers.
+    /// Tests Ben-Or's bound for Byzantine faults, n > 5f.
     #[test]
     fn many_runs_are_counted_and_one_of_them_is_shown() {
         const FIVE: &str = "v=2&alg=ben-or&n=5&t=1&strategy=split&rounds=50";

@@ -23,7 +23,8 @@ use bivouac_protocol::Scenario;
 use bivouac_protocol::report::Measure;
 use bivouac_sim::MILLISECOND;
 
-/// The time of a run's last event, rounded. See [`Grid::has_duration`].
+/// The measure for the time of a run's last event, rounded to milliseconds. See
+/// [`Grid::has_duration`].
 pub const DURATION: Measure =
     Measure { name: "duration_ms", unit: "milliseconds", algorithms: &[] };
 
@@ -32,15 +33,15 @@ pub fn measures(registry: &'static Registry) -> impl Iterator<Item = &'static Me
     std::iter::once(&DURATION).chain(&registry.measures)
 }
 
-/// The result of each run of a block, in the order of its seeds; `None` for a run that is
-/// impossible, because its text is no scenario or it costs too much. Runs that can be evaluated
-/// without an engine are, unless the grid needs their duration.
+/// Executes the runs of `block` and returns their results in seed order. A result is `None` if the
+/// scenario is invalid or too large. The engine is bypassed where possible, unless the grid needs
+/// durations.
 pub fn results(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     let result = if grid.needs_duration { RunResult::with_duration } else { RunResult::of };
     results_by(result, grid, block)
 }
 
-/// As [`results`], but every run takes the engine. Tests compare both.
+/// Like [`results`], but always uses the engine. Tests compare the two.
 #[doc(hidden)]
 pub fn results_by_engine(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     results_by(RunResult::by_engine, grid, block)

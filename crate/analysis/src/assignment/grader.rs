@@ -1,5 +1,5 @@
-//! Grades one program in one case. Work is limited in steps and never by a clock, so the grade is the
-//! same on the page and in the command, on every machine.
+//! Grades one program on one case. Work is limited by counting steps and never by a clock, so the
+//! grade is the same on the page and in the CLI, on every machine.
 
 use super::AssignmentCase;
 use crate::check::{CheckProgress, CheckReport, CheckResult, Checker, Job, Series};
@@ -8,43 +8,44 @@ use bivouac_protocol::Registry;
 use bivouac_scenario::{Allowed, InputError, ParamType, escape};
 use serde::Serialize;
 
-/// How a case ends. Only the first earns points.
+/// The result of grading one case. Only `Passed` earns points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum GradeResult {
     /// No run violates a property.
     Passed,
-    /// One does.
+    /// A run violates a property.
     Violated,
-    /// A property has an error in a run. Either side may have caused it.
+    /// A property raised an error in a run. Either the program or the assignment may be at fault.
     PropertyError,
     /// The program has used up the budget.
     TooSlow,
-    /// The properties have used up their own budget, which is as large. Either side may have caused it.
+    /// The properties have used up their own step budget, which is as large as the program's.
+    /// Either the program or the assignment may be at fault.
     PropertiesTooSlow,
     /// More than half of the runs have reached a limit, and were not judged.
     Unjudged,
-    /// The program cannot be read, or uses what the model forbids.
+    /// The program cannot be parsed, or uses a feature that the model forbids.
     Refused,
-    /// The case limits the number of rounds, but the program has no `end_round`. Its runs would have
-    /// no rounds to limit, so it could take as many as it likes with timers.
+    /// The case limits the number of rounds, but the program has no `end_round` handler. It could
+    /// evade the limit by counting rounds with timers, so it is not run.
     NoRounds,
 }
 
-/// The result of a program in a case.
+/// The result of grading a program on one case.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Grade {
-    /// How the case ends.
+    /// Whether the program passed and, if not, why.
     pub result: GradeResult,
-    /// The points that it earns.
+    /// The points earned: all of the case's points, or 0.
     pub points: u32,
     /// How many runs were tried.
     pub runs: u32,
-    /// How many of them were not judged.
+    /// How many of the runs hit a limit and so were not judged.
     pub unjudged: u32,
-    /// How many steps the program took in them.
+    /// The number of interpreter steps that the program took in all runs.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub steps: u64,
     /// The result of the checker with its counterexample, if a run has failed.
@@ -53,19 +54,19 @@ pub struct Grade {
     pub errors: Vec<InputError>,
 }
 
-/// A case that is being graded. It tries runs that learn nothing from each other, and stops at the
-/// first violation.
+/// Grades one case in slices. It tries independent random runs, without the checker's forking, and
+/// stops at the first violation.
 #[derive(Debug)]
 pub struct Grader {
     case: AssignmentCase,
     /// The check, or the grade of a program that is not run at all.
     job: Result<Job, Grade>,
-    /// The steps of the program and of the properties in the runs that it has tried.
+    /// The interpreter steps used so far by the program, and in `property_steps` by the properties.
     steps: u64,
     property_steps: u64,
 }
 
-/// If a case begins with this many runs that are not judged, the others are not tried.
+/// If this many runs at the start of a case are all unjudged, the remaining runs are skipped.
 const FIRST_UNJUDGED_MAX: u32 = 20;
 
 fn is_mostly_unjudged(job: &Job, case: &AssignmentCase) -> bool {
@@ -74,7 +75,7 @@ fn is_mostly_unjudged(job: &Job, case: &AssignmentCase) -> bool {
 }
 
 impl Grade {
-    /// No points, because of these errors.
+    /// The grade for a program that is rejected with `errors`, which earns no points.
     pub fn refused(errors: Vec<InputError>) -> Self {
         Self {
             result: GradeResult::Refused,
@@ -89,13 +90,14 @@ impl Grade {
 }
 
 impl Grader {
-    /// Begins to grade a program, which may be any text.
+    /// Starts grading `program`. An invalid program is no error here, but gets the grade `Refused`.
     pub fn new(registry: &'static Registry, case: &AssignmentCase, program: &str) -> Self {
         let program = bivouac_interpreter::source_text(program);
         let checker = if program.chars().count() > PROGRAM_MAX {
             Err(vec![InputError::too_long("py", program.len(), PROGRAM_MAX)])
         } else if program.trim_start_matches('\u{feff}').trim().is_empty() {
-            // A scenario without a program would run the default one.
+            // Reject an empty program, because a scenario without a program would run the default
+            // one.
             let allowed = Allowed::Type(ParamType::Program { max: PROGRAM_MAX });
             Err(vec![InputError::value("py", "", allowed)])
         } else {
@@ -113,7 +115,7 @@ impl Grader {
         Self { case: case.clone(), job, steps: 0, property_steps: 0 }
     }
 
-    /// How many runs it has tried.
+    /// The number of runs tried so far.
     pub fn runs(&self) -> u32 {
         self.job.as_ref().map_or(0, Job::runs)
     }
@@ -122,7 +124,8 @@ impl Grader {
         u64::from(self.case.budget) * 1_000_000
     }
 
-    /// Tries at most so many runs. Says whether the grade is known.
+    /// Tries at most `runs` more runs. Returns `true` once the grade is known; then call
+    /// [`Self::grade`].
     pub fn advance(&mut self, runs: u32) -> bool {
         (0..runs).any(|_| self.try_one())
     }
@@ -134,7 +137,8 @@ impl Grader {
         let steps = job.checker().steps();
         let property_steps = job.checker().property_steps();
         let is_used_up = if let CheckProgress::Shrinking = job.progress() {
-            // A counterexample that is too slow to shrink stays longer.
+            // Shrinking may use half the budget. After that, the counterexample is reported as it
+            // is.
             (steps - self.steps).max(property_steps - self.property_steps) > budget / 2
         } else {
             self.steps = steps;
@@ -171,7 +175,7 @@ impl Grader {
                     CheckResult::PropertyError => GradeResult::PropertyError,
                     _ => GradeResult::Violated,
                 };
-                // It is no news that the grader has stopped the shrinking.
+                // Do not report an early end: stopping the shrinking is routine for the grader.
                 Grade { result, report: Some(CheckReport { early_end: None, ..report }), ..tried }
             }
             Err(errors) => Grade { errors, ..tried },

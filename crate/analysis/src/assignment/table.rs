@@ -7,22 +7,22 @@ use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-/// The most characters of a title or a name.
+/// The maximum length of a title or a name, in characters.
 const LABEL_MAX: usize = 80;
 
-/// A table without unknown keys.
+/// A TOML table whose keys have been checked against a list of known ones.
 pub(super) struct TomlTable<'a> {
     source: &'a str,
-    /// The byte at which it begins.
+    /// The byte offset in `source` at which the table begins.
     start: usize,
     entries: DeTable<'a>,
 }
 
-/// A key of a table, with its value if it has one.
+/// A key of a TOML table together with its value, which may be missing.
 pub(super) struct Entry<'a> {
     source: &'a str,
     key: &'a str,
-    /// The bytes of the value. Without one, the start of the table.
+    /// The byte range of the value in `source`, or the start of the table if the value is missing.
     span: Range<usize>,
     value: Option<&'a DeValue<'a>>,
 }
@@ -66,7 +66,8 @@ impl<'a> Entry<'a> {
         AssignmentError { line: line_at(self.source, self.span.start), error }
     }
 
-    /// An error in Python, whose text begins so many lines before this string.
+    /// Maps an error in Python code to its line in the TOML file. The parsed code had `before`
+    /// other lines in front of this entry's string.
     pub(super) fn refuse_code(&self, mut error: InputError, before: usize) -> AssignmentError {
         let first = line_at(self.source, self.span.start);
         let Allowed::ProgramError { line, .. } = &mut error.allowed else {
@@ -94,7 +95,7 @@ impl<'a> Entry<'a> {
         int.filter(|it| (min..=max).contains(it)).ok_or_else(|| self.wrong(Allowed::Type(kind)))
     }
 
-    /// A string that is not blank.
+    /// Reads the value as a string, which must not be blank.
     pub(super) fn string(&self) -> Result<String> {
         let text = self.value.and_then(DeValue::as_str).filter(|it| !it.trim().is_empty());
         text.map(Into::into).ok_or_else(|| self.wrong(Allowed::TomlString))
@@ -104,7 +105,7 @@ impl<'a> Entry<'a> {
         if self.is_given() { self.string() } else { Ok(String::new()) }
     }
 
-    /// A short string of one line.
+    /// Reads the value as a short single-line string, such as a title.
     pub(super) fn label(&self) -> Result<String> {
         let text = self.string()?;
         let kind = ParamType::Text { max: LABEL_MAX };
@@ -112,7 +113,8 @@ impl<'a> Entry<'a> {
         Ok(text)
     }
 
-    /// One text, or a table with one for each language.
+    /// Reads a translatable text, which is either one English string or a table with a string per
+    /// language.
     pub(super) fn translated(
         &self,
         read: fn(&Self) -> Result<String>,
@@ -125,7 +127,7 @@ impl<'a> Entry<'a> {
         texts.map(|(tag, text)| Ok((tag.get_ref().to_string(), read(&self.inner(text))?))).collect()
     }
 
-    /// An array of tables with these keys.
+    /// Reads the value as an array of one to `max` tables, which may only have the given `keys`.
     pub(super) fn tables(
         &self,
         keys: &'static [&'static str],

@@ -1,5 +1,5 @@
-//! A few runs in which one link or a group of nodes is cut off for long, while both sides get
-//! requests. They find programs that take silence for a crash or for agreement.
+//! A few planned runs in which one link or a group of nodes is cut off for a long time while both
+//! sides get requests. They catch programs that mistake silence for a crash or for agreement.
 
 use super::late::{self, NODES_MAX};
 use super::period::UNIT_MAX;
@@ -11,28 +11,31 @@ use bivouac_scenario::model::FaultKind;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
 
-/// The number of the first of these runs. They follow the [`late`] ones.
+/// The run number of the first run with a planned cut. These runs follow the [`late`] ones.
 const FIRST_RUN: u32 = late::FIRST_RUN + NODES_MAX + 1;
 
-/// Each variant is tried with this many cuts. With three nodes, these are each node and each link.
+/// The number of different cuts with which each variant is tried. With three nodes, that covers
+/// each node and each link.
 const CUTS: u32 = 6;
 
-/// If a program serves commands, a cut lasts for at least this many message delays: by default 30 s.
-/// Such a program can count the retries of clients, so its timers do not show its time-outs.
+/// For a program that serves commands, the minimum length of a cut in message delays (30 s by
+/// default). Such a program can time out by counting client retries, so its timers do not reveal
+/// how long it waits.
 const SERVING_DELAYS: Tick = 3_000;
 
 /// When the cut begins, and which requests and crashes come with it.
 #[derive(Clone, Copy)]
 struct Variant {
-    /// The cut begins while the nodes work, and not at the start.
+    /// Whether the cut begins while the nodes are working, instead of at the start.
     is_later: bool,
-    /// Each side gets requests until the end. Otherwise clients go to whichever node answers.
+    /// Whether both sides get requests until the cut ends. Otherwise clients go to whichever node
+    /// answers.
     loads_both_sides: bool,
-    /// A node that was cut off crashes just before the end, with all that only it knows.
+    /// Whether a cut-off node crashes just before the cut ends, losing whatever only it knows.
     crashes: bool,
 }
 
-/// A program that serves no commands gets only the first.
+/// The variants of a planned cut. A program that serves no commands gets only the first.
 const VARIANTS: [Variant; 4] = [
     Variant { is_later: true, loads_both_sides: false, crashes: false },
     Variant { is_later: false, loads_both_sides: true, crashes: false },
@@ -40,7 +43,7 @@ const VARIANTS: [Variant; 4] = [
     Variant { is_later: true, loads_both_sides: true, crashes: true },
 ];
 
-/// The run with this number, if it is one of them.
+/// The case for the run number `run`, if that number is reserved for a planned cut.
 pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
     let index = run.checked_sub(FIRST_RUN)?;
     let n = checker.base.n;
@@ -92,7 +95,7 @@ fn sides(n: u32, index: u32, random: &mut Random) -> [Vec<NodeId>; 2] {
     [near, far]
 }
 
-/// In both directions.
+/// All directed links between a node in `some` and a node in `others`, in both directions.
 fn links_between(some: &[NodeId], others: &[NodeId]) -> Vec<(NodeId, NodeId)> {
     let both = |&one| others.iter().flat_map(move |&other| [(one, other), (other, one)]);
     some.iter().flat_map(both).collect()

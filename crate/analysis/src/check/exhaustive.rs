@@ -1,44 +1,54 @@
 //! The exhaustive search: tries every run of a program that its fault model allows, within bounds.
 //! `docs/check.md` says what its results mean.
 //!
-//! It has three layers, each with its own tables: the [`transitions`] of single nodes, the [`sets`]
-//! of states that a node may be in, and the states of the [`system`]. It allows at least the runs
-//! of the engine. So a violation counts only if a [`replay`] in the engine confirms it.
+//! The search runs no engine. It executes single steps of the same nodes, and compares their states
+//! as bytes. Everything that a program can read must therefore be in these bytes, or be withheld so
+//! that reading it is noticed (reduction 2 below). Keep that in mind when you give programs a new
+//! field or function.
+//!
+//! There are three layers, each with its own tables: the [`transitions`] of single nodes, the
+//! [`sets`] of states that a node may be in, and the states of the [`system`]. The search covers
+//! every run of the engine and possibly more, so a violation counts only if a [`replay`] in the
+//! engine confirms it.
 //!
 //! # Reductions
 //!
-//! The result `holds` rests on these. Each leaves out only runs for which another run that is searched
-//! violates at least the same properties. [`Options`] can switch off the first four.
+//! The result `holds` relies on the following reductions being sound. Each leaves out only runs for
+//! which another run that is searched violates at least the same properties. [`Options`] can switch
+//! off the first four. `tests/core/checker/exhaustive.rs` does that, and compares the results with
+//! those of the model checker stateright.
 //!
 //! 1. **Silent steps** ([`sets`]; a partial-order reduction). A step that sends nothing and changes
-//!    nothing that a property reads is not ordered against the steps of other nodes. It commutes with
-//!    all of them: it changes only its own node, and they can only add to that node's inbox. No state of
-//!    the node is lost, because its set has all that such steps lead to.
+//!    nothing that a property reads is not ordered against the steps of other nodes. It commutes
+//!    with all of them: it changes only its own node, and they can only add to that node's inbox.
+//!    No state of the node is lost, because its set has all that such steps lead to.
 //! 2. **Unread state** (`bivouac_programs::steps`). States leave out what neither the program nor a
-//!    property has read so far, such as the phase of a message. It is withheld from the code, so each
-//!    read of it is noticed, and the search begins again with it. So in a search that finishes, no step
-//!    and no verdict depends on what was left out.
-//! 3. **Equivalent inputs** (`System::classes`). After the start, the nodes have what they still need
-//!    of their inputs, and only validity reads the vector. For each problem but `election` it reads
-//!    one fact: the value that all honest nodes have, that of the sender, or whether all are for a
-//!    commit. The decisions that it allows in a run without crashes determine this fact. So vectors that
-//!    allow the same ones are merged. For the same reason only an election tries several inputs of a
-//!    Byzantine node, which runs no program here. A lieutenant has no input.
+//!    property has read so far, such as the phase of a message. It is withheld from the code, so
+//!    each read of it is noticed, and the search begins again with it. So in a search that
+//!    finishes, no step and no verdict depends on what was left out.
+//! 3. **Equivalent inputs** (`System::classes`). After the start, the nodes have what they still
+//!    need of their inputs, and only validity reads the vector. For each problem but `election` it
+//!    reads one fact: the value that all honest nodes have, that of the sender, or whether all are
+//!    for a commit. The decisions that it allows in a run without crashes determine this fact. So
+//!    vectors that allow the same ones are merged. For the same reason only an election tries
+//!    several inputs of a Byzantine node, which runs no program here. A lieutenant has no input.
 //! 4. **Crashes that show only in what is not sent** (`System::steps`). This applies only without
-//!    properties in Python, which could read `node.crashed`. A node then crashes only just before it
-//!    sends. Other nodes cannot tell an earlier crash from that one, nor a crash after its last message
-//!    from none. Meanwhile it can only decide more or fail, and no built-in property asks more of a run
-//!    because a node has crashed. If channels are lossy and asynchronous, no node crashes at all: its
-//!    further messages may be lost instead, and termination is not judged.
-//! 5. **Crashes within a handler** (`is_new_crash`). A crash lets any of the next messages get out, one
-//!    for each receiver. So a crash before a message covers the crash just after it, unless another of
-//!    those messages has the same receiver.
-//! 6. **Messages without effect** (`Sets::edges`). If a message need not arrive, and changes and sends
-//!    nothing, it is not delivered. The configuration in which it is still on its way can do the same.
+//!    properties in Python, which could read `node.crashed`. A node then crashes only just before
+//!    it sends. Other nodes cannot tell an earlier crash from that one, nor a crash after its last
+//!    message from none. Meanwhile it can only decide more or fail, and no built-in property asks
+//!    more of a run because a node has crashed. If channels are lossy and asynchronous, no node
+//!    crashes at all: its further messages may be lost instead, and termination is not judged.
+//! 5. **Crashes within a handler** (`is_new_crash`). A crash lets any of the next messages get out,
+//!    one for each receiver. So a crash before a message covers the crash just after it, unless
+//!    another of those messages has the same receiver.
+//! 6. **Messages without effect** (`Sets::edges`). If a message need not arrive, and changes and
+//!    sends nothing, it is not delivered. The configuration in which it is still on its way can do
+//!    the same.
 //!
-//! All else that limits the search is a bound, and the report names it: timers, rounds, repeats, and the
-//! [`alphabet`] of lies. What the search cannot tell is not judged, and the report says so. Its guesses,
-//! such as that states grow without end, only ever lead to `not_found`.
+//! Everything else that limits the search is a bound, and the report names it: timers, rounds,
+//! repeats, and the [`alphabet`] of lies. What the search cannot decide is not judged, and the
+//! report says so. Its guesses, such as that states grow without end, only ever lead to
+//! `not_found`.
 
 mod alphabet;
 mod replay;
@@ -61,22 +71,25 @@ use std::collections::BTreeSet;
 use system::{Cuts, Faults, NODES_MAX, Path, System};
 use transitions::Transitions;
 
-/// The work between two pauses, in visits of states. It takes about a millisecond.
+/// The amount of work in one slice, counted in state visits. It takes about a millisecond.
 const SLICE: u32 = 2_048;
-/// The most vectors of inputs.
+/// The maximum number of input vectors that the search tries.
 const INPUTS_MAX: usize = 5_040;
-/// How many paths the engine may fail to confirm.
+/// The search gives up after this many violating paths that the engine could not confirm.
 const UNCONFIRMED_MAX: u32 = 20;
-/// If repeated messages make states grow, violations are sought with up to so many repeats.
+/// If unlimited message repeats make the state space grow without end, the search falls back to at
+/// most this many repeats.
 const REPEATS_MAX: u8 = 3;
-/// The most rounds that can be asked for.
+/// The largest bound on rounds that a scenario can request.
 const ROUNDS_MAX: Round = 60_000;
-/// The most memory for copies of nodes. More than that only gets out of the processor's cache.
+/// The memory limit for cached copies of nodes, in bytes. A larger cache would only overflow the
+/// processor's cache.
 const CACHE_BYTES: u64 = 64 << 20;
-/// The codes of the sentences that name a bound.
+/// The translation codes in [`ExhaustiveReport`] that describe a bound of the search.
 const BOUNDS: [&str; 6] = ["rounds", "grace", "timers", "lies", "no_lies", "repeats"];
 
-/// The bounds of a search, and its reductions. Those change no result; tests switch them off.
+/// The bounds of an exhaustive search, and switches for its reductions. The reductions do not
+/// change the result, and tests switch them off to verify that.
 #[derive(Clone, Copy, Debug)]
 #[allow(clippy::struct_excessive_bools, reason = "each is one reduction")]
 pub struct Options {
@@ -85,20 +98,21 @@ pub struct Options {
     /// How many messages a Byzantine node may send to a node in a round, and how often a message
     /// may arrive on a lossy channel. `None` for any number.
     pub repeats: Option<u8>,
-    /// The most memory.
+    /// The memory limit of the search, in megabytes.
     pub megabytes: u32,
-    /// Whether states of a node are kept together if only silent steps are between them.
+    /// Whether states of a node are merged into one set if only silent steps separate them
+    /// (reduction 1).
     pub merges_steps: bool,
-    /// Whether inputs that allow the same decisions count as the same.
+    /// Whether input vectors that allow the same decisions are merged (reduction 3).
     pub merges_inputs: bool,
-    /// Whether states are the same if they differ only in what the program does not read.
+    /// Whether states are merged if they differ only in what the program never reads (reduction 2).
     pub merges_unread: bool,
-    /// Whether crashes are left out that other runs cover.
+    /// Whether crashes are skipped if other runs cover their effect (reduction 4).
     pub omits_crashes: bool,
 }
 
 impl Options {
-    /// The defaults.
+    /// The default bounds, with all reductions switched on.
     pub const DEFAULT: Self = Self {
         timers: 2,
         repeats: None,
@@ -110,18 +124,19 @@ impl Options {
     };
 }
 
-/// Why a search has neither a counterexample nor all runs.
+/// The reason why an exhaustive search ended without either finding a counterexample or covering
+/// all runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ExhaustiveReason"))]
 pub enum Reason {
-    /// The algorithm is no program.
+    /// The algorithm is built in. Only Python programs can be searched exhaustively.
     BuiltIn,
     /// The graph is random, and has no `graph_seed`.
     RandomGraph,
     /// The program or the scenario has something that the search does not model.
     Uses {
-        /// As it is written there.
+        /// The name of the feature as the program or scenario writes it, such as `faults=restart`.
         name: &'static str,
     },
     /// The program sets timers, whose durations matter if timing is synchronous.
@@ -130,14 +145,14 @@ pub enum Reason {
     TooLarge,
     /// Byzantine nodes could send too many different messages.
     TooManyLies {
-        /// The limit.
+        /// The maximum number of different Byzantine messages.
         most: u32,
     },
-    /// Each repeated message leads to a new state.
+    /// Each repeat of a message leads to a new state, so the state space appears to be infinite.
     Grows,
     /// The memory is used up.
     Memory {
-        /// The limit.
+        /// The memory limit in megabytes.
         megabytes: u32,
     },
     /// A run of the search violates a property, but no run of the engine was found that does.
@@ -147,11 +162,11 @@ pub enum Reason {
 /// Why a part of the search returns early.
 #[derive(Clone, Copy, Debug)]
 enum Halt {
-    /// The slice is over. The same call goes on.
+    /// The current slice is used up. Repeating the same call resumes the work.
     Pause,
     /// The search must begin again with a bound on repeats.
     Grows,
-    /// It must begin again, with states that have what the program was seen to read.
+    /// The search must restart, because the program read something that the states had left out.
     Inexact,
     End(Reason),
 }
@@ -171,65 +186,67 @@ impl From<Refusal> for Halt {
     }
 }
 
-/// How far a search is.
+/// How many states an exhaustive search has visited.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ExhaustiveProgress"))]
 pub struct Progress {
-    /// The states of the system. Each has a set of states for each node.
+    /// The number of system states, each of which has one set of states per node.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub states: u64,
-    /// The different states of single nodes.
+    /// The number of distinct states of single nodes.
     pub node_states: u32,
 }
 
-/// What an exhaustive search has covered. All after `variable` is empty unless the result is
-/// `holds`.
+/// What an exhaustive search has covered. The fields after `variable` are empty unless the result
+/// is `holds`.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ExhaustiveReport {
-    /// How many states it has seen.
+    /// The number of states that the search visited.
     #[serde(flatten)]
     pub progress: Progress,
-    /// The codes of the sentences that explain the result. The other fields are their parameters.
+    /// The translation codes of the sentences that explain the result. The other fields are their
+    /// parameters.
     pub sentences: Vec<&'static str>,
     /// Why the result is `not_found`.
     pub reason: Option<Reason>,
-    /// The field of `me` with the most values, if there were too many states.
+    /// If there were too many states, the field of `me` that took the most distinct values.
     pub variable: Option<String>,
-    /// Whether there is a property of termination, and it was not judged.
+    /// Whether the scenario has a liveness property that the search could not judge.
     pub is_safety_only: bool,
     /// Whether there is no property, so that only errors were judged.
     pub is_errors_only: bool,
-    /// Whether one of the sentences names a bound.
+    /// Whether a bound limited the search, so that `holds` only applies within that bound.
     pub is_bounded: bool,
     /// The names of the properties that were judged, and `error`.
     pub properties: Vec<String>,
-    /// The values of which the inputs were chosen, as Python writes them.
+    /// The values from which the inputs were chosen, as Python literals.
     pub values: Vec<String>,
-    /// The bound on rounds, if it has ended a run.
+    /// The bound on rounds, if it cut off any run.
     pub rounds: Option<Round>,
     /// For how many rounds a run is followed after termination.
     pub grace: Round,
-    /// The bound on timers, if it has ended a run.
+    /// The bound on fired timers, if it cut off any run.
     pub timers: Option<u16>,
     /// The bound on repeats, if there is one.
     pub repeats: Option<u8>,
-    /// All that Byzantine nodes could send.
+    /// Every message that Byzantine nodes could send in the search.
     pub lies: Vec<String>,
-    /// The rounds that these messages could claim beside the current one, if the program reads
-    /// them.
+    /// The rounds that Byzantine messages could claim besides the current one. Empty unless the
+    /// program reads the round of a message.
     pub lie_rounds: Vec<Round>,
-    /// The same for phases.
+    /// The phases that Byzantine messages could claim. Empty unless the program reads the phase of
+    /// a message.
     pub lie_phases: Vec<u8>,
-    /// The lines of functions that no handler has run.
+    /// The lines inside the program's functions that were never executed in the search.
     pub unused_lines: Vec<u32>,
 }
 
-/// The search of one set of faults.
+/// One pass of the exhaustive search, for one choice of Byzantine nodes and faults.
 #[derive(Debug)]
 struct Pass {
     faults: Faults,
-    /// The lies with which it was searched; `None` until it is done.
+    /// The Byzantine messages with which this pass was completed, or `None` until it is done.
     searched: Option<Alphabet>,
 }
 
@@ -246,7 +263,7 @@ struct Unconfirmed {
     liveness: u32,
 }
 
-/// A search in progress.
+/// An exhaustive search in progress. Call [`Self::advance`] until it returns `true`.
 #[derive(Debug)]
 pub struct Exhaustive {
     checker: Checker,
@@ -271,7 +288,7 @@ pub struct Exhaustive {
 }
 
 impl Exhaustive {
-    /// Begins to search the model of a checker.
+    /// Starts an exhaustive search of the fault model of `checker`.
     pub fn new(checker: &Checker, options: Options) -> Self {
         let mut search = Self {
             checker: checker.clone(),
@@ -295,7 +312,8 @@ impl Exhaustive {
         search
     }
 
-    /// Begins from nothing, but keeps a counterexample and what the program is known to read.
+    /// Starts or restarts the search from scratch, keeping only a counterexample and the knowledge
+    /// of what the program reads.
     fn begin(&mut self) -> Result<(), Reason> {
         let (base, model) = (&self.checker.base, self.checker.model());
         let refused = [
@@ -333,7 +351,7 @@ impl Exhaustive {
         Ok(())
     }
 
-    /// Each set of Byzantine nodes, the smallest first.
+    /// The faults of each pass: one for every allowed set of Byzantine nodes, smallest first.
     fn all_faults(&self) -> Vec<Faults> {
         let (n, model) = (self.checker.base.n, self.checker.model());
         let (liars, crashes) =
@@ -343,7 +361,8 @@ impl Exhaustive {
             (0..1_u32 << n).filter(|it| it.count_ones() <= liars).map(members).collect();
         sets.retain(|set| !set.iter().any(|node| model.trusted.contains(node)));
         sets.sort_by_key(Vec::len);
-        // A commit may abort after a loss. The search does not know whether there was one.
+        // Atomic commit may abort after a loss, and the search does not track whether one happened.
+        // So add a lossless pass, in which an unjustified abort shows.
         let needs_reliable = model.lossy && self.checker.problem() == Some(ProblemKind::Commit);
         let reliable = Faults { byzantine: Vec::new(), crashes: 0, is_lossy: false };
         let others =
@@ -380,14 +399,15 @@ impl Exhaustive {
         Ok(all)
     }
 
-    /// The most rounds that are followed while a node is not done.
+    /// The maximum number of rounds that the search follows while some node has not finished.
     fn rounds(&self, steps: &Steps) -> Round {
         let base = &self.checker.base;
         let most = if base.settings.has("rounds") { ROUNDS_MAX } else { 4 * (base.n as Round + 1) };
         steps.rounds().min(most)
     }
 
-    /// Works for so many slices of about a millisecond. Says whether the search is over.
+    /// Works for at most `slices` slices of about a millisecond each. Returns `true` when the
+    /// search is over.
     pub fn advance(&mut self, slices: u32) -> bool {
         for _ in 0..slices {
             if !self.is_searching {
@@ -418,7 +438,7 @@ impl Exhaustive {
         self.reason = reason.or(self.reason);
     }
 
-    /// One slice.
+    /// Performs one slice of the search.
     fn search(&mut self) -> Result<(), Halt> {
         let (Some(transitions), Some(system)) = (&mut self.transitions, &mut self.system) else {
             return self.next_pass();
@@ -446,7 +466,9 @@ impl Exhaustive {
         Ok(())
     }
 
-    /// A violation of safety ends the search. One of termination is kept, in case there is none.
+    /// Handles a violating `path`, where `found` is the engine's confirmation. A safety violation
+    /// ends the search. A liveness violation is kept while the search continues to look for a
+    /// safety violation.
     fn record(&mut self, path: &Path, found: Option<Confirmed>) -> Result<(), Halt> {
         let is_unsafe = found.as_ref().is_some_and(|it| !it.is_liveness);
         if found.is_none() || !(path.is_liveness || is_unsafe) {
@@ -470,8 +492,9 @@ impl Exhaustive {
         }
     }
 
-    /// Lies can make honest nodes send new messages. Then there are more lies, and each set of
-    /// Byzantine nodes is searched again.
+    /// Starts the next pass that is due. Lies can make honest nodes send new messages, which adds
+    /// possible lies, so passes with Byzantine nodes are repeated until the set of lies stops
+    /// growing.
     fn next_pass(&mut self) -> Result<(), Halt> {
         let Some(Transitions { steps, .. }) = &self.transitions else { return Ok(()) };
         let has_liars = self.passes.iter().any(Pass::has_liars);
@@ -498,7 +521,8 @@ impl Exhaustive {
         Ok(())
     }
 
-    /// All passes are done.
+    /// Called when all passes are done. Ends the search or, if it had to bound repeats itself,
+    /// tries again with a higher bound.
     fn finish(&mut self) -> Result<(), Halt> {
         match self.options.repeats.filter(|_| self.has_grown) {
             None => self.end(None),
@@ -511,7 +535,7 @@ impl Exhaustive {
         Ok(())
     }
 
-    /// How far it is.
+    /// The number of states visited so far.
     pub fn progress(&self) -> Progress {
         Progress {
             states: self.states + self.system.as_ref().map_or(0, System::count),
@@ -519,18 +543,19 @@ impl Exhaustive {
         }
     }
 
-    /// What the nodes have decided together in some state, for the sets of faults that are done.
-    /// Tests compare this with another model checker.
+    /// Every vector of node decisions that occurred in some state of the finished passes. Tests
+    /// compare this with another model checker.
     pub fn decisions(&self) -> &BTreeSet<Vec<Option<Value>>> {
         &self.decisions
     }
 
-    /// Whether it has tried every run, and found no violation.
+    /// Whether the search has covered every run within its bounds and found no violation.
     pub fn holds(&self) -> bool {
         !self.is_searching && self.reason.is_none() && self.found.is_none()
     }
 
-    /// The violation that it has found, and the checker in which that case violates the property.
+    /// The counterexample that the search found, if any, with the checker in which that case
+    /// violates the property.
     pub(super) fn counterexample(&self) -> Option<(&Checker, &Case)> {
         self.found.as_ref().map(|found| (&found.checker, &found.case))
     }
@@ -549,7 +574,8 @@ impl Exhaustive {
             own.sentences.extend(own.variable.as_ref().map(|_| "variable"));
             own.reason = Some(if is_large && self.has_grown { Reason::Grows } else { reason });
         } else if let Some(transitions) = &self.transitions {
-            // The search has no times, and its own bound on rounds.
+            // The exhaustive search has no clock and uses its own bound on rounds, so remove those
+            // from the reported model.
             let model = &mut report.model;
             model.deadline = None;
             model.grace = None;
@@ -560,7 +586,8 @@ impl Exhaustive {
         }
     }
 
-    /// Says what holds, and within which bounds.
+    /// Fills `own` with the properties that were shown to hold, and with the bounds within which
+    /// they hold.
     fn describe(&self, transitions: &Transitions, own: &mut ExhaustiveReport) {
         let (steps, model) = (&transitions.steps, self.checker.model());
         let properties = self.checker.base.properties();
@@ -575,7 +602,8 @@ impl Exhaustive {
         let judged = properties
             .into_iter()
             .filter(|it| it.kind == PropertyKind::Always || obstacle.is_none());
-        // A commit may abort after a fault, and an early timer is one.
+        // Atomic commit may abort after a fault. An early timer counts as one, so validity cannot
+        // be judged.
         let may_abort = self.checker.problem() == Some(ProblemKind::Commit)
             && model.asynchronous
             && steps.has_timers();

@@ -1,46 +1,48 @@
-//! A whole check, which the command, the page, lessons and the grader all advance. It tries the series
-//! of random runs in order. If they find nothing, the exhaustive search follows. The counterexample of
-//! either is shrunk, and then there is a report.
+//! A whole check as a job that advances in slices. The CLI, the page, lessons and the grader all
+//! use it. It first tries the series of random runs in order. If they find nothing, the exhaustive
+//! search follows. A counterexample from either is shrunk and then reported.
 //!
-//! A caller with several cores may search the series before it begins the job. It may stop those
-//! after one that has a finding, because the job ignores them. The report is the same.
+//! A caller with several cores may search the series in parallel before it creates the job, and may
+//! stop those that come after a series with a finding, because the job ignores them. The report is
+//! the same either way.
 
 use super::exhaustive::{Exhaustive, Options, Progress};
 use super::{Case, CheckReport, CheckResult, Checker, SERIES_RUNS, SERIES_WORK, Series, Shrinker};
 use bivouac_scenario::InputError;
 use serde::Serialize;
 
-/// The most random runs of a check by default.
+/// The default number of random runs in a check.
 pub const RUNS: u32 = 20_000;
-/// The exhaustive search of a check by default. Its memory leaves a worker of the page room for
-/// tables that are copied as they grow.
+/// The default options of a check's exhaustive search. The memory limit leaves a web worker enough
+/// room to copy tables as they grow.
 pub const EXHAUSTIVE: Options = Options { megabytes: 150, ..Options::DEFAULT };
-/// The most [work](Checker::work) for shrinking. The first cuts are the large ones, so more would
-/// gain little.
+/// The limit on the [work](Checker::work) spent on shrinking. The first reductions are the large
+/// ones, so more work would gain little.
 const SHRINK_WORK: u64 = SERIES_WORK;
-/// The same after a stop. With the report it takes less than a second.
+/// The limit on the work spent on shrinking after the user has stopped the check. Including the
+/// report, that takes less than a second.
 const STOPPED_SHRINK_WORK: u64 = SHRINK_WORK / 100;
 
-/// What a job is doing.
+/// The stage that a check is in.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(tag = "stage", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum CheckProgress {
-    /// It tries random runs.
+    /// The check is trying random runs.
     Random,
-    /// It tries every run.
+    /// The check is running the exhaustive search.
     Exhaustive {
-        /// The states of the system and of single nodes together.
+        /// The number of states visited so far: system states plus states of single nodes.
         #[cfg_attr(feature = "types", ts(type = "number"))]
         states: u64,
     },
-    /// It shrinks a counterexample.
+    /// The check is shrinking a counterexample.
     Shrinking,
 }
 
 #[derive(Debug)]
 enum Stage {
-    /// The series with this index is next.
+    /// The random search, which continues with the series at this index.
     Random(usize),
     Exhaustive,
     Shrinking {
@@ -61,15 +63,15 @@ pub struct Job {
     options: Option<Options>,
     exhaustive: Option<Exhaustive>,
     stage: Stage,
-    /// The runs of the series that are done, up to the finding.
+    /// The number of runs in the finished series, counted up to the run that failed.
     runs: u32,
     unjudged: u32,
     is_stopped: bool,
 }
 
 impl Job {
-    /// A check with these series, which may have been searched already. Without `options` it has no
-    /// exhaustive search.
+    /// Creates a check from `series`, which may already have been searched. If `options` is `None`,
+    /// the exhaustive search is skipped.
     pub fn new(checker: Checker, series: Vec<Series>, options: Option<Options>) -> Self {
         let stage = Stage::Random(0);
         Self {
@@ -84,22 +86,22 @@ impl Job {
         }
     }
 
-    /// The checker of its random runs.
+    /// The checker that executes this job's random runs.
     pub fn checker(&self) -> &Checker {
         &self.checker
     }
 
-    /// How many random runs the series had that are done, up to the one that fails.
+    /// The number of random runs in the finished series, counted up to the run that failed.
     pub fn runs(&self) -> u32 {
         self.runs
     }
 
-    /// How many of those were not judged, in the series without a finding.
+    /// The number of unjudged runs in the finished series that found no violation.
     pub fn unjudged(&self) -> u32 {
         self.unjudged
     }
 
-    /// What it is doing.
+    /// The stage that the check is in.
     pub fn progress(&self) -> CheckProgress {
         match (&self.stage, &self.exhaustive) {
             (Stage::Shrinking { .. }, _) => CheckProgress::Shrinking,
@@ -116,8 +118,8 @@ impl Job {
         self.is_stopped = true;
     }
 
-    /// Works for at most so many slices. A slice is one run, or about a millisecond of the exhaustive
-    /// search. Says whether the job is over.
+    /// Works for at most `slices` slices, where a slice is one run or about a millisecond of the
+    /// exhaustive search. Returns `true` when the job is over; then call [`Self::finish`].
     pub fn advance(&mut self, slices: u32) -> bool {
         (0..slices).any(|_| self.slice())
     }
@@ -173,10 +175,12 @@ impl Job {
         }
     }
 
-    /// Does the rest of the job, and gives its result.
+    /// Runs the rest of the job and returns its report.
     ///
     /// # Errors
-    /// Those of [`Checker::report`].
+    ///
+    /// The errors of [`Checker::report`]: the program uses something that the model forbids, or the
+    /// counterexample is too long for a scenario's text.
     pub fn finish(&mut self) -> Result<CheckReport, Vec<InputError>> {
         while !self.slice() {}
         let mut report = match &self.stage {

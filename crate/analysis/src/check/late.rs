@@ -1,6 +1,6 @@
-//! A few runs of a program whose faults last long or come late. Random faults end early, so that runs
-//! are cheap. A program that gives up after some tries, or stops watching after some time, would pass
-//! them all.
+//! A few planned runs whose faults last long or come late. Random faults end early to keep runs
+//! cheap, so they would not catch a program that gives up after some retries or stops watching
+//! after some time.
 
 use super::period::UNIT_MAX;
 use super::setup::DEADLINE_USUAL;
@@ -10,19 +10,23 @@ use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which
 use bivouac_sim::{NodeId, Tick};
 use std::ops::Range;
 
-/// The number of the first of these runs. A simpler mistake is found before, with a shorter story.
+/// The run number of the first run with late faults. Random runs come first, so that a simpler bug
+/// is found with a shorter explanation.
 pub(super) const FIRST_RUN: u32 = 40;
-/// When the network stabilises, in usual times of a run. That is the default deadline. Much later, a
-/// node that catches up would use up its steps.
+/// When the network stabilises, as a multiple of a run's usual duration. This equals the default
+/// deadline. If it were much later, a node that catches up would exceed its step limit.
 const STABILISATION: Tick = DEADLINE_USUAL;
-/// How long after that nodes crash, in usual times of a run. The others have settled by then.
+/// How long after stabilisation nodes crash, as a multiple of a run's usual duration. The other
+/// nodes have settled by then.
 const SETTLING: Tick = 5;
-/// Larger systems have no such runs, which would need an entry for each link and a run for each node.
+/// The largest system that gets planned runs. They need a schedule entry per link and a run per
+/// node.
 pub(super) const NODES_MAX: u32 = 10;
 
-/// The run with this number, if it is one of them. Each begins with a blackout, and in each but the first
-/// another group of nodes then crashes. All have the same seed and inputs. So a node with a special role
-/// is the same in all, and one of them crashes it.
+/// The case for the run number `run`, if that number is reserved for late faults. Each such run
+/// starts with a network blackout, and in all but the first, a different group of nodes then
+/// crashes. They share one seed and one set of inputs, so a node with a special role is the same in
+/// all of them, and one of the runs crashes it.
 pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
     let index = run.checked_sub(FIRST_RUN)?;
     if !checker.is_program() || checker.base.n > NODES_MAX || index > checker.base.n {
@@ -47,7 +51,8 @@ pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
     (!schedule.is_empty()).then(|| Case { schedule, ..swarm::without_faults(checker, FIRST_RUN) })
 }
 
-/// No message between nodes arrives before the tick `stable`, if the model allows that.
+/// The entries that keep every message between nodes from arriving before the tick `stable`. Empty
+/// if the model does not allow that.
 fn blackout(checker: &Checker, stable: Tick) -> Vec<ScheduleEntry> {
     let n = checker.base.n;
     let links = (0..n).flat_map(|from| (0..n).map(move |to| (from, to)));

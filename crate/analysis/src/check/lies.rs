@@ -1,8 +1,9 @@
-//! What Byzantine nodes send: other values and fields, copies, late messages, messages that others
-//! sent here or in another run, echoes, those of a twin, or nothing.
+//! Generates the lies of Byzantine nodes in the random search: altered values and fields,
+//! duplicates, late messages, replays from this or another run, echoes, messages of a twin, or
+//! silence.
 //!
-//! A lie has the field names and types of an honest message of its kind. So a program need not
-//! check types, but it must check all else.
+//! A lie keeps the field names and types of an honest message of its kind. A program therefore need
+//! not validate types, but it must validate everything else.
 
 use super::random::Random;
 use super::{Case, Checker};
@@ -17,83 +18,107 @@ use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Tick, Value};
 use std::sync::Arc;
 
-/// How many messages of a run are remembered.
+/// The maximum number of a run's messages that liars remember for replaying.
 const SEEN_MAX: usize = 32;
 /// The fields of its own message that a liar does not change when it sends it inside another one.
 const FIXED: [&str; 4] = ["sender", "signers", "round", "phase"];
 
-// Strengths: probabilities in per cent, of which a period draws one from each table. Each has zeros,
-// because an honest node that rejects one lie never looks at the next one in the same message.
+// The following tables hold "strengths": probabilities in per cent, of which each period of a run
+// draws one per table. Every table contains zeros, because an honest node that rejects one lie
+// never looks at a second lie in the same message.
 
-/// That the value of a message is changed. Equivocation is the basic attack, so it is mostly on.
+/// Possible probabilities (%) that a liar changes a message's value. Equivocation is the basic
+/// attack, so this is usually enabled.
 const VALUE: [u64; 5] = [0, 0, 20, 60, 100];
-/// That a field is changed. Each further field of the message is half as likely.
+/// Possible probabilities (%) that a liar changes a field. Each further field of the same message
+/// is half as likely to change.
 const FIELD: [u64; 4] = [0, 0, 20, 60];
-/// That a message is sent n times, which is a quorum for a program that counts messages.
+/// Possible probabilities (%) that a liar sends a message n times, which makes a quorum for a
+/// program that counts messages instead of senders.
 const REPEAT: [u64; 5] = [0, 0, 0, 20, 60];
-/// That a message is late, so that its receiver has no time to pass it on.
+/// Possible probabilities (%) that a liar sends a message late, so that the receiver has no time to
+/// pass it on.
 const LATE: [u64; 4] = [0, 0, 20, 60];
-/// That a message is withheld. Crashes and the network do much the same, so it is mostly off.
+/// Possible probabilities (%) that a liar withholds a message. Crashes and network faults have much
+/// the same effect, so this is usually disabled.
 const SILENCE: [u64; 5] = [0, 0, 0, 20, 60];
-/// That an earlier message of any node is sent, too. Most programs ignore it, so it is seldom on.
+/// Possible probabilities (%) that a liar also replays an earlier message of any node. Most
+/// programs ignore such messages, so this is rarely enabled.
 const REPLAY: [u64; 4] = [0, 0, 0, 20];
-/// The strength of liars that change only values. Some messages stay true, so that the run goes on.
+/// The probability (%) of a lie in periods where liars change only values. Some messages stay true,
+/// so that the run makes progress.
 const ONLY_VALUES: u64 = 60;
-/// The strengths of liars that change only fields: about one field of a message, or several.
+/// Possible probabilities (%) of a lie in periods where liars change only fields: about one field
+/// per message, or several.
 const ONLY_FIELDS: [u64; 2] = [40, 80];
 
-/// How often the liars of a program are coherent: they claim one value wherever they can. Independent
-/// lies seldom fit together so well that a certificate seems to prove something false.
+/// The probability (%) that the liars of a program are "coherent", which means that they claim the
+/// same value wherever they can. Independent lies rarely fit together well enough to form a false
+/// certificate.
 pub(super) const COHERENT_PERCENT: u64 = 20;
-/// The same after a freeze. Its network lets the nodes go through all phases with a false claim.
+/// The probability (%) that liars are coherent after a `Freeze` fork, whose fast network lets the
+/// nodes go through all phases with the false claim.
 pub(super) const FROZEN_COHERENT_PERCENT: u64 = 80;
-/// How often coherent liars echo. Their own program would not vote for what they have claimed.
+/// The probability (%) that coherent liars echo each honest message back to its sender. Their own
+/// program would not vote for the value that they have claimed.
 const ECHO_PERCENT: u64 = 80;
 /// The probability that the Byzantine nodes of a program run as twins, unless they are coherent liars.
 /// A twin is a second copy of the node, so its lies are always well-formed.
 const TWINS_PERCENT: u64 = 60;
-/// How often liars begin with what honest nodes say in other runs. Few programs need that to fail.
+/// The probability (%) that liars start out knowing messages that honest nodes send in other runs.
+/// Few programs need this to fail.
 const VOCABULARY_PERCENT: u64 = 10;
-/// The strength `replay` of those liars. It is high, because the run soon replaces what they know.
+/// The replay probability (%) for liars that know messages from other runs. It is high, because
+/// messages of the current run soon displace those.
 const VOCABULARY_REPLAY: u64 = 80;
-/// How often liars say other [words], and the probability that they then replace a word.
+/// The probability (%) that liars use other strings of the program ([words]) at all and, in
+/// `WORD_PERCENT`, that they then replace a given string.
 const WORDS_PERCENT: u64 = 10;
 const WORD_PERCENT: u64 = 50;
 
-/// A longer string of a program is a docstring or a text for people.
+/// The longest string constant of a program that liars may use. Longer ones are probably docstrings
+/// or log messages.
 const WORD_BYTES_MAX: usize = 40;
 
-/// That a message is remembered while the memory is less than half full, and after that. So the memory
-/// spans several phases.
+/// The probability (%) that liars remember a message while their memory is less than half full. The
+/// lower second value applies afterwards, so that the memory spans several phases.
 const REMEMBER_EARLY_PERCENT: u64 = 70;
 const REMEMBER_LATE_PERCENT: u64 = 25;
 
-/// How often a changed value is none at all. Most programs treat that like silence.
+/// The probability (%) that a changed value becomes "no value". Most programs treat that like
+/// silence.
 const NO_VALUE_PERCENT: u64 = 15;
-/// How often a changed field comes from an earlier message. Such contents pass more tests than new ones.
+/// The probability (%) that a changed field is copied from an earlier message. Such contents pass
+/// more of the receiver's checks than invented ones.
 const EARLIER_FIELD_PERCENT: u64 = 30;
-/// How often a number that is one of the values is changed as a number. It may be a counter as well.
+/// The probability (%) that a number that is one of the scenario's values is changed arithmetically
+/// instead of being replaced with another value, since it may also be a counter.
 const AS_NUMBER_PERCENT: u64 = 30;
-/// What is added to a number, beside n. Most tests of a number are wrong by one, if at all.
+/// The offsets that liars add to a number, besides n. Most faulty comparisons are off by one.
 const OFFSETS: [i64; 5] = [-1, -1, 1, 1, 2];
-/// How often a list is rearranged. Mostly its items are changed, because its length is easily tested.
+/// The probability (%) that a liar rearranges a list instead of changing its items. This is the
+/// rarer case, because a wrong length is easy to detect.
 const REARRANGE_PERCENT: u64 = 30;
-/// How often a set or a dictionary loses an item, which silence achieves as well.
+/// The probability (%) that a liar removes an item from a set or dictionary. It is low, because
+/// silence has the same effect.
 const REMOVE_PERCENT: u64 = 15;
-/// That a field of a liar's own message inside another one is changed. Its value always is.
+/// The probability (%) that a liar changes a field of its own message when that is nested in
+/// another message. The nested message's value is always changed.
 const INNER_FIELD_PERCENT: u64 = 25;
-/// That a part of any other collection is changed: some parts, or all.
+/// Possible probabilities (%) that each part of any other collection is changed: some parts, or
+/// all.
 const PARTS: [u64; 2] = [40, 100];
 
-/// How coherent liars prove their claim.
+/// How coherent liars, which all claim the same false value, back up their claim.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Proof {
-    /// With the fields of the true message.
+    /// The lie keeps the other fields of the true message.
     #[default]
     Current,
-    /// With the fields of an earlier message of its kind, but its own numbers.
+    /// The lie uses the fields of an earlier message of the same kind, but keeps its current
+    /// integer fields.
     Stale,
-    /// With certificates that repeat their own word.
+    /// The lie contains certificates that are filled with copies of the liar's own signed message.
     Own,
 }
 
@@ -104,7 +129,8 @@ enum Split {
     Round,
 }
 
-/// How likely each kind of lie is in one period, in per cent. Each has its table above.
+/// The probability of each kind of lie in one period, in per cent. Each field is drawn from the
+/// constant table of the same name.
 #[derive(Clone, Debug, Default)]
 struct Strengths {
     value: u64,
@@ -116,8 +142,8 @@ struct Strengths {
 }
 
 impl Strengths {
-    /// Three in eight periods have only one kind of lie, because the others may keep a run from getting
-    /// far.
+    /// Draws the probabilities for one period. Three in eight periods use only one kind of lie,
+    /// because mixed lies may keep a run from getting far.
     fn new(random: &mut Random) -> Self {
         match random.below(8) {
             0 => Self { value: ONLY_VALUES, ..Self::default() },
@@ -142,21 +168,22 @@ pub(super) struct Liars {
     nodes: Vec<NodeId>,
     n: u32,
     pub(super) twins: Vec<Twin>,
-    /// Which receivers hear a node, and which its twin. `None` if all hear both.
+    /// If set, each receiver hears either a Byzantine node or its twin, for the given duration.
+    /// With `None`, all receivers hear both.
     split: Option<Split>,
     strengths: Strengths,
     /// The value that coherent liars claim wherever they can, also in messages inside messages.
     claimed: Option<Data>,
     proof: Proof,
-    /// Whether they answer each message of an honest node with the same message.
+    /// Whether liars answer each message from an honest node by sending the same message back.
     echoes: bool,
     /// The values of the scenario.
     values: Vec<Data>,
-    /// The [words] that they may say; mostly none.
+    /// The strings of the program ([words]) that liars may put into messages. Usually empty.
     words: Arc<[Data]>,
-    /// Whether a message may have none of them.
+    /// Whether a message may carry "no proposal" instead of a value.
     proposals: bool,
-    /// How late a message is at most.
+    /// The maximum delay of a late message, in ticks.
     latest: Tick,
     /// About how long a round takes.
     round_length: Tick,
@@ -183,7 +210,8 @@ impl Liars {
         let says_words =
             !case.byzantine.is_empty() && Random::new(seed, &[2]).chance(WORDS_PERCENT);
         let mut strengths = Strengths::new(&mut random);
-        // A strategy lies by itself, and so does a claim.
+        // Switch off random lies if a built-in strategy or a coherent claim already supplies the
+        // lies.
         if case.strategy != "honest" || is_coherent {
             strengths = Strengths::default();
         } else if base.family() == Family::Payments {
@@ -211,7 +239,7 @@ impl Liars {
             values,
             words: if says_words { checker.words.clone() } else { Arc::default() },
             proposals: base.protocol.algorithm().proposals,
-            // By a round trip, or by a whole run.
+            // Late messages are late by up to a round trip, or by up to the length of a whole run.
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
             round_length: base.network.delay.max(1),
             last_round: checker.program().filter(|it| it.has_rounds()).map_or(0, |it| it.f + 1),
@@ -236,7 +264,8 @@ impl Liars {
         !self.words.is_empty()
     }
 
-    /// The lies in place of a message of any node.
+    /// Called for every message that any node sends. Returns the schedule entries with the lies
+    /// that replace or accompany it.
     pub(super) fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
         if self.nodes.is_empty() {
             return Vec::new();
@@ -254,7 +283,8 @@ impl Liars {
                 let other = self.random.one_of(&self.seen);
                 entries = self.inject(message, other, 0);
             }
-            // A round would wait for a message that is only delayed.
+            // A late message is dropped and injected later, because the round would wait for one
+            // that is merely delayed.
             let delay = self.lateness();
             // Only an injected message can have further signatures.
             if delay > 0 || (!truth.signers.is_empty() && self.random.chance(self.strengths.repeat))
@@ -274,7 +304,8 @@ impl Liars {
         entries
     }
 
-    /// The entries for a message of a twin, which the network holds up for some ticks.
+    /// The schedule entries that inject a twin's message, which the network delays by `delay`
+    /// ticks.
     pub(super) fn on_twin_send(&mut self, message: &Outgoing, delay: Tick) -> Vec<ScheduleEntry> {
         if self.is_withheld(message, true) {
             return Vec::new();
@@ -407,7 +438,8 @@ impl Liars {
         (tick <= TICKS_MAX).then_some(ScheduleEntry::At(tick, action))
     }
 
-    /// A value that an entry can name by a letter. Any other one is added to the fields.
+    /// Returns `value` as a [`Value`] if a schedule entry can name it with a letter. Otherwise adds
+    /// it to `fields` and returns `None`.
     fn name(&self, value: Data, fields: &mut Vec<(String, Data)>) -> Option<Value> {
         let mut named = self.values.iter().take(bivouac_sim::VALUES_MAX.into());
         let index = named.position(|known| *known == value).map(|index| Value(index as u8));
@@ -418,7 +450,8 @@ impl Liars {
         name
     }
 
-    /// Whether it may say what kind of message or tuple this is.
+    /// Whether `data` looks like a tag that names the kind of a message or tuple, such as
+    /// `'prepare'`. Liars mostly leave tags alone.
     fn is_tag(&self, data: &Data) -> bool {
         match data {
             Data::Text(text) => {
@@ -429,7 +462,7 @@ impl Liars {
         }
     }
 
-    /// The text with one value in place of each word that is a value.
+    /// Returns `text` with every word that is one of the scenario's values replaced by `value`.
     fn reworded(&self, text: &str, value: &Data) -> String {
         let piece = |piece: &str| match piece.trim_end_matches(is_separator) {
             word if self.values.contains(&word.into()) => piece.replacen(word, &value.to_text(), 1),
@@ -451,7 +484,8 @@ impl Liars {
         all.get(self.random.index(all.len())).map(|&content| content.clone())
     }
 
-    /// Perhaps changes the value, and perhaps some fields.
+    /// Applies random lies to `content`, changing its value and fields with this period's
+    /// probabilities.
     fn distort(&mut self, mut content: MessageContent) -> MessageContent {
         let can_sign = content.signers.iter().all(|node| self.nodes.contains(node));
         if self.proof == Proof::Stale
@@ -494,7 +528,7 @@ impl Liars {
         content
     }
 
-    /// Perhaps changes some fields that do not say what kind of message it is.
+    /// Randomly changes some fields of `content`, except those that name the kind of message.
     fn change_fields(&mut self, content: &mut MessageContent) {
         let mut open: Vec<usize> = (0..content.fields.len()).collect();
         open.retain(|&index| {
@@ -517,7 +551,8 @@ impl Liars {
         }
     }
 
-    /// Puts a value in place of all others that no honest node has signed.
+    /// Replaces every scenario value inside `data` with `value`, except in records that an honest
+    /// node has sent or signed.
     fn claim(&self, value: &Data, data: &mut Data) {
         match data {
             _ if self.values.contains(data) => data.clone_from(value),
@@ -535,7 +570,8 @@ impl Liars {
         }
     }
 
-    /// Perhaps replaces members of enumerations by ones that earlier messages had under that name.
+    /// Randomly replaces enum members in `fields` with members that earlier messages had in a field
+    /// of the same name.
     fn change_members(&mut self, fields: &mut [(String, Data)]) {
         fn collect(fields: &[(String, Data)], wanted: &str, found: &mut Vec<Data>) {
             for (name, data) in fields {
@@ -566,7 +602,7 @@ impl Liars {
         }
     }
 
-    /// Makes it a nearby value of the same type.
+    /// Mutates `data` into a similar value of the same type.
     fn change(&mut self, data: &mut Data) {
         let is_value = self.values.contains(data);
         match data {
@@ -582,7 +618,8 @@ impl Liars {
                 let value = self.random.one_of(&self.values);
                 *text = self.reworded(text, &value);
             }
-            // The length of a tuple is part of its type.
+            // Only lists are rearranged, never tuples, because the length of a tuple is part of its
+            // type.
             Data::List(items) if is_certificate(items) => {
                 self.rearrange(items);
                 for item in items {
@@ -618,8 +655,8 @@ impl Liars {
         }
     }
 
-    /// Leaves out, reorders or repeats the parts of a collection. With what honest nodes have
-    /// signed, a liar can do nothing else.
+    /// Drops, reorders or repeats the items of a list. That is all that a liar can do with items
+    /// that honest nodes have signed.
     fn rearrange(&mut self, items: &mut Vec<Data>) {
         let index = self.random.index(items.len());
         let item = items[index].clone();
@@ -633,7 +670,8 @@ impl Liars {
         }
     }
 
-    /// The same as the first liar would have sent and signed it.
+    /// A copy of the signed record `item` in which the first Byzantine node is the sender and every
+    /// signer.
     fn adopted(&self, item: &Data) -> Data {
         let mut item = item.clone();
         let liar = Data::from(self.nodes[0]);
@@ -664,7 +702,8 @@ fn values(checker: &Checker) -> Vec<Data> {
     (0..base.values).map(|index| table.data(Value(index))).collect()
 }
 
-/// The strings that a program mentions, if its messages have a place for them.
+/// The string constants of the program that liars may use. Empty if the program's messages have no
+/// string in which to put one.
 pub(super) fn words(checker: &Checker) -> Vec<Data> {
     let values = values(checker);
     let mut messages = checker.vocabulary.messages();
@@ -687,7 +726,7 @@ fn has_value(content: &MessageContent, value: &Data) -> bool {
     fields.chain([&content.value]).any(|data| data.any(&|part| part == value))
 }
 
-/// Whether these are messages or signed values.
+/// Whether `items` is a certificate: a non-empty list of messages or signed values.
 fn is_certificate(items: &[Data]) -> bool {
     !items.is_empty() && items.iter().all(|item| matches!(item, Data::Record(..)))
 }
@@ -697,12 +736,12 @@ fn names_kind(name: &str) -> bool {
     ["kind", "type", "tag"].iter().any(|word| name.ends_with(word))
 }
 
-/// Fields as an entry writes them; `None` if they are too long.
+/// Formats `fields` as the arguments of a schedule entry. Returns `None` if the text is too long.
 fn payload(fields: Vec<(String, Data)>) -> Option<String> {
     Some(write_fields(fields)).filter(|text| text.len() <= PAYLOAD_MAX)
 }
 
-/// Whether `letter` stands between the words of a string.
+/// Whether `letter` is a character that separates words in a string.
 fn is_separator(letter: char) -> bool {
     !letter.is_alphanumeric() && letter != '_'
 }

@@ -1,6 +1,10 @@
-//! What the runs of a series have done, and where the next run forks from (Go-Explore; Ecoffet et al.
-//! 2021). A novelty is a kind of step of an honest node: a path through the program, or a change of a
-//! variable. Steps after different numbers of decisions are of different kinds.
+//! Guides the random search towards rare behaviour. It records the kinds of step that the runs of a
+//! series have taken, and lets later runs fork from the rare ones (Go-Explore; Ecoffet et al.
+//! 2021).
+//!
+//! A "novelty" is a kind of step of an honest node: a path through the program, or a way in which a
+//! variable changes. Steps that follow different numbers of decisions count as different kinds. A
+//! "gauge" is a number that summarises one variable of a node.
 
 use super::random::Random;
 use super::{Fork, Origin};
@@ -12,43 +16,47 @@ use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The most forks of a run. Each run repeats all that was before its last fork.
+/// The maximum number of forks in a run's ancestry. Each run must repeat everything before its last
+/// fork.
 const FORKS_MAX: usize = 8;
-/// The most novelties that are remembered.
+/// The maximum number of novelties (kinds of step) that a series remembers.
 const NOVELTIES_MAX: usize = 20_000;
-/// The weight of a visit, in forks. Rare novelties so get more forks.
+/// Each run that reaches a known kind of step counts as this many forks from it. Rare kinds
+/// therefore get more forks.
 const VISIT_WEIGHT: u32 = 8;
-/// Of so many random novelties the least visited is taken.
+/// To choose a fork point, this many novelties are sampled and the least visited one is taken.
 const CANDIDATES: usize = 32;
 
-/// How often a run forks from a first decision. That is no rare step, but most violations of safety
-/// contradict one.
+/// The probability (%) that a run forks from the first decision of an earlier run. That step is not
+/// rare, but most safety violations contradict a decision.
 const DECISION_PERCENT: u64 = 25;
-/// How often any other run forks from the run just before it. So a rare step meets a second one.
+/// The probability (%) that any other run forks from the run just before it, so that one rare step
+/// can be combined with a second.
 const LAST_RUN_PERCENT: u64 = 30;
-/// Of so many random steps of that run the least visited is taken. The second step may be a usual one.
+/// To fork from the previous run, this many of its steps are sampled and the least visited one is
+/// taken. The sample is small, because the second step may well be a common one.
 const LAST_RUN_CANDIDATES: usize = 3;
 
-/// A node is far ahead if a gauge is higher by so much than at another node: the other has missed a
-/// whole term or view. Greater differences are those of hashes.
+/// The range of differences at which a node's variable counts as far ahead of another node's, which
+/// has then missed a whole term or view. Larger differences come from hashes.
 const FAR_AHEAD: Range<i64> = 2..1_000;
 
-/// A handler in a run.
+/// The tick and node of one handler call in a run.
 #[derive(Clone, Copy, Debug)]
 struct Moment {
     tick: Tick,
     node: NodeId,
 }
 
-/// The steps of one run.
+/// The kinds of step that were observed in one run.
 #[derive(Debug, Default)]
 pub(super) struct Sightings {
-    /// Whether timers may fire early in the run. Such a run cannot show that a program is too slow, so
-    /// it must not take the novelties of other runs.
+    /// Whether timers may fire early in this run. Such a run cannot show that a program is too
+    /// slow, so its steps count as separate kinds and do not displace those of other runs.
     has_early_timers: bool,
-    /// The gauges of each node after its last handler.
+    /// For each node, the gauges (numeric summaries of its variables) after its last handler.
     gauges: BTreeMap<NodeId, Vec<Gauge>>,
-    /// When each kind of step has happened first, by its hash.
+    /// The first occurrence of each kind of step, keyed by the hash of the kind.
     first: BTreeMap<u64, Moment>,
     first_decision: Option<Moment>,
 }
@@ -58,7 +66,8 @@ impl Sightings {
         Self { has_early_timers, ..Self::default() }
     }
 
-    /// Notes the last handler of `run`. After the last decision no step counts.
+    /// Records the kinds of step that the latest handler of `run` took. Nothing is recorded once
+    /// all honest nodes have decided.
     pub(super) fn note(&mut self, run: &dyn ProtocolRun) {
         let Some(LastHandler { node, lines, gauges }) = last_handler(run) else { return };
         let engine = run.engine();
@@ -109,7 +118,7 @@ impl Sightings {
     }
 }
 
-/// A moment of an earlier run.
+/// A point in an earlier run from which a new run can fork.
 #[derive(Clone, Debug)]
 struct Place {
     origin: Origin,
@@ -127,9 +136,10 @@ impl Place {
 
 #[derive(Debug)]
 struct Novelty {
-    /// Where it has happened in the latest of the runs with the fewest forks.
+    /// Where this kind of step occurred, in the most recent of the runs with the fewest forks.
     place: Place,
-    /// How many runs have forked from it, and [`VISIT_WEIGHT`] for each further run that has had it.
+    /// How well explored this novelty is: 1 for each fork from it, plus [`VISIT_WEIGHT`] for each
+    /// further run that reached it.
     visits: u32,
 }
 
@@ -137,7 +147,7 @@ struct Novelty {
 #[derive(Debug, Default)]
 pub(super) struct Archive {
     novelties: Vec<Novelty>,
-    /// Their indices, by the hash of their kind.
+    /// The index in `novelties` of each kind of step, keyed by its hash.
     indices: BTreeMap<u64, usize>,
     /// The first decision of the latest run without forks.
     decision: Option<Place>,
@@ -146,7 +156,8 @@ pub(super) struct Archive {
 }
 
 impl Archive {
-    /// The origin of the run with the number `run`, as a fork. `None` if there is no place for one.
+    /// Chooses a point in an earlier run from which the run numbered `run` forks. Returns `None` if
+    /// no such point is known yet.
     pub(super) fn fork(&mut self, run: u32, random: &mut Random) -> Option<Origin> {
         if let Some(decision) = &self.decision
             && random.chance(DECISION_PERCENT)
@@ -170,7 +181,7 @@ impl Archive {
         Some(origin)
     }
 
-    /// Adds what the run of `origin` has done after its last fork.
+    /// Adds the steps that the run `origin` took after its last fork to the archive.
     pub(super) fn remember(&mut self, origin: &Origin, sightings: Sightings) {
         let place = |moment| Place { origin: origin.clone(), moment };
         if origin.forks.is_empty() && sightings.first_decision.is_some() {

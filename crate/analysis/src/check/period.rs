@@ -1,8 +1,11 @@
-//! The faults of one period of a run: from its start or from a fork, until the next fork.
+//! Draws the faults of one "period" of a random run, which lasts from the start or from a fork
+//! until the next fork. (A fork is the point where a run diverges from the earlier run that it
+//! repeats.)
 //!
-//! Each period switches on a random subset of the faults that the model allows, each with a random
-//! strength (swarm testing; Groce et al. 2012). So most tables here have zeros: a fault that is always
-//! on would keep runs from the states in which another one matters.
+//! Each period enables a random subset of the faults that the model allows, each with a random
+//! probability (swarm testing; Groce et al. 2012). That is why most tables here contain zeros: a
+//! fault that is always enabled would keep runs away from the states in which another fault
+//! matters.
 
 use super::lies::{self, Liars};
 use super::random::{Random, Stream};
@@ -18,30 +21,41 @@ use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeSet;
 
-// Strengths: probabilities in per cent, of which a period draws one from each table.
+// The following tables hold "strengths": probabilities in per cent, of which each period draws one
+// per table.
 
-/// That a message is delayed by itself. This reorders messages that are alike.
+/// Possible probabilities (%) that a single message is delayed, which reorders similar messages.
 const SINGLE: [u64; 4] = [0, 0, 10, 40];
-/// That a whole [class](Grouping) is delayed. It is mostly on, because a quorum hides single delays.
+/// Possible probabilities (%) that a whole [class](Grouping) of messages is delayed. This is
+/// usually enabled, because a quorum masks single delays.
 const CLASS: [u64; 4] = [0, 30, 50, 70];
-/// That a node is cut off when it first sends a message of some content, as a new leader does.
+/// Possible probabilities (%) that a node is cut off when it first sends a message with new
+/// content, as a new leader does.
 const ISOLATION: [u64; 4] = [0, 0, 15, 40];
-/// That a delayed message is lost. A node misses a phase only if all its messages are.
+/// Possible probabilities (%) that a delayed message is lost instead. They are high, because a node
+/// misses a phase only if all its messages are lost.
 const LOSS: [u64; 4] = [0, 50, 100, 100];
-/// That a message arrives twice. It is mostly off, because duplicates multiply the work.
+/// Possible probabilities (%) that a message is duplicated. This is usually disabled, because
+/// duplicates multiply the work.
 const DUPLICATE: [u64; 3] = [0, 0, 20];
-/// That a faulty node crashes while it sends a message. A low strength gives late crashes.
+/// Possible probabilities (%) that a faulty node crashes while it sends a message. A low
+/// probability gives late crashes.
 const CRASH: [u64; 4] = [0, 2, 10, 25];
-/// The same if nodes can restart. It is mostly off, because a node that stays down cannot restart.
+/// Replaces `CRASH` if nodes can restart. Final crashes are then usually disabled, because a node
+/// that stays down cannot restart.
 const CRASH_BESIDE_RESTARTS: [u64; 6] = [0, 0, 0, 0, 2, 20];
-/// The same for a Byzantine node. It is seldom on, because a node that is down tells no lies.
+/// Replaces `CRASH` for Byzantine nodes. Crashes are then rarely enabled, because a crashed node
+/// cannot lie.
 const CRASH_BESIDE_LIES: [u64; 8] = [0, 0, 0, 0, 0, 0, 0, 10];
-/// That a faulty node restarts after a handler. A high strength hits the short time after a vote.
+/// Possible probabilities (%) that a faulty node crashes and restarts after a handler. A high
+/// probability hits the short window after a vote.
 const RESTART: [u64; 4] = [0, 0, 5, 30];
-/// That some timer fires early after a handler. It makes rival leaders. It is often off, because only
-/// a run without early timers can be blamed for missing the deadline.
+/// Possible probabilities (%) that some timer fires early after a handler, which creates rival
+/// leaders. This is often disabled, because only a run without early timers can be blamed for
+/// missing the deadline.
 const EARLY: [u64; 5] = [0, 0, 10, 35, 35];
-/// The most timers that fire early in a period. Each causes handlers, which would fire further ones.
+/// The maximum number of timers that fire early in one period. Each one triggers handlers, which
+/// would otherwise fire more.
 const EARLY_MAX: u64 = 8;
 
 /// With clients, the probability that a period delays only few messages. A stale read needs one slow
@@ -50,28 +64,36 @@ const RARE_DELAYS_PERCENT: u64 = 60;
 /// The strengths `single`, `class` and `isolation` of such a period.
 const RARE_DELAYS: [(u64, u64, u64); 4] = [(0, 15, 0), (5, 15, 0), (0, 0, 4), (0, 10, 2)];
 
-// Times. Their unit is mostly the usual time of a run.
+// The following constants are times. Most are multiples of a period's "unit", which is normally the
+// usual duration of a run.
 
-/// The longest unit. With it, the faults of a run end within the limit on ticks.
+/// The longest time unit of a period, in ticks. It ensures that a run's faults end within the limit
+/// on ticks.
 pub(super) const UNIT_MAX: Tick = TICKS_MAX / 200;
-/// How often the unit is the time of the slowest run, so that delays outlast a long time-out.
+/// The probability (%) that a period's time unit is the duration of the slowest run, so that delays
+/// outlast a long timeout.
 const SLOWEST_UNIT_PERCENT: u64 = 10;
-/// How often the unit is divided by [`BRIEF_DIVISOR`]. Such runs are cheap, and their delays reorder
-/// the messages of one phase.
+/// The probability (%) that a period's time unit is divided by [`BRIEF_DIVISOR`]. Such runs are
+/// cheap, and their delays reorder the messages within one phase.
 const BRIEF_UNIT_PERCENT: u64 = 30;
 const BRIEF_DIVISOR: Tick = 3;
-/// For how many units a period has faults: for one change of leader, for some, or for many.
+/// Possible durations of a period's faults, in time units: enough for one change of leader, for a
+/// few, or for many.
 const LENGTHS: [Tick; 3] = [2, 5, 12];
-/// The longest delay, in thirds of a unit: less than a time-out, about one, or several.
+/// Possible maximum delays of a message, in thirds of a time unit: less than one timeout, about
+/// one, or several.
 const LONGEST_DELAY_THIRDS: [Tick; 3] = [1, 6, 27];
-/// The delays of a message in about two round trips, which is one step of most algorithms.
+/// The duration of one step of a typical algorithm, in message delays. This is about two round
+/// trips.
 const STEP_DELAYS: Tick = 4;
 
-/// How often a run starts with a partition, so that some nodes fall far behind.
+/// The probability (%) that a run starts with a partition, so that some nodes fall far behind.
 const FIRST_PARTITION_PERCENT: u64 = 12;
-/// How often that partition lasts until the deadline, and so outlasts most time-outs. It is costly.
+/// The probability (%) that an initial partition lasts until the deadline, and so outlasts most
+/// timeouts. Such runs are expensive.
 const LONG_PARTITION_PERCENT: u64 = 10;
-/// How often a fork starts with a partition. By then the nodes have something to disagree about.
+/// The probability (%) that a fork starts with a partition. By then the nodes have something to
+/// disagree about.
 const FORK_PARTITION_PERCENT: u64 = 30;
 
 /// Which messages form a class, whose members are all delayed or all on time.
@@ -87,7 +109,8 @@ enum Grouping {
     Link,
 }
 
-/// Links are the rarest, because partitions have a similar effect.
+/// The table from which a period draws its grouping. `Link` is the rarest, because partitions have
+/// a similar effect.
 const GROUPINGS: [Grouping; 7] = {
     use Grouping::{Broadcast, Link, Message, Phase};
     [Broadcast, Broadcast, Message, Message, Phase, Phase, Link]
@@ -96,42 +119,52 @@ const GROUPINGS: [Grouping; 7] = {
 /// What a fork does with the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ForkKind {
-    /// It draws all faults anew, also those of the messages that have not arrived.
+    /// All faults are drawn anew, including those of the messages that are still in transit.
     Redraw,
-    /// The faults go on as they are. So one run's timing meets new lies, or a crash.
+    /// The network faults continue unchanged, so that the earlier run's timing is combined with new
+    /// lies or a crash.
     Prolong,
-    /// The messages that have not arrived are held back, and new ones are on time. So the nodes go on
-    /// quickly from what each of them knows, and nobody learns what has just happened.
+    /// Messages in transit are held back, and new ones arrive on time. The nodes then proceed
+    /// quickly from what each of them knows, and none learns what has just happened.
     Freeze,
 }
 
-/// A bug mostly needs quick progress after a rare state, which new faults seldom allow.
+/// The table from which a fork draws its kind. `Freeze` is frequent, because most bugs need quick
+/// progress after a rare state, which fresh faults seldom allow.
 const FORK_KINDS: [ForkKind; 5] = {
     use ForkKind::{Freeze, Prolong, Redraw};
     [Redraw, Redraw, Prolong, Freeze, Freeze]
 };
 
-// The actor of a fork is the node whose handler has done something new.
+// In the following constants, the "actor" of a fork is the node whose handler did something new.
 
-/// How often a freeze also holds back all that is on its way to other nodes than the actor. Then the
-/// actor alone has seen a quorum.
+/// The probability (%) that a `Freeze` also holds back everything in transit to nodes other than
+/// the actor, so that the actor alone has seen a quorum.
 const ONLY_ACTOR_PERCENT: u64 = 60;
-/// How often the actor is cut off, before it can tell the others.
+/// The probability (%) that the node whose step caused a fork is cut off before it can inform the
+/// others.
 const CUT_OFF_ACTOR_PERCENT: u64 = 20;
-/// How often the actor is the first choice among the nodes that may crash, for the same reason.
+/// The probability (%) that the node whose step caused a fork is the first candidate to crash,
+/// before it can inform the others.
 const SUSPECT_ACTOR_PERCENT: u64 = 50;
-/// How often a fork crashes a node. A crash shows that what the others know is not enough.
+/// The probability (%) that a fork crashes a node, which tests whether the other nodes know enough
+/// without it.
 const FORK_CRASH_PERCENT: u64 = 50;
-/// The same if the fork has new crashes of its own, or if the node would be a liar.
+/// Replaces `FORK_CRASH_PERCENT` if the fork already draws new crashes, or if the crashed node
+/// would be Byzantine.
 const RARE_FORK_CRASH_PERCENT: u64 = 25;
-/// How often that node restarts, if it can. Other restarts are frequent, so it mostly stays down.
+/// The probability (%) that a node that a fork crashes restarts, if the model allows it. Other
+/// restarts are frequent, so this node usually stays down.
 const FORK_RESTART_PERCENT: u64 = 25;
-/// How often the liars go on as they are. So one run's lies meet a new timing.
+/// The probability (%) that a fork keeps the liars unchanged, so that the earlier run's lies are
+/// combined with new timing.
 const KEEP_LIES_PERCENT: u64 = 25;
-/// How often a fork has no early timers if its run has had none. See [`EARLY`].
+/// The probability (%) that a fork fires no timers early, given that its run has not done so yet.
+/// See [`EARLY`].
 const KEEP_TIMERS_PERCENT: u64 = 70;
 
-/// How likely each kind of fault is in one period, in per cent. Each has its table above.
+/// The probability of each kind of fault in one period, in per cent. Each field is drawn from the
+/// constant table of the same name.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Strengths {
     single: u64,
@@ -182,7 +215,7 @@ pub(super) fn is_unreliable(model: &Model) -> bool {
     model.asynchronous || model.lossy
 }
 
-/// Some nodes are cut off from the others.
+/// A partition that separates the nodes in `side` from the others until the tick `until`.
 #[derive(Clone, Debug, Default)]
 struct Partition {
     side: Vec<NodeId>,
@@ -192,14 +225,15 @@ struct Partition {
 /// What a fork does with the messages that have not arrived when it begins.
 #[derive(Clone, Copy, Debug)]
 enum Pending {
-    /// They count as sent at that moment.
+    /// The messages get new faults, as if they were sent at the moment of the fork.
     Redrawn,
-    /// They arrive when its faults end.
+    /// The messages are held back until the fork's faults end.
     Held,
     Lost,
 }
 
-/// A crash at a time, and not at a message. It hits any node that may crash.
+/// A crash that is planned for a tick instead of a message. Its victim is any node that may crash
+/// then.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TimedCrash {
     pub(super) tick: Tick,
@@ -209,8 +243,9 @@ pub(super) struct TimedCrash {
 /// The faults of a period, and the state of its network.
 #[derive(Clone, Debug)]
 pub(super) struct Period {
-    /// Each message and each handler begins it anew. So one choice does not shift the later ones, and
-    /// a fork repeats its parent's run wherever it changes nothing.
+    /// The source of random choices, which is reseeded for each message and each handler. One
+    /// choice therefore does not shift later ones, and a fork repeats its parent's run wherever it
+    /// changes nothing.
     pub(super) random: Random,
     pub(super) seed: u64,
     n: u32,
@@ -233,9 +268,10 @@ pub(super) struct Period {
     /// Whether a partition of the period before goes on.
     keeps_partition: bool,
     pending: Pending,
-    /// For each node: a message that it was sent within so many ticks before `start` is still pending.
+    /// For each node, a lag in ticks. Messages sent to the node within that time before `start`
+    /// count as still in transit.
     lags: Vec<Tick>,
-    /// The nodes that become faulty in place of those that have not crashed yet, the first choice first.
+    /// The nodes that replace the faulty nodes that have not crashed yet, in order of preference.
     pub(super) suspects: Vec<NodeId>,
     pub(super) timed_crash: Option<TimedCrash>,
     early_left: u64,
@@ -243,7 +279,8 @@ pub(super) struct Period {
 }
 
 impl Period {
-    /// A period with new faults from the tick `start` on. `seed` is that of its classes and liars.
+    /// Draws a period with new faults from the tick `start` on. `seed` determines which classes of
+    /// messages are delayed, and how the liars act.
     pub(super) fn new(
         checker: &Checker,
         case: &Case,
@@ -265,7 +302,8 @@ impl Period {
         let mut partition = Partition::default();
         let percent = if start == 0 { FIRST_PARTITION_PERCENT } else { FORK_PARTITION_PERCENT };
         if is_unreliable && random.chance(percent) {
-            // Much later than the deadline, a node that catches up would use up its steps.
+            // Stabilise around the deadline. Much later, a node that catches up would exceed its
+            // step limit.
             if start == 0 && random.chance(LONG_PARTITION_PERCENT) {
                 let usual = checker.scale.usual.min(UNIT_MAX);
                 stable = (DEADLINE_USUAL * usual).max(DEADLINE_SLOWEST * unit);
@@ -344,7 +382,7 @@ impl Period {
         period
     }
 
-    /// See [`ForkKind::Prolong`].
+    /// Continues the network faults of the period `before`; see [`ForkKind::Prolong`].
     fn prolong(&mut self, before: &Self) {
         self.seed = before.seed;
         self.strengths = before.strengths.clone();
@@ -354,9 +392,11 @@ impl Period {
         self.keeps_partition = true;
     }
 
-    /// See [`ForkKind::Freeze`].
+    /// Holds back the messages in transit and switches off new network faults; see
+    /// [`ForkKind::Freeze`].
     fn freeze(&mut self, checker: &Checker, case: &Case, actor: NodeId, random: &mut Random) {
-        // What the actor sends in its handler belongs to the period before, so it can be pending.
+        // Start one tick later, so that the messages that `actor` sends in its handler belong to
+        // the previous period and can be held back.
         self.start += 1;
         self.strengths = Strengths { loss: self.strengths.loss, ..Strengths::default() };
         self.partition = Partition::default();
@@ -370,7 +410,8 @@ impl Period {
         }
     }
 
-    /// A node crashes at once, within the next step, or at any time of the period.
+    /// Plans the crash of a node: at once, within the algorithm's next step, or at any time in the
+    /// period.
     fn plan_crash(&mut self, model: &Model, random: &mut Random) {
         let within = random.one_of(&[1, STEP_DELAYS * self.usual_delay, self.stable - self.start]);
         self.timed_crash = Some(TimedCrash {
@@ -391,7 +432,7 @@ impl Period {
         self.strengths.early > 0
     }
 
-    /// For how many ticks the network delays `message`, beside its usual time.
+    /// Draws the extra delay of `message` in ticks, on top of its usual travel time.
     pub(super) fn delay(&mut self, message: &Outgoing) -> Tick {
         let Outgoing { now, id: MessageId { from, to, .. }, .. } = *message;
         let is_client = |node| (self.n..self.n + self.clients).contains(&node);
@@ -433,7 +474,8 @@ impl Period {
         (!is_lost).then_some(delay)
     }
 
-    /// The [fate](Self::fate) of a `message` that is sent before this period, and has had `fate` so far.
+    /// Revises the [fate](Self::fate) of a `message` that was sent before this period. If it is
+    /// still in transit at the fork, it is redrawn, held back or lost.
     pub(super) fn revise(&mut self, message: &Outgoing, fate: Option<Tick>) -> Option<Tick> {
         let lag = self.lags.get(message.id.to as usize).copied().unwrap_or(0);
         let has_arrived = fate.is_some_and(|delay| message.now + delay + lag < self.start);
@@ -450,7 +492,8 @@ impl Period {
         }
     }
 
-    /// Perhaps a second copy of a message that is sent at `now`: right after the first, or much later.
+    /// Randomly decides to duplicate a message that is sent at `now`. The copy arrives right after
+    /// the original, or much later.
     pub(super) fn duplicate(&mut self, now: Tick) -> Option<MessageFault> {
         if now >= self.stable || !self.random.chance(self.strengths.duplicate) {
             return None;
@@ -460,7 +503,8 @@ impl Period {
         Some(MessageFault::Duplicate(1 + delay))
     }
 
-    /// Perhaps a timer that fires within a round trip. Until stabilisation, clocks run at any speed.
+    /// Randomly decides to fire some node's timer early, within a round trip from `now`. Before
+    /// stabilisation, clocks may run at any speed.
     pub(super) fn early_timer(&mut self, now: Tick) -> Option<ScheduleEntry> {
         if now >= self.stable || self.early_left == 0 || !self.random.chance(self.strengths.early) {
             return None;
@@ -472,7 +516,8 @@ impl Period {
     }
 }
 
-/// A hash of a message's round, value, strings and whole numbers, also those in a ballot.
+/// Hashes the round and value of `message`, and the strings, integers and tuples (such as ballots)
+/// in its fields. Messages with equal hashes count as having the same content.
 fn content_hash(message: &Outgoing) -> u64 {
     let start = DrawState::new(message.view.value.0.into(), message.view.key.round().into());
     let text =

@@ -1,4 +1,4 @@
-//! The random choices of a search. All follow from its seed.
+//! The random choices of the checker's search. All of them derive from the search's seed.
 
 use bivouac_sim::rng::{Draws, Purpose, below};
 
@@ -9,7 +9,7 @@ pub(super) enum Stream {
     Faults,
     /// The crashes that are planned before the run begins.
     Crashes,
-    /// The earlier run that it forks from.
+    /// Chooses the earlier run from which this run forks.
     Parent,
     Fork,
     Length,
@@ -48,7 +48,7 @@ impl Random {
         self.chance(50)
     }
 
-    /// Each entry is equally likely, so a table repeats what it prefers.
+    /// Draws an entry of `table` uniformly. To make a value more likely, a table repeats it.
     pub(super) fn one_of<T: Clone>(&mut self, table: &[T]) -> T {
         table[self.index(table.len())].clone()
     }

@@ -18,9 +18,11 @@ use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 
-/// In how many runs the result looks for the use of chance, beside its counterexample.
+/// The number of runs, besides the counterexample, that the report inspects to see whether the
+/// algorithm uses randomness.
 const CHANCE_RUNS: u32 = 20;
-/// The most work for that, so that a slow program does not delay the result after a stop.
+/// The work limit for detecting randomness, so that a slow program does not delay the report after
+/// the user stops the check.
 const CHANCE_WORK: u64 = SERIES_WORK / 100;
 
 /// What a check has found.
@@ -32,13 +34,15 @@ pub enum CheckResult {
     Violated,
     /// A property in Python raised an error. This does not show that the program is wrong.
     PropertyError,
-    /// None of the runs violates a property. That is no proof.
+    /// None of the runs that were tried violates a property. This does not prove that the algorithm
+    /// is correct.
     NotFound,
     /// No run within the bounds of an exhaustive search violates a property.
     Holds,
 }
 
-/// The model of a check, by the names of its keys.
+/// The fault model of a check as the report shows it. Most fields are named after the scenario's
+/// keys.
 #[derive(Clone, Debug, Serialize)]
 #[allow(missing_docs, reason = "the fields are keys of a scenario")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -57,19 +61,20 @@ pub struct ModelReport {
     pub channels: Option<&'static str>,
     pub signatures: Option<&'static str>,
     pub problem: Option<&'static str>,
-    /// The names of the properties of its runs.
+    /// The names of the properties that were checked.
     #[cfg_attr(feature = "types", ts(type = "Array<string>"))]
     pub properties: Vec<Name>,
     #[serde(rename = "deadline_ms", serialize_with = "as_optional_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub deadline: Option<Tick>,
-    /// The most rounds, if the algorithm has them.
+    /// The limit on rounds, if the algorithm has rounds.
     pub rounds: Option<u64>,
-    /// For how long a run of a program goes on after termination.
+    /// How long a program's run continues after termination, in ticks, serialized in milliseconds.
     #[serde(rename = "grace_ms", serialize_with = "as_optional_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub grace: Option<Tick>,
-    /// Whether the algorithm was seen to use chance, so that it might terminate after any deadline.
+    /// Whether the algorithm was seen to use randomness, in which case it might still terminate
+    /// after any deadline.
     pub uses_chance: bool,
 }
 
@@ -77,18 +82,18 @@ pub struct ModelReport {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CheckReport {
-    /// Whether a property is violated.
+    /// The overall outcome of the check.
     pub result: CheckResult,
-    /// The name of that property; `error` for an error of the program.
+    /// The name of the violated property, or `error` if the program raised an error.
     pub property: Option<String>,
     /// The name under which the violation is shown. It is `property`, except that it is
     /// `irrevocability` if the error of the program is that a node has changed its decision.
     pub heading: Option<String>,
     /// How many random runs were tried, up to the one that has failed.
     pub runs: u32,
-    /// How many of them were not judged, if none has failed.
+    /// How many of the runs were not judged. Only counted if no run failed.
     pub unjudged: u32,
-    /// Why the check has ended early: it was `stopped`, or has used up its `work`.
+    /// Why the check ended early, if it did: `stopped` by the user, or out of `work`.
     pub early_end: Option<&'static str>,
     /// The number of the run with which the search can go on, if its result is `not_found`.
     pub next_run: Option<u32>,
@@ -98,24 +103,28 @@ pub struct CheckReport {
     pub schedule: Vec<String>,
     /// The text of the counterexample.
     pub scenario: Option<String>,
-    /// The violation, as a run of that text reports it.
+    /// The violation as it is reported when the counterexample is run from its text.
     pub violation: Option<Violation>,
-    /// What led to it, by time.
+    /// The steps that led to the violation, in chronological order.
     pub story: Vec<StoryStep>,
-    /// Further steps, for which the story has no room.
+    /// Less important steps that did not fit into `story`.
     pub folded: Vec<StoryStep>,
     /// What the exhaustive search has covered, if there was one.
     pub exhaustive: Option<ExhaustiveReport>,
 }
 
 impl Checker {
-    /// The result after so many runs. The counterexample is run again from its text.
+    /// Builds the report after `runs` random runs. If a counterexample was `found`, it is replayed
+    /// from its text.
     ///
     /// # Errors
-    /// The program uses what the model forbids, or the counterexample is too long for a text.
+    ///
+    /// If the program uses something that the model forbids, or the counterexample is too long for
+    /// a scenario's text.
     ///
     /// # Panics
-    /// If the counterexample violates nothing.
+    ///
+    /// If the replayed counterexample violates no property.
     pub fn report(&self, runs: u32, found: Option<&Case>) -> Result<CheckReport, Vec<InputError>> {
         let nothing = CheckReport {
             result: CheckResult::NotFound,

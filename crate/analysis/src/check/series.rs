@@ -1,7 +1,8 @@
-//! A series of runs that learn from each other: later runs fork from where earlier ones have done
-//! something new.
+//! A series: a batch of random runs that learn from each other. Later runs fork from the points at
+//! which earlier ones did something new.
 //!
-//! Series share nothing. So workers may search them in any order, with the same results.
+//! Series share no state, so workers may search them in any order or in parallel with the same
+//! results.
 
 use super::novelty::{Archive, Sightings};
 use super::period::UNIT_MAX;
@@ -14,52 +15,59 @@ use bivouac_sim::Tick;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
-/// The most runs of a series.
+/// The maximum number of runs in one series.
 pub const SERIES_RUNS: u32 = 5_000;
-/// A series begins no run after this much [work](Series::work): 10 to 20 s of one core.
+/// A series starts no further run after this much [work](Series::work), which takes 10 to 20 s on
+/// one core.
 pub const SERIES_WORK: u64 = 160_000_000;
-/// So many runs of a series begin afresh. They show which steps are usual.
+/// The number of runs at the start of a series that do not fork. They establish which steps are
+/// common.
 const FRESH_RUNS: u32 = 100;
-/// The most work of those runs. A costly program has too few runs to spare so many.
+/// The work limit for the initial runs without forks. An expensive program gets too few runs to
+/// spend `FRESH_RUNS` on them.
 const FRESH_WORK: u64 = SERIES_WORK / 32;
-/// After those, one run in so many does. Forks never change the inputs or the Byzantine nodes.
+/// After the initial runs, one in this many starts afresh, because a fork never changes the inputs
+/// or the Byzantine nodes.
 const FRESH_EVERY: u32 = 4;
-/// The most runs after a finding. If termination is violated, they look for a violation of safety.
-/// If safety is, they look for an earlier violation, which has a shorter story. Then there are also
-/// at most twice as many of them as runs so far.
+/// The maximum number of runs after a violation has been found. After a liveness violation, they
+/// look for a safety violation. After a safety violation, they look for an earlier one, which is
+/// easier to explain, and are also limited to twice the number of runs so far.
 const FURTHER_RUNS: u32 = 2_000;
-/// How late a run may fork, in usual times of a run. Later forks cost more, and mostly find the same.
+/// How late a run may fork, as a multiple of a run's usual duration. Later forks cost more, and
+/// mostly find the same bugs.
 const HORIZON: Tick = 12;
-/// The latest tick of a fork. Its faults then end within the limit on ticks.
+/// The latest tick of a fork. It ensures that the fork's faults end within the limit on ticks.
 const HORIZON_MAX: Tick = 8 * UNIT_MAX;
-/// How often a run keeps its full length. A program with heartbeats idles for most of that time, but
-/// some bugs show only late.
+/// The probability (%) that a run is not shortened. A program with heartbeats idles for most of a
+/// full run, but some bugs only show late.
 const FULL_LENGTH_PERCENT: u64 = 6;
-/// For how long the other runs go on after their last fault, in usual times of a run: for one
-/// recovery, or for several.
+/// How long a shortened run continues after its last fault, as a multiple of a run's usual
+/// duration: long enough for one recovery, or for several.
 const TAILS: [Tick; 2] = [4, 12];
 
-/// A search in some runs, which are tried in order until they or [`SERIES_WORK`] are used up. As JSON
-/// it is its result so far, without what it has learned.
+/// A batch of random runs, which are tried in order until none is left or [`SERIES_WORK`] is used
+/// up. Its JSON contains the result so far, but not the archive of fork points.
 #[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Series {
     /// The numbers of the runs that are left.
     runs: Range<u32>,
-    /// How many it has tried.
+    /// The number of runs tried so far.
     pub tried: u32,
     /// How many of the tried runs were not judged.
     pub unjudged: u32,
-    /// The work of those runs, in steps of a program. It is the same on every machine.
+    /// The work of the runs so far, in interpreter steps. It is the same on every machine.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub work: u64,
-    /// The share of its runs or of its work that is used up, whichever is greater.
+    /// The progress from 0 to 1: the share of runs or of the work limit that is used up, whichever
+    /// is greater.
     pub done: f32,
     #[serde(skip)]
     archive: Archive,
-    /// The run with the earliest violation of safety so far, or else the first one that blocks.
+    /// The run with the earliest safety violation so far or, if there is none, the first run that
+    /// violates liveness.
     pub finding: Option<Origin>,
-    /// The tick of that violation of safety, or else the greatest one.
+    /// The tick of the safety violation in `finding`, or `Tick::MAX` if there is none.
     #[serde(skip)]
     earliest: Tick,
 }
@@ -71,7 +79,7 @@ fn work(run: &dyn ProtocolRun) -> u64 {
 }
 
 impl Series {
-    /// The series of a search in the runs with these numbers.
+    /// Splits the run numbers `runs` into series of at most [`SERIES_RUNS`] runs.
     pub fn all(runs: Range<u32>) -> Vec<Self> {
         let series = |start: u32| Self::new(start..runs.end.min(start.saturating_add(SERIES_RUNS)));
         runs.clone().step_by(SERIES_RUNS as usize).map(series).collect()
@@ -91,17 +99,17 @@ impl Series {
         }
     }
 
-    /// The number of its first run.
+    /// The number of the first run in this series.
     pub fn first(&self) -> u32 {
         self.runs.start - self.tried
     }
 
-    /// Whether it has no runs left.
+    /// Whether this series has no runs left to try.
     pub fn is_over(&self) -> bool {
         self.runs.is_empty()
     }
 
-    /// Tries at most so many runs. Says whether it is over.
+    /// Tries at most `runs` more runs. Returns `true` when the series is over.
     pub fn advance(&mut self, checker: &Checker, runs: u32) -> bool {
         for _ in 0..runs {
             let Some(run) = self.runs.next() else { break };
@@ -113,7 +121,7 @@ impl Series {
             self.done = of_runs.max(self.work as f32 / SERIES_WORK as f32).min(1.0);
         }
         if self.is_over() {
-            // A long search keeps thousands of series.
+            // Free the archive, because a long search keeps thousands of finished series.
             self.archive = Archive::default();
         }
         self.is_over()
@@ -134,7 +142,7 @@ impl Series {
         }
     }
 
-    /// Where the run with the number `run` comes from.
+    /// Chooses whether the run numbered `run` starts afresh or forks from an earlier run.
     fn origin(&mut self, checker: &Checker, run: u32) -> Origin {
         let is_early = self.tried < FRESH_RUNS && self.work < FRESH_WORK;
         if is_early || run.is_multiple_of(FRESH_EVERY) || checker.is_fixed(run) {
@@ -144,7 +152,8 @@ impl Series {
         self.archive.fork(run, &mut random).unwrap_or_else(|| Origin::fresh(run))
     }
 
-    /// Runs `origin`, counts it and learns from it. Returns what it violates.
+    /// Executes the run `origin`, counts its work and adds its steps to the archive. Returns its
+    /// violation, if any.
     fn execute(&mut self, checker: &Checker, origin: &Origin) -> Option<Violation> {
         let (case, swarm) = Swarm::draw(checker, origin);
         let stable = swarm.stable();
@@ -164,13 +173,15 @@ impl Series {
         let changes_words = swarm.changes_words();
         let Outcome { run, mut violation, is_judged } =
             checker.observe(&case, Some(swarm.into_factory()), goes_on);
-        // A changed word may have been the kind of its message, which then lacks the fields of its
-        // new kind. The model promises programs that this does not happen.
+        // Excuse an error if liars replaced strings: the string may have been a message's kind, so
+        // the message lacks the fields of its new kind. The model promises programs that this never
+        // happens.
         let excused = violation.take_if(|it| changes_words && it.reason == ViolationReason::Error);
         self.unjudged += u32::from(!is_judged || excused.is_some());
         self.tried += 1;
         self.work += work(&*run);
-        // The forks of a fixed run would have no faulty nodes to choose.
+        // Do not fork from a run with fixed faults, because it has no faulty nodes for a fork to
+        // use.
         if !checker.is_fixed(origin.first) {
             self.archive.remember(origin, sightings);
         }

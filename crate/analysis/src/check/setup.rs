@@ -1,4 +1,5 @@
-//! Reads what is to be checked, and measures how long the algorithm takes.
+//! Sets up a check: reads the scenario and its fault model, and measures how long the algorithm
+//! takes, so that delays and the deadline can be scaled to it.
 
 use super::unjudged::{EVENTS_MAX, is_out_of_budget};
 use super::vocabulary::Vocabulary;
@@ -20,18 +21,20 @@ use std::sync::Arc;
 
 /// How many runs without faults are measured.
 const SAMPLES: u32 = 9;
-/// So many of the first nodes, and the last one, are each crashed in a further run.
+/// To measure recovery from a crash, each of the first this many nodes, and the last node, is
+/// crashed in one extra run.
 const CRASHED_MAX: NodeId = 4;
-/// The deadline is at least so many usual times of a run. The [grace](bivouac_programs::grace) after
-/// termination is then one usual time.
+/// The minimum deadline, as a multiple of a run's usual duration. The
+/// [grace](bivouac_programs::grace) period after termination is then one usual duration.
 pub(super) const DEADLINE_USUAL: Tick = 100;
-/// The deadline is at least so many times the slowest run, which has waited for a time-out already.
+/// The minimum deadline, as a multiple of the slowest measured run, which already includes a
+/// timeout.
 pub(super) const DEADLINE_SLOWEST: Tick = 10;
-/// While runs are measured, the deadline is at least so many of the longest timer. A time-out may be
-/// counted in many short timers.
+/// The minimum deadline during measurement, as a multiple of the longest timer. A program may count
+/// many short timers to make one timeout.
 const MEASURING_TIMERS: Tick = 400;
-/// The latest deadline that the checker sets. Its delays can last as long, so no program outwaits
-/// them.
+/// The latest deadline that the checker sets. The checker's delays can last just as long, so no
+/// program can wait them out.
 const DEADLINE_MAX: Tick = TICKS_MAX / 2;
 
 type Errors = Vec<InputError>;
@@ -39,15 +42,18 @@ type Errors = Vec<InputError>;
 /// The times by which delays and the deadline are scaled.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Scale {
-    /// The longest timer or the time of a run without faults, whichever is longer.
+    /// The usual duration of a run in ticks: the longest timer or the time of a run without faults,
+    /// whichever is longer.
     pub(super) usual: Tick,
-    /// The longest time until termination, also if a node is crashed from the start. It shows a
-    /// time-out that is counted in many short timers.
+    /// The longest measured time until termination, including runs in which a node is crashed from
+    /// the start. This reveals timeouts that a program counts in many short timers.
     pub(super) slowest: Tick,
     pub(super) has_rounds: bool,
 }
 
-/// A text with the first line of its program. If the algorithm has no key `f`, that key is renamed.
+/// Completes the text of a check. For a program, this adds the settings from its `# bivouac:` line.
+/// For a built-in algorithm without the key `f`, it renames `f` to the algorithm's own key, such as
+/// `m`.
 pub fn complete(registry: &'static Registry, text: &str) -> String {
     let Some(scenario) = Scenario::read(registry, text, Source::File).scenario else {
         return text.into();
@@ -55,7 +61,8 @@ pub fn complete(registry: &'static Registry, text: &str) -> String {
     let algorithm = scenario.protocol.algorithm();
     if algorithm.has_program {
         let pairs = Pairs::of(&crate::plain_text(registry, text));
-        // In the scenario, another program has taken the place of a wrong one.
+        // Prefer the program in the text: if that has an error, `scenario` holds a fallback program
+        // instead.
         let given = pairs.get("py").and_then(unescape);
         let program = given.as_ref().unwrap_or(&scenario.config::<ProgramConfig>().text);
         return pairs.or_first_line(program).to_string();
@@ -71,8 +78,9 @@ fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Erro
     Err(vec![InputError::value(key, &got, allowed)])
 }
 
-/// Built-in algorithms also face their own strategies, in half of the runs. Unlike a schedule,
-/// those lie for ever, and can make blocks.
+/// The values of `strategy` from which each run draws. A built-in algorithm faces its own
+/// strategies in half of the runs, because unlike a schedule they can lie forever and can mine
+/// blocks.
 fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
     let settings = &given.settings;
     let kind = settings.params().find(|param| param.key == "strategy").map(|param| param.kind);
@@ -98,8 +106,8 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
         return refuse(settings, "timing", Allowed::Synchronous);
     }
     settings.forget("until");
-    // `requests=off` in a scenario only keeps the client out of the picture, so the checker drops it.
-    // In a first line or an assignment, it is part of the model.
+    // In a scenario, `requests=off` only hides the client from the picture, so the checker ignores
+    // it. In a program's first line or in an assignment, it is part of the model.
     let is_stated =
         settings.has("properties") || Pairs::of_first_line(&program.text).has("requests");
     if !is_stated {
@@ -116,14 +124,15 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
     Ok(())
 }
 
-/// The keys that set faults, of those that are given.
+/// The keys in `settings` that set specific faults, which the checker wants to choose itself.
 fn given_faults(settings: &Settings) -> impl Iterator<Item = &'static str> {
     let faults =
         settings.params().filter(|param| param.role == Role::Fault || param.key == "faulty");
     faults.map(|param| param.key).filter(|key| settings.has(key))
 }
 
-/// The scenario without faults, in which all is fixed that must not differ between runs.
+/// Derives the base scenario of a check from the `given` one. It has no faults, and pins every
+/// setting that must be the same in all runs.
 fn base(given: &Scenario) -> Result<Scenario, Errors> {
     let mut settings = given.settings.clone();
     if given.has_program() {
@@ -153,7 +162,8 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     let t = ["t", "t_max"].into_iter().chain(tolerance).find_map(|key| settings.int(key));
     settings.put("t_max", ParamValue::Int(t.unwrap_or(0)));
     settings.put("t", ParamValue::Int(t.unwrap_or(0)));
-    // By default the tolerance follows from the number of faulty nodes.
+    // Pin the tolerance now, because its default depends on the number of faulty nodes, which
+    // varies between runs.
     if let Some(key) = tolerance
         && let Some(text) = Scenario::of(given.registry, settings.clone())?.values_by_key().get(key)
     {
@@ -167,10 +177,13 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
 }
 
 impl Checker {
-    /// The checker of a scenario's text. Its `seed` is that of the search.
+    /// Creates the checker for a scenario's text, whose `seed` becomes the seed of the search. This
+    /// already executes a few runs, to measure the algorithm's timing.
     ///
     /// # Errors
-    /// The text is wrong, states no model, sets faults, or has too many messages.
+    ///
+    /// If the text is invalid, states no fault model, sets specific faults, or has too many
+    /// messages.
     pub fn new(registry: &'static Registry, text: &str) -> Result<Self, Errors> {
         let given = Scenario::parse(registry, &complete(registry, text))?;
         let base = base(&given)?;
@@ -212,10 +225,12 @@ impl Checker {
         Ok(checker)
     }
 
-    /// Gives its first runs this schedule, in place of random faults. An empty one changes nothing.
+    /// Makes the first runs use `schedule` instead of random faults. An empty schedule changes
+    /// nothing.
     ///
     /// # Errors
-    /// The schedule cannot be read, or has a fault that the model does not allow.
+    ///
+    /// If the schedule cannot be parsed, or has a fault that the model does not allow.
     pub(crate) fn with_schedule(mut self, schedule: &str) -> Result<Self, Errors> {
         if schedule.is_empty() {
             return Ok(self);
@@ -228,7 +243,7 @@ impl Checker {
         Ok(self)
     }
 
-    /// Rounds it up to a second.
+    /// Sets the deadline of all runs to `ticks`, rounded up to a whole second.
     fn set_deadline(&mut self, ticks: Tick) -> Result<(), Errors> {
         let mut settings = self.base.settings.clone();
         settings
@@ -259,8 +274,9 @@ impl Checker {
         Ok(if counts { now + 1 } else { 0 })
     }
 
-    /// A run without faults, or with a node that never starts. That of a program is stopped at
-    /// termination: timers that go on growing would lengthen the deadline, and with it each other.
+    /// Executes a run for measurement, without faults or with the node `crashed` never starting. A
+    /// program's run is stopped at termination, because timers that keep growing would lengthen the
+    /// deadline, which would in turn let them grow further.
     fn sample(&self, run: u32, crashed: Option<NodeId>) -> Box<dyn ProtocolRun> {
         let schedule =
             Vec::from_iter(crashed.map(|node| ScheduleEntry::At(0, Action::Crash(node))));
@@ -303,8 +319,8 @@ impl Checker {
     }
 }
 
-/// The text that checks the algorithm of a run, with as many faulty nodes as that run has. If it
-/// names them, all others are trusted.
+/// Converts the scenario of a single run into the text of a check with as many faulty nodes. If the
+/// scenario names its faulty nodes, all others are trusted.
 pub(crate) fn of_run(run: &Scenario) -> String {
     let mut settings = run.settings.clone();
     if settings.ids("faulty").is_some() {

@@ -1,4 +1,5 @@
-//! Shrinks a counterexample until no entry can go (delta debugging; Zeller, Hildebrandt 2002).
+//! Shrinks a counterexample until no schedule entry can be removed (delta debugging; Zeller,
+//! Hildebrandt 2002).
 
 use super::{Case, Checker};
 use bivouac_protocol::violation::Violation;
@@ -6,20 +7,23 @@ use bivouac_scenario::params::TICKS_MAX;
 use bivouac_sim::schedule::{MessageFault, ScheduleEntry, Selector, Which};
 use std::ops::Range;
 
-/// Fewer entries on a link are not joined, because each says more by itself.
+/// The minimum number of entries on one link that are merged into a single entry. Fewer are more
+/// informative when left separate.
 const JOINED_MIN: usize = 3;
 
 /// A way to make a case simpler.
 #[derive(Clone, Debug)]
 enum Reduction {
     Entries(Range<usize>),
-    /// The entry at this index takes the place of all on its link, and lasts until the violation.
+    /// Replace all entries on a link with the one at this index, extended to every message until
+    /// the violation.
     Link(usize),
-    /// These of the further receivers of the crash within a broadcast at this index.
+    /// Remove this range of the receivers that a crash during a broadcast still reaches, in the
+    /// entry at this index.
     Receivers(usize, Range<usize>),
-    /// The Byzantine node at this index is honest.
+    /// Make the Byzantine node at this index honest.
     Liar(usize),
-    /// Byzantine nodes do only what the schedule says.
+    /// Drop the built-in strategy, so that Byzantine nodes only do what the schedule says.
     Strategy,
 }
 
@@ -28,14 +32,14 @@ enum Reduction {
 pub struct Shrinker {
     case: Case,
     violation: Violation,
-    /// What is left of this pass. The next one is the last.
+    /// The reductions that are left to try in this pass. They are taken from the end.
     open: Vec<Reduction>,
     /// Whether this pass has made the case simpler.
     has_shrunk: bool,
 }
 
 impl Shrinker {
-    /// `None` if the case violates nothing.
+    /// Starts shrinking `case`. Returns `None` if the case violates no property.
     pub fn new(checker: &Checker, case: Case) -> Option<Self> {
         let violation = checker.violation(&case)?;
         Some(Self { case, violation, open: Vec::new(), has_shrunk: true })
@@ -46,7 +50,8 @@ impl Shrinker {
         &self.case
     }
 
-    /// Tries at most so many runs. Says whether the case is minimal.
+    /// Tries at most `runs` reductions, each with one run. Returns `true` once the case cannot be
+    /// shrunk further.
     pub fn advance(&mut self, checker: &Checker, runs: u32) -> bool {
         for _ in 0..runs {
             if self.open.is_empty() && std::mem::take(&mut self.has_shrunk) {
@@ -63,7 +68,8 @@ impl Shrinker {
         false
     }
 
-    /// Long ranges are tried first, and of one length the later ones.
+    /// Lists the reductions of one pass in reverse order of trial. Long ranges of entries are tried
+    /// first and, among equally long ones, the later ranges.
     fn pass(&self) -> Vec<Reduction> {
         let length = self.case.schedule.len();
         let mut all: Vec<_> = (0..self.case.byzantine.len()).map(Reduction::Liar).collect();
@@ -82,7 +88,8 @@ impl Shrinker {
         all
     }
 
-    /// `None` if it does not apply, perhaps because the case has shrunk meanwhile.
+    /// Applies `reduction` to a copy of the case. Returns `None` if it does not apply, perhaps
+    /// because the case has shrunk meanwhile.
     fn reduced(&self, reduction: Reduction) -> Option<Case> {
         let mut case = self.case.clone();
         let schedule = &mut case.schedule;

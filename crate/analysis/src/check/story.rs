@@ -1,5 +1,6 @@
-//! The story of a counterexample: the steps that are nearest to the violation in the chain of its
-//! [`causes`], and all its [`faults`]. Sentences are codes with parameters.
+//! Builds the "story" of a counterexample: a short list of steps that explains it to the user. The
+//! story has the steps that are closest to the violation in the chain of [`causes`], and all
+//! [`faults`]. Each step is a translation code with parameters.
 
 mod causes;
 mod faults;
@@ -21,12 +22,13 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use text::{MessageText, joined, message_in, name};
 
-/// The most steps of a story, without the violation and the faults that these do not mention.
+/// The maximum number of steps in a story, not counting the violation and faults that no step
+/// mentions.
 const STEPS_MAX: usize = 14;
-/// The most steps that are folded.
+/// The maximum number of less important steps that are kept in the collapsed part of a story.
 const FOLDED_MAX: usize = 100;
-/// The distances of the last fault on a message that no step receives. It seldom explains why safety
-/// is violated, but often why nodes wait.
+/// The causal distance given to the last fault on a message that no step receives. Such a fault
+/// rarely explains a safety violation, but often explains why nodes wait.
 const FAULT_IF_UNSAFE: u32 = 1_000;
 const FAULT_IF_WAITING: u32 = 4;
 
@@ -39,29 +41,30 @@ const FAULTS: [(EventKind, &str); 5] = [
     (EventKind::INJECT, "inject"),
 ];
 
-/// A sentence about a counterexample.
+/// One step in the explanation of a counterexample, as a translation code with parameters.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StoryStep {
-    /// The code of the sentence.
+    /// The code that selects the translation, such as `receive` or `crash`.
     pub code: &'static str,
-    /// Its event in the trace, if it has one.
+    /// The index of the step's event in the trace, if it has one.
     pub event: Option<u32>,
-    /// Its time.
+    /// The tick of the step, serialized in milliseconds.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub tick: Tick,
     /// The node that acts or sends.
     pub node: NodeId,
-    /// The receiver of its message, or the sender of the message that it receives.
+    /// The other node: the receiver of a message that `node` sends, or the sender of one that it
+    /// receives.
     pub peer: Option<NodeId>,
     /// Whether `node` is a `node` or a `client`.
     pub node_kind: &'static str,
-    /// The same for `peer`.
+    /// Whether `peer` is a `node` or a `client`. Empty if there is no peer.
     pub peer_kind: &'static str,
-    /// That message, such as `accept(a, ballot=3)`.
+    /// The message that is sent or received, shortened for display, such as `accept(a, ballot=3)`.
     pub message: String,
-    /// That message with nothing left out, to compare it with those of other steps.
+    /// The unshortened text of the message, for comparison with the messages of other steps.
     #[serde(skip)]
     whole_message: String,
     /// The round in which the message arrives, counted from 1. It is 0 unless the program has
@@ -69,11 +72,12 @@ pub struct StoryStep {
     pub round: Round,
     /// The decision, the timer, the command, the round, the inputs, the strategy or some nodes.
     pub value: String,
-    /// The code of the fault on the message that it receives, or empty.
+    /// The code of the fault that hit the received message, or empty.
     pub fault: &'static str,
-    /// How many faults it tells, if its code is `many`. Then `fault` is their code.
+    /// If `code` is `many`, the number of faults that this step summarises. `fault` is then their
+    /// code.
     pub count: u32,
-    /// What it changes, such as `term 3 → 4`.
+    /// The changes that the step makes to variables, such as `term 3 → 4`.
     pub changes: Vec<String>,
     /// The lines of the program that make these changes.
     pub lines: Vec<u32>,
@@ -88,11 +92,11 @@ impl StoryStep {
     }
 }
 
-/// A step that may be told.
+/// A step that may be included in the story.
 struct Candidate {
-    /// How far it is from the violation.
+    /// The causal distance from the violation. The closest steps are included.
     distance: u32,
-    /// How many events of the trace have happened when it is over.
+    /// The number of trace events up to the end of this step, which orders the steps.
     place: u32,
     step: StoryStep,
 }
@@ -104,10 +108,11 @@ impl Candidate {
     }
 }
 
-/// The steps that are told, and those that are folded. Both are in the order of time.
+/// Builds the story of a counterexample as `[main steps, collapsed steps]`, each in chronological
+/// order.
 pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<StoryStep>; 2] {
     let mut all = candidates(run, violation);
-    // Of equally near steps, the later ones are told.
+    // Among steps at the same distance, prefer the later ones.
     all.sort_by_key(|it| (it.distance, Reverse(it.place)));
     all.truncate(STEPS_MAX + FOLDED_MAX);
     let opening = opening(run, case);
@@ -123,19 +128,21 @@ pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<Story
     steps
 }
 
-/// Clients have the ids after those of the nodes.
+/// Fills in whether the step's `node` and `peer` are nodes or clients. Clients have the ids from
+/// `n` on.
 fn with_kinds(run: &Run, step: StoryStep) -> StoryStep {
     let kind = |id| if id < run.scenario().n { "node" } else { "client" };
     StoryStep { node_kind: kind(step.node), peer_kind: step.peer.map_or("", kind), ..step }
 }
 
 fn by_time(mut all: Vec<Candidate>) -> impl Iterator<Item = StoryStep> {
-    // A crash within a handler is told after that handler.
+    // A crash within a handler is listed after that handler.
     all.sort_by_key(|it| (it.step.tick, it.place, it.step.code.starts_with("crash")));
     all.into_iter().map(|it| it.step)
 }
 
-/// The nearest handlers, the faults on other messages, and the outline.
+/// All candidate steps for the story: the handlers closest to the violation, the faults on other
+/// messages, and the steps that are always shown.
 fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
     let mut steps = causes::steps(run, violation);
     let mut faults = faults_on_messages(run);
@@ -145,7 +152,7 @@ fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
     let explains = violation.is_liveness() || steps.is_empty();
     let nearest = if explains { FAULT_IF_WAITING } else { FAULT_IF_UNSAFE };
     let faults = faults.into_values().rev().filter_map(|(code, event)| of_fault(run, code, event));
-    // Of equal faults on equal messages, the last one stands for all.
+    // If the same fault hits several equal messages, keep only the last one.
     let mut told = BTreeSet::new();
     let faults = faults.filter(|it| told.insert((it.code, it.node, it.peer, it.message.clone())));
     let mut all: Vec<_> = outline(run, violation).map(|it| Candidate::at_event(0, it)).collect();
@@ -170,7 +177,7 @@ fn faults_on_messages(run: &Run) -> BTreeMap<u32, (&'static str, usize)> {
     (0..events.kind.len()).filter_map(fault).collect()
 }
 
-/// The inputs, and the Byzantine nodes.
+/// The opening steps of a story, which state the inputs and the Byzantine nodes.
 fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     let scenario = run.scenario();
     let order = generals::config(scenario).map(|om| om.order);
@@ -199,8 +206,8 @@ fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     steps
 }
 
-/// What is always told: the crashes from which no node recovers, and a node that waits. A built-in
-/// algorithm has no handlers to tell, so its decisions stand alone.
+/// The steps that every story includes: final crashes, and a node that is left waiting. A built-in
+/// algorithm has no handlers to show, so its decisions are included as steps too.
 fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> {
     let (trace, events) = (run.trace(), run.trace().events());
     let crashes = run.faults().outcomes().filter_map(|(entry, outcome)| {
@@ -214,7 +221,8 @@ fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> 
         Some(StoryStep {
             peer: Some(id.to),
             value: joined(reached.iter()),
-            // A property in Python may count on the order of the lines of a handler.
+            // Explain the crash model here, because a Python property may depend on the order of
+            // lines in a handler.
             ending: if is_in_python(&violation.property) { "model" } else { "" },
             ..of_event(run, code, event)
         })
@@ -250,7 +258,8 @@ fn of_event(run: &Run, code: &'static str, event: usize) -> StoryStep {
     StoryStep { code, event: Some(event as u32), tick, node, ..StoryStep::default() }
 }
 
-/// A fault on a message that no step receives. In a program it matters only if that is missing.
+/// The step for a fault on a message that no shown handler receives. For a program, this is only
+/// included if the fault kept the message from arriving.
 fn of_fault(run: &Run, code: &'static str, event: usize) -> Option<StoryStep> {
     let message = run.trace().events().message[event];
     let outcome = *run.trace().messages().outcome.get(message as usize)?;

@@ -1,5 +1,6 @@
-//! A random run: its inputs, its faulty nodes, and the source of its faults. The source crashes nodes
-//! itself, and asks the current [`Period`] for all other faults.
+//! Generates one random run: its inputs, its faulty nodes, and the [`Swarm`] that supplies its
+//! faults to the engine. The swarm chooses crashes itself, and asks the current [`Period`] for all
+//! other faults.
 
 use super::period::{Period, TimedCrash, is_unreliable};
 use super::random::{Random, Stream};
@@ -14,43 +15,52 @@ use bivouac_sim::{NodeId, Tick, Value};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// After so many entries a run gets no more faults.
+/// The maximum number of schedule entries that a random run gets.
 const ENTRIES_MAX: usize = 2_000;
-/// The same for slow algorithms, because shrinking takes several runs for each entry.
+/// Replaces `ENTRIES_MAX` for slow algorithms, because shrinking takes several runs per entry.
 const SLOW_ENTRIES_MAX: usize = 100;
 /// The seed of a run is less than this, so that it is short in a link.
 const SEEDS: u64 = 1_000_000_000;
 
-/// How often all inputs are equal. Only then can most kinds of validity be violated.
+/// The probability (%) that all inputs are equal. Most kinds of validity can only be violated then.
 const UNANIMOUS_PERCENT: u64 = 20;
-/// How often all other runs of `problem=commit` vote to commit. Otherwise only one decision is valid.
+/// With `problem=commit`, the probability (%) that a remaining run has only votes to commit. With
+/// any other inputs, only one decision is valid.
 const ALL_COMMIT_PERCENT: u64 = 50;
-/// That an input is drawn by itself. With 0, just one node differs, and its value is easily lost.
+/// Possible probabilities (%) that each input is drawn independently. With 0, just one node
+/// differs, and its value is easily lost.
 const INDEPENDENT_INPUT: [u64; 3] = [0, 100, 100];
 
-/// How often a run has as many faulty nodes as the model allows. Few bugs need fewer.
+/// The probability (%) that a run has as many faulty nodes as the model allows. Few bugs need
+/// fewer.
 const MOST_FAULTY_PERCENT: u64 = 85;
-/// How often a run with rounds has a [chain](Swarm::chain). Independent crashes seldom form one.
+/// The probability (%) that a run with rounds has a [chain](Swarm::chain) of crashes. Independent
+/// crashes rarely form one.
 const CHAIN_PERCENT: u64 = 10;
-/// How often faulty nodes never start. Others then wait for ever, if they wait for too many.
+/// The probability (%) of a run in which faulty nodes never start. It catches programs that wait
+/// for too many nodes.
 const ABSENT_RUNS_PERCENT: u64 = 8;
-/// That a faulty node of such a run is among them. The rest can still fail later.
+/// In a run with absent nodes, the probability (%) that each faulty node is absent. The others can
+/// still fail later.
 const ABSENT_PERCENT: u64 = 75;
-/// How often the faulty nodes of `problem=custom` crash at fixed ticks. A property such as "there is
-/// a leader" must also survive a crash when no handler runs.
+/// With `problem=custom`, the probability (%) that faulty nodes crash at fixed ticks. A property
+/// such as "there is a leader" must also survive a crash while no handler runs.
 const QUIET_CRASH_PERCENT: u64 = 30;
 /// The probability that a crash comes at a random time before an unreliable network stabilises. A
 /// crash that is tied to a message comes early, before a partition has set the nodes apart.
 const TIMED_CRASH_PERCENT: u64 = 30;
-/// That a node still gets a broadcast in which the sender crashes: none does, or a random half.
+/// Possible probabilities (%) that each receiver still gets a broadcast during which the sender
+/// crashes: no receiver, or a random half.
 const REACHED: [u64; 2] = [0, 50];
-/// A crash after a handler is so many times rarer than one at a message. It hides less from the others.
+/// A crash after a handler is this many times rarer than a crash during a send, because it hides
+/// less from the other nodes.
 const HANDLER_CRASH_DIVISOR: u64 = 5;
 
-/// In [`Swarm::up_from`], a node that stays down.
+/// The value in [`Swarm::up_from`] for a node that has crashed for good.
 const NEVER: Tick = Tick::MAX;
 
-/// The seed and the inputs of a run. Unanimous inputs come first.
+/// Draws the seed and inputs of the run numbered `run`, without any faults. The first runs have
+/// unanimous inputs, one run per value.
 pub(super) fn without_faults(checker: &Checker, run: u32) -> Case {
     let base = &checker.base;
     let mut random = Random::of_run(base.seed, run, Stream::Inputs);
@@ -91,9 +101,10 @@ pub(super) struct Swarm {
     period: Period,
     /// The periods of the forks that have not begun.
     later: VecDeque<Period>,
-    /// The nodes and the clients together.
+    /// The number of nodes plus clients.
     members: u32,
-    /// For each faulty node, from when it can crash. That is 0 if it has not crashed yet.
+    /// For each faulty node, the tick from which it can crash again, or 0 if it has not crashed
+    /// yet.
     up_from: BTreeMap<NodeId, Tick>,
     /// If not empty: one of these nodes crashes in each round, and reaches only the next one, as in
     /// the proof that consensus takes t + 1 rounds. The last one does not crash.
@@ -102,7 +113,8 @@ pub(super) struct Swarm {
 }
 
 impl Swarm {
-    /// The start of a run, and the source of its further faults.
+    /// Draws the case with which the run `origin` starts, and the source that supplies its further
+    /// faults.
     pub(super) fn draw(checker: &Checker, origin: &Origin) -> (Case, Self) {
         let base = &checker.base;
         let model = checker.model();
@@ -142,7 +154,8 @@ impl Swarm {
         (case, swarm)
     }
 
-    /// Perhaps gives the `faulty` nodes a pattern of crashes. Returns the entries that are known now.
+    /// Randomly chooses a pattern of crashes for the `faulty` nodes, or none. Returns the schedule
+    /// entries that are known before the run starts.
     fn plan_crashes(
         &mut self,
         checker: &Checker,
@@ -172,7 +185,7 @@ impl Swarm {
         crashes.into_iter().map(entry).collect()
     }
 
-    /// What gives each run of the engine its own copy of this source.
+    /// Wraps this source in a factory that gives each engine run its own copy.
     pub(super) fn into_factory(self) -> SourceFactory {
         SourceFactory(Arc::new(move || Box::new(self.clone())))
     }
@@ -182,17 +195,19 @@ impl Swarm {
         self.later.back().unwrap_or(&self.period).stable
     }
 
-    /// Whether a timer may fire early in any of its periods.
+    /// Whether a timer may fire early in any period of this run.
     pub(super) fn has_early_timers(&self) -> bool {
         self.period.has_early_timers() || self.later.iter().any(Period::has_early_timers)
     }
 
-    /// Whether its liars may say other [words](Checker::words) in any of its periods.
+    /// Whether liars may substitute other strings of the program ([words](Checker::words)) in any
+    /// period of this run.
     pub(super) fn changes_words(&self) -> bool {
         self.later.iter().chain([&self.period]).any(|period| period.liars.changes_words())
     }
 
-    /// Begins the periods that are due at `now`. Then draws entries, unless there are too many.
+    /// Switches to the period that is current at `now`, then calls `draw` for new entries unless
+    /// the run has reached its limit of entries.
     fn limited(
         &mut self,
         now: Tick,
@@ -209,7 +224,7 @@ impl Swarm {
         entries
     }
 
-    /// The suspects of the period take the place of the faulty nodes that have not crashed yet.
+    /// Replaces the faulty nodes that have not crashed yet with the current period's `suspects`.
     fn choose_faulty_again(&mut self) {
         if self.period.suspects.is_empty() {
             return;
@@ -227,7 +242,8 @@ impl Swarm {
         now < self.period.stable && self.up_from.get(&node).is_some_and(|&tick| tick <= now)
     }
 
-    /// If the sender of `message` crashes at it: the nodes that still get the rest of its messages.
+    /// Randomly decides whether the sender of `message` crashes while sending it. If so, returns
+    /// the nodes that still get the rest of the broadcast.
     fn crash_at(&mut self, message: &Outgoing) -> Option<Vec<NodeId>> {
         let sender = message.id.from;
         if !self.may_crash(message.now, sender) {
@@ -271,8 +287,9 @@ impl Swarm {
         entries
     }
 
-    /// The crashes after a handler of `node`. A node that restarts crashes only between handlers.
-    /// Within one, the engine does not know what it has written to its disk so far.
+    /// Draws the crashes that follow a handler of `node`. A node that will restart only crashes
+    /// between handlers, because within one the engine does not know what the node has written to
+    /// its disk.
     fn node_faults(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry> {
         if let Some(crash) = self.period.timed_crash.take_if(|crash| crash.tick <= now) {
             let mut up: Vec<NodeId> = self.up_from.keys().copied().collect();

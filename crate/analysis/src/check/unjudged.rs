@@ -1,5 +1,6 @@
-//! The runs that say nothing about a program, because of what the checker has chosen for them. They
-//! are counted, but are neither a counterexample nor evidence.
+//! Recognises "unjudged" runs, which say nothing about a program because of what the checker chose
+//! for them, such as an excessive length. They are counted, but are neither a counterexample nor
+//! evidence of correctness.
 
 use super::Checker;
 use bivouac_interpreter::Problem;
@@ -14,14 +15,16 @@ use bivouac_sim::network::topology;
 /// so the step budget alone does not bound a run. The story of a longer one would need too much memory.
 pub(super) const EVENTS_MAX: u32 = 150_000;
 
-/// A run that uses up its budget within this many usual run times has done so by itself, as in a
-/// storm of messages. Any program that never rests uses it up if the checker lets it run for longer.
+/// A program that exhausts its budget within this many usual run durations is to blame for it, as
+/// in a message storm. Later it is not, because any program that never rests exhausts its budget
+/// eventually.
 const OWN_LENGTH: Tick = 12;
 
-/// With fewer steps for each event, the events are those of clients that wait for a program.
+/// The minimum interpreter steps per event for a run to count as a message storm. With fewer, the
+/// events come from clients that wait for the program.
 const STORM_STEPS_PER_EVENT: u64 = 20;
 
-/// Whether a run has used up its steps or its memory.
+/// Whether `violation` is the error that a run used up its steps or its memory.
 pub(super) fn is_out_of_budget(violation: &Violation) -> bool {
     violation.error.as_ref().and_then(problem_of).is_some_and(|problem| {
         matches!(
@@ -39,7 +42,8 @@ impl Checker {
             && run.steps() >= STORM_STEPS_PER_EVENT * u64::from(events)
     }
 
-    /// Whether the result of `run` counts. `violation` is what its monitor has found.
+    /// Whether the result of `run` counts, as opposed to being unjudged. `violation` is what the
+    /// monitor found.
     pub(super) fn judges(
         &self,
         scenario: &Scenario,

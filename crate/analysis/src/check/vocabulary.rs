@@ -1,5 +1,5 @@
-//! Messages that a program sends in runs without faults. A liar knows the program, so it can also
-//! send what honest nodes would send only with other inputs.
+//! Collects the messages that a program sends in runs without faults. A Byzantine node knows the
+//! program, so it can also send messages that honest nodes would only send with other inputs.
 
 use bivouac_interpreter::Data;
 use bivouac_programs::MessageContent;
@@ -12,17 +12,17 @@ use std::sync::{Arc, Mutex};
 const NEW_MAX: usize = 8;
 const NO_PANIC: &str = "no code panics while it holds the lock";
 
-/// The different messages of some runs, in the order in which they were first sent. As a source it
-/// causes no fault.
+/// The distinct messages of some runs, in the order in which they were first sent. It implements
+/// [`FaultSource`] only to listen, and causes no faults.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Vocabulary {
     known: Arc<Mutex<Vec<MessageContent>>>,
-    /// How many of them this copy has added.
+    /// The number of messages that this clone has added to the shared list.
     added: usize,
 }
 
 impl Vocabulary {
-    /// A source that adds the messages of its run.
+    /// Creates a fault source that adds the messages of its run to this vocabulary.
     pub(super) fn listener(&self) -> SourceFactory {
         let shared = self.clone();
         SourceFactory(Arc::new(move || Box::new(shared.clone())))
@@ -37,7 +37,7 @@ impl FaultSource for Vocabulary {
     fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
         let mut known = self.known.lock().expect(NO_PANIC);
         let is_signed = |data: &Data| data.any(&|part| matches!(part, Data::Record(..)));
-        // The signatures of one run are forgeries in another.
+        // Skip signed messages, because signatures from one run would be forgeries in another.
         if self.added < NEW_MAX
             && let Some(content) = MessageContent::of(message.message)
             && content.signers.is_empty()

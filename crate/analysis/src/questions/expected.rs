@@ -1,31 +1,31 @@
-//! The answer that a question expects. One that its subject cannot have is refused, because the
-//! question would be answered with no for ever.
+//! Parses the expected answer after `is` in a question. An answer that the subject can never have
+//! is rejected, because the question would always be answered with no.
 
 use super::{ERROR, NONE};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::Verdict;
 use bivouac_scenario::{Allowed, InputError};
 
-/// What follows `is`.
+/// The expected answer of a question, which follows the word `is`.
 pub(super) enum Expected {
     Exactly(String),
     AtLeast(f64),
     AtMost(f64),
-    /// Than without the changes.
+    /// The number must be less than it is without the question's changes.
     Less,
 }
 
 /// The answers that a subject can have, beside `error`.
 pub(super) enum Answers {
     Words(Vec<String>),
-    /// Whole numbers from 0, perhaps with a greatest one.
+    /// Integers from 0, with an optional maximum.
     Numbers(Option<u32>),
     /// A program may decide whatever it computes.
     Any,
 }
 
 impl Answers {
-    /// Those of a valid subject.
+    /// The possible answers to `subject`, which must be valid for `scenario`.
     pub(super) fn of(subject: &str, scenario: &Scenario) -> Self {
         let words = |words: &[&str]| Self::Words(words.iter().map(ToString::to_string).collect());
         match subject.split(' ').next() {
@@ -44,7 +44,7 @@ impl Answers {
         }
     }
 
-    /// Reads what follows `is`.
+    /// Parses `text`, the part of a question after `is`, as an exact answer or a comparison.
     pub(super) fn expected(&self, text: &str) -> Result<Expected, Vec<InputError>> {
         let is_ordered = !matches!(self, Self::Words(_));
         let bound = |text: &str| self.number(text);
@@ -58,7 +58,7 @@ impl Answers {
         expected.ok_or_else(|| self.refusal(text, if is_ordered { comparisons } else { &[] }))
     }
 
-    /// Reads one answer.
+    /// Validates `text` as one of the possible answers.
     pub(super) fn exactly(&self, text: &str) -> Result<String, Vec<InputError>> {
         let answer = match self {
             _ if text == ERROR => Some(text.into()),
@@ -71,7 +71,7 @@ impl Answers {
         answer.ok_or_else(|| self.refusal(text, &[]))
     }
 
-    /// A number between the least answer and the greatest.
+    /// Parses `text` as a number within the range of possible answers.
     fn number(&self, text: &str) -> Option<f64> {
         number(text).filter(|&number| match self {
             Self::Words(_) => false,

@@ -1,4 +1,5 @@
-//! Facts about one run, and how often they hold in many runs.
+//! Answers questions about "facts" of runs (a verdict, a count or a measure), for one run or as
+//! statistics over many.
 
 use super::expected::Answers;
 use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, no_question};
@@ -10,10 +11,11 @@ use bivouac_protocol::{Scenario, rounding};
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::trace::Record;
 
-/// The most runs that one question may take.
+/// The maximum number of runs that one question may ask for.
 const RUNS_MAX: u64 = 2000;
 
-/// A fact about the run of a text: a property's verdict, `rounds`, `messages` or a measure.
+/// Runs the scenario `text` and returns the fact `name`: a property's verdict, `rounds`, `messages`
+/// or a measure.
 pub(super) fn of_run(
     registry: &'static Registry,
     name: &str,
@@ -43,8 +45,8 @@ fn unknown(result: &RunResult, got: &str) -> Vec<InputError> {
     )]
 }
 
-/// In how many of 100 runs a fact is as given: `200 runs where agreement=held`. The run that is
-/// shown is the first of these; if there is none, the first run.
+/// Answers `percent of 200 runs where agreement=held`, given the part after `percent of`. The
+/// answer's scenario is the first matching run or, if there is none, the first run.
 pub(super) fn percent(
     registry: &'static Registry,
     question: &str,
@@ -63,7 +65,8 @@ pub(super) fn percent(
     Ok(runs.into_answer(percent, shown.unwrap_or(0)))
 }
 
-/// The greatest number in some runs, and the first run that has it: `rounds in 500 runs`.
+/// Answers `greatest rounds in 500 runs`, given the part after `greatest`. The answer's scenario is
+/// the first run with that maximum.
 pub(super) fn greatest(
     registry: &'static Registry,
     question: &str,
@@ -76,7 +79,8 @@ pub(super) fn greatest(
     Ok(runs.into_answer(most, shown.unwrap_or(0)))
 }
 
-/// The mean number in some runs, rounded, and the run that is nearest to it.
+/// Answers `mean rounds in 500 runs` with the rounded mean. The answer's scenario is the run
+/// closest to the mean.
 pub(super) fn mean(
     registry: &'static Registry,
     question: &str,
@@ -90,7 +94,8 @@ pub(super) fn mean(
     Ok(runs.into_answer(mean, shown.unwrap_or(0)))
 }
 
-/// Some runs and a number of each, 0 where there is an error: `rounds in 500 runs`.
+/// Parses a text such as `rounds in 500 runs`, executes the runs, and returns the number from each.
+/// A run with an error counts as 0.
 fn numbers(
     registry: &'static Registry,
     statistic: &'static str,
@@ -108,7 +113,8 @@ fn numbers(
     Ok((runs, numbers.ok_or_else(|| no_question(name))?))
 }
 
-/// The seed and the value of each run. Those that lack the fact are left out; at least one remains.
+/// Executes `runs` runs and returns the seed and the value of the fact `name` for each. Runs
+/// without that fact are left out, and it is an error if none remains.
 fn sample(
     registry: &'static Registry,
     name: &str,
@@ -117,7 +123,7 @@ fn sample(
 ) -> Result<Vec<(String, String)>, Vec<InputError>> {
     let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
     let indices = 0..runs.ok_or_else(|| no_question(name))?;
-    // The first run finds out what is wrong with the text or with the name.
+    // Do one plain run first, to report errors in the scenario or in the fact's name.
     of_run(registry, name, text)?;
     let runs = sample_by(registry, text, indices, |result| fact(registry, result, name));
     if runs.is_empty() { Err(no_question(name)) } else { Ok(runs) }
@@ -128,13 +134,15 @@ impl RunSet {
         format!("{}&seed={}", self.scenario, self.seeds[index])
     }
 
-    /// The first run that is marked, or the first that is not.
+    /// The scenario of the first run that has the marked value or, if `marked` is `false`, that
+    /// does not.
     pub(super) fn example(&self, marked: bool) -> Option<String> {
         let is_wanted = |value: &String| (Some(value) == self.marked.as_ref()) == marked;
         self.values.iter().position(is_wanted).map(|index| self.run(index))
     }
 
-    /// The answer with the run that shows it, unless the fact of one of the runs is `error`.
+    /// Builds the answer, with the run at index `shown` as its example. If any run had an error,
+    /// the answer is `error` with that run instead.
     fn into_answer(self, answer: u64, shown: usize) -> QuestionAnswer {
         if let Some(failed) = self.values.iter().position(|value| value == ERROR) {
             return QuestionAnswer::new(ERROR, &self.run(failed));

@@ -23,19 +23,19 @@ pub struct Columns<'a> {
     letters: BTreeSet<(&'a str, &'a str)>,
 }
 
-/// How long a run took.
+/// The names of the two numbers that say how long a run took.
 const LENGTHS: [&str; 2] = ["rounds", "messages"];
 
-/// The columns of a share, by the ends of their names: how many runs, how many could be judged, the
-/// share, and its Wilson interval at 95 %.
+/// The suffixes of the five columns for a share: the number of matching runs, the number of judged
+/// runs, the share, and the bounds of its 95 % Wilson interval.
 pub const SHARE: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
-/// The columns of a distribution, by the ends of their names: how many values, their mean, three
-/// quantiles and the greatest.
+/// The suffixes of the six columns for a distribution: the number of values, their mean, three
+/// quantiles and the maximum.
 pub const DISTRIBUTION: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
 
 impl<'a> Columns<'a> {
-    /// Whether [`only`](Self::only) can choose columns of this grid by this name: that of a share
-    /// of one of its properties, `rounds`, `messages` or a measure.
+    /// Whether `name` is valid for [`only`](Self::only) with this grid. It must be a share such as
+    /// `agreement_held`, `rounds`, `messages` or a measure.
     pub fn has(grid: &Grid, name: &str) -> bool {
         LENGTHS.contains(&name)
             || measures(grid.registry).any(|measure| measure.name == name)
@@ -60,7 +60,7 @@ impl<'a> Columns<'a> {
         }
     }
 
-    /// Only the columns with these names.
+    /// Keeps only the shares and distributions that are listed in `names`.
     #[must_use]
     pub fn only(self, names: &'a [String]) -> Self {
         let chosen = |name: &&str| names.iter().any(|other| other == name);
@@ -129,7 +129,8 @@ fn real(number: Option<f64>) -> String {
     number.map(|it| rounding::decimal(it, 6, &[0.0, 1.0])).unwrap_or_default()
 }
 
-/// The table as CSV, reals with at least six places. What does not apply is empty.
+/// Formats the table as CSV. Real numbers have at least six decimal places, and fields that do not
+/// apply are empty.
 pub fn csv(columns: &Columns, rows: &[Row]) -> String {
     let lines = std::iter::once(columns.names()).chain(rows.iter().map(|row| columns.fields(row)));
     lines.map(|fields| fields.join(",") + "\n").collect()

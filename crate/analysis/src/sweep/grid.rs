@@ -12,10 +12,11 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::OnceLock;
 
-/// What is swept.
+/// The definition of a sweep: a base scenario, the axes along which it varies, and the number of
+/// seeds per cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grid {
-    /// The protocols that its cells may name.
+    /// The registry with which the cells' scenarios are parsed.
     pub(crate) registry: &'static Registry,
     /// The scenario, in which each cell replaces the keys that vary.
     scenario: String,
@@ -35,14 +36,15 @@ struct Axis {
     values: Vec<Vec<String>>,
 }
 
-/// One cell: a value for each key that varies.
+/// One cell of a sweep's grid: a combination of one value for each key that varies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// The keys and their values, in the order of the axes.
     pub values: Vec<(String, String)>,
-    /// The scenario, still without the run's own seed.
+    /// The text of the cell's scenario, without a seed.
     text: String,
-    /// It is read when it is first needed, because a grid may have a million cells.
+    /// Facts from the parsed scenario. They are computed lazily, because a grid may have a million
+    /// cells.
     known: OnceLock<Known>,
 }
 
@@ -55,28 +57,29 @@ struct Known {
     own_measures: Vec<Name>,
 }
 
-/// A piece of work: some seeds of one cell.
+/// A unit of work in a sweep: a range of the runs of one cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeedBlock {
-    /// The cell's number.
+    /// The index of the cell in the grid.
     pub cell: usize,
-    /// The numbers of the seeds.
+    /// The run numbers within the cell, from which the seeds are derived.
     pub seeds: Range<u64>,
 }
 
 /// How many seeds a block has.
 const BLOCK: u64 = 64;
-/// The most cells, and the most seeds of one.
+/// The maximum number of cells in a grid, and of seeds per cell.
 const CELLS_MAX: usize = 1_000_000;
 const SEEDS_MAX: u64 = 1_000_000_000;
 const TOO_MANY: Allowed = Allowed::Entries { max: CELLS_MAX };
 
 impl Grid {
-    /// The grid of a scenario, the axes such as `n=4..16`, `strategy=flip,split` or, for keys that
-    /// vary together, `n-t=9-3,4-2`, and a number of seeds.
+    /// Builds a grid from a scenario, its axes and the number of seeds per cell. An axis is a text
+    /// such as `n=4..16` or `strategy=flip,split` or, for keys that vary together, `n-t=9-3,4-2`.
     ///
     /// # Errors
-    /// An axis that is malformed, or too many cells or seeds.
+    ///
+    /// If an axis is malformed, or there are too many cells or seeds.
     pub fn new(
         registry: &'static Registry,
         scenario: &str,
@@ -135,24 +138,25 @@ impl Grid {
         keys
     }
 
-    /// The algorithms that its cells name.
+    /// The names of the algorithms that occur in the grid's cells.
     pub fn algorithms(&self) -> BTreeSet<String> {
         let algorithm = |cell: &Cell| Pairs::of(&cell.text).get("alg").map(String::from);
         self.cells.iter().filter_map(algorithm).collect()
     }
 
-    /// Whether the sweep reports how long each run of this algorithm takes. An evaluator computes
-    /// a result without simulating time, so it cannot.
+    /// Whether the sweep reports the simulated duration of this algorithm's runs. By default it
+    /// does not for fast algorithms, whose results are computed without simulating time.
     pub fn has_duration(&self, algorithm: &Algorithm) -> bool {
         self.needs_duration || algorithm.speed != Speed::Fast
     }
 
-    /// The names of the properties of its cells, each once, in the order of their lists.
+    /// The distinct names of the properties in the grid's cells, in the order of their first
+    /// occurrence.
     pub fn properties(&self) -> impl Iterator<Item = &str> {
         self.names(|known| &known.properties)
     }
 
-    /// The names of the measures that its cells define, each once.
+    /// The distinct names of the measures that the cells' scenarios define themselves.
     pub fn own_measures(&self) -> impl Iterator<Item = &str> {
         self.names(|known| &known.own_measures)
     }
@@ -164,7 +168,7 @@ impl Grid {
         all.map(|name| &**name).filter(move |name| seen.insert(*name))
     }
 
-    /// All the work, in order.
+    /// All blocks of the sweep in order, which together cover every run of every cell.
     pub fn blocks(&self) -> impl Iterator<Item = SeedBlock> + '_ {
         (0..self.block_count()).map(|number| self.block(number))
     }
@@ -174,7 +178,7 @@ impl Grid {
         self.cells.len() as u64 * self.seeds.div_ceil(BLOCK)
     }
 
-    /// The block with this number, below their count.
+    /// The block with the index `number`, which must be less than [`Self::block_count`].
     pub fn block(&self, number: u64) -> SeedBlock {
         let each = self.seeds.div_ceil(BLOCK);
         let start = number % each * BLOCK;
@@ -182,8 +186,8 @@ impl Grid {
         SeedBlock { cell: (number / each) as usize, seeds }
     }
 
-    /// The scenarios of a cell's runs with these numbers; `None` for a run whose text is not valid.
-    /// If the text is valid, it is read only once.
+    /// The scenarios of the runs numbered `seeds` in a cell, with `None` for each invalid one. If
+    /// the cell's text is valid, it is parsed only once.
     pub(crate) fn scenarios(
         &self,
         cell: usize,
@@ -214,8 +218,8 @@ impl Grid {
         cell.known.get().expect("the cell was read")
     }
 
-    /// The scenario of a cell with its own seed, if it is valid. One that is not has properties
-    /// too, because it may be valid with other seeds.
+    /// Parses a cell's scenario with its base seed, and caches its properties. Returns `None` if it
+    /// is invalid, but still caches them, because the scenario may be valid with other seeds.
     fn read(&self, cell: &Cell) -> Option<Scenario> {
         let reading = Scenario::read(self.registry, &self.text_with(&cell.values), Source::File);
         let is_valid = reading.errors.is_empty();
@@ -250,7 +254,7 @@ impl Cell {
     }
 }
 
-/// Reads `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
+/// Parses an axis such as `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
 fn read_axis(text: &str) -> Result<Axis, InputError> {
     let wrong = || InputError::value("vary", text, Allowed::Axis);
     let (keys, values) = text.split_once('=').ok_or_else(wrong)?;
@@ -280,8 +284,8 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
     Ok(Axis { keys, values })
 }
 
-/// Splits a text where no bracket or parenthesis is open; `None` if one is never closed or opened.
-/// Those in a quoted text within them do not count.
+/// Splits `text` at each `separator` outside brackets and parentheses. Returns `None` if they are
+/// unbalanced. Brackets inside a quoted string are ignored.
 fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
     let mut pieces = vec![String::new()];
     let mut depth = 0_usize;
@@ -357,8 +361,8 @@ mod tests {
         assert_eq!((grid.block_count(), grid.block(8)), (9, blocks[8].clone()));
     }
 
-    /// Reads each text, and compares it with the first one with another seed. The seed decides who
-    /// and how many the traitors are, the order, the inputs, and whether a lie is possible.
+    /// Compares the fast reseeding of a scenario with parsing each run's text. The seed decides the
+    /// number and ids of the traitors, the order, the inputs, and whether a lie is possible.
     #[test]
     fn the_scenarios_of_a_cell_are_those_of_its_texts() {
         for text in [
@@ -408,7 +412,7 @@ mod tests {
                 let texts: Vec<String> = (0..3).map(run).collect();
                 let read: Vec<_> =
                     texts.iter().map(|text| Scenario::parse(&REGISTRY, text).ok()).collect();
-                // The order of the two questions must not matter.
+                // The result must not depend on which method of a fresh grid is called first.
                 let again = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
                 assert_eq!(again.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
                 assert_eq!((0..3).map(|i| grid.text(cell, i)).collect::<Vec<_>>(), texts);
@@ -420,7 +424,8 @@ mod tests {
         assert!(invalid > 10 && cells - invalid > 30, "{invalid} of {cells} are invalid");
     }
 
-    /// A cell's text, with the scenario's seed and without.
+    /// A reference implementation of a cell's text, which returns it with and without the
+    /// scenario's seed.
     fn pair_by_pair(scenario: &str, values: &[(String, String)]) -> (String, String) {
         let key = |pair: &&str| pair.split('=').next().unwrap_or_default().to_owned();
         let varied = |pair: &&str| values.iter().any(|(other, _)| *other == key(pair));

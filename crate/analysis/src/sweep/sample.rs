@@ -1,5 +1,6 @@
-//! One fact about many runs of one scenario: its value in each run, and what they come to. The page
-//! shows this for a cell of a sweep, and for a question of a lesson.
+//! Samples one "fact" (a verdict, a count or a measure) over many runs of one scenario, and
+//! summarises the values. The page shows this for a cell of a sweep, and for a question of a
+//! lesson.
 
 use super::grid::Grid;
 use super::table::Share;
@@ -21,15 +22,15 @@ pub(crate) const ERROR: &str = "error";
 pub struct RunSet {
     /// The scenario, without a seed.
     pub scenario: String,
-    /// The seed of each run, in decimal digits. There are none if the scenario is not possible.
+    /// The seed of each run as a decimal string. Empty if the scenario is invalid or too large.
     pub seeds: Vec<String>,
     /// The name of the fact: a property, `all` for all of them, `rounds`, `messages` or a measure.
     pub fact: String,
-    /// Its value in each run: a verdict, a number, a letter or `error`.
+    /// The fact's value in each run: a verdict, a number, a letter or `error`.
     pub values: Vec<String>,
     /// What is asked about the values: `percent`, `greatest` or `mean`.
     pub statistic: &'static str,
-    /// The value that `percent` counts, or the greatest one.
+    /// For `percent`, the value that is counted. For `greatest`, the maximum.
     pub marked: Option<String>,
     /// For `percent`: the runs with that value, among those that are not vacuous.
     pub share: Option<Share>,
@@ -42,7 +43,8 @@ pub struct RunSet {
 }
 
 impl RunSet {
-    /// Sums up runs, each a seed and a value: as the share of `marked`, or else as their mean.
+    /// Summarises `runs`, which are pairs of seed and value: as the share of runs with the value
+    /// `marked`, or else as their mean.
     pub fn new(
         registry: &'static Registry,
         text: &str,
@@ -55,7 +57,8 @@ impl RunSet {
         let judged = values.len() as u64 - count(Verdict::Vacuous.name());
         let numbers: Vec<f64> = values.iter().filter_map(|value| value.parse().ok()).collect();
         let scenario = Scenario::parse(registry, text).ok();
-        // The mean of a measure is the share of the runs with 1 if it is never more than 1.
+        // A formula gives a mean. That is only comparable to a share for Rosenfeld's, whose measure
+        // is 0 or 1.
         let applies = |formula: &Formula| {
             marked.as_ref().is_none_or(|marked| formula.name == "rosenfeld" && marked == "1")
         };
@@ -76,9 +79,10 @@ impl RunSet {
     }
 }
 
-/// The seed and the value of a fact for the runs with these numbers, as a sweep counts them: a run
-/// without the fact is `vacuous`, and the rounds of a run that does not terminate are `open`. So is
-/// the loss of a merchant whose race with the attacker was cut off.
+/// Executes the runs numbered `runs`, and returns the seed and the value of the fact `name` for
+/// each. As in a sweep, a run without the fact is `vacuous`. The value is `open` for the `rounds`
+/// of a run that does not terminate, and for `shipped_lost` if the race with the attacker was cut
+/// off.
 pub fn sample(
     registry: &'static Registry,
     text: &str,
@@ -114,7 +118,8 @@ pub(crate) fn sample_by(
     runs.clone().zip(grid.scenarios(0, runs)).filter_map(run).collect()
 }
 
-/// A grid of one cell. It has a seed for every number, however many runs there are.
+/// Wraps a scenario in a grid with one cell, to derive the same seeds as a sweep would. Any run
+/// number is valid in it.
 fn cell_of(registry: &'static Registry, text: &str) -> Grid {
     Grid::new(registry, text, &[], 1).expect("a grid of one cell")
 }
@@ -143,7 +148,8 @@ pub(crate) fn fact(registry: &'static Registry, result: &RunResult, name: &str) 
     if result.error.is_some() { Some(ERROR.into()) } else { text }
 }
 
-/// After an error, only a violation is known.
+/// The name of `verdict`, or `error` if the run had an error. A violation is reported even after an
+/// error.
 fn value_of(verdict: Verdict, result: &RunResult) -> String {
     let is_known = result.error.is_none() || verdict == Verdict::Violated;
     if is_known { verdict.name() } else { ERROR }.into()
@@ -184,7 +190,7 @@ mod tests {
         let held = |text, fact| set(text, fact, Some("held")).share.map(|it| (it.count, it.of));
         assert_eq!(held("v=2&alg=om&n=3&t=1", "agreement"), Some((5, 5)));
         assert_eq!(held("v=2&alg=om&n=3&t=1", "all"), Some((0, 5)));
-        // A commander who is a traitor need not be obeyed.
+        // If the commander is a traitor, validity demands nothing, so there is no share.
         assert_eq!(held("v=2&alg=om&n=4&faulty=0", "validity"), None);
         assert_eq!(held("v=2&alg=om&n=4&faulty=0", "all"), Some((5, 5)));
     }

@@ -1,4 +1,5 @@
-//! The sums of some runs of one cell. They are whole numbers, so they do not depend on the order.
+//! Accumulates the results of a cell's runs. All sums are integers, so they do not depend on the
+//! order in which runs are added.
 
 use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::run_result::RunResult;
@@ -7,30 +8,30 @@ use std::collections::BTreeMap;
 /// How often each whole number occurred.
 pub(crate) type Histogram = BTreeMap<u64, u64>;
 
-/// Something for each verdict, in the order of [`Verdict::ALL`].
+/// An array with one entry per verdict, in the order of [`Verdict::ALL`].
 type ByVerdict<T> = [T; Verdict::ALL.len()];
 
-/// The sums of some runs.
+/// The accumulated results of some runs of one cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sums {
     /// How many runs there were.
     pub runs: u64,
     /// How many runs were not possible: the scenario is not valid, or too large.
     pub refused: u64,
-    /// In how many of the runs the program or a property had an error. These have verdicts, but no
-    /// rounds, messages or measures.
+    /// The number of runs in which the program or a property had an error. Such runs count towards
+    /// `verdicts`, but not towards rounds, messages or measures.
     pub errors: u64,
-    /// The number of the first of them.
+    /// The run number of the first run with an error.
     pub first_error: Option<u64>,
     /// How many of the runs ended at each limit, by its code.
     pub limits: BTreeMap<String, u64>,
     /// For each property, how many runs had each verdict.
     pub verdicts: BTreeMap<String, ByVerdict<u64>>,
-    /// The rounds of those in which no eventually-property is violated or open.
+    /// The histogram of rounds, over the runs that met all liveness properties.
     pub rounds: Histogram,
-    /// The messages sent.
+    /// The histogram of the number of messages sent.
     pub messages: Histogram,
-    /// Each measure of those that have it.
+    /// For each measure, its histogram over the runs that have it.
     pub measures: BTreeMap<String, Histogram>,
 }
 
@@ -44,7 +45,8 @@ impl Sums {
         sums
     }
 
-    /// Adds the run with this number; `None` stands for one that was not possible.
+    /// Adds the result of the run numbered `index`. `None` means that the run was invalid or too
+    /// large.
     fn add(&mut self, index: u64, result: Option<&RunResult>) {
         let Some(result) = result else {
             self.refused += 1;
@@ -101,8 +103,8 @@ fn numbers(result: &RunResult) -> impl Iterator<Item = (&str, u64)> {
     all.filter(move |_| result.error.is_none())
 }
 
-/// The entry with this name. The name is copied only if the entry is new, because few names are
-/// used very often.
+/// Returns the entry for `name`, inserting a default if needed. Unlike `BTreeMap::entry`, this
+/// allocates the key only for a new entry, which matters because few names are used very often.
 fn entry<'a, V: Default>(map: &'a mut BTreeMap<String, V>, name: &str) -> &'a mut V {
     if !map.contains_key(name) {
         map.insert(name.into(), V::default());

@@ -8,7 +8,7 @@ use bivouac_protocol::report::Measure;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// One cell of the grid, summed up.
+/// One row of a sweep's table: the summary of all runs of one cell.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Row {
     /// The keys that vary, with the cell's values.
@@ -17,19 +17,20 @@ pub struct Row {
     pub scenario: String,
     /// How many runs there were.
     pub runs: u64,
-    /// How many runs were not possible.
+    /// The number of runs that could not start, because the scenario was invalid or too large.
     pub refused: u64,
     /// In how many of the runs the program or a property had an error.
     pub errors: u64,
     /// How many of the runs ended at each limit, by its code.
     pub limits: BTreeMap<String, u64>,
-    /// The shares that are not 0, by their names; see [`Share::names`].
+    /// The non-zero shares of verdicts, keyed by names such as `agreement_held`; see
+    /// [`Share::names`].
     pub verdicts: BTreeMap<String, Share>,
-    /// The rounds of those in which no eventually-property is violated or open.
+    /// The distribution of rounds, over the runs that met all liveness properties.
     pub rounds: Summary,
-    /// The messages sent.
+    /// The distribution of the number of messages sent.
     pub messages: Summary,
-    /// Each measure of those that have it, if it is a quantity.
+    /// For each measure that is a quantity, its distribution over the runs that have it.
     pub measures: BTreeMap<String, Summary>,
     /// For each measure that is a value, such as `winner`: in how many runs it is each letter.
     pub values: BTreeMap<&'static str, BTreeMap<&'static str, u64>>,
@@ -40,17 +41,17 @@ pub struct Row {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Share {
-    /// How many.
+    /// The number of runs with this verdict.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub count: u64,
     /// In how many runs the property is not vacuous.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub of: u64,
-    /// Which share of them.
+    /// The ratio `count / of`, from 0 to 1.
     pub share: f64,
-    /// The lower end of the interval.
+    /// The lower bound of the 95 % confidence interval.
     pub low: f64,
-    /// The upper end of the interval.
+    /// The upper bound of the 95 % confidence interval.
     pub high: f64,
 }
 
@@ -64,11 +65,11 @@ pub struct Summary {
     pub mean: Option<f64>,
     /// The median.
     pub p50: Option<u64>,
-    /// Nine in ten do not exceed it.
+    /// The 90th percentile.
     pub p90: Option<u64>,
-    /// Ninety-nine in a hundred do not exceed it.
+    /// The 99th percentile.
     pub p99: Option<u64>,
-    /// The greatest.
+    /// The maximum.
     pub max: Option<u64>,
     /// How often each value occurred.
     pub histogram: BTreeMap<u64, u64>,
@@ -77,11 +78,12 @@ pub struct Summary {
 /// The 97.5 % point of the normal distribution.
 const Z: f64 = 1.959_963_984_540_054;
 
-/// The verdicts that have a share.
+/// The verdicts for which the table reports a share. Vacuous runs are not counted.
 const SHARED: [Verdict; 3] = [Verdict::Held, Verdict::Violated, Verdict::Open];
 
 impl Row {
-    /// The share with this name, also if it is 0.
+    /// The share with this name, such as `agreement_held`. Unlike `verdicts`, this also gives
+    /// shares that are 0.
     pub fn share(&self, name: &str) -> Share {
         let property = name.rsplit_once('_').map_or(name, |(property, _)| property);
         let count = |name: &str| self.verdicts.get(name).map_or(0, |share| share.count);
@@ -162,7 +164,8 @@ fn histograms<'a>(
     measures(grid.registry).filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
 }
 
-/// The name of a measure that is a value, and its histogram by letter.
+/// For a measure that holds a value, returns its name and its histogram keyed by letter. Returns
+/// `None` for a quantity.
 fn by_letter(
     measure: &Measure,
     histogram: &Histogram,

@@ -10,16 +10,18 @@ use bivouac_sim::message_key::StepKey;
 use bivouac_sim::{NodeId, Round};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most messages.
+/// The maximum number of different Byzantine messages.
 pub(super) const LIES_MAX: usize = 2_000;
 
-/// A field that has one of these can have the other.
+/// If a field is seen with one boolean value, Byzantine nodes may also send the other.
 static TRUTHS: [Data; 2] = [Data::Bool(false), Data::Bool(true)];
 
-/// The value of a message, under that name, and then its fields.
+/// The contents of a message as named values: first its value, under the name `value`, then its
+/// fields.
 type Contents = Vec<(String, Data)>;
 
-/// The name of each field, and its string if that tells kinds apart.
+/// Identifies a kind of message: the name of each field, with the field's string if that is a tag
+/// that distinguishes kinds.
 type Kind<'a> = Vec<(&'a str, String)>;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,12 +34,13 @@ pub(super) struct Alphabet {
 }
 
 impl Alphabet {
-    /// `None` if there would be too many messages.
+    /// Builds the set of possible lies from the messages that honest nodes have sent. Returns
+    /// `None` if there would be too many.
     pub(super) fn learn(steps: &Steps) -> Option<Self> {
         let (values, mut alphabet) = (steps.values(), Self::default());
         let is_tag =
             |it: &Data| matches!(it, Data::Text(_) | Data::Name(_)) && !values.contains(it);
-        // For each kind and field, its contents by their text.
+        // For each kind of message and each field, the values seen, keyed by their text.
         let mut kinds: BTreeMap<Kind, Vec<BTreeMap<String, &Data>>> = BTreeMap::new();
         for InternedMessage { step, value, fields } in
             steps.sent.iter().map(|&it| steps.message(it))

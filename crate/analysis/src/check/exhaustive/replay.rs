@@ -1,7 +1,8 @@
-//! Turns a path of the search into a fault schedule, and lets the engine run it.
+//! Converts a violating path of the exhaustive search into a fault schedule, and replays it in the
+//! engine.
 //!
-//! The search has no times. It allows orders that the engine's delays do not, so a path may have no
-//! schedule. Only what the engine confirms is reported.
+//! The search has no clock, and allows orders of events that the engine's delays do not. A path may
+//! therefore have no schedule, and only what the engine confirms is reported.
 
 use super::super::{Case, Checker};
 use super::Halt;
@@ -24,32 +25,36 @@ use std::sync::Arc;
 
 /// How many seeds are tried where they matter: for coins, and for the order within a round.
 const SEEDS: u64 = 200;
-/// The same for a path that may only need more rounds.
+/// The number of seeds that are tried for a path that ended at the bound on rounds, and so may not
+/// be a real violation.
 const SEEDS_IF_CUT: u64 = 5;
 /// The delay of a message depends on its phase. For a lie, this many phases are tried, and the one
 /// with the shortest delay is used.
 const PHASES: u8 = 32;
-/// If timers expire too soon for a path, messages are made so many times faster.
+/// If timers expire too early for a path, the replay is retried with messages that are this many
+/// times faster.
 const SPEED_UP: Tick = 100;
-/// The most messages of Byzantine nodes that are withheld.
+/// The maximum number of messages of Byzantine nodes that a replay withholds.
 const WITHHELD_MAX: usize = 2_000;
 
-/// A step of one node; without a trigger, its crash.
+/// One step of one node in a path. If `trigger` is `None`, the step is the node's crash.
 #[derive(Clone, Debug)]
 struct Event {
-    /// The index of its change in the path.
+    /// The index in `Path::changes` of the change that this step belongs to.
     moment: usize,
     node: NodeId,
     trigger: Option<Trigger>,
     acts: Vec<Act>,
-    /// The index of the act before which it crashes, among those that can be seen.
+    /// If the node crashes in this step, the index of the visible action before which it crashes.
     cut: Option<usize>,
 }
 
-/// A configuration, the index of the one before it, and the step between them.
+/// An entry in the search for a node's concrete steps: a configuration, the index of its
+/// predecessor, and the step between them.
 type Way = (Configuration, usize, Option<(usize, super::sets::Edge)>);
 
-/// The steps of one node that bring about its changes in a path.
+/// Reconstructs the concrete steps of `node`, including the silent ones, that produce its changes
+/// in `path`.
 fn events_of(
     node: NodeId,
     path: &Path,
@@ -126,7 +131,8 @@ pub(super) struct Confirmed {
     pub(super) is_liveness: bool,
 }
 
-/// A run of the engine that follows a path and violates a property, if one is found.
+/// Tries to reproduce `path` in the engine. Returns the confirmed counterexample, or `None` if no
+/// attempt violates a property.
 pub(super) fn confirm(
     checker: &Checker,
     path: &Path,
@@ -173,7 +179,8 @@ pub(super) fn confirm(
     Ok(blocked)
 }
 
-/// In the engine, Byzantine nodes run the program. This withholds all that it sends.
+/// A fault source that drops every message of the Byzantine nodes. In the engine they run the
+/// honest program, but in a replay they must send only the injected lies.
 #[derive(Debug)]
 struct Silence {
     nodes: Vec<NodeId>,
@@ -202,11 +209,13 @@ struct Sent {
     interned: u32,
     arrives: Tick,
     has_arrived: bool,
-    /// Whether its sender crashes at it or just before it. Then it gets out only if it is needed.
+    /// Whether the sender crashes at or just before this message. The message is then delivered
+    /// only if the path needs it.
     is_last: bool,
 }
 
-/// Gives each event of a path the earliest tick, and writes the entries that bring it about.
+/// Assigns each step of a path its earliest possible tick, and writes the schedule entries that
+/// make the engine follow the path.
 struct Planner<'a> {
     checker: &'a Checker,
     steps: &'a Steps,
@@ -214,16 +223,17 @@ struct Planner<'a> {
     network: Network,
     /// Whether timers fire as early as they can.
     hurries: bool,
-    /// The last round that has ended, and when.
+    /// The last round that has ended. `round_end` is the tick at which it ended.
     round: Round,
     round_end: Tick,
     /// When each node has taken its last step.
     times: Vec<Tick>,
-    /// When invariants have last seen a step. They need the order of the path.
+    /// The tick of the last step that the properties could see. Such steps must keep the order of
+    /// the path.
     seen: Tick,
     timers: Vec<PendingTimer>,
     sent: Vec<Sent>,
-    /// By sender and receiver.
+    /// The state of each link, keyed by sender and receiver.
     links: BTreeMap<(NodeId, NodeId), LinkState>,
 }
 
@@ -383,7 +393,8 @@ impl<'a> Planner<'a> {
         tick + travel
     }
 
-    /// Keeps the messages that the path has not delivered from arriving in time.
+    /// Adds drops, delays and crashes to the schedule, so that messages that the path did not
+    /// deliver do not arrive in time.
     fn hold_back(&mut self) {
         let (model, end) = (self.checker.model(), self.times.iter().max().map_or(0, |it| it + 1));
         let mut crashes: BTreeMap<NodeId, (MessageId, BTreeSet<NodeId>)> = BTreeMap::new();

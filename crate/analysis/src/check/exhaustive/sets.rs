@@ -13,14 +13,14 @@ use rustc_hash::FxHashMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The numbers of an inbox, a configuration and a set of configurations.
+/// The interned ids of an inbox, a configuration and a set of configurations.
 pub(super) type Inbox = u32;
 pub(super) type Configuration = u32;
 pub(super) type Set = u32;
 /// The empty inbox, and the set of a node that takes no steps: it has crashed or is Byzantine.
 pub(super) const EMPTY: u32 = 0;
 
-/// An inbox with so many equal items is taken to grow without end.
+/// If an inbox holds this many equal items, the search assumes that it grows without end.
 const EQUAL_ITEMS_MAX: usize = 16;
 
 /// How often an item of an inbox arrives.
@@ -31,7 +31,8 @@ pub(super) enum Times {
     Any,
 }
 
-/// An item of an inbox: the number of a list of messages, one of which arrives each time.
+/// An entry of an inbox. It packs the id of a list of alternative messages, one of which arrives
+/// each time, with its [`Times`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Item(u32);
 
@@ -49,7 +50,8 @@ pub(super) struct Edge {
     pub(super) to: Configuration,
 }
 
-/// A step from a set that others can see. The set after it is not closed under silent steps yet.
+/// A step from a set of configurations that other nodes or the properties can see. The target set
+/// is not yet closed under silent steps.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Move {
     pub(super) is_timer: bool,
@@ -57,17 +59,20 @@ pub(super) struct Move {
     pub(super) to: Set,
 }
 
-/// A closure that is being computed: what was asked, its members, and how many have been expanded.
+/// A paused computation of a closure under silent steps: its arguments, the members so far, and how
+/// many of them have been expanded.
 type Unfinished = ((Set, Inbox, bool), Vec<Configuration>, usize);
 
 #[derive(Debug, Default)]
 pub(super) struct Sets {
-    /// If not, each step counts as visible, and each set has one member.
+    /// Whether silent steps are merged. If `false`, every step counts as visible and each set has
+    /// one member.
     merges: bool,
     choices: InternTable<u32>,
     inboxes: InternTable<Item>,
     configurations: InternTable<u32>,
-    /// For each configuration: where its edges are, and the last closure that has visited it.
+    /// For each configuration, the range of its entries in `edges` once they are computed, and the
+    /// number of the last closure that visited it.
     nodes: Vec<(Option<Range<u32>>, u32)>,
     edges: Vec<Edge>,
     closures: u32,
@@ -137,7 +142,7 @@ impl Sets {
         self.set(vec![only])
     }
 
-    /// The same configuration with more in its inbox.
+    /// The configuration `from` with the items of `more` added to its inbox.
     pub(super) fn put(&mut self, from: Configuration, more: Inbox) -> Result<Configuration, Halt> {
         if more == EMPTY {
             return Ok(from);
@@ -157,22 +162,24 @@ impl Sets {
         Ok(self.configuration(local, union))
     }
 
-    /// Whether no message must arrive any more.
+    /// Whether the configuration's inbox holds no message that is certain to arrive.
     fn is_quiet(&self, configuration: Configuration) -> bool {
         self.inboxes[self.parts(configuration).1].iter().all(|item| item.times() != Times::Once)
     }
 
-    /// Whether nothing must happen any more.
+    /// Whether the configuration has no message that is certain to arrive and no pending timer.
     pub(super) fn is_at_rest(&self, transitions: &Transitions, it: Configuration) -> bool {
         self.is_quiet(it) && transitions.steps.timers(self.local(it)).is_empty()
     }
 
-    /// The configuration in which a round ends, if it can. What has not arrived is lost.
+    /// The configuration at the end of a round, where all optional messages are lost. Returns
+    /// `None` if the round cannot end because a message must still arrive.
     pub(super) fn emptied(&mut self, it: Configuration) -> Option<Configuration> {
         self.is_quiet(it).then(|| self.configuration(self.local(it), EMPTY))
     }
 
-    /// The same for all nodes.
+    /// Applies `emptied` to every configuration in `set`, dropping those in which the round cannot
+    /// end.
     pub(super) fn all_emptied(&mut self, set: Set) -> Set {
         if let Some(&known) = self.quiet.get(&set) {
             return known;
@@ -188,7 +195,8 @@ impl Sets {
         self.merges && edge.label == SILENT && matches!(edge.trigger, Trigger::Receive(_))
     }
 
-    /// The steps by a message or a timer. They are in `self.edges`.
+    /// Computes and caches the steps from the configuration `from` that a message or a timer
+    /// triggers. Returns their range in `self.edges`.
     fn edges(&mut self, transitions: &mut Transitions, from: u32) -> Result<Range<usize>, Halt> {
         if let Some(known) = &self.nodes[from as usize].0 {
             return Ok(known.start as usize..known.end as usize);
@@ -204,7 +212,8 @@ impl Sets {
                 let trigger = Trigger::Receive(self.choices[item.0 / 4][choice]);
                 for outcome in transitions.of(local, trigger)? {
                     let (after, label) = transitions.outcome(outcome);
-                    // That is the same as if it had not arrived.
+                    // An optional message that has no effect is equivalent to one that never
+                    // arrives, so skip it.
                     if item.times() != Times::Once && (after, label) == (local, SILENT) {
                         continue;
                     }
@@ -229,7 +238,8 @@ impl Sets {
         Ok(first..self.edges.len())
     }
 
-    /// The steps by something that is not in the inbox.
+    /// The steps from `from` for a `trigger` that does not come from the inbox, such as a timer or
+    /// the end of a round.
     fn edges_by(
         &mut self,
         transitions: &mut Transitions,
@@ -242,7 +252,7 @@ impl Sets {
         Ok(outcomes.map(edge).collect())
     }
 
-    /// The steps by a trigger or, without one, by any message or timer.
+    /// The steps from `from` for `trigger` or, if that is `None`, for any message or timer.
     pub(super) fn steps(
         &mut self,
         transitions: &mut Transitions,
@@ -255,8 +265,8 @@ impl Sets {
         }
     }
 
-    /// The set after these messages were sent to it, and if it `closes`, after any silent steps.
-    /// After a pause, the same call goes on where it was.
+    /// Adds `mail` to the inbox of every configuration in `set` and, if `closes` is set, closes the
+    /// result under silent steps. After `Halt::Pause`, repeating the call resumes the work.
     pub(super) fn deliver(
         &mut self,
         transitions: &mut Transitions,
@@ -300,7 +310,7 @@ impl Sets {
         }
     }
 
-    /// What a set can visibly do by a trigger or, without one, by any message or timer.
+    /// The visible moves from `set` for `trigger` or, if that is `None`, for any message or timer.
     pub(super) fn moves(
         &mut self,
         transitions: &mut Transitions,
@@ -313,7 +323,8 @@ impl Sets {
         let (mut all, before) = (Vec::new(), transitions.work);
         let end = |it: &Edge| (matches!(it.trigger, Trigger::Wake(_)), it.label, it.to);
         for index in 0..self.members[set].len() {
-            // Only new steps are work, so the call gets further after each pause.
+            // Only uncached steps count as work, so a call that is repeated after a pause makes
+            // progress.
             if transitions.work >= before + SLICE {
                 return Err(Halt::Pause);
             }

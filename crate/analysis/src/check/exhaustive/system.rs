@@ -16,16 +16,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The most nodes.
+/// The maximum number of nodes in an exhaustive search.
 pub(super) const NODES_MAX: usize = 16;
-/// The most turns in a row. Nodes may send to themselves for ever.
+/// The maximum number of consecutive turns. It stops nodes that keep sending messages to
+/// themselves.
 const TURNS_MAX: u16 = 1_000;
 
-/// The faults of one search.
+/// The faults that one pass of the search allows.
 #[derive(Clone, Debug)]
 pub(super) struct Faults {
     pub(super) byzantine: Vec<NodeId>,
-    /// The most crashes.
+    /// The maximum number of crashes.
     pub(super) crashes: u32,
     pub(super) is_lossy: bool,
 }
@@ -33,13 +34,14 @@ pub(super) struct Faults {
 /// A state of the system.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct State {
-    /// The number of all that properties read.
+    /// The interned id of everything that the properties can read in this state.
     observation: u32,
     /// How many rounds have ended, or are ending.
     round: Round,
     /// The last round that will end, once all nodes are done.
     last_round: Option<Round>,
-    /// While nodes take turns: how many turns are over.
+    /// While the nodes take turns at the start or at the end of a round, the number of turns
+    /// completed. `None` while messages are being delivered.
     turn: Option<u16>,
     /// How many timers have fired.
     fired: u16,
@@ -49,7 +51,8 @@ struct State {
 /// What happens between two states.
 #[derive(Clone, Copy, Debug)]
 enum Step {
-    /// A node moves. It may crash before the act of its label with this index.
+    /// A node makes a visible move. If the last field is set, the node crashes before the action
+    /// with that index.
     Move(NodeId, Option<Trigger>, Move, Option<usize>),
     /// A node crashes between two handlers.
     Crash(NodeId),
@@ -70,13 +73,13 @@ pub(super) enum Change {
 pub(super) struct Path {
     pub(super) inputs: Vec<Value>,
     pub(super) changes: Vec<(NodeId, Change)>,
-    /// Whether it violates only termination. Then it ends at rest.
+    /// Whether the path violates only liveness, by coming to rest while a node still waits.
     pub(super) is_liveness: bool,
-    /// Whether it ends only because of the bound on rounds.
+    /// Whether the path ends only because it reached the bound on rounds.
     pub(super) is_cut: bool,
 }
 
-/// The bounds that have ended a run.
+/// Which bounds have cut off at least one run.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Cuts {
     pub(super) timers: bool,
@@ -97,26 +100,29 @@ pub(super) struct System {
     n: usize,
     model: Arc<Model>,
     options: Options,
-    /// The most rounds that are followed while a node is not done.
+    /// The maximum number of rounds that the search follows while some node has not finished.
     rounds: Round,
-    /// The inputs of the first states.
+    /// The input vector of each initial state.
     inputs: Vec<Vec<Value>>,
-    /// For each of them, the first inputs that allow the same decisions.
+    /// For each input vector, the index of the first vector that allows the same decisions.
     classes: Vec<u32>,
     states: InternTable<u32>,
-    /// The state from which each was first reached. A first state is its own.
+    /// For each state, the state from which it was first reached. An initial state is its own
+    /// parent.
     parents: Vec<u32>,
     /// The state that is being expanded.
     current: u32,
-    /// How many steps of that state are done.
+    /// How many successors of the current state have been computed, so that the search can resume
+    /// after a pause.
     steps_done: usize,
     views: InternTable<NodeView>,
-    /// An observation is the number of its inputs and that of its views.
+    /// The interned observations. Each is a pair of ids: the input vector, and the views of all
+    /// nodes.
     observations: InternTable<u32>,
     judgements: Vec<Assessment>,
     mail: FxHashMap<(Label, Option<usize>), Mail>,
     lies: FxHashMap<(NodeId, Round), Inbox>,
-    /// The changes so far, while a path is repeated.
+    /// Collects the changes while a path is being reconstructed. `None` during the search itself.
     changes: Option<Vec<(NodeId, Change)>>,
 }
 
@@ -130,7 +136,8 @@ pub(super) fn last_messages(acts: &[Act], cut: usize) -> Vec<usize> {
     sends.filter(|&(_, to)| receivers.insert(to)).map(|(index, _)| index).collect()
 }
 
-/// Whether a crash before this act can have an effect that a crash before the one before it cannot.
+/// Whether crashing before the action at `cut` can have an effect that crashing one action earlier
+/// cannot.
 fn is_new_crash(acts: &[Act], cut: usize) -> bool {
     let Act::Send(..) = acts[cut] else { return false };
     let Some(&Act::Send(before, _)) = acts[..cut].last() else { return true };
@@ -184,7 +191,8 @@ impl System {
         system
     }
 
-    /// After the start, inputs matter to the properties only by the decisions that they allow.
+    /// Groups the input vectors into classes that allow the same decisions. After the start, that
+    /// is all that the properties can tell about inputs.
     fn classes(&self, transitions: &mut Transitions) -> Vec<u32> {
         let (values, mut firsts) = (transitions.steps.values().len() as u8, BTreeMap::new());
         let class = |(index, inputs): (u32, &Vec<Value>)| {
@@ -265,7 +273,8 @@ impl System {
         &self.views[self.observations[state.observation][1]]
     }
 
-    /// Goes on until it finds a path, or all states are done.
+    /// Continues the breadth-first search until it finds a violating path, or returns `None` when
+    /// all states are explored.
     pub(super) fn search(&mut self, transitions: &mut Transitions) -> Result<Option<Path>, Halt> {
         while self.current < self.states.count() {
             if transitions.work >= SLICE {
@@ -313,7 +322,8 @@ impl System {
     fn steps(&mut self, transitions: &mut Transitions, state: &State) -> Result<Vec<Step>, Halt> {
         let (mut steps, views) = (Vec::new(), self.views_of(state));
         let crashed = views.iter().filter(|view| view.crashed).count() as u32;
-        // Without properties of the program, a crash shows only in what is not sent. Loss covers that.
+        // Without Python properties, a crash is only visible through the messages that are not
+        // sent. On a lossy asynchronous network, message loss already covers that.
         let is_seen = transitions.steps.has_properties() || !self.options.omits_crashes;
         let is_covered = !is_seen && self.model.asynchronous && self.faults.is_lossy;
         let is_first = (state.round, state.turn) == (0, Some(0));
@@ -358,7 +368,8 @@ impl System {
         Ok(steps)
     }
 
-    /// The first turn from this one on in which a node has something to do; `usize::MAX` if none.
+    /// The first turn at or after `turn` in which a node has something to do, or `usize::MAX` if
+    /// there is none.
     fn next_turn(&self, transitions: &Transitions, state: &State, turn: u16) -> usize {
         let has_own = |&it: &u32| transitions.steps.has_own_messages(self.sets.local(it));
         let acts = |turn: &usize| {
@@ -440,7 +451,8 @@ impl System {
         Ok(Some(state))
     }
 
-    /// After the last turn, messages arrive again, and Byzantine nodes may add theirs.
+    /// Starts the delivery phase of a round after all nodes have taken their turns, and adds the
+    /// possible Byzantine messages to every inbox.
     fn begin_round(
         &mut self,
         transitions: &mut Transitions,
@@ -456,7 +468,8 @@ impl System {
         Ok(())
     }
 
-    /// Lets the properties see a node after each handler of a move. Says whether they hold.
+    /// Evaluates the safety properties after each handler within one move of `node`. Returns
+    /// whether they all hold.
     fn show_all(
         &mut self,
         transitions: &mut Transitions,
@@ -503,7 +516,7 @@ impl System {
         is_safe
     }
 
-    /// The items for something that may arrive as often as the bound allows.
+    /// The inbox items that let one of `messages` arrive as often as the bound on repeats allows.
     fn repeated(&mut self, messages: &[u32]) -> Vec<super::sets::Item> {
         match self.options.repeats {
             Some(count) => vec![self.sets.item(messages, Times::AtMostOnce); count.into()],
@@ -551,7 +564,8 @@ impl System {
         inbox
     }
 
-    /// The path to a state, and then the step that violates safety, if there is one.
+    /// Reconstructs the path from an initial state to the state `end`, followed by `last`, the step
+    /// that violates safety, if there is one.
     fn path(
         &mut self,
         transitions: &mut Transitions,
@@ -561,7 +575,7 @@ impl System {
         let parent = |&number: &u32| Some(self.parents[number as usize]).filter(|&it| it != number);
         let numbers: Vec<u32> = std::iter::successors(Some(end), parent).collect();
         let states: Vec<State> = numbers.iter().rev().map(|&number| self.state(number)).collect();
-        // All of this has been computed before, so nothing pauses.
+        // Every step on the path is already cached, so these calls never pause.
         let mut steps = Vec::new();
         for pair in states.windows(2) {
             let all = self.steps(transitions, &pair[0])?;

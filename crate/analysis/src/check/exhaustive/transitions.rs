@@ -1,4 +1,5 @@
-//! The steps of single nodes, each computed once. Only here does the program run.
+//! Computes and caches the steps of single nodes. This is the only part of the exhaustive search
+//! that executes the program.
 
 use super::{Halt, Reason};
 use bivouac_programs::InternTable;
@@ -8,35 +9,39 @@ use rustc_hash::FxHashMap;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The number of what other nodes and the properties can see of a step.
+/// The interned id of a step's visible actions: what other nodes and the properties can observe of
+/// it.
 pub(super) type Label = u32;
-/// The label of a step that they cannot see.
+/// The label of a step that neither other nodes nor the properties can observe.
 pub(super) const SILENT: Label = 0;
 
-/// Running a step takes about as long as visiting so many states.
+/// For measuring work, executing one step of the program counts as this many state visits.
 const STEP_WORK: u32 = 8;
-/// A state that changes with so many copies of one message is taken to grow without end.
+/// If this many copies of one message each change a node's state, the search assumes that the state
+/// grows without end.
 const COPIES_MAX: usize = 12;
 
 #[derive(Debug)]
 pub(super) struct Transitions {
     pub(super) steps: Steps,
-    /// Where the outcomes of each step are.
+    /// For each state and trigger that has been executed, the range of its results in `outcomes`.
     known: FxHashMap<(LocalStateId, Trigger), Range<u32>>,
     outcomes: Vec<(LocalStateId, Label)>,
     pub(super) labels: InternTable<Act>,
-    /// Timers fire in any order only if timing is asynchronous.
+    /// Whether the program may set timers. The search fires them in any order, which is only right
+    /// for asynchronous timing.
     allows_timers: bool,
-    /// How much has been done since the last pause.
+    /// The work done in the current slice, in state visits.
     pub(super) work: u32,
 }
 
-/// What can be seen of these acts.
+/// Whether other nodes or the properties can observe `act`. Setting and cancelling timers is
+/// invisible.
 pub(super) fn is_seen(act: &Act) -> bool {
     !matches!(act, Act::Set(..) | Act::Cancel(_))
 }
 
-/// A node receives `message` in the state `from`.
+/// A transition in which a node in the state `from` receives `message` and moves to the state `to`.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Edge {
     from: LocalStateId,
@@ -57,7 +62,8 @@ impl Transitions {
         self.steps.bytes() + self.labels.bytes() + 64 * self.outcomes.len() as u64
     }
 
-    /// The indices of the outcomes of a step.
+    /// Executes the step of the state `local` for `trigger` unless it is cached, and returns the
+    /// indices of its possible outcomes.
     pub(super) fn of(&mut self, local: LocalStateId, trigger: Trigger) -> Result<Range<u32>, Halt> {
         if let Some(known) = self.known.get(&(local, trigger)) {
             return Ok(known.clone());
@@ -125,7 +131,8 @@ impl Transitions {
             }
         }
         edges.sort_unstable();
-        // Kahn's topological sort leaves the states on and after a cycle.
+        // Run Kahn's topological sort. The states that it cannot remove are on a cycle or after
+        // one.
         let mut entries = vec![0_u32; self.steps.count() as usize];
         for edge in edges.iter().filter(|edge| edge.from != edge.to) {
             entries[edge.to as usize] += 1;

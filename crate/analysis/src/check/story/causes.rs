@@ -1,9 +1,10 @@
-//! Which handlers have led to a violation: a dynamic slice (Korel, Laski 1988). A handler depends on
-//! the one that sent its message, and on those that last changed the variables that it uses.
+//! Finds the handlers that led to a violation, as a dynamic slice (Korel, Laski 1988). A handler
+//! depends on the one that sent its message, and on those that last changed the variables that it
+//! uses.
 //!
-//! Each step of the slice gets a distance from the violation, and a story tells the nearest ones.
-//! The faulty step is often far back in the chain of causes, but unusual. So a step comes nearer if
-//! it has a rare [`Mark`], and moves away if many others are like it.
+//! Each step of the slice gets a distance from the violation, and the story shows the closest ones.
+//! The buggy step is often far back in the chain of causes, but unusual. A step therefore moves
+//! closer if it has a rare [`Mark`], and further away if many other steps are like it.
 
 use super::faults_on_messages;
 use crate::check::unjudged::is_out_of_budget;
@@ -16,68 +17,73 @@ use bivouac_sim::{NodeId, Round};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How far a step is from the sender of its message, from the writer of a variable that it tests or
-/// sends, and from that of another one that it uses. The first most often explains what it does.
+/// The distances that a dependency adds: on the sender of a step's message, on the writer of a
+/// variable that the step tests or sends, and on the writer of any other variable that it uses. The
+/// sender is closest, because it most often explains the step.
 const BY_MESSAGE: u32 = 2;
 const BY_VARIABLE: u32 = 3;
 const BY_SOURCE: u32 = 6;
-/// How far a step is from a cause that only passes something on. That one is not told.
+/// The distance added for a cause that only passes something on without changing state. Such a step
+/// is not shown.
 const BY_RELAY: u32 = 1;
 /// How far the violation is from the writer of a variable that the property reads, and from an
 /// ignored message to or from a node that waits.
 const BY_PROPERTY: u32 = 2;
-/// The greatest distance of a step with a mark, for each step of the run that has this mark. So a
-/// unique mark is as near as a direct cause, and a common one has no effect.
+/// A step with a [`Mark`] has at most this distance times the number of steps with the same mark. A
+/// unique mark thus brings a step as close as a direct cause, and a common mark has no effect.
 const BY_MARK: u32 = 2;
-/// What each nearer step that is alike adds to the distance. So many heartbeats or votes do not
-/// displace the steps before them.
+/// The distance added for each closer step that runs the same lines. This keeps many heartbeats or
+/// votes from displacing the steps before them.
 pub(super) const BY_REPEAT: u32 = 3;
 /// The kinds of event that start a handler.
 const TRIGGERS: [EventKind; 4] =
     [EventKind::ARRIVE, EventKind::REQUEST, EventKind::FIRE_EARLY, EventKind::RESTART];
 
-/// A handler, together with those for its messages to itself.
+/// One step of a counterexample: a handler call, merged with the calls that handle the node's
+/// messages to itself.
 #[derive(Debug, Default)]
 pub(super) struct Step {
     pub(super) handler: HandlerCall,
-    /// The event that has started it.
+    /// The index of the trace event that triggered the handler.
     pub(super) trigger: Option<usize>,
-    /// The event of its decision.
+    /// The index of the `DECIDE` event, if the node decided in this step.
     pub(super) decision: Option<usize>,
-    /// The code of the fault on the message that it receives.
+    /// The code of the fault that hit the received message, if any.
     pub(super) fault: Option<&'static str>,
     /// The first round that has not ended, if the program has `end_round`.
     pub(super) round: Option<Round>,
     sends: bool,
-    /// Whether it raises the error that ends the run.
+    /// Whether this step raises the error that ends the run.
     fails: bool,
-    /// The indices of the steps on which it depends, each with its distance.
+    /// The indices of the steps on which this one depends, each with the distance that the
+    /// dependency adds.
     causes: Vec<(usize, u32)>,
-    /// How far it is from the violation, if it has led to it.
+    /// The causal distance from the violation, or `None` if this step did not lead to it.
     distance: Option<u32>,
 }
 
-/// What makes a step worth telling, if few steps of the run have it.
+/// A feature that makes a step worth showing, provided that few other steps of the run have it.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Mark {
-    /// It receives a message with the fault of this code.
+    /// The step receives a message that was hit by the fault with this code.
     Fault(&'static str),
     /// A restart, or a timer that fires early.
     NodeFault,
     Decision,
-    /// The variable of this name falls or shrinks.
+    /// The step decreases or shrinks the variable with this name.
     Loss(String),
 }
 
 impl Step {
-    /// Whether it changes no variable and gives no result. The first values are no change.
+    /// Whether this step changes no variable, decides nothing and sends no reply. Initial values do
+    /// not count as changes.
     fn changes_nothing(&self) -> bool {
         let HandlerCall { effects, function, replies, .. } = &self.handler;
         let is_start = function == "start" && self.trigger.is_none();
         (effects.changes.is_empty() || is_start) && self.decision.is_none() && replies.is_empty()
     }
 
-    /// Whether it receives a message, and does nothing.
+    /// Whether this step receives a message and does nothing in response.
     pub(super) fn ignores(&self) -> bool {
         self.handler.function == "receive" && self.changes_nothing() && !self.sends && !self.fails
     }
@@ -96,9 +102,11 @@ impl Step {
     }
 }
 
-/// The steps that are worth telling, each with its distance. There are none without a program.
+/// The handler steps that are worth showing, each with its distance from the violation. Empty for a
+/// built-in algorithm.
 pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
-    // No single handler has used up a budget, and the record of all would take hundreds of MB.
+    // No single handler is to blame for an exhausted budget, and recording all of them would take
+    // hundreds of MB.
     if is_out_of_budget(violation) {
         return Vec::new();
     }
@@ -110,7 +118,7 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
     }
     let is_read = |(node, name): &(NodeId, String)| match violation.reason {
         ViolationReason::False | ViolationReason::PropertyError => read.contains(name),
-        // It is enough to explain why the first one waits.
+        // It is enough to explain why the first of the waiting nodes waits.
         ViolationReason::Undecided | ViolationReason::Uncommitted => {
             violation.nodes.first() == Some(node)
         }
@@ -157,7 +165,7 @@ fn witnesses(steps: &[Step], indices: &[usize], violation: &Violation) -> Vec<us
     all
 }
 
-/// Gives a distance to each cause of a step that has one.
+/// Propagates distances backwards, from each step that has one to the steps that caused it.
 fn spread(run: &Run, steps: &mut [Step]) {
     let mut counts = BTreeMap::<Mark, u32>::new();
     for mark in steps.iter().flat_map(Step::marks) {
@@ -165,7 +173,7 @@ fn spread(run: &Run, steps: &mut [Step]) {
     }
     for index in (0..steps.len()).rev() {
         let step = &mut steps[index];
-        // What a Byzantine node does has no cause.
+        // Stop at Byzantine nodes: they may do anything, so their steps need no explanation.
         step.distance.take_if(|_| !run.scenario().is_honest(step.handler.node));
         let Some(by_causes) = step.distance else { continue };
         let own = step.marks().iter().map(|mark| BY_MARK * counts[mark]).fold(by_causes, u32::min);
@@ -178,9 +186,10 @@ fn spread(run: &Run, steps: &mut [Step]) {
     }
 }
 
-/// The steps of the slice with their distances. Steps are alike if they run the same lines. Each gets
-/// further away by the nearer ones that are alike, and by the binary logarithm of their number. An ignored
-/// message is spared the latter: a node may wait because it is ignored again and again.
+/// Returns the steps of the slice with their distances, after pushing routine steps away. Steps
+/// that run the same lines count as alike. Each is penalised for every closer one that is alike,
+/// and by the binary logarithm of their number. Ignored messages are spared the second penalty,
+/// because a node may wait precisely because it is ignored again and again.
 fn without_routine(steps: Vec<Step>) -> Vec<(u32, Step)> {
     let mut slice: Vec<_> = steps.into_iter().filter_map(|it| Some((it.distance?, it))).collect();
     slice.sort_by_key(|(distance, step)| (*distance, Reverse(step.handler.events)));

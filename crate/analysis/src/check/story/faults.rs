@@ -1,5 +1,5 @@
-//! The faults of a counterexample that its nearest steps do not mention. Shrinking has left only faults
-//! that are needed, so the story tells them all.
+//! Finds the faults of a counterexample that its closest steps do not mention. Shrinking has left
+//! only necessary faults, so the story must show all of them.
 
 use super::text::{joined, message_in};
 use super::{FAULTS, StoryStep, of_event};
@@ -7,10 +7,11 @@ use bivouac_protocol::run::Run;
 use bivouac_sim::trace::{EventKind, NONE};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// More faults of one kind are told in one step.
+/// The most faults of one kind that are shown separately. More are summarised in one step.
 const SINGLE_MAX: usize = 2;
 
-/// The faults that hit no single message, with their codes. The outline has the final crashes.
+/// The faults that do not hit a single message, with their codes. Final crashes are handled by
+/// `outline`.
 const OTHER_FAULTS: [(EventKind, &str); 5] = [
     (EventKind::RESTART, "restart"),
     (EventKind::FIRE_EARLY, "early"),
@@ -19,7 +20,7 @@ const OTHER_FAULTS: [(EventKind, &str); 5] = [
     (EventKind::HEAL, "heal"),
 ];
 
-/// The steps for all faults of `run` that are not in `told`.
+/// Builds steps for all faults of `run` that none of the steps in `told` mentions.
 pub(super) fn untold(run: &Run, told: &[&StoryStep]) -> Vec<StoryStep> {
     let events = run.trace().events();
     let mut by_code = BTreeMap::<_, Vec<StoryStep>>::new();
@@ -40,7 +41,7 @@ pub(super) fn untold(run: &Run, told: &[&StoryStep]) -> Vec<StoryStep> {
     by_code.into_values().flat_map(grouped).collect()
 }
 
-/// The step that tells the fault at `event`.
+/// Builds the step that describes the fault at `event`.
 pub(super) fn step_of(run: &Run, code: &'static str, event: usize) -> StoryStep {
     let step = of_event(run, code, event);
     let Some(message) = message_in(run, event, None) else { return step };
@@ -49,7 +50,8 @@ pub(super) fn step_of(run: &Run, code: &'static str, event: usize) -> StoryStep 
     StoryStep { code, node, peer: Some(message.to), ..step.with_message(message) }
 }
 
-/// Many faults of one kind become one step, at the first of them. Changes of the network stay single.
+/// Summarises many faults of one kind in a single step, at the time of the first. Partitions and
+/// heals are never summarised.
 fn grouped(mut steps: Vec<StoryStep>) -> Vec<StoryStep> {
     if matches!(steps[0].code, "partition" | "heal") {
         steps.dedup_by_key(|step| step.tick);

@@ -1,5 +1,5 @@
-//! Messages and changes as a story writes them. That is Python, and needs no translation. An
-//! ellipsis stands for what is left out.
+//! Formats messages and variable changes for a story. They are written in Python syntax and so need
+//! no translation. An ellipsis marks what is left out.
 
 use super::StoryStep;
 use bivouac_interpreter::{Arguments, Change, Data, shortened, shortened_at_differences};
@@ -10,15 +10,16 @@ use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Value};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most characters of a message. A certificate of three signed messages fits.
+/// The maximum length of a message's text, in characters. A certificate of three signed messages
+/// fits.
 const MESSAGE_MAX: usize = 210;
-/// The most characters of a value, and of the path of a variable.
+/// The maximum length of a value's text and of a variable's path, in characters.
 const VALUE_MAX: usize = 50;
-/// The most characters of the message and the changes of one step together.
+/// The maximum combined length of one step's message and changes, in characters.
 const STEP_MAX: usize = 270;
 /// The deepest nesting of collections in a text that is shortened.
 const DEPTH_MAX: usize = 5;
-/// The most items of a list, a set or a dictionary in a text that is shortened.
+/// The maximum number of items of a list, set or dictionary that a shortened text shows.
 const ITEMS_MAX: usize = 3;
 const ELLIPSIS: &str = "…";
 
@@ -53,7 +54,8 @@ pub(super) fn message_in(run: &Run, event: usize, arrival: Option<Round>) -> Opt
     };
     let own_fields = arguments.named.len();
     let round = messages.round[index];
-    // A field of the program with this name hides the round from the receiver.
+    // If the message has its own field `round`, the receiver cannot see the engine's round, so do
+    // not show that.
     let is_hidden = arguments.named.iter().any(|(name, _)| name == "round");
     if uses_rounds(run) && arrival != Some(round) && !is_hidden {
         arguments.named.push(("round".into(), u32::from(round).into()));
@@ -98,7 +100,7 @@ pub(super) fn distinguish_messages(steps: &mut [Vec<StoryStep>]) {
     }
 }
 
-/// The value that a field of a trace stands for. It undoes the serialisation of [`Data`].
+/// Converts a JSON field of the trace back into [`Data`], undoing its serialization.
 fn data_of(json: &Json) -> Data {
     let items = |list: &Json| list.as_array().into_iter().flatten().map(data_of).collect();
     let (tag, inner) = match json {
@@ -126,10 +128,10 @@ fn data_of(json: &Json) -> Data {
     }
 }
 
-/// The changes of a step that receives `message`, such as `term 3 → 4`. If not all have room, losses
-/// are kept.
+/// Formats the variable changes of a step that receives `message`, such as `term 3 → 4`. If they do
+/// not all fit, changes that decrease or shrink a variable take priority.
 pub(super) fn changes(all: &[Change], message: &str) -> Vec<String> {
-    // The disk mostly repeats another variable.
+    // Changes to `disk` usually repeat a change to another variable, so leave out such duplicates.
     let is_on_disk = |change: &Change| change.path.split(['.', '[']).next() == Some("disk");
     let others: Vec<_> = all.iter().filter(|it| !is_on_disk(it)).map(difference).collect();
     let is_repeated = |change: &Change| {
@@ -195,7 +197,7 @@ fn without(data: &Data, other: &Data) -> Data {
     }
 }
 
-/// The value of a variable, an argument or a result.
+/// Formats the value of a variable, argument or result, shortened to `VALUE_MAX` characters.
 pub(super) fn value(data: &Data) -> String {
     fitted(data, VALUE_MAX)
 }
@@ -235,7 +237,8 @@ fn written(data: &Data, depth: Option<usize>) -> String {
             let close = if items.len() == 1 { ",)" } else { ")" };
             ("(".into(), items.iter().map(item).collect(), close)
         }
-        // A command is a named tuple, and a story has so many that the names would fill it.
+        // Write a command without its field names. A story has so many commands that the names
+        // would fill it.
         Data::Instance(class, state) if class == COMMAND_CLASS => {
             ("(".into(), state.named.iter().map(|(_, data)| item(data)).collect(), ")")
         }
@@ -260,7 +263,8 @@ fn entry((key, data): &(Data, Data), depth: Option<usize>) -> String {
     format!("{}: {}", written(key, depth), written(data, depth))
 }
 
-/// The fields of a message within a value, without those that seldom matter. Its value has no name.
+/// Formats the fields of a message that is nested in a value, leaving out those that rarely matter.
+/// The message's own value is written without a name.
 fn of_message(fields: &[(String, Data)], depth: Option<usize>) -> Vec<String> {
     let is_empty = |data: &Data| *data == Data::List(Vec::new());
     let is_signed = fields.iter().any(|(name, data)| name == "signers" && !is_empty(data));
