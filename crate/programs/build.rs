@@ -1,5 +1,6 @@
-//! Finds the algorithms of the library, which are the folders of `crate/programs/library`, and writes their
-//! list as Rust. So the core reads no file when it runs.
+//! Finds the library's algorithms, one per folder of `crate/programs/library`, and generates their
+//! list as Rust source. The programs are thereby compiled in, and the core reads no files at run
+//! time.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +19,7 @@ fn main() {
     fs::write(out.join("library.rs"), format!("&[{}]", list.join(",\n"))).expect("a new file");
 }
 
-/// The expression for the protocol of a folder.
+/// The Rust expression that constructs the `InPython` protocol for the algorithm in `folder`.
 fn protocol(folder: &Path) -> String {
     let name = folder.file_name().unwrap_or_default().to_string_lossy();
     let is_plain = name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));

@@ -1,10 +1,16 @@
-//! An algorithm in a subset of Python: one that a reader writes, or one of the library.
+//! Runs algorithms that are written in a subset of Python, either by the user or as part of the
+//! library.
 //!
 //! Each node runs its own copy of the program. The program can do what any node can do, so
-//! messages, lies, crashes and networks work as in the other algorithms. The reader chooses the
+//! messages, lies, crashes and networks work as in the other algorithms. The user chooses the
 //! problem that the program must solve, such as consensus (Fischer, Lynch, Paterson 1985).
 //!
-//! Each module uses only those above it in this table. `tests/core/architecture.rs` tests that.
+//! Settings are taken from a program's text only through its first line (`# bivouac: …`). What a
+//! program defines comes from its syntax tree, and what it reads is observed while it runs. The few
+//! exceptions, such as whether it calls `silent`, are the methods of [`ProgramConfig`].
+//!
+//! Each module may use only those above it in this table, which `tests/core/architecture.rs`
+//! enforces.
 //!
 //! | module | what it holds |
 //! |---|---|
@@ -21,7 +27,7 @@
 //! | `steps` | single steps of nodes, for the exhaustive search |
 //! | `run` | all of these in one engine |
 //!
-//! Each of two nodes prints its id, and decides its input:
+//! In this example, each of two nodes prints its id and decides its own input:
 //!
 //! ```
 //! use bivouac_programs::{OWN_PROGRAM, Output, Parser};
@@ -87,17 +93,18 @@ use properties::problems::properties_of;
 use python_properties::module::PROGRAM_KEY;
 use serde::Serialize;
 
-/// An algorithm in Python.
+/// The [`Protocol`] for an algorithm written in Python: either the user's own program or one from
+/// the library.
 pub struct InPython {
-    /// Its name and its title.
+    /// The static description of the algorithm, including its name and title.
     pub algorithm: &'static Algorithm,
-    /// The keys whose defaults differ from those of a reader's program.
+    /// Defaults that this algorithm overrides, as `(key, value)`.
     defaults: &'static [(&'static str, &'static str)],
     /// The program that runs unless the scenario has one.
     pub text: &'static str,
 }
 
-/// The algorithm that a reader writes.
+/// The protocol `alg=program`, which runs the user's own program from the key `py`.
 pub static OWN_PROGRAM: InPython =
     InPython { algorithm: &ALGORITHM, defaults: &[], text: params::DEFAULT_PROGRAM };
 
@@ -132,17 +139,18 @@ const ALGORITHM: Algorithm = Algorithm {
     measures: &[],
 };
 
-/// A program whose nodes are shown as generals. Its values are `r` and `a`, as those of OM(m).
+/// The description of a library program that the page shows with the UI of the generals. Its values
+/// are `r` and `a`, as in OM(m).
 const OF_GENERALS: Algorithm =
     Algorithm { family: Family::Generals, proposals: false, ..ALGORITHM };
 
-/// Which of the handlers that a program may omit it defines.
+/// Which optional handlers the program defines, so that the page can offer the matching actions.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Handlers {
-    /// `wake`: the program sets timers.
+    /// Whether the program defines `wake`, and so can use timers.
     pub wake: bool,
-    /// `request`: the program takes requests of clients.
+    /// Whether the program defines `request`, and so accepts client commands.
     pub request: bool,
 }
 
@@ -158,7 +166,8 @@ pub struct ProgramHeader {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ProgramPreview {
-    /// The functions that are neither handlers nor properties, and that no code names.
+    /// The functions that are never called: they are neither handlers nor properties, and no code
+    /// refers to them. This often indicates a misspelt handler.
     pub uncalled: Vec<String>,
 }
 
@@ -182,12 +191,14 @@ impl Protocol for InPython {
         params
     }
 
-    /// With another program, an algorithm of the library becomes the reader's own.
+    /// If the scenario replaces a library algorithm's program with a different one, switches the
+    /// algorithm to `program`. An unchanged copy of the program is dropped from the text.
     fn normalize(&self, reader: &mut ParamReader) {
         match self.algorithm.title.and_then(|_| reader.settings.string(PROGRAM_KEY)) {
             Some(text) if text == self.text => reader.settings.forget(PROGRAM_KEY),
             Some(_) => {
-                // A deadline takes the place of a default time limit.
+                // If the scenario has a deadline, do not keep the library algorithm's default time
+                // limit.
                 let has_deadline = reader.settings.has("deadline") && !reader.settings.has("until");
                 reader.settings.change_algorithm(ALGORITHM.name);
                 if has_deadline {
@@ -254,7 +265,8 @@ impl Protocol for InPython {
         vec![Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
     }
 
-    /// Only one assumption of a program is known, and only if the program reads `me.f`.
+    /// The only known assumption of a program is that at most `f` nodes are faulty, and only if it
+    /// reads `me.f`.
     fn broken_assumptions(
         &self,
         scenario: &Scenario,

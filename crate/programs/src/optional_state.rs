@@ -1,6 +1,10 @@
-//! The parts of a node's state that most programs never read. The exhaustive search leaves them out,
-//! so that fewer states differ. A program that looks for one does not find it. That is noticed, and
-//! the search begins again with it. So nothing has to be guessed about what a program reads.
+//! The parts of a node's state that most programs never read. The exhaustive search withholds them,
+//! so that more states are equal. If a program tries to read such a part, that is noticed, and the
+//! search restarts with the part included. The search therefore never has to guess what a program
+//! reads.
+//!
+//! Any new field or function that programs can read must either be part of the state that the
+//! search compares, or be listed here.
 
 use bivouac_interpreter::NODE;
 use std::collections::BTreeSet;
@@ -8,7 +12,7 @@ use std::collections::BTreeSet;
 /// The type of the record that `receive` gets.
 pub(crate) const MESSAGE: &str = "message";
 
-/// Something that a program can read.
+/// A part of the state that the exhaustive search withholds until a program tries to read it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum OptionalState {
     /// `me.now`, which the module `time` reads, too.
@@ -23,7 +27,7 @@ pub(crate) enum OptionalState {
     Phase,
     /// Who was silent in a round.
     Silence,
-    /// Which equal strings and tuples are one object.
+    /// Object identity: which equal strings and tuples are the same object.
     Identity,
     /// The order in which a set got its elements.
     SetOrder,
@@ -31,7 +35,7 @@ pub(crate) enum OptionalState {
     Sent,
 }
 
-/// The optional parts that are fields: the type of the record, and the name.
+/// The optional parts that are record fields, as `(record type, field name, part)`.
 const FIELDS: [(&str, &str, OptionalState); 5] = [
     (NODE, "now", OptionalState::Clock),
     (NODE, "input", OptionalState::Input),
@@ -40,12 +44,13 @@ const FIELDS: [(&str, &str, OptionalState); 5] = [
     (MESSAGE, "phase", OptionalState::Phase),
 ];
 
-/// Which optional parts a program gets, and which it has looked for. The default gives it all.
+/// Tracks which optional parts a program is given, and which others it has tried to read. By
+/// default, all parts are given.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OptionalStateReads {
-    /// Those that it gets; `None` for all.
+    /// The parts that the program is given, or `None` for all of them.
     given: Option<BTreeSet<OptionalState>>,
-    /// The others that it has looked for.
+    /// The withheld parts that the program has tried to read.
     pub(crate) missed: BTreeSet<OptionalState>,
 }
 
@@ -54,7 +59,8 @@ impl OptionalStateReads {
         Self { given: Some(given), missed: BTreeSet::new() }
     }
 
-    /// Those that the program gets or has missed.
+    /// The parts that a restarted search must provide: those given so far, plus those that were
+    /// missed.
     pub(crate) fn wanted(&self) -> BTreeSet<OptionalState> {
         self.given.iter().flatten().chain(&self.missed).copied().collect()
     }
@@ -69,21 +75,22 @@ impl OptionalStateReads {
         hidden.map(|field| field.1)
     }
 
-    /// The program has looked for `part`.
+    /// Records that the program has tried to read `part`.
     pub(crate) fn read(&mut self, part: OptionalState) {
         if !self.has(part) {
             self.missed.insert(part);
         }
     }
 
-    /// It has looked for the field `name` in a record of the type `record`.
+    /// Records that the program has tried to read the field `name` of a record of the type
+    /// `record`.
     pub(crate) fn read_field(&mut self, record: &str, name: &str) {
         if let Some(field) = FIELDS.iter().find(|field| field.0 == record && field.1 == name) {
             self.read(field.2);
         }
     }
 
-    /// It has looked at all fields of a record of the type `record`.
+    /// Records that the program has enumerated all fields of a record of the type `record`.
     pub(crate) fn read_all(&mut self, record: &str) {
         if record == NODE {
             self.read(OptionalState::WholeNode);

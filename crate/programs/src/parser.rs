@@ -1,5 +1,5 @@
-//! Connects the interpreter to the text of scenarios: it parses their Python, and converts the
-//! interpreter's errors into theirs.
+//! Connects the interpreter to the scenario parser: parses the Python parts of a scenario, and
+//! converts the interpreter's errors into input errors.
 
 use crate::value_table::{SHUFFLED, letters_of, parse_list};
 use bivouac_interpreter::{Arguments, Error, Location, Problem, source_text};
@@ -48,7 +48,8 @@ impl PythonParser for Parser {
     }
 }
 
-/// An error of the program `text` as an error about `key`. It quotes the wrong line.
+/// Converts an interpreter `error` in the program `text` into an input error about `key`, quoting
+/// the offending line.
 pub(crate) fn program_error(key: &str, text: &str, error: Error) -> InputError {
     let Error { location: Location { line, column }, problem, traceback, .. } = error;
     let allowed = Allowed::ProgramError {
@@ -62,7 +63,7 @@ pub(crate) fn program_error(key: &str, text: &str, error: Error) -> InputError {
     InputError::new(Reason::ProgramError, key, quoted.trim(), allowed)
 }
 
-/// What the interpreter has found, if `error` is an error of a program.
+/// The interpreter's description of the problem, if `error` is an error in a Python program.
 pub fn problem_of(error: &InputError) -> Option<&Problem> {
     let Allowed::ProgramError { problem, .. } = &error.allowed else { return None };
     problem.get()

@@ -1,6 +1,7 @@
-//! The values of a program. To the engine each is its index in a table. The table starts with the
-//! scenario's values, and grows when the program holds, decides or signs a new one. Of the values
-//! of messages it takes only numbers and strings, and only while it has much room.
+//! Maps a program's Python values to the engine's small integer values. The table starts with the
+//! scenario's values, and grows when the program holds, decides or signs a new one. Values that
+//! only occur in messages are added if they are numbers or strings, and only while the table is
+//! less than half full.
 
 use bivouac_interpreter::{Arguments, Data, Problem};
 use bivouac_scenario::{
@@ -11,36 +12,38 @@ use bivouac_sim::{NO_PROPOSAL, NOTHING, VALUES_MAX, Value};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-/// With so many values the table takes no more from messages. The rest is for decisions.
+/// Once the table has this many values, it takes no more from messages. The remaining room is
+/// reserved for decisions.
 const SENT_MAX: usize = 125;
-/// The most characters of a value, as Python writes it.
+/// The maximum length of a value as a Python literal, in characters.
 const LENGTH_MAX: usize = 200;
-/// In place of a list: the numbers from 1 to n, in random order.
+/// The keyword for a list of the numbers from 1 to n in random order, as in `inputs=shuffled`.
 pub const SHUFFLED: &str = "shuffled";
 
-/// Different values by index. Values that are equal in Python, such as `1` and `1.0`, share one.
+/// The distinct values of a run, by index. Values that are equal in Python, such as `1` and `1.0`,
+/// share one index.
 #[derive(Clone, Debug, Default)]
 pub struct ValueTable {
     values: Vec<Data>,
     by_key: BTreeMap<String, Value>,
-    /// How many of them are the scenario's.
+    /// The number of values that come from the scenario. They are at the start of the table.
     given: usize,
 }
 
 impl ValueTable {
-    /// The first `count` letters.
+    /// Creates a table whose values are the first `count` letters.
     pub fn letters(count: u8) -> Self {
         let letters = Alphabet::Letters.names()[..count.into()].iter();
         let values = letters.map(|&letter| letter.into()).collect();
         Self { values, given: count.into(), ..Self::default() }
     }
 
-    /// How many values it has.
+    /// The number of values in the table.
     pub fn count(&self) -> u8 {
         self.values.len() as u8
     }
 
-    /// How a program sees a value.
+    /// Converts the engine's `value` to the Python data that a program sees.
     pub fn data(&self, value: Value) -> Data {
         match self.values.get(usize::from(value.0)) {
             Some(data) => data.clone(),
@@ -54,12 +57,12 @@ impl ValueTable {
         compare(&self.data(one), &self.data(two))
     }
 
-    /// The names, by index.
+    /// The display name of each value, by index.
     pub fn names(&self) -> Vec<ValueName> {
         self.values.iter().map(name).collect()
     }
 
-    /// The index of a value, if it has one. `None` is no proposal.
+    /// Looks up the index of `data` without adding it. Python's `None` maps to `NO_PROPOSAL`.
     pub fn find(&self, data: &Data) -> Option<Value> {
         match data {
             Data::None => Some(NO_PROPOSAL),
@@ -70,17 +73,20 @@ impl ValueTable {
         }
     }
 
-    /// The index of a value, which is added if it is new. `None` is no proposal.
+    /// The index of `data`, which is added to the table if it is new. Python's `None` maps to
+    /// `NO_PROPOSAL`.
     ///
     /// # Errors
-    /// If it is too long or contains NaN or a message, or if the table is full.
+    ///
+    /// If the value is too long or contains NaN or a message, or if the table is full.
     pub fn intern(&mut self, data: &Data) -> Result<Value, Problem> {
         self.find(data).map_or_else(|| self.add(data), Ok)
     }
 
-    /// As [`Self::intern`], for a decision. There `None` is a value like any other.
+    /// Like [`Self::intern`], but for a decision, where Python's `None` is an ordinary value.
     ///
     /// # Errors
+    ///
     /// As for [`Self::intern`].
     pub fn intern_decision(&mut self, data: &Data) -> Result<Value, Problem> {
         if *data == Data::None { self.add(data) } else { self.intern(data) }
@@ -114,8 +120,9 @@ impl ValueTable {
         self.values[..self.given].iter().position(|known| known == data).map(|it| Value(it as u8))
     }
 
-    /// What the engine takes for the value of such data: the one value of the scenario within it.
-    /// With several it is no proposal, and without any it is nothing that a strategy could change.
+    /// The value that the engine, and so a Byzantine strategy, sees for `data` that is not in the
+    /// table: the one scenario value that occurs in it. If several occur, the result is
+    /// `NO_PROPOSAL`. A collection without any gives `NOTHING`, which no strategy can change.
     pub fn within(&self, data: &mut Data) -> Value {
         if is_scalar(data) {
             return self.given_index(data).unwrap_or(NO_PROPOSAL);
@@ -127,8 +134,8 @@ impl ValueTable {
         found
     }
 
-    /// Puts a value in place of all values of the scenario within the data, or of a number or
-    /// string.
+    /// Applies a lie to `data`: replaces a number or string with `value`, and otherwise every
+    /// scenario value inside it.
     pub fn replace_within(&self, data: &mut Data, value: Value) {
         if is_scalar(data) {
             *data = self.data(value);
@@ -136,7 +143,8 @@ impl ValueTable {
         self.each_given(data, &mut |_, part| *part = self.data(value));
     }
 
-    /// It leaves out what is signed, and drops the elements of a set that have become equal.
+    /// Calls `visit` for each scenario value inside `data`, skipping signed records. Set elements
+    /// that have become equal are merged.
     fn each_given(&self, data: &mut Data, visit: &mut dyn FnMut(Value, &mut Data)) {
         if let Some(value) = self.given_index(data) {
             visit(value, data);
@@ -149,12 +157,13 @@ impl ValueTable {
     }
 }
 
-/// A text that equal values share; `None` if this cannot be a value.
+/// A canonical text that equal values share, or `None` if `data` is not allowed as a value.
 fn key(data: &Data) -> Option<String> {
     Some(normalized(data)?.to_string()).filter(|key| key.chars().count() <= LENGTH_MAX)
 }
 
-/// An equal value in which all whole numbers are integers, and all that has no order is sorted.
+/// A canonical form of `data` for comparison, in which whole floats and booleans are integers, and
+/// sets and dictionaries are sorted.
 fn normalized(data: &Data) -> Option<Data> {
     let integers = i64::MIN as f64..i64::MAX as f64;
     Some(match data {
@@ -188,7 +197,7 @@ fn sorted<T>(items: impl Iterator<Item = Option<T>>, key: fn(&T) -> String) -> O
     Some(items)
 }
 
-/// Whether it is a number, a string, or a tuple of these. Only such values have an order.
+/// Whether `data` is a number, a string, or a tuple of these. Only such values can be ordered.
 fn is_plain(data: &Data) -> bool {
     match data {
         Data::Tuple(items) => items.iter().all(is_plain),
@@ -205,7 +214,8 @@ fn letter(data: &Data) -> Option<Value> {
     Alphabet::Letters.value(text).filter(|value| value.0 < VALUES_MAX)
 }
 
-/// A literal with invisible characters or piles of marks is escaped, as by Python's `ascii`.
+/// The display name of a value. A literal with invisible characters or stacked combining marks is
+/// escaped, as by Python's `ascii`.
 fn name(data: &Data) -> ValueName {
     if let Some(letter) = letter(data) {
         return Alphabet::Letters.name(letter).into();
@@ -225,7 +235,8 @@ fn name(data: &Data) -> ValueName {
     literal.chars().map(escaped).collect()
 }
 
-/// Python's order. Where it has none, numbers come before strings, and these before tuples.
+/// Compares two values as Python does. Where Python defines no order, numbers come before strings,
+/// and strings before tuples.
 fn compare(one: &Data, two: &Data) -> Ordering {
     let rank = |data: &Data| match *data {
         Data::Bool(truth) => (1, f64::from(truth), truth.into()),
@@ -245,7 +256,7 @@ fn compare(one: &Data, two: &Data) -> Ordering {
     }
 }
 
-/// A different value of the same type.
+/// Makes up a value of the same type as `data` that differs from it.
 fn another(data: &Data) -> Data {
     match data {
         Data::Bool(truth) => Data::Bool(!truth),
@@ -258,7 +269,7 @@ fn another(data: &Data) -> Data {
     }
 }
 
-/// Reads `a,b,a`, `3,7,5` or `[(1, 'x'), (2, 'y')]`.
+/// Parses a list of values such as `a,b,a`, `3,7,5` or `[(1, 'x'), (2, 'y')]`.
 pub(crate) fn parse_list(text: &str) -> Option<Vec<Data>> {
     if !text.starts_with('[') {
         let items = || text.split(',').map(str::trim);
@@ -272,13 +283,13 @@ pub(crate) fn parse_list(text: &str) -> Option<Vec<Data>> {
     (named.is_empty() && !items.is_empty() && items.iter().all(is_value)).then_some(items)
 }
 
-/// The letters of a list, if it has nothing else.
+/// Converts `list` to the engine's values, if every item is one of the letters.
 pub(crate) fn letters_of(list: &[Data]) -> Option<Vec<Value>> {
     list.iter().map(letter).collect()
 }
 
-/// The table of a domain followed by the other inputs, and the index of each input. `None` if they
-/// are too many.
+/// Builds the table from the values in `domain`, followed by any `inputs` that are not among them.
+/// Returns it with the index of each input, or `None` if there are too many values.
 fn table_of(mut domain: Vec<Data>, inputs: &[Data]) -> Option<(ValueTable, Vec<Value>)> {
     let given = domain.len();
     domain.extend_from_slice(inputs);
@@ -306,7 +317,8 @@ pub(crate) fn program_values(
     let inputs = literals(reader, "inputs", n, seed);
     if domain.is_empty() && letters_of(&inputs).is_some() {
         let letters = reader.settings.int("values").filter(|_| !inputs.is_empty())?;
-        // If the letters are refused, a default may take their place.
+        // If the listed inputs are rejected, read the values again, because the algorithm's default
+        // may now apply.
         let is_refused = reader.listed_inputs(n, letters as u8).is_none();
         return is_refused.then(|| program_values(reader, n, seed))?;
     }

@@ -1,5 +1,6 @@
-//! Clients: nodes of the engine that run no program. Each sends one command after the other to
-//! random nodes, and writes its requests and their answers into the history.
+//! The clients of `problem=store` and `problem=custom`. They are nodes of the engine that run no
+//! program. Each sends one command after another to random nodes, and records its requests and
+//! their answers in the history.
 
 use crate::commands::encoding::{command_content, request_fields};
 use crate::commands::store;
@@ -20,30 +21,32 @@ use std::rc::Rc;
 /// The RNG stream of a command: the pause before it, its first node, and its operation.
 const COMMAND_DRAWS: Purpose = Purpose(41);
 
-/// The timers of a client.
+/// The ids of a client's two timers: one starts the next command, and one ends the wait for an
+/// answer.
 const NEXT_COMMAND: Timer = 0;
 const TIMEOUT: Timer = 1;
 
-/// The longest pause before a command, in delays of a message; one entry is drawn. Short pauses make
-/// commands overlap. A long one lets a command begin after the others have ended.
+/// Possible upper bounds on the pause before a command, in message delays; one is drawn per
+/// command. Short pauses make commands overlap, and a long one lets a command start after the
+/// others have ended.
 const PAUSE_DELAYS: [Tick; 4] = [1, 1, 4, 16];
-/// The first time-out of a command, in delays of a message. Each further one is twice as long.
+/// The first timeout of a command, in message delays. It doubles with each retry.
 const TIMEOUT_DELAYS: Tick = 10;
-/// How often it doubles at most.
+/// The maximum number of times that a command's timeout doubles.
 const DOUBLINGS_MAX: u32 = 3;
 
 /// The command for whose answer a client waits.
 #[derive(Debug)]
 struct Awaited {
-    /// Its index in the history.
+    /// The command's index in the history.
     index: usize,
-    /// The node that has got the last request.
+    /// The node to which the latest request was sent.
     node: NodeId,
-    /// How often it was repeated.
+    /// The number of times that the request has been repeated.
     retries: u32,
 }
 
-/// A client.
+/// A simulated client, which sends its commands one at a time and waits for each answer.
 #[derive(Debug)]
 pub(crate) struct Client {
     id: NodeId,
@@ -51,10 +54,11 @@ pub(crate) struct Client {
     workload: Workload,
     /// How long a message usually takes.
     delay: Tick,
-    /// The number of its last command; 0 before the first.
+    /// The number of this client's latest command, or 0 before the first.
     number: u32,
     awaited: Option<Awaited>,
-    /// The phase of its last request. It makes the keys of its messages differ.
+    /// A counter that is used as the phase of each request, so that the keys of this client's
+    /// messages differ.
     phase: u8,
     signatures: Rc<RefCell<Signatures>>,
     shared: Rc<RefCell<Shared>>,
@@ -79,13 +83,14 @@ impl Client {
         (scenario.n..scenario.nodes()).map(client).collect()
     }
 
-    /// The draws for `part` of its next command. They do not depend on what has happened before.
+    /// The random draws for one `part` of this client's next command. They do not depend on earlier
+    /// events of the run.
     fn draws(&self, part: CommandPart, cx: &Context<ProgramMessage>) -> Draws {
         let index = self.id - self.n;
         cx.draws(COMMAND_DRAWS, &[index.into(), self.number.into(), part as u64])
     }
 
-    /// Stops waiting, and sets the timer for its next command if it has one.
+    /// Stops waiting for an answer, and sets the timer for the next command if one is left.
     pub(crate) fn go_on(&mut self, cx: &mut Context<ProgramMessage>) {
         self.awaited = None;
         if self.number == self.workload.commands {
@@ -118,10 +123,11 @@ impl Client {
         self.send(Awaited { index, node, retries: 0 }, cx);
     }
 
-    /// Sends a request, and sets its time-out.
+    /// Sends the request for the `awaited` command, and starts its timeout.
     fn send(&mut self, awaited: Awaited, cx: &mut Context<ProgramMessage>) {
         self.phase = self.phase.checked_add(1).unwrap_or(1);
-        // Without memory for a request, the run ends at the next step of a program.
+        // If the memory budget has no room for the request, skip it. The run then fails at the next
+        // step of a program.
         if let Ok(message) = self.request(awaited.index) {
             cx.send(awaited.node, message);
         }
@@ -159,7 +165,8 @@ impl Client {
         }
     }
 
-    /// A late reply counts, too, if the client has gone on without one.
+    /// Records a reply in the history. A late reply counts too, even if the client has already
+    /// moved on.
     pub(crate) fn receive(
         &mut self,
         from: NodeId,
@@ -179,7 +186,7 @@ impl Client {
     }
 }
 
-/// What is drawn for a command.
+/// The aspects of a command that are drawn at random, each from its own RNG stream.
 #[derive(Clone, Copy)]
 enum CommandPart {
     Pause,

@@ -1,4 +1,5 @@
-//! The client of `problem=log`. It is no node: it adds requests to the schedule.
+//! The client of `problem=log`. It is not a node of the engine, but adds requests to the fault
+//! schedule while the run is in progress.
 
 use bivouac_protocol::Scenario;
 use bivouac_sim::rng::Purpose;
@@ -9,29 +10,31 @@ use bivouac_sim::{NodeId, Tick};
 /// The RNG stream for when and where the client of a replicated log makes a request.
 const CLIENT_DRAWS: Purpose = Purpose(40);
 
-/// The commands of the client.
+/// The commands that the client of a replicated log requests.
 pub const LOG_COMMANDS: [&str; 3] = ["x", "y", "z"];
-/// One run in so many has one command less.
+/// In one of this many runs, the client leaves out one command.
 const RUNS_PER_SHORT_RUN: u64 = 8;
-/// While a command is open, one request in so many begins the next command.
+/// While a command is still uncommitted, one in this many requests starts the next command anyway.
 const REQUESTS_PER_NEW_COMMAND: u64 = 4;
-/// The longest pause between two requests is so many delays of a message, and this part of the time
-/// so far. So a long run has no more requests than it needs.
+/// The longest pause between two requests is `PAUSE_DELAYS` message delays plus the elapsed time
+/// divided by `PAUSE_DIVISOR`. Pauses thus grow, so that a long run does not fill up with requests.
 const PAUSE_DELAYS: Tick = 8;
 const PAUSE_DIVISOR: Tick = 32;
 
-/// The client. It repeats a command at random nodes while no running honest node has committed it.
-/// So the nodes must replicate it themselves. It is no fault, so it follows from the seed.
+/// The client of a replicated log. It repeats a command at random nodes until some running honest
+/// node has committed it, so the nodes must replicate it themselves. Its requests are not faults,
+/// and derive from the seed alone.
 #[derive(Debug)]
 pub(crate) struct LogClient {
     draws: Draws,
     n: u32,
-    /// The least time between two requests.
+    /// The network's message delay in ticks, which scales the pauses between requests.
     interval: Tick,
     commands: Vec<&'static str>,
-    /// How many of them it has begun to request.
+    /// The number of commands that the client has started to request.
     begun: usize,
-    /// The tick of its last request. One that no node takes does not advance the time of the run.
+    /// The tick of the latest request. It is kept because a request that no node accepts does not
+    /// advance the run's clock.
     last: Tick,
 }
 
@@ -59,7 +62,8 @@ impl LogClient {
         }
     }
 
-    /// Its next request. `is_open` says whether a command must be repeated.
+    /// The schedule entry for the next request, or `None` if nothing is left to request. `is_open`
+    /// says whether a command is still uncommitted and must be repeated.
     pub(crate) fn request(
         &mut self,
         now: Tick,

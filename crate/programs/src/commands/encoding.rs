@@ -1,28 +1,30 @@
-//! A command as a value of Python, and as the fields of a request and a reply.
+//! Converts client commands to Python values, and to and from the fields of requests and replies.
 
 use crate::messages::message::ProgramMessage;
 use bivouac_interpreter::{Arguments, Data};
 use bivouac_sim::NodeId;
 
-/// The name of the named tuple of the module `bivouac` that `request` gets.
+/// The class name of the named tuple that the handler `request` receives. It is defined in the
+/// Python module `bivouac`.
 pub const COMMAND_CLASS: &str = "ClientCommand";
 
-/// A command as `request` gets it.
+/// Builds the `ClientCommand` value that is passed to a program's `request` handler.
 pub(crate) fn command_data(client: NodeId, number: u32, operation: Data) -> Data {
     let fields = [("client", client.into()), ("number", number.into()), ("operation", operation)];
     let named = fields.map(|(name, data)| (name.to_owned(), data)).into();
     Data::Instance(COMMAND_CLASS.into(), Box::new(Arguments { values: Vec::new(), named }))
 }
 
-/// The client and the number of a command that `me.reply` has got as a tuple.
+/// Extracts the client's id and the command's number from the tuple that a program passed to
+/// `me.reply`.
 pub(crate) fn command_id(command: &Data) -> Option<(NodeId, u32)> {
     let (Data::Tuple(items) | Data::List(items)) = command else { return None };
     let [Data::Int(client), Data::Int(number), _] = items[..] else { return None };
     Some((client.try_into().ok()?, number.try_into().ok()?))
 }
 
-/// The number of the command in a request or a reply, and its last field: the operation or the
-/// result. `None` if a fault has made another message.
+/// Extracts the command number and the payload (the operation of a request, or the result of a
+/// reply) from `message`. Returns `None` if a fault has given the message another shape.
 pub(crate) fn command_content(message: &ProgramMessage) -> Option<(u32, &Data)> {
     let [_, (_, Data::Int(number)), (_, last)] = &message.fields.named[..] else { return None };
     Some(((*number).try_into().ok()?, last))

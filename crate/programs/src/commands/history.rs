@@ -9,21 +9,21 @@ use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
-/// The most characters of an operation or a result in a violation.
+/// The maximum length of an operation or result in the text of a violation, in characters.
 const TEXT_MAX: usize = 80;
 
 /// A command of a client.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ClientCommand"))]
 pub struct Command {
-    /// The id of its client, from `n`.
+    /// The id of the client. Client ids start at `n`.
     pub client: NodeId,
-    /// Its number among the commands of that client, from 1.
+    /// The command's number among those of its client, starting at 1.
     pub number: u32,
-    /// What it asks for, such as `('put', 'x', 'kqz')`.
+    /// The requested operation, such as `('put', 'x', 'kqz')`.
     #[cfg_attr(feature = "types", ts(type = "unknown"))]
     pub operation: Data,
-    /// When the client first sent it.
+    /// The tick at which the client first sent the command, serialized in milliseconds.
     #[serde(rename = "requested_ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub requested: Tick,
@@ -31,9 +31,9 @@ pub struct Command {
     #[serde(rename = "answered_ms", serialize_with = "as_optional_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub answered: Option<Tick>,
-    /// The sender of that reply.
+    /// The node that sent the first reply.
     pub answered_by: Option<NodeId>,
-    /// The result in that reply; Python's `None` while the command is open.
+    /// The result in the first reply, or Python's `None` while the command is unanswered.
     #[cfg_attr(feature = "types", ts(type = "unknown"))]
     pub result: Data,
 }
@@ -43,7 +43,7 @@ impl Command {
         Interval { start: self.requested, end: self.answered }
     }
 
-    /// As a property gets it.
+    /// Converts the command to the record that a property written in Python receives.
     fn record(&self) -> Data {
         let fields = [
             ("client", self.client.into()),
@@ -56,8 +56,9 @@ impl Command {
         Data::Record("command", fields.map(|(name, data)| (name.to_owned(), data)).into())
     }
 
-    /// Such as `('get', 'x') → None [client 4, 12.5–40 ms]`. A long operation or result keeps the
-    /// places where it differs from those of the latest commands in `history`.
+    /// Formats the command for a violation, as in `('get', 'x') → None [client 4, 12.5–40 ms]`. A
+    /// long operation or result is shortened so that its differences from the latest commands in
+    /// `history` stay visible.
     fn text(&self, history: &[Self]) -> String {
         let short = |part: fn(&Self) -> &Data| {
             let others = history.iter().rev().map(|other| part(other).to_string());
@@ -73,7 +74,7 @@ impl Command {
     }
 }
 
-/// What has become of a command outside its client.
+/// What the nodes have done with a command, which its client cannot see.
 #[derive(Debug, Default)]
 struct Handling {
     /// The nodes at which a request has arrived.
@@ -85,20 +86,21 @@ struct Handling {
 /// The commands of a run so far, and how far the clients are.
 #[derive(Debug, Default)]
 pub(crate) struct History {
-    /// In the order of their first requests.
+    /// All commands, in the order of their first requests.
     pub(crate) commands: Vec<Command>,
-    /// For each command.
+    /// What the nodes have done with each command, at the same index as in `commands`.
     handling: Vec<Handling>,
     /// How many clients still wait for an answer, or have further commands.
     pub(crate) busy_clients: u32,
-    /// How often `commands` has changed.
+    /// A counter that increases whenever `commands` changes, used to invalidate cached property
+    /// results.
     pub(crate) version: u32,
     /// The indices of the commands whose answers were not judged yet.
     pub(crate) unjudged: Vec<usize>,
 }
 
 impl History {
-    /// Adds an open command.
+    /// Adds a command that has just been requested and has no answer yet.
     pub(crate) fn begin(&mut self, client: NodeId, number: u32, operation: Data, now: Tick) {
         self.commands.push(Command {
             client,
@@ -118,17 +120,18 @@ impl History {
         self.commands.iter().rposition(|it| it.client == client && it.number == number)
     }
 
-    /// A request for the command at `index` has arrived at `node`.
+    /// Records that a request for the command at `index` has arrived at `node`.
     pub(crate) fn reach(&mut self, index: usize, node: NodeId) {
         self.handling[index].reached.insert(node);
     }
 
-    /// A node has called `me.reply` for the command at `index`.
+    /// Records that some node has called `me.reply` for the command at `index`.
     pub(crate) fn note_reply(&mut self, index: usize) {
         self.handling[index].is_replied = true;
     }
 
-    /// A reply of `node` to the command at `index` has arrived. Only the first one counts.
+    /// Records that a reply from `node` to the command at `index` has arrived. Only the first reply
+    /// counts.
     pub(crate) fn answer(&mut self, index: usize, node: NodeId, result: Data, now: Tick) {
         let command = &mut self.commands[index];
         if command.answered.is_none() {
@@ -145,18 +148,19 @@ impl History {
         (0..self.commands.len()).filter(|&index| self.commands[index].answered.is_none())
     }
 
-    /// Whether the command at `index` has reached a node that `is_correct`, and nobody has replied.
+    /// Whether the command at `index` has reached a correct node, but no node has replied.
     pub(crate) fn is_ignored(&self, index: usize, is_correct: impl Fn(NodeId) -> bool) -> bool {
         let Handling { reached, is_replied } = &self.handling[index];
         !is_replied && reached.iter().copied().any(is_correct)
     }
 
-    /// The list that a property gets.
+    /// The history as a Python list, which a property receives in its parameter `history`.
     pub(crate) fn data(&self) -> Data {
         Data::List(self.commands.iter().map(Command::record).collect())
     }
 
-    /// A violation by the commands at `indices`. `node` gives the node that shows it for a command.
+    /// Builds a violation that cites the commands at `indices`. `node` returns the node to name for
+    /// each command.
     pub(crate) fn violation(
         &self,
         reason: ViolationReason,
@@ -173,7 +177,7 @@ impl History {
     }
 }
 
-/// Milliseconds, as programs count time.
+/// Converts ticks to a Python float of milliseconds, the unit in which programs see time.
 pub(crate) fn milliseconds(ticks: Tick) -> Data {
     Data::Float(ticks as f64 / 1e3)
 }

@@ -1,15 +1,16 @@
-//! Decides whether a history is linearizable (Herlihy, Wing 1990): the search of Wing and Gong
-//! (1993) with the cache of Lowe (2017). It knows no object; a [`Specification`] describes that.
+//! Decides whether a history is linearizable (Herlihy, Wing 1990), using the search of Wing and
+//! Gong (1993) with the cache of Lowe (2017). The search is generic, and a [`Specification`]
+//! describes the object.
 
 use bivouac_sim::Tick;
 use std::collections::BTreeSet;
 
-/// A set of calls, as bits by their indices.
+/// A set of calls, as a bit mask over their indices.
 type CallSet = u128;
 
-/// The most calls of a history.
+/// The maximum number of calls in a history.
 pub const CALLS_MAX: usize = CallSet::BITS as usize;
-/// The most steps of one search.
+/// The maximum number of steps in one search, after which the result is unknown.
 const STEPS_MAX: u32 = 100_000;
 
 /// When a call began, and when it returned.
@@ -41,10 +42,10 @@ pub trait Specification {
     }
 }
 
-/// The result of a search.
+/// The result of a linearizability check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Linearizability {
-    /// An order explains all results.
+    /// Some sequential order of the calls explains all results.
     Holds,
     /// No order explains the results of the calls at these indices, whatever the others have done.
     Violated(Vec<usize>),
@@ -55,13 +56,15 @@ pub enum Linearizability {
 struct Search<'a, S: Specification> {
     specification: &'a mut S,
     calls: &'a [Interval],
-    /// The configurations from which no order was found: the calls so far, and their state.
+    /// The cache of configurations from which no order exists, each a set of linearized calls and
+    /// the resulting state.
     failed: BTreeSet<(CallSet, S::State)>,
     steps_left: u32,
 }
 
 impl<S: Specification> Search<'_, S> {
-    /// Whether the calls outside `done` have an order from `state` on; `None` at a limit.
+    /// Whether the calls that are not in `done` can be linearized, starting from `state`. Returns
+    /// `None` if the search hits a limit.
     fn continues(&mut self, done: CallSet, state: S::State) -> Option<bool> {
         let calls = self.calls;
         let left = (0..calls.len()).filter(|index| done >> index & 1 == 0);
@@ -95,10 +98,12 @@ fn has_order(specification: &mut impl Specification, calls: &[Interval]) -> Opti
     search.continues(0, initial)
 }
 
-/// Judges `calls`. To explain a violation, it treats each call in turn as open, and leaves it so if
-/// there is still no order. Leaving calls out would be wrong: any read fails without its write.
+/// Checks whether `calls` are linearizable. To find a small explanation of a violation, it treats
+/// each call in turn as unanswered, and leaves it so if the history is still not linearizable.
+/// Removing calls instead would be wrong, because any read fails without its write.
 ///
 /// # Panics
+///
 /// If there are more than [`CALLS_MAX`] calls.
 pub fn judge(specification: &mut impl Specification, calls: &[Interval]) -> Linearizability {
     assert!(calls.len() <= CALLS_MAX, "the settings limit the history");

@@ -10,21 +10,23 @@ use std::collections::BTreeMap;
 /// The log of a node, as it was after its last handler.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NodeLog {
-    /// `me.log`. It is copied from the first commit on.
+    /// A copy of the node's `me.log`. It is only taken once the node has committed something.
     log: Option<FieldCopy>,
-    /// `me.committed`.
+    /// The node's `me.committed`: how many entries of its log it has committed.
     count: usize,
-    /// The most entries that the node has had committed since its last crash.
+    /// The largest number of committed entries that the node has had since its last crash.
     most: usize,
-    /// Whether [`LogHistory::update`] has not seen it yet.
+    /// Whether the log has changed since [`LogHistory::update`] last checked it.
     is_new: bool,
 }
 
 impl NodeLog {
-    /// Reads the log of `node` with steps of `budget`. Says whether it has changed.
+    /// Copies the log of `node`, charging the work to `budget`. Returns whether the log has
+    /// changed.
     ///
     /// # Errors
-    /// `me.log` cannot be copied, so it cannot be judged.
+    ///
+    /// If `me.log` cannot be copied, in which case it cannot be judged.
     pub(crate) fn update(&mut self, node: &mut Machine, budget: &Budget) -> Result<bool, Problem> {
         let count = match node.copy_field("committed", budget) {
             FieldCopy::Value(Data::Int(count @ 1..)) => count.try_into().unwrap_or(usize::MAX),
@@ -45,7 +47,8 @@ impl NodeLog {
         Ok(has_changed)
     }
 
-    /// A node may lose its log in a crash, and learn it again.
+    /// Records a crash. A node may lose its log in a crash and learn it again, so that is not a
+    /// violation.
     pub(crate) fn crash(&mut self) {
         self.most = 0;
     }
@@ -58,13 +61,13 @@ impl NodeLog {
         }
     }
 
-    /// `me.log[:count]`.
+    /// The first `count` entries of the log, like `me.log[:count]`.
     fn first(&self, count: usize) -> &[Data] {
         let entries = self.entries().unwrap_or_default();
         &entries[..count.min(entries.len())]
     }
 
-    /// `me.log[:me.committed]`.
+    /// The committed entries, like `me.log[:me.committed]`.
     pub(crate) fn committed(&self) -> &[Data] {
         self.first(self.count)
     }
@@ -75,7 +78,7 @@ impl NodeLog {
     }
 }
 
-/// The command in an entry of a log.
+/// The command in a log entry: the last item of a tuple or record, or else the entry itself.
 fn command_of(entry: &Data) -> &Data {
     match entry {
         Data::Tuple(items) => items.last().unwrap_or(entry),
@@ -88,18 +91,19 @@ fn command_of(entry: &Data) -> &Data {
 /// All that honest nodes have ever committed.
 #[derive(Debug, Default)]
 pub(crate) struct LogHistory {
-    /// Each entry, and who committed it first.
+    /// The committed entry at each index, with the node that committed it first.
     entries: Vec<(NodeId, Data)>,
     /// How many entries each node had committed after its last handler.
     lengths: Vec<usize>,
-    /// The first entry that differs from an earlier one, or vanishes.
+    /// The first violation of log agreement: a committed entry that differs from an earlier one, or
+    /// that is removed.
     pub(crate) conflict: Option<Violation>,
-    /// The first entry with a command that nobody has requested.
+    /// The first violation of validity: a committed entry whose command no client requested.
     pub(crate) unrequested: Option<Violation>,
 }
 
 impl LogHistory {
-    /// A node has run a handler.
+    /// Checks the `log` of `node` after one of its handlers against everything committed so far.
     pub(crate) fn update(
         &mut self,
         node: NodeId,
@@ -116,8 +120,8 @@ impl LogHistory {
         self.lengths.resize(self.lengths.len().max(node as usize + 1), 0);
         let length = log.committed().len();
         let before = std::mem::replace(&mut self.lengths[node as usize], length);
-        // `me.committed` may fall, but the entries that it has covered must stay in the log. After
-        // a crash that holds only for those that it still covers.
+        // `me.committed` may decrease, but the entries that it once covered must stay in the log.
+        // After a crash, that only applies to the entries that it still covers.
         let kept = log.first(log.most);
         let is_short = log.entries().is_some() && length < log.count.min(before);
         if (kept.len() < log.most || is_short)
@@ -146,12 +150,13 @@ impl LogHistory {
     }
 }
 
-/// The commands of a run's requests. A client repeats them, so each text is parsed only once.
+/// A cache of parsed request commands. A client repeats its commands, so each text is parsed only
+/// once.
 #[derive(Debug, Default)]
 pub(crate) struct Commands(BTreeMap<String, Option<Data>>);
 
 impl Commands {
-    /// The value of a command such as `'x'`; `None` if it is no literal.
+    /// Parses a command such as `'x'`. Returns `None` if it is not a Python literal.
     pub(crate) fn parse(&mut self, text: &str) -> Option<Data> {
         if let Some(known) = self.0.get(text) {
             return known.clone();
@@ -168,7 +173,8 @@ impl Commands {
     }
 }
 
-/// Whether an entry has no command, or one that the schedule has requested by now.
+/// Whether the log `entry` is legitimate: it has no command, or a command that the schedule has
+/// already requested.
 fn is_requested(entry: &Data, commands: &mut Commands, engine: &Engine) -> bool {
     let entries = engine.faults().outcomes().map(|(entry, _)| entry);
     let due = entries.filter(|it| it.order().1 <= engine.now());

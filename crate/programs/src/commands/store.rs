@@ -10,18 +10,19 @@ use bivouac_sim::rng::{Draws, below};
 choice! {
     /// What an operation does to its key.
     OperationKind {
-        /// Returns its text, or `None` before the first write.
+        /// Returns the key's text, or `None` before the first write.
         Get = "get",
-        /// Replaces its text.
+        /// Replaces the key's text.
         Put = "put",
-        /// Adds to the end of its text.
+        /// Appends to the key's text.
         Append = "append",
     }
 }
 
-/// The keys, each as often as it is drawn. Most bugs need several operations on one key.
+/// The table from which keys are drawn. One key dominates, because most bugs need several
+/// operations on the same key.
 const KEYS: [&str; 4] = ["x", "x", "x", "y"];
-/// A written text has so many random letters from a to z.
+/// The number of random letters from a to z in a written text.
 const VALUE_LETTERS: usize = 3;
 const ALPHABET: u64 = 26;
 
@@ -46,7 +47,7 @@ pub(crate) fn draw_operation(kinds: &[OperationKind], draws: &mut Draws) -> Data
 struct StoreCall<'a> {
     kind: OperationKind,
     key: &'a str,
-    /// The text that it writes; empty for a read.
+    /// The text that the command writes. Empty for a read.
     value: &'a str,
     result: &'a Data,
 }
@@ -61,7 +62,7 @@ impl<'a> StoreCall<'a> {
         Self { kind, key: text(1), value: text(2), result: &command.result }
     }
 
-    /// The text that it has read, if it is a read that has got one.
+    /// The text that this call read, if it is a read that returned a text.
     fn read_text(&self) -> Option<&'a str> {
         match self.result {
             Data::Text(text) if self.kind == OperationKind::Get => Some(text),
@@ -70,11 +71,11 @@ impl<'a> StoreCall<'a> {
     }
 }
 
-/// What a key holds.
+/// The state of one key in the linearizability search.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Content<'a> {
     Unwritten,
-    /// A text with which the result of some read begins.
+    /// A text that is a prefix of the result of some read.
     Text(&'a str),
     /// Any other text. No read returns it or an extension of it, so all such texts are one state.
     Unread,
@@ -84,7 +85,7 @@ enum Content<'a> {
 struct Register<'a>(Vec<StoreCall<'a>>);
 
 impl<'a> Register<'a> {
-    /// The content that is `front` followed by `back`.
+    /// The state of the key after writing `front` followed by `back`.
     fn joined(&self, front: &str, back: &str) -> Content<'a> {
         let mut texts = self.0.iter().filter_map(StoreCall::read_text);
         let found = texts.find(|it| it.strip_prefix(front).is_some_and(|it| it.starts_with(back)));
@@ -113,14 +114,15 @@ impl<'a> Specification for Register<'a> {
     }
 }
 
-/// Whether the answer to `command` can make a history of the store not linearizable. That of a
-/// write cannot: any result is right, and it may take effect last.
+/// Whether `command` is a read. Only the answer to a read can break linearizability, because a
+/// write may return anything and may take effect last.
 pub(crate) fn is_read(command: &Command) -> bool {
     StoreCall::of(command).kind == OperationKind::Get
 }
 
-/// Judges the commands in `history` that have the key of the one at `index`. A violation has indices
-/// into `history`. It also names each write whose text one of its reads has last, or twice.
+/// Checks the linearizability of the commands in `history` that use the same key as the one at
+/// `index`. A violation lists indices into `history`: the unexplained commands, and each write
+/// whose text appears last, or twice, in one of those reads.
 pub fn judge_key(history: &[Command], index: usize) -> Linearizability {
     let call = |index: usize| StoreCall::of(&history[index]);
     let key = call(index).key;

@@ -13,10 +13,11 @@ use bivouac_sim::{NodeId, Round, Tick, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The node whose value the others must decide in a broadcast.
+/// The node that sends in a broadcast problem, and whose input the others must decide.
 pub(crate) const SENDER: NodeId = 0;
 
-/// The functions of a program that nodes call.
+/// The handlers that a program may define, with their parameter names. `RARE_HANDLERS` lists the
+/// less common ones.
 pub(crate) const HANDLERS: &[Handler] = &[
     ("start", &["me"]),
     ("receive", &["me", "message"]),
@@ -26,30 +27,31 @@ pub(crate) const HANDLERS: &[Handler] = &[
 pub(crate) const RARE_HANDLERS: &[Handler] =
     &[("recover", &["me"]), ("request", &["me", "command"]), ("show", &["me"])];
 
-/// The parameters.
+/// The validated settings of a scenario that runs a Python program.
 #[derive(Clone, Debug)]
 pub struct ProgramConfig {
     /// The text of the program.
     pub text: String,
-    /// What was read from it.
+    /// The parsed program.
     pub(crate) program: Arc<Program>,
     /// How many faulty nodes the program is told to tolerate.
     pub f: u32,
-    /// The most rounds whose end nodes are told.
+    /// The maximum number of rounds.
     pub rounds: Round,
-    /// What it must achieve.
+    /// The problem that the program must solve, which selects its properties.
     pub problem: ProblemKind,
-    /// Whether a client repeats its requests until they are committed.
+    /// Whether the client of a replicated log makes requests, repeating them until they are
+    /// committed.
     pub has_log_client: bool,
-    /// What its clients do, if it has clients that are nodes of the engine.
+    /// The behaviour of the simulated clients, if the scenario has any.
     pub(crate) workload: Option<Workload>,
     /// Whether links keep their messages in order.
     pub(crate) is_fifo: bool,
-    /// The value of the key `constants`. `program` has these constants.
+    /// The value of the key `constants`. These overrides have already been applied to `program`.
     pub(crate) constants: Option<String>,
-    /// The time that it has to terminate after the network has stabilised.
+    /// The time in ticks within which the program must terminate after the network has stabilised.
     pub deadline: Option<Tick>,
-    /// Whether the scenario allows signatures, if it says so.
+    /// Whether the scenario allows signatures, or `None` if it does not say.
     pub signatures: Option<bool>,
     /// When the run ends.
     pub stop: Stop,
@@ -59,19 +61,19 @@ pub struct ProgramConfig {
     pub(crate) properties: Option<Arc<PropertyModule>>,
     /// The most steps of a run, in millions.
     pub(crate) steps_max: u32,
-    /// Which calls of the program are recorded. This does not change the run.
+    /// Which handler calls are recorded for inspection. This does not affect the run.
     pub(crate) watched: Option<Watched>,
     /// The values and each node's input, unless the values are letters.
     pub(crate) values: Option<Arc<(ValueTable, Vec<Value>)>>,
 }
 
-/// The values with which a run of `scenario` starts, as a program sees them.
+/// The table of values with which a run of `scenario` starts.
 pub fn value_table(scenario: &Scenario) -> ValueTable {
     let given = scenario.config.get::<ProgramConfig>().and_then(|it| it.values.as_deref());
     given.map_or_else(|| ValueTable::letters(scenario.values), |(table, _)| table.clone())
 }
 
-/// What was read follows from the text.
+/// `program` is derived from `text` and `constants`, so it need not be compared.
 impl PartialEq for ProgramConfig {
     fn eq(&self, other: &Self) -> bool {
         self.text == other.text
@@ -100,37 +102,38 @@ impl ProgramConfig {
         unused.filter(|name| !is_handler(name) && !is_property(name)).map(String::from).collect()
     }
 
-    /// Whether it has clients whose operations a function in Python draws.
+    /// Whether the scenario has clients whose operations come from the Python function `operation`.
     fn has_custom_clients(&self) -> bool {
         self.workload.as_ref().is_some_and(|workload| workload.operations.is_none())
     }
 
-    /// Whether a function `apply` specifies the results that its clients get.
+    /// Whether a Python function `apply` specifies the results that clients must get.
     pub(crate) fn has_apply(&self) -> bool {
         self.properties.as_ref().is_some_and(|module| module.has_apply)
     }
 
-    /// Whether the logs of its nodes are read: to judge them, or for the client.
+    /// Whether the nodes' `me.log` must be tracked, either to judge the logs or for the log's
+    /// client.
     pub(crate) fn keeps_logs(&self) -> bool {
         self.problem == ProblemKind::Log || self.has_log_client
     }
 
-    /// Whether its goal is to serve commands. Decisions then do not end its run.
+    /// Whether the program's goal is to serve commands, in which case decisions do not end the run.
     pub(crate) fn serves_commands(&self) -> bool {
         self.problem == ProblemKind::Log || self.workload.is_some()
     }
 
-    /// Whether its nodes are told when a round ends.
+    /// Whether the program works in rounds, which it does if it defines `end_round`.
     pub fn has_rounds(&self) -> bool {
         self.program.defines("end_round")
     }
 
-    /// Whether it may ask which nodes were silent in a round.
+    /// Whether the program calls `silent` anywhere, to ask which nodes sent nothing in a round.
     pub fn detects_silence(&self) -> bool {
         self.program.calls_method("silent")
     }
 
-    /// Its string literals.
+    /// All string literals in the program.
     pub fn strings(&self) -> impl Iterator<Item = &str> {
         self.program.strings().into_iter()
     }
@@ -145,25 +148,26 @@ impl ProgramConfig {
         self.program.attributes().iter().any(|name| name == "round")
     }
 
-    /// Whether a function in Python must hold eventually.
+    /// Whether the scenario has a liveness property written in Python (`eventually_…`).
     pub(crate) fn has_eventually(&self) -> bool {
         self.properties.iter().flat_map(|it| &it.names).any(|name| is_eventual(name))
     }
 
-    /// Whether the run goes on when all have decided.
+    /// Whether the run continues after all nodes have decided.
     pub(crate) fn goes_on(&self) -> bool {
         self.deadline.is_some() || self.has_eventually()
     }
 }
 
 choice! {
-    /// When a run ends.
+    /// The values of the key `stop`: when the run of a program ends.
     Stop {
-        /// When all honest nodes have decided.
+        /// The run ends when all honest nodes have decided.
         Decided = "decided",
-        /// When nothing is left to do.
+        /// The run ends when no message or timer is left.
         Quiet = "quiet",
-        /// When an observer sees that all honest nodes hold one value. Rounds have a fixed length.
+        /// The run ends when an observer sees that all honest nodes hold one value. Rounds then
+        /// have a fixed length.
         Agreed = "agreed",
     }
 }
@@ -180,11 +184,11 @@ pub(crate) struct Workload {
     pub(crate) operations: Option<Vec<OperationKind>>,
 }
 
-/// Which calls are recorded.
+/// Which handler calls of a run are recorded for inspection.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Watched {
-    /// The last one up to a tick, of one node or of any.
+    /// Only the last call up to this tick, of the given node or, with `None`, of any node.
     Last(Tick, Option<NodeId>),
-    /// Each one.
+    /// Every call.
     All,
 }

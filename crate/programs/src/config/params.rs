@@ -22,14 +22,14 @@ use bivouac_sim::{NodeId, Round};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The program that runs where none is given: a majority in one round. Links without a program
-/// count on it, so it never changes.
+/// The program that runs if a scenario gives none: a majority vote in one round. Existing links
+/// without a program rely on it, so it must never change.
 pub(crate) const DEFAULT_PROGRAM: &str = include_str!("default_program.py");
 
 /// The key that sets constants of the program, as in `constants=TIMEOUT:200,RETRIES:3`.
 pub const CONSTANTS_KEY: &str = "constants";
 
-/// The most characters of a program.
+/// The maximum length of a program, in characters.
 pub const PROGRAM_MAX: usize = 32_768;
 
 /// How many clients a store has by default, and how many commands each client.
@@ -64,7 +64,8 @@ const PARAMS: &[Param] = &[
     graph("complete"),
 ];
 
-/// The most clients, and the most commands of one. So a history has at most 128 commands.
+/// The maximum number of clients, and of commands per client. Together they limit a history to 128
+/// commands, which is all that the linearizability check supports.
 const CLIENTS_MAX: u64 = 8;
 const COMMANDS_MAX: u64 = 16;
 /// The problems that can have clients.
@@ -88,12 +89,13 @@ const PROBLEM_PARAMS: &[Param] = &[
     param("assignment", Code, ParamType::Text { max: 100_000 }, Nothing),
 ];
 
-/// All parameters.
+/// All parameters of a Python program's scenario, including the shared groups.
 pub(crate) fn params() -> Vec<Param> {
     [PARAMS, SIZE_AND_LIMITS, GRAPH_DETAILS, PROBLEM_PARAMS].concat()
 }
 
-/// Reads the parameters, and the program, which is `text` unless the scenario has one.
+/// Validates the settings, parses the program and builds a [`ProgramConfig`]. `text` is the program
+/// to use if the scenario has none.
 pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str) -> Config {
     let Members { n, faulty, .. } = *members;
     reader.at_most("f", 0, n - 1, "n - 1");
@@ -122,7 +124,8 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         .as_ref()
         .is_some_and(|it| !allows_clients(reader, it, &program, properties.as_ref()))
     {
-        // The rest of the scenario must be valid, so it gets a problem without clients.
+        // The clients were rejected. Fall back to a problem without clients, so that the rest of
+        // the scenario is valid.
         reader
             .settings
             .put("problem", ParamValue::Word(ProblemKind::NAMES[ProblemKind::Consensus as usize]));
@@ -151,8 +154,8 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
     })
 }
 
-/// What the first line of `program` has after `key=`. With given properties that line does not
-/// count, because somebody else has stated what the program must do.
+/// The value of `key` in the `# bivouac:` line of `program`. That line is ignored if the scenario
+/// has the key `properties`, because then someone else has specified what the program must do.
 fn in_first_line(reader: &ParamReader, program: &str, key: &str) -> Option<String> {
     if reader.settings.has(PROPERTIES_KEY) {
         return None;
@@ -177,7 +180,7 @@ fn stated(reader: &mut ParamReader, program: &str, key: &'static str) -> Option<
     None
 }
 
-/// The problem that is [`stated`], or else consensus.
+/// The problem that the scenario or the program's first line names, or else consensus.
 fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
     match stated(reader, program, "problem") {
         Some(ParamValue::Word(word)) => ProblemKind::named(word),
@@ -191,7 +194,8 @@ fn is_fifo(reader: &mut ParamReader, program: &str) -> bool {
     if !reader.settings.has("channels") {
         return is_in_line;
     }
-    // Without the default in the text, the first line would win when that is read again.
+    // Pin `channels` even if it has its default, or the program's first line would win when the
+    // canonical text is parsed again.
     if is_in_line {
         reader.settings.pin("channels");
     }
@@ -220,8 +224,8 @@ fn workload(reader: &mut ParamReader, program: &str, problem: ProblemKind) -> Op
     })
 }
 
-/// For a problem without clients. If the scenario itself has `problem`, its preview has a notice
-/// about these keys instead.
+/// Rejects the keys about clients, for a problem that has no clients. If the scenario sets
+/// `problem` explicitly, the preview shows a notice about these keys instead.
 fn refuse_keys_of_clients(reader: &mut ParamReader) {
     if !reader.settings.has("problem") {
         for key in ["clients", "commands", "operations", "retry"] {
@@ -230,7 +234,8 @@ fn refuse_keys_of_clients(reader: &mut ParamReader) {
     }
 }
 
-/// The operations of a store that are [`stated`], or else all. Their order has no effect.
+/// The store operations that the scenario or the program's first line lists, or else all of them.
+/// Their order does not matter.
 fn operations(reader: &mut ParamReader, program: &str) -> Vec<OperationKind> {
     let mut chosen = match stated(reader, program, "operations") {
         Some(ParamValue::Texts(names)) => names,
@@ -269,7 +274,8 @@ fn allows_clients(
     false
 }
 
-/// Gives `program` the constants of the scenario, or none if one of them is wrong.
+/// Applies the overrides in the key `constants` to `program`. If one is invalid, this reports an
+/// error and applies none.
 fn set_constants(reader: &mut ParamReader, program: &mut Program) {
     let Some(text) = reader.settings.string(CONSTANTS_KEY) else { return };
     let mut changed = program.clone();
@@ -288,7 +294,8 @@ fn set_constants(reader: &mut ParamReader, program: &mut Program) {
     reader.refuse_value(CONSTANTS_KEY, wrong, allowed);
 }
 
-/// Reads the disks, such as `{0: (1, None, []), 2: 'x'}`.
+/// Parses the key `disk`, which maps node ids to their initial `me.disk`, as in
+/// `{0: (1, None, []), 2: 'x'}`.
 fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
     let Some(text) = reader.settings.string("disk") else { return BTreeMap::new() };
     let disk = |(id, data): &(Data, Data)| {

@@ -1,16 +1,16 @@
-//! The fields of a message as the text of a fault.
+//! Converts message fields to and from the text of a schedule entry.
 //!
-//! Python has no literal for a message or a signed value inside a field. A fault writes them as
-//! `Message_(sender=0, …)` and `Signed_(value='a', signers=[0])`.
+//! Python has no literal for a message or a signed value that is nested in a field, so entries
+//! write them as `Message_(sender=0, …)` and `Signed_(value='a', signers=[0])`.
 
 use bivouac_interpreter::{Arguments, Data};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-/// Each type of record, with its name in a fault.
+/// Each type of record, with the constructor name that schedule entries use for it.
 const RECORDS: [(&str, &str); 2] = [("message", "Message_"), ("signed value", "Signed_")];
 
-/// Fields as a fault writes them.
+/// Formats message fields as the arguments of a schedule entry, such as `term=3, kind='vote'`.
 pub fn write_fields(mut named: Vec<(String, Data)>) -> String {
     fn write(data: &mut Data) {
         data.parts_mut().into_iter().for_each(write);
@@ -27,22 +27,23 @@ pub fn write_fields(mut named: Vec<(String, Data)>) -> String {
     Arguments { values: Vec::new(), named }.to_string()
 }
 
-/// The latest results of [`read_fields`]. A run of the checker repeats the lies of the run that it
-/// forks from. To parse them again would take a fifth of the time of a check of QBFT.
+/// A cache of the results of [`read_fields`]. A run of the checker repeats the lies of the run that
+/// it forks from, and parsing them again would take a fifth of the time of a check of QBFT.
 #[derive(Default)]
 struct ParsedFields {
     by_text: BTreeMap<String, Vec<(String, Data)>>,
     text_bytes: usize,
 }
 
-/// When the texts of [`ParsedFields`] have more bytes, it begins again.
+/// The cache [`ParsedFields`] is cleared when its texts exceed this many bytes.
 const PARSED_BYTES_MAX: usize = 1_000_000;
 
 thread_local! {
     static PARSED: RefCell<ParsedFields> = RefCell::default();
 }
 
-/// The fields that a fault has written.
+/// Parses the message fields in the text of a schedule entry. This is the inverse of
+/// [`write_fields`].
 pub(crate) fn read_fields(text: &str) -> Option<Vec<(String, Data)>> {
     PARSED.with_borrow_mut(|parsed| {
         if let Some(known) = parsed.by_text.get(text) {

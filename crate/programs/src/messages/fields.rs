@@ -5,13 +5,14 @@ use std::rc::Rc;
 
 /// About how much memory an event takes while it waits in the queue.
 pub(crate) const QUEUED_BYTES: u64 = 96;
-/// The field with the value of a message, if the table of values does not take it.
+/// The name of the field that carries a message's value if the value is not in the table of values.
 pub(crate) const VALUE: &str = "value";
-/// The fields of every message that a program cannot replace, as it can `round` and `phase`.
+/// The built-in fields of a message that a program may not override. It may override `round` and
+/// `phase`.
 pub(crate) const OWN_FIELDS: [&str; 3] = ["sender", "value", "signers"];
 
-/// The fields that a program gives to a message. All receivers of a broadcast share them. They
-/// count as memory of the run until the last one has read them.
+/// The named fields that a program put into a message. All receivers of a broadcast share one copy,
+/// which counts against the run's memory budget until the last of them has read it.
 #[derive(Debug)]
 pub(crate) struct MessageFields {
     pub(crate) named: Vec<(String, Data)>,

@@ -17,9 +17,11 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub(crate) struct ProgramMessage {
     pub(crate) step: StepKey,
-    /// Its index in the table, or else [`ValueTable::within`] of the field [`VALUE`].
+    /// The value as the engine sees it: its index in the table of values or, if the data is stored
+    /// in the field [`VALUE`], the result of [`ValueTable::within`].
     pub(crate) value: Value,
-    /// What the sender wrote, if the table has an equal value of another type: `1.0` for `1`.
+    /// The value exactly as the sender wrote it, if the table holds an equal value of another type,
+    /// such as `1` for `1.0`.
     pub(crate) exact: Option<Rc<Data>>,
     pub(crate) table: Rc<RefCell<ValueTable>>,
     pub(crate) fields: Rc<MessageFields>,
@@ -27,12 +29,13 @@ pub(crate) struct ProgramMessage {
     pub(crate) signatures: Rc<RefCell<Signatures>>,
     /// Whether the value was changed to one that its signers have not signed.
     pub(crate) forged: bool,
-    /// Whether a signed value or a message within its fields is forged.
+    /// Whether a signed value or a message nested in this message's fields is forged.
     pub(crate) forged_field: bool,
 }
 
-/// What the engine knows of the value of a message, and [`ProgramMessage::exact`]. Data that the
-/// table does not take is added to the fields. A signature needs a value in the table.
+/// Converts the `data` that a program sends into the engine's value and [`ProgramMessage::exact`].
+/// Data that does not go into the table of values is appended to the `named` fields instead. A
+/// signed value must be in the table.
 pub(crate) fn place_value(
     mut data: Data,
     is_signed: bool,
@@ -56,7 +59,8 @@ impl ProgramMessage {
         self.fields.named.last().is_some_and(|(name, _)| name == VALUE)
     }
 
-    /// Its value as a program sees it; `None` if that is among the fields.
+    /// The message's value as a program sees it, or Python's `None` if the value is stored among
+    /// the fields.
     pub(crate) fn data(&self) -> Data {
         if self.has_value_field() {
             return Data::None;
@@ -88,7 +92,8 @@ impl Message for ProgramMessage {
             for (_, data) in named.iter_mut().filter(|(name, _)| name == VALUE) {
                 self.table.borrow().replace_within(data, value);
             }
-            // Without memory for the lie, the run ends at its next step.
+            // If the memory budget has no room for the lie, keep the old fields. The run then fails
+            // at its next step.
             message.fields =
                 MessageFields::new(named, 1, self.fields.budget.clone()).unwrap_or(message.fields);
         }
@@ -146,16 +151,18 @@ impl Message for ProgramMessage {
 /// What a program has put into a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageContent {
-    /// Its value. One that the table of values does not take is the field `value` instead.
+    /// The message's value. If that is not in the table of values, this is `None` and the value is
+    /// in the field `value`.
     pub value: Data,
     /// Who signed the value.
     pub signers: Vec<NodeId>,
-    /// Its named fields.
+    /// The message's named fields.
     pub fields: Vec<(String, Data)>,
 }
 
 impl MessageContent {
-    /// The content of a message, if it is a program's.
+    /// Extracts the content of `message`, or returns `None` if it is not a message of a Python
+    /// program.
     pub fn of(message: &dyn Any) -> Option<Self> {
         let message: &ProgramMessage = message.downcast_ref()?;
         Some(Self {
@@ -165,7 +172,7 @@ impl MessageContent {
         })
     }
 
-    /// The named fields of any message, without a copy.
+    /// Borrows the named fields of `message`. Empty if it is not a message of a Python program.
     pub fn fields_of(message: &dyn Any) -> &[(String, Data)] {
         message.downcast_ref::<ProgramMessage>().map_or(&[], |message| &message.fields.named)
     }

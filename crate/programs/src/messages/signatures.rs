@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Those who signed a value, in order. Each also signs the signatures before its own.
+/// The nodes that signed a value, in order. Each signature also covers the signatures before it.
 pub(crate) type Signers = Rc<[NodeId]>;
 
 fn number(data: &Data) -> Option<u32> {
@@ -22,13 +22,13 @@ pub(crate) fn signers_of(data: &Data) -> Option<Signers> {
     if let Data::List(ids) = data { ids.iter().map(number).collect() } else { None }
 }
 
-/// Who has signed what.
+/// The record of all signatures made in a run, against which forgeries are detected.
 #[derive(Debug)]
 pub(crate) struct Signatures {
     made: BTreeSet<(Signers, Value)>,
     /// The messages so far, if the model has signatures. Each counts as signed by its sender.
     sent: Vec<(StepKey, Value, Rc<MessageFields>)>,
-    /// The nodes that sign whatever a liar needs.
+    /// The faulty nodes. Any signature in their name counts as genuine, because they collude.
     pub(crate) faulty: BTreeSet<NodeId>,
 }
 
@@ -37,7 +37,8 @@ impl Signatures {
         Self { made: BTreeSet::new(), sent: Vec::new(), faulty: faulty.iter().copied().collect() }
     }
 
-    /// A node signs a value after others. It signs only once.
+    /// Lets `node` sign `value` after the signers in `before`, and returns the new list. A node
+    /// that has already signed is not added again.
     pub(crate) fn sign(&mut self, node: NodeId, value: Value, before: &Signers) -> Signers {
         if before.contains(&node) {
             return before.clone();
@@ -51,7 +52,8 @@ impl Signatures {
         self.sent.push((step, value, fields));
     }
 
-    /// Whether it contains a signed value or a message that an honest node has not made.
+    /// Whether `data` contains a signed value or a message that is attributed to an honest node
+    /// that never made it.
     pub(crate) fn is_forged(&self, data: &Data, table: &RefCell<ValueTable>) -> bool {
         data.any(&|part| matches!(part, Data::Record(_, fields) if self.verify(fields, table) != Some(true)))
     }
@@ -79,7 +81,7 @@ impl Signatures {
         Some(is_signed && (was_sent || self.faulty.contains(&sender)))
     }
 
-    /// Whether all of them have signed this value.
+    /// Whether every node in `signers` really signed `value` in this order, or is faulty.
     pub(crate) fn are_genuine(&self, signers: &Signers, value: Value) -> bool {
         signers.iter().enumerate().all(|(index, node)| {
             self.faulty.contains(node) || self.made.contains(&(signers[..=index].into(), value))

@@ -20,33 +20,34 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The functions of `me`. The error about an unknown function lists them.
+/// The names of the methods of `me`. The error for an unknown method lists them.
 pub(crate) const METHODS: &[&str] =
     &["send", "broadcast", "decide", "toss", "wake_in", "cancel", "silent", "sign", "reply"];
 /// The fields of `me` that a program cannot change.
 const READ_ONLY: &[&str] = &["id", "n", "f", "rounds", "input", "values", "neighbours", "now"];
-/// About how much memory the trace takes for a message, and for another event. It also counts where
-/// no trace is kept, so a sweep has the same runs as the page.
+/// The memory in bytes that is charged for a message, and for any other event, in the trace. It is
+/// charged even if no trace is kept, so that a sweep gets the same runs as the page.
 const MESSAGE_BYTES: u64 = 160;
 const EVENT_BYTES: u64 = 64;
 /// The interpreter steps charged for a timer or a message to self. The trace's limits do not cover
 /// these events.
 const OWN_EVENT_STEPS: u64 = 100;
-/// It is a step to search this many events of the queue.
+/// Searching this many queued events costs one interpreter step.
 const EVENTS_A_STEP: u64 = 32;
-/// Up to so many names of timers are searched one by one.
+/// Up to this many timer names are searched linearly instead of through the map.
 const FEW_TIMERS: usize = 8;
-/// It is a step to compare this many bytes of the name of a timer.
+/// Comparing this many bytes of a timer's name costs one interpreter step.
 const NAME_BYTES_A_STEP: u64 = 100;
 /// About how much memory a signer takes in a message, and in the table of signatures.
 const SIGNER_BYTES_SENT: u64 = 16;
 const SIGNER_BYTES_STORED: u64 = 4;
-/// The most characters of a wrong argument in an error.
+/// The maximum length of an invalid argument that an error message quotes, in characters.
 const FOUND_MAX: usize = 80;
 /// The longest time after which a node can wake, in milliseconds.
 const WAIT_MAX: u32 = 1_000_000_000;
 
-/// What a node is, and what it has sent.
+/// The state of a node outside its Python program: its identity, round, timers, and what it has
+/// sent and heard.
 #[derive(Clone, Debug)]
 pub(crate) struct NodeRuntime {
     pub(crate) me: NodeId,
@@ -57,42 +58,44 @@ pub(crate) struct NodeRuntime {
     /// How many values the scenario has.
     pub(crate) values: u8,
     pub(crate) table: Rc<RefCell<ValueTable>>,
-    /// The round of the messages that it sends.
+    /// The current round, which is stamped on the messages that the node sends.
     pub(crate) round: Round,
     /// The round for which `end_round` is running. A decision in this call belongs to that round.
     pub(crate) ending: Option<Round>,
     /// A round, and how many messages this node has sent to each receiver in that round.
     pub(crate) sent: (Round, BTreeMap<NodeId, u8>),
-    /// Whether what it sends to others now waits for the end of the round.
+    /// Whether messages to other nodes are currently held back until the end of the round.
     pub(crate) holds_back: bool,
-    /// These messages with their receivers. They get their steps when they leave.
+    /// The held-back messages with their receivers. They get their round and phase when they are
+    /// sent.
     pub(crate) waiting: Vec<(NodeId, ProgramMessage)>,
-    /// Whether its messages count as signed, so that a liar can pass them on.
+    /// Whether the node's messages count as signed, so that a Byzantine node can forward them.
     signs_messages: bool,
     pub(crate) tosses: (Round, u64),
-    /// How many random numbers its program has drawn.
+    /// The number of random numbers that the program has drawn.
     pub(crate) draws: u64,
-    /// From whom it has received a message of each round.
+    /// The round and sender of every message that the node has received, for `me.silent`.
     pub(crate) heard: BTreeSet<(Round, NodeId)>,
-    /// The names of its timers, and their numbers by the text of the name.
+    /// The name of each timer, indexed by its number. `timer_numbers` maps the text of a name back
+    /// to the number.
     pub(crate) timers: Vec<Data>,
     timer_numbers: BTreeMap<String, usize>,
-    /// The value that it holds.
+    /// The value that the node currently holds.
     pub(crate) held: Value,
     pub(crate) decided: Option<Value>,
-    /// Whether the nodes are a commander and his lieutenants. Their trace is that of generals: it
-    /// has no inputs, and a decision belongs to no round.
+    /// Whether the problem is `generals`. The trace then looks like that of OM(m): it has no
+    /// inputs, and decisions have no round.
     pub(crate) generals: bool,
     pub(crate) signatures: Rc<RefCell<Signatures>>,
     pub(crate) progress: Rc<RefCell<RoundProgress>>,
 }
 
-/// How far the nodes of an instance are.
+/// The progress of rounds and decisions, shared by all nodes of a run.
 #[derive(Debug)]
 pub(crate) struct RoundProgress {
     /// The honest nodes that still have to decide.
     pub(crate) undecided: Vec<NodeId>,
-    /// The last round whose end a node was told.
+    /// The last round whose end has been announced to any node.
     pub(crate) ended: Round,
     /// Whether rounds go on when all have decided.
     pub(crate) goes_on: bool,
@@ -137,12 +140,13 @@ impl NodeRuntime {
         }
     }
 
-    /// The round to which the value that it holds now belongs.
+    /// The round under which a change of value or a decision is recorded now.
     fn round_of_value(&self) -> Round {
         self.ending.unwrap_or(self.round)
     }
 
-    /// The node crashes before these effects. A decision that it made earlier still binds it.
+    /// Resets the runtime for a crash that prevents the `unfinished` effects. A decision that was
+    /// made before the crash still binds the node.
     pub(crate) fn crash(&mut self, unfinished: &[Effect]) {
         self.heard.clear();
         self.waiting.clear();
@@ -152,7 +156,7 @@ impl NodeRuntime {
         }
     }
 
-    /// Notes that a message has come.
+    /// Records that a message of `round` has arrived from the node `from`.
     pub(crate) fn record(&mut self, round: Round, from: NodeId) {
         self.heard.insert((round, from));
     }
@@ -163,7 +167,8 @@ impl NodeRuntime {
         Data::List(silent.map(|&node| Data::from(node)).collect())
     }
 
-    /// The key of the next message to a node. Its phase says how many there were in this round.
+    /// The key for the next message to `to`. Its phase counts the messages to that node in the
+    /// current round.
     fn step(&mut self, to: NodeId) -> StepKey {
         if self.sent.0 != self.round {
             self.sent = (self.round, BTreeMap::new());
@@ -194,17 +199,18 @@ impl NodeRuntime {
         cx.send(to, message);
     }
 
-    /// The value that a program names.
+    /// Converts Python data to the engine's value, adding it to the table of values if it is new.
     fn value(&self, data: &Data) -> Result<Value, Problem> {
         self.table.borrow_mut().intern(data)
     }
 
-    /// How a program sees a value.
+    /// Converts the engine's value to the Python data that a program sees.
     pub(crate) fn data(&self, value: Value) -> Data {
         self.table.borrow().data(value)
     }
 
-    /// A value, and who signed it. A message or a signed value has both.
+    /// Splits `data` into a value and its signers, which are empty unless it is a message or a
+    /// signed value. Fails if the signatures are not genuine.
     fn signed(&self, data: Data) -> Result<(Data, Signers), Problem> {
         let Data::Record(_, fields) = data else { return Ok((data, Signers::default())) };
         let field = |name: &str| fields.iter().find(|(known, _)| known == name);
@@ -219,12 +225,12 @@ impl NodeRuntime {
     }
 }
 
-/// How a program sees who signed a value.
+/// Converts `signers` to the Python list of node ids that a program sees.
 pub(crate) fn names_of(signers: &Signers) -> Data {
     Data::List(signers.iter().copied().map(Data::from).collect())
 }
 
-/// A node during a call of its program.
+/// The interpreter's [`Host`] during one handler call. It implements the methods of `me`.
 pub(crate) struct NodeHost<'a> {
     pub(crate) runtime: &'a mut NodeRuntime,
     pub(crate) cx: &'a mut Context<ProgramMessage>,
@@ -251,7 +257,7 @@ impl Host for NodeHost<'_> {
                 let to = self.receiver(&to)?;
                 self.send(&[to], method, arguments)?;
             }
-            // A node hears itself at once.
+            // A broadcast includes the sender, which receives its own message at once.
             "broadcast" => {
                 let mut all = self.runtime.neighbours.clone();
                 all.push(self.runtime.me);
@@ -336,7 +342,8 @@ impl Host for NodeHost<'_> {
     }
 }
 
-/// A whole number from 1 up to a limit.
+/// Converts the argument `data` of the function `name` to an integer from 1 to `most`, or returns
+/// the error for the program.
 fn whole(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
     let whole = match data {
         Data::Float(number) if number.fract() != 0.0 => {
@@ -415,7 +422,8 @@ impl NodeHost<'_> {
         Ok(())
     }
 
-    /// Sends `result` to the client of `command`. Clients and properties lack the program's classes.
+    /// Implements `me.reply`: sends `result` to the client of `command`. The result is converted to
+    /// built-in types, because clients and properties do not have the program's classes.
     fn reply(&mut self, command: &Data, result: &Data) -> Result<(), Problem> {
         let mut shared = self.shared.borrow_mut();
         let known = command_id(command).and_then(|(client, number)| {

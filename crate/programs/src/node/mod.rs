@@ -30,30 +30,34 @@ use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// The most bytes of the name of a kind. A longer one is a field like any other.
+/// The maximum length of a message kind's name, in bytes. A longer `kind` is treated as an ordinary
+/// field.
 const KIND_MAX: usize = 40;
 
 /// The timer that ends a round of fixed length, one tick before the observer looks.
 const END_OF_ROUND: Timer = Timer::MAX;
 
-/// A node: its copy of the program, and what the program cannot change.
+/// A node that runs a Python program: its interpreter, and the state that the program cannot
+/// change.
 #[derive(Debug)]
 pub(crate) struct ProgramNode {
-    /// Nothing before the start, after an error, and while it is crashed.
+    /// The node's interpreter. `None` before the start, after an error, and while the node is
+    /// crashed.
     pub(crate) machine: Option<SharedMachine>,
     crashed: bool,
     has_started: bool,
     is_byzantine: bool,
     seed: u64,
-    /// The id that the program sees. Only that of a twin differs from the true one.
+    /// The id that the program sees as `me.id`. It differs from the true id only for a twin.
     role: NodeId,
-    /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
+    /// The value of `me.disk` at the last crash, or the one that the scenario gives. If it is set,
+    /// the program boots with `recover` instead of `start`.
     pub(crate) disk: Option<Data>,
     pub(crate) runtime: NodeRuntime,
     config: Rc<ProgramConfig>,
     /// How long a round takes, if an observer ends the run.
     round_ticks: Tick,
-    /// Whether the program has run since its state was described.
+    /// Whether a handler has run since the node's state was last recorded in the trace.
     has_run: Cell<bool>,
     pub(crate) shared: Rc<RefCell<Shared>>,
 }
@@ -97,7 +101,7 @@ impl Node for ProgramNode {
     fn kind_of(message: &ProgramMessage) -> MessageKind {
         match message.fields.named.iter().find(|(name, _)| name == "kind") {
             Some((_, Data::Text(kind))) if kind.len() <= KIND_MAX => MessageKind::new(kind.clone()),
-            // A member of an enumeration.
+            // The kind is an enum member such as `Kind.VOTE`, so use the member's name.
             Some((_, Data::Name(name)))
                 if let Some((_, kind)) = name.split_once('.')
                     && kind.len() <= KIND_MAX =>
@@ -157,7 +161,8 @@ impl Node for ProgramNode {
         if !std::mem::take(&mut self.crashed) {
             return;
         }
-        // The engine counts the rounds that it ends. Other rounds are state of the program.
+        // Rounds that the engine ends survive a restart. Rounds that the program counts itself are
+        // lost with its state.
         self.runtime.round = self.runtime.progress.borrow().ended.saturating_add(1);
         if self.runtime.decided.is_none() {
             self.runtime.held = self.runtime.input;
@@ -266,7 +271,8 @@ impl Node for ProgramNode {
 
     fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
         if timer == END_OF_ROUND {
-            // After a restart this timer is late.
+            // After a restart this timer fires late, so align the next one with the round
+            // boundaries again.
             cx.wake_in(self.round_ticks - (cx.now + 1) % self.round_ticks, END_OF_ROUND);
             return self.round_ended(((cx.now + 1) / self.round_ticks) as Round, cx);
         }
@@ -288,7 +294,7 @@ impl Node for ProgramNode {
         if let Some(machine) = &self.machine {
             machine.borrow_mut().set_field("round", &now);
         }
-        // No round follows the last one, so nothing may arrive any more.
+        // No round follows the last one, so hold back whatever is sent at its end.
         self.runtime.holds_back = round >= self.config.rounds && self.config.stop != Stop::Agreed;
         for (to, message) in std::mem::take(&mut self.runtime.waiting) {
             self.runtime.send(to, message, cx);
@@ -314,7 +320,8 @@ impl Node for ProgramNode {
 }
 
 impl ProgramNode {
-    /// The request of a client has arrived.
+    /// Handles the arrival of a client's request: records it in the history, and calls the
+    /// program's `request` handler.
     fn receive_request(
         &mut self,
         client: NodeId,
@@ -331,7 +338,8 @@ impl ProgramNode {
         self.call("request", Some(Argument::Data(command)), cx);
     }
 
-    /// Runs the program from its top, with nothing but its disk.
+    /// Starts or restarts the program with only its disk: runs the top-level code, then `recover`
+    /// or `start`.
     fn boot(&mut self, cx: &mut Context<ProgramMessage>) {
         if self.shared.borrow().has_failed() {
             return;
@@ -348,8 +356,8 @@ impl ProgramNode {
         self.call(if recovers { "recover" } else { "start" }, None, cx);
     }
 
-    /// The node crashes before it starts. Properties still see the variables that `start` gives it.
-    /// They come from a copy that shares nothing with the run.
+    /// For a node that crashes before it starts: lets the properties see the variables that `start`
+    /// would have set. They come from running an isolated copy of the node.
     fn publish_start(&self) {
         let Some(mut copy) = self.twin(self.role, self.runtime.input) else { return };
         copy.runtime.table = Rc::new(RefCell::new(self.runtime.table.borrow().clone()));
@@ -362,8 +370,9 @@ impl ProgramNode {
         }
     }
 
-    /// A message makes one hop in a round. So what this handler sends to others belongs to the
-    /// next. With an observer, rounds have a fixed length instead.
+    /// Calls the handler `name` during a round. A message makes one hop per round, so what the
+    /// handler sends to others is held back until the next round. That does not apply with an
+    /// observer, where rounds have a fixed length.
     fn call_within_round(
         &mut self,
         name: &str,
@@ -430,13 +439,15 @@ impl ProgramNode {
         self.end_call(result.map(drop), cx.now);
     }
 
-    /// The program was loaded, or a handler has run, with this `result`.
+    /// Finishes a call after the program was loaded or a handler has run: shows the new state to
+    /// the properties, or fails the run if `result` is an error.
     fn end_call(&mut self, result: Result<(), Error>, now: Tick) {
         let Some(machine) = &self.machine else { return };
         let mut shared = self.shared.borrow_mut();
         match result.and_then(|()| shared.publish(self.runtime.me, machine)) {
             Ok(()) => {}
-            // A Byzantine node may as well stop.
+            // An error in a Byzantine node only stops that node, since it is allowed to fall silent
+            // anyway.
             Err(_) if self.is_byzantine => self.machine = None,
             Err(error) => shared.fail(self.runtime.me, now, error),
         }

@@ -1,5 +1,5 @@
-//! What a program adds to a report: the lines that it printed, its error, its messages, and the
-//! history of its clients.
+//! What a Python program adds to a report: its printed lines, its error, the fields of its
+//! messages, and the history of its clients.
 
 use crate::commands::history::Command;
 use bivouac_protocol::report::{Report, RunError, as_milliseconds};
@@ -10,7 +10,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ProgramExtension {
-    /// What the program printed, and why it broke off.
+    /// What the program printed, and the error that stopped it, if any.
     pub output: Output,
     /// The commands of the clients, in the order of their requests.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -22,9 +22,9 @@ pub struct ProgramExtension {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Output {
-    /// The first lines that its nodes printed.
+    /// The lines that the nodes printed, up to a limit.
     pub printed: Vec<Printed>,
-    /// Why it broke off, if it did. Nodes do nothing after that.
+    /// The error that stopped the program, if any. After it, no node does anything.
     pub error: Option<RunError>,
     /// The fields of each message as JSON: `{"about":2}`. The list ends at the last message that
     /// has fields.
@@ -37,18 +37,19 @@ pub struct Output {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Printed {
-    /// The node.
+    /// The node that printed the line.
     pub node: NodeId,
-    /// The moment.
+    /// The tick at which the line was printed, serialized in milliseconds.
     #[serde(rename = "ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub tick: Tick,
-    /// The text.
+    /// The printed text.
     pub text: String,
 }
 
 impl Output {
-    /// The output in a report, if it is one of a program.
+    /// Extracts the output from `report`, or returns `None` if the report is not about a Python
+    /// program.
     pub fn of(report: &Report) -> Option<&Self> {
         report.extension.get::<ProgramExtension>().map(|fields| &fields.output)
     }

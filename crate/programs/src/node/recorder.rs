@@ -10,18 +10,19 @@ use serde::Serialize;
 /// The field of `me` that outlasts a crash.
 pub(crate) const DISK: &str = "disk";
 
-/// What a node's program did in its last calls up to a moment: those of one tick.
+/// What a node's program did in its most recent handler calls up to some moment. Calls at the same
+/// tick are merged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ProgramCall {
-    /// The node.
+    /// The node whose handlers ran.
     pub node: NodeId,
-    /// When they were.
+    /// The tick at which the handlers ran.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub tick: Tick,
     /// The lines that ran, in order.
     pub lines: Vec<u32>,
-    /// The node's variables after that.
+    /// The node's variables after the calls.
     pub variables: Vec<Variable>,
 }
 
@@ -29,32 +30,32 @@ pub struct ProgramCall {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Variable {
-    /// Its name.
+    /// The name of the variable, which is a field of `me`.
     pub name: String,
-    /// Its value, as Python writes it.
+    /// The value as a Python literal.
     pub value: String,
-    /// Whether the call changed it.
+    /// Whether the recorded calls changed this variable.
     pub changed: bool,
 }
 
-/// The most lines of the calls at one tick that are listed.
+/// The maximum number of executed lines that are recorded for one tick.
 const LINES_MAX: usize = 10_000;
-/// A call of a function such as `receive`.
+/// The record of one call of a handler, such as `receive`.
 #[derive(Clone, Debug, Default)]
 pub struct HandlerCall {
-    /// The node.
+    /// The node whose handler was called.
     pub node: NodeId,
-    /// When it ran.
+    /// The tick of the call.
     pub tick: Tick,
     /// The name of the function.
     pub function: String,
     /// The sender of the message, the name of the timer, the command or the round.
     pub argument: Option<Data>,
-    /// What it has done to the variables.
+    /// The variables that the call read and changed, and the lines that it executed.
     pub effects: Effects,
-    /// How many events the trace had when all was done that it asked for.
+    /// The length of the trace after the engine had carried out all effects of this call.
     pub events: Option<u32>,
-    /// Its replies: the index of the command in the history, and the result.
+    /// The call's replies to clients, each as the command's index in the history and the result.
     pub replies: Vec<(u32, Data)>,
 }
 
@@ -62,7 +63,8 @@ pub struct HandlerCall {
 #[derive(Debug, Default)]
 pub(crate) struct Recorder {
     watched: Option<Watched>,
-    /// Whether each call leaves its lines in its machine.
+    /// Whether every call should leave the list of its executed lines in its machine, for the
+    /// checker to read.
     pub(crate) wants_lines: bool,
     pub(crate) call: Option<ProgramCall>,
     pub(crate) handlers: Vec<HandlerCall>,
@@ -85,7 +87,8 @@ impl Recorder {
         now <= until && wanted.is_none_or(|wanted| wanted == node)
     }
 
-    /// The record of a handler that is about to run, if all are recorded.
+    /// Starts the record of a handler that is about to run. Returns `None` unless all calls are
+    /// being recorded.
     pub(crate) fn begin(
         &self,
         node: NodeId,
@@ -108,14 +111,14 @@ impl Recorder {
         })
     }
 
-    /// The running handler replies to the command at `index` of the history.
+    /// Records that the running handler replies to the command at `index` of the history.
     pub(crate) fn note_reply(&mut self, index: usize, result: &Data) {
         if let Some(Watched::All) = self.watched {
             self.replies.push((index as u32, result.clone()));
         }
     }
 
-    /// The handler has run.
+    /// Completes and stores the record of `handler` after it has run in `machine`.
     pub(crate) fn end(&mut self, handler: HandlerCall, machine: &mut Machine) {
         let is_ignored = |name: &str, data: &Data| {
             let is_unused_disk = name == DISK && *data == Data::None;
@@ -126,7 +129,8 @@ impl Recorder {
         self.handlers.push(HandlerCall { effects, replies, ..handler });
     }
 
-    /// The engine has done what the last handler asked for.
+    /// Notes the length of `trace` for the last handler, once the engine has carried out its
+    /// effects.
     pub(crate) fn close(&mut self, trace: &Trace) {
         if let Some(last) = self.handlers.last_mut() {
             last.events.get_or_insert(trace.events().kind.len() as u32);
@@ -154,7 +158,7 @@ impl Recorder {
             value,
         };
         let mut variables: Vec<Variable> = machine.fields().into_iter().map(variable).collect();
-        // Most programs never use the disk.
+        // Hide `me.disk` while it is `None` and unchanged, because most programs never use it.
         variables.retain(|it| it.name != DISK || it.value != "None" || it.changed);
         self.call = Some(ProgramCall { node, tick, lines: all_lines, variables });
     }

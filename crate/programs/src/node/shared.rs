@@ -18,13 +18,16 @@ use bivouac_sim::{NodeId, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The most lines of output that are kept. One more line, `…`, stands for the rest.
+/// The maximum number of printed lines that are kept. One more line, `…`, marks that the rest is
+/// cut off.
 const PRINTED_MAX: usize = 1_000;
 
-/// How many bytes a byte of output counts. The report copies it several times, and may escape it.
+/// The bytes of memory that are charged for each printed byte, because the report copies the output
+/// several times and may escape it.
 const PRINTED_BYTES: u64 = 32;
 
-/// What all nodes of a run write to, and no program can read.
+/// The state that all nodes of a run share, such as output, budget and history. Programs cannot
+/// read it.
 #[derive(Debug)]
 pub(crate) struct Shared {
     pub(crate) config: Rc<ProgramConfig>,
@@ -36,7 +39,8 @@ pub(crate) struct Shared {
     /// Whether a node has tossed a coin or drawn a random number.
     pub(crate) uses_chance: bool,
     pub(crate) recorder: Recorder,
-    /// The node that has run the last handler, until a search has read it.
+    /// The node that ran the most recent handler. The checker takes this value when it inspects
+    /// that handler.
     pub(crate) last: Option<NodeId>,
     /// The log of each node; empty if logs are not kept.
     pub(crate) logs: Vec<NodeLog>,
@@ -90,10 +94,12 @@ impl Shared {
         }
     }
 
-    /// Shows the properties that `machine` has started or run a handler of `node`.
+    /// Shows the properties the new state of `node`, after its `machine` has started or run a
+    /// handler.
     ///
     /// # Errors
-    /// Its log cannot be copied.
+    ///
+    /// If the node's log cannot be copied.
     pub(crate) fn publish(&mut self, node: NodeId, machine: &SharedMachine) -> Result<(), Error> {
         if let Some(python) = &mut self.python {
             self.has_changed |= python.update(node as usize, machine);
@@ -145,7 +151,8 @@ impl Shared {
     }
 }
 
-/// An error that belongs to no statement is shown at the start of the program.
+/// Creates an error that belongs to no particular statement. It is shown at the start of the
+/// program.
 pub(crate) fn without_location(problem: Problem) -> Error {
     Error::new(Location { line: 1, column: 1 }, problem)
 }

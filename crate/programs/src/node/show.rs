@@ -1,5 +1,5 @@
-//! The state of a program as readers see it: what its function `show` returns, or some fields of
-//! `me` with well-known names.
+//! Computes the state of a node that the page displays: whatever the program's function `show`
+//! returns, or else the fields of `me` that have well-known names.
 
 use crate::config::ProgramConfig;
 use crate::node::host::METHODS;
@@ -12,7 +12,8 @@ use std::collections::BTreeMap;
 /// The fields of `me` that are shown if a program has no `show`.
 const DEFAULT_NAMES: [&str; 7] = ["value", "role", "term", "view", "ballot", "log", "committed"];
 
-/// The host during `show`. It refuses every method.
+/// The interpreter's host while `show` runs. It rejects every method of `me`, so that `show` cannot
+/// affect the run.
 struct Spectator;
 
 impl Host for Spectator {

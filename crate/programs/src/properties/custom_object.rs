@@ -1,5 +1,5 @@
-//! The object of `problem=custom` with clients. The function `apply` beside the properties specifies
-//! it.
+//! Checks linearizability for `problem=custom` with clients. The user specifies the object with a
+//! Python function `apply`, which is defined next to the properties.
 
 use crate::commands::history::Command;
 use crate::commands::linearizability::{self, Linearizability, Specification};
@@ -13,12 +13,13 @@ const TEXT_BYTES_MAX: usize = 4 << 20;
 /// The states of the object that searches have reached, and the calls of `apply` so far.
 #[derive(Debug)]
 pub(crate) struct CustomObject {
-    /// By number. The first is `None`.
+    /// All states reached so far, indexed by their number. State 0 is the initial state, Python's
+    /// `None`.
     states: Vec<Data>,
     /// The number of each state, by its text.
     numbers: BTreeMap<String, usize>,
     text_bytes: usize,
-    /// The next state and the result, by a state and the index of a command.
+    /// The cache of `apply`: maps a state and a command's index to the next state and the result.
     transitions: BTreeMap<(usize, usize), (usize, Data)>,
 }
 
@@ -30,7 +31,8 @@ impl Default for CustomObject {
 }
 
 impl CustomObject {
-    /// Judges the whole `history`. After an error in `apply`, which `python` keeps, nothing is known.
+    /// Checks the linearizability of the whole `history`. If `apply` raises an error, `python`
+    /// stores it and the result is unknown.
     pub(crate) fn judge(
         &mut self,
         history: &[Command],

@@ -1,7 +1,8 @@
-//! What goes on around the nodes of a program. After each handler the monitor is shown the new
-//! state, the client of a log makes its next request, and the end of the run is set.
+//! The supervisor of a program's run. After each handler it shows the new state to the monitor,
+//! lets the client of a log make its next request, and updates the time at which the run ends.
 //!
-//! Only a setting ends a run, never a violation. Neither reads the fault model.
+//! Only settings end a run, never a violation. Neither the verdicts nor the end of the run depend
+//! on the fault model.
 
 use crate::clients::log_client::LogClient;
 use crate::commands::linearizability::Linearizability;
@@ -21,16 +22,18 @@ use bivouac_sim::{NodeId, Round, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The time that a program has if nothing else is known, in delays of a message.
+/// The default time limit of a program that may never stop, in message delays.
 pub const USUAL_DELAYS: Tick = 2_000;
-/// With a deadline, a run goes on for so many rounds after termination.
+/// With a deadline, a run continues for this many rounds after termination, so that late violations
+/// can still show.
 pub const GRACE_ROUNDS: Round = 2;
-/// A run without rounds goes on for this part of its deadline.
+/// Without rounds, a run continues after termination for its deadline divided by this number.
 const GRACE_DIVISOR: Tick = 100;
-/// A time limit begins after so many times the stabilisation time (GST).
+/// A deadline or default time limit starts counting at this multiple of the global stabilisation
+/// time (GST).
 const STABILISATION_FACTOR: Tick = 4;
 
-/// For how many ticks a run with this deadline goes on after termination.
+/// The grace period: for how many ticks a run with this `deadline` continues after termination.
 pub fn grace(deadline: Tick) -> Tick {
     deadline.div_ceil(GRACE_DIVISOR)
 }
@@ -41,7 +44,7 @@ pub(crate) struct Judge {
     config: Rc<ProgramConfig>,
     monitor: Monitor<RunState>,
     state: RunState,
-    /// The roles before the start.
+    /// The fault status of each node before the run starts.
     first_roles: Vec<FaultStatus>,
     client: Option<LogClient>,
     /// The key `until`, if the scenario has it.
@@ -54,7 +57,7 @@ pub(crate) struct Judge {
     /// Always `None` without liveness properties.
     pub(crate) terminated: Option<Tick>,
     has_begun: bool,
-    /// The measures in Python, once the run is over.
+    /// The values of the measures written in Python. They are computed when the run is over.
     pub(crate) measures: Measures,
 }
 
@@ -122,7 +125,8 @@ impl Judge {
         judgement
     }
 
-    /// Reads what a step has changed in this node, or in any. Says whether there is something.
+    /// Copies the changes of the last step into the monitored state, for `node` or, with `None`,
+    /// for all nodes. Returns whether anything changed.
     fn update(&mut self, engine: &Engine, node: Option<NodeId>) -> bool {
         let mut has_changed = std::mem::take(&mut self.state.shared.borrow_mut().has_changed);
         let n = self.first_roles.len() as NodeId;
@@ -138,7 +142,8 @@ impl Judge {
             has_changed |= self.update_node(engine, id);
         }
         let RunState { log, shared, decisions, crashed, .. } = &mut self.state;
-        // It is unknown whether a node committed before it crashed in this handler.
+        // Skip a node that crashed in this handler, because it is unknown whether it committed
+        // before the crash.
         if let Some(id) =
             node.filter(|_| self.config.problem == ProblemKind::Log).map(|node| node as usize)
             && decisions.roles[id] != FaultStatus::Byzantine
@@ -179,12 +184,13 @@ impl Judge {
             engine.faults().any_so_far() || engine.trace().tally().dropped > 0;
         self.monitor.observe(engine.now(), &self.state, end);
         if self.note_property_error(engine) {
-            // The properties before the failed one are not known any more, either.
+            // Evaluate again, because the error also makes the properties before the failed one
+            // unknown.
             self.monitor.observe(engine.now(), &self.state, end);
         }
     }
 
-    /// Takes the first error of the properties into the judgement. Says whether it is new.
+    /// Copies the first error of a Python property into the judgement. Returns whether it is new.
     fn note_property_error(&mut self, engine: &Engine) -> bool {
         if self.monitor.judgement.error.is_some() {
             return false;
@@ -220,7 +226,8 @@ impl Judge {
             && self.state.shared.borrow().history.busy_clients == 0;
         let has_open_commands = self.state.shared.borrow().history.open().next().is_some();
         self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
-        // A function `eventually_` must still hold when all faults are over.
+        // An `eventually_` property must still hold after all faults are over, so the run may not
+        // end early.
         let done = self.terminated.filter(|_| !self.config.has_eventually());
         // A delayed request or reply may still arrive.
         let late = if has_open_commands { engine.faults().stable() } else { 0 };
@@ -248,7 +255,8 @@ impl Judge {
     /// The limit of rounds or the default limit of time, if it has ended the run. [`Limit::of`] reports
     /// the other limits.
     pub(crate) fn limit(&self, engine: &Engine) -> Option<Limit> {
-        // After an error the engine counts on, but no node does anything.
+        // After an error, the engine keeps counting rounds although no node acts, so report no
+        // limit.
         if self.state.shared.borrow().has_failed() {
             return None;
         }
@@ -277,7 +285,8 @@ impl Judge {
         self.note_property_error(engine);
     }
 
-    /// `None` if a mere limit has stopped the run.
+    /// How the run ended, for judging liveness. `None` if it was stopped by a limit that is not a
+    /// deadline.
     fn end(&self, engine: &Engine) -> Option<RunEnd> {
         let faults = engine.faults();
         let chance = self.state.shared.borrow().uses_chance;

@@ -21,10 +21,10 @@ use bivouac_sim::{NodeId, Value};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The value that a single node can forbid in an atomic commit.
+/// The value that means "commit" in atomic commit, and that any single node can veto.
 const COMMIT: Value = Value(0);
 
-/// A moment of a run.
+/// The state of a program's run at one moment, as the properties see it.
 #[derive(Debug)]
 pub(crate) struct RunState {
     pub(crate) decisions: Nodes<Value>,
@@ -41,7 +41,7 @@ pub(crate) struct RunState {
     /// The verdict on the answers of clients that [`Self::judge_answers`] has seen.
     pub(crate) linearizability: Linearizability,
     custom_object: CustomObject,
-    /// It has the logs, the properties in Python, and the table of values.
+    /// The run's shared state, which holds the logs, the Python properties and the table of values.
     pub(crate) shared: Rc<RefCell<Shared>>,
 }
 
@@ -99,8 +99,8 @@ impl RunState {
         honest.any(|node| !self.crashed[node] && shared.logs[node].has(command))
     }
 
-    /// Decides whether the history is still linearizable after its new answers. Once a search has
-    /// used up its steps, no further one begins.
+    /// Checks whether the history is still linearizable after the new answers. Once a search has
+    /// run out of steps, no further search is started.
     pub(crate) fn judge_answers(&mut self) {
         let Shared { history, python, config, .. } = &mut *self.shared.borrow_mut();
         for index in history.unjudged.drain(..) {
@@ -116,7 +116,8 @@ impl RunState {
         }
     }
 
-    /// The nodes that a function in Python gets: the honest ones, or with `only_correct` the correct.
+    /// The nodes that are passed to a property written in Python: all non-Byzantine ones or, with
+    /// `only_correct`, only the correct ones.
     fn statuses(&self, only_correct: bool) -> Vec<NodeStatus> {
         let counts = |&id: &usize| match self.decisions.roles[id] {
             FaultStatus::Byzantine => false,
@@ -132,7 +133,7 @@ impl RunState {
         (0..self.crashed.len()).filter(counts).map(status).collect()
     }
 
-    /// The values of the measures in Python.
+    /// Evaluates the measures written in Python (`measure_…`).
     pub(crate) fn measure(&self) -> Measures {
         let mut nodes = self.statuses(false);
         let Shared { python, history, .. } = &mut *self.shared.borrow_mut();
@@ -185,7 +186,8 @@ fn of_decisions(problem: ProblemKind, values: u8) -> [Property<RunState>; 3] {
     [agreement, validity(problem, values), termination]
 }
 
-/// The scenario has so many `values`. A program may compute others.
+/// The validity property of `problem`. `values` is the number of values in the scenario; deciding
+/// any other value, unless a client requested it, is a violation.
 fn validity(problem: ProblemKind, values: u8) -> Property<RunState> {
     let each = |definition, objection: fn(&RunState, NodeId, Value) -> Option<Violation>| {
         Property::always("validity", definition, move |state: &RunState, is_over| {
@@ -216,7 +218,8 @@ fn validity(problem: ProblemKind, values: u8) -> Property<RunState> {
     }
 }
 
-/// Nodes commit only if all are for it. Then they abort only after a fault (Lynch 1996, 7.3).
+/// Checks a decision in atomic commit: a node may commit only if all voted to commit, and in that
+/// case may abort only after a fault (Lynch 1996, section 7.3).
 fn against_commit(state: &RunState, node: NodeId, value: Value) -> Option<Violation> {
     match state.honest_inputs().find(|&(_, input)| input != COMMIT) {
         Some((other, input)) if value == COMMIT => {
@@ -229,7 +232,8 @@ fn against_commit(state: &RunState, node: NodeId, value: Value) -> Option<Violat
     }
 }
 
-/// The leader is an input, and no correct node has a larger one.
+/// Checks a decision in leader election: it must be an input, and no correct node may have a larger
+/// one.
 fn against_leader(state: &RunState, node: NodeId, value: Value) -> Option<Violation> {
     let table = state.shared.borrow().values.clone();
     let inputs = state.decisions.correct().map(|(node, _)| state.inputs[node as usize]);
@@ -246,7 +250,8 @@ fn all_or_none(state: &RunState, is_over: bool) -> Finding {
     state.decisions.all_have_one(ViolationReason::Undecided)
 }
 
-/// Only the commands of the client must be committed. Nobody repeats the other requests.
+/// The properties of a replicated log. Termination only requires the client's commands to be
+/// committed, because nobody repeats other requests.
 fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<RunState>> {
     let agreement = Property::always("log_agreement", "log-agreement", |state: &RunState, _| {
         state.log.conflict.clone().map_or(Finding::Held, Finding::from)
@@ -278,8 +283,9 @@ fn linearizability() -> Property<RunState> {
     })
 }
 
-/// Every command is answered. Without retries a request or its reply may be lost, and a crash may
-/// make a node forget it. Then each command that reaches a node that never crashes needs a reply.
+/// The liveness property that every command is answered. Without retries, a request or reply may be
+/// lost or forgotten in a crash. The property then only requires a reply to each command that
+/// reaches a node that never crashes.
 fn all_answered(config: &ProgramConfig) -> Property<RunState> {
     let retries = config.workload.as_ref().is_none_or(|workload| workload.retries);
     let definition = if retries { "answered" } else { "answered-if-reached" };
@@ -304,8 +310,9 @@ fn all_answered(config: &ProgramConfig) -> Property<RunState> {
     })
 }
 
-/// The property `name`, which is at `index` of its module. An invariant gets the nodes that are not
-/// Byzantine, and `eventually_` the correct ones. Both wait until these have started.
+/// Wraps the Python function `name`, at `index` in its module, as a property. An invariant receives
+/// all non-Byzantine nodes, and an `eventually_` function the correct ones. Neither is called until
+/// those nodes have started.
 fn in_python(index: usize, name: &str) -> Property<RunState> {
     let is_eventual = is_eventual(name);
     let predicate = move |state: &RunState, is_over| {

@@ -1,6 +1,7 @@
-//! Calls the properties of a run.
+//! Calls the Python properties of a run.
 //!
-//! The reads of each call are recorded. Its result stands until one of them would give another value.
+//! Each call records what it reads. Its result is cached, and invalidated when one of those reads
+//! would give a different value.
 
 use crate::commands::history::History;
 use crate::optional_state::{MESSAGE, OptionalState, OptionalStateReads};
@@ -25,16 +26,16 @@ use std::sync::Arc;
 /// The field of a node that counts its messages to others. It changes in most handlers, so a
 /// property depends on it only if it asks for it by name.
 const SENT: &str = "sent";
-/// The other fields of a node that come from the engine.
+/// The other fields of a node that the engine supplies to properties, besides `sent`.
 const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];
 /// The fields of `me` that no program changes, and that say nothing about a violation.
 pub(crate) const CONSTANT_FIELDS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
-/// A call of a property seldom reads more fields.
+/// The initial capacity of a call's list of reads. A property seldom reads more fields.
 const USUAL_READS: usize = 16;
-/// The most characters of a field or a result in a violation.
+/// The maximum length of a field or result in the text of a violation, in characters.
 const TEXT_MAX: usize = 120;
 
-/// The host of `operation`. Its random numbers are those of one command.
+/// The interpreter's host for a call of `operation`. It supplies the random numbers of one command.
 struct OperationHost(Draws);
 
 impl Host for OperationHost {
@@ -43,7 +44,8 @@ impl Host for OperationHost {
     }
 }
 
-/// What the engine knows of a node that a property gets.
+/// The facts about a node that the engine supplies to a property, as opposed to the program's own
+/// variables.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct NodeStatus {
     pub(crate) id: usize,
@@ -67,11 +69,11 @@ impl NodeStatus {
 #[derive(Debug, Default)]
 struct PropertyReads {
     fields: Vec<FieldRead>,
-    /// Whether it has read one of [`OF_THE_ENGINE`].
+    /// Whether the call read `decision` or `crashed` ([`OF_THE_ENGINE`]).
     status: bool,
-    /// Whether it has read [`SENT`].
+    /// Whether the call read the field [`SENT`].
     sent: bool,
-    /// [`History::version`], if it has got the history.
+    /// The [`History::version`] at the time of the call, if the property takes the history.
     history: Option<u32>,
 }
 
@@ -86,7 +88,7 @@ struct PropertyHost<'a> {
 }
 
 impl PropertyHost<'_> {
-    /// A field that the program has.
+    /// Reads the field `name` of the program's own `me` in `node`, and records the read.
     fn own_field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
         let read = self.copies.read(node, name);
         let read = read.ok_or_else(|| Problem::NotCopyable { name: name.into() })?;
@@ -97,8 +99,8 @@ impl PropertyHost<'_> {
 }
 
 impl Host for PropertyHost<'_> {
-    /// A variable of the program hides a field of the engine. That does not hold for given
-    /// properties, which must not be told a decision that the engine has not seen.
+    /// A program's variable takes precedence over an engine field of the same name. Properties that
+    /// the scenario supplies are an exception, so that a program cannot fake a decision for them.
     fn field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
         let nodes = self.nodes;
         let status = &nodes[nodes.partition_point(|other| other.id < node)];
@@ -136,18 +138,18 @@ impl Host for PropertyHost<'_> {
     }
 }
 
-/// A call of a property, with all on which its result depends.
+/// The cached result of a property's call, with everything on which that result depends.
 #[derive(Debug)]
 struct PropertyCall {
     nodes: Vec<NodeStatus>,
     reads: PropertyReads,
-    /// [`PropertyMachine::writes`] before the call.
+    /// The count of writes to global variables ([`PropertyMachine::writes`]) before the call.
     writes: u64,
     result: Result<bool, Error>,
 }
 
-/// The properties of one run. Their global variables last as long, so an invariant can keep a
-/// history.
+/// The Python properties of one run. Their global variables last for the whole run, so an invariant
+/// can remember earlier states.
 #[derive(Debug)]
 pub(crate) struct PythonProperties {
     module: Arc<PropertyModule>,
@@ -155,9 +157,10 @@ pub(crate) struct PythonProperties {
     pub(crate) copies: NodeCopies,
     /// The last call of each property, in the order of the module.
     calls: Vec<Option<PropertyCall>>,
-    /// [`PropertyMachine::writes`] at the last [`Self::update`].
+    /// The count of writes to global variables ([`PropertyMachine::writes`]) at the last
+    /// [`Self::update`].
     writes: u64,
-    /// After it, none of them is called any more.
+    /// The first error that a property raised. After it, no property is called again.
     pub(crate) error: Option<Violation>,
 }
 
@@ -175,25 +178,26 @@ impl PythonProperties {
         }
     }
 
-    /// `machine` has started or run a handler of `node`. Says whether a property may have another
-    /// result now.
+    /// Called after `machine` has started or run a handler of `node`. Returns whether a property's
+    /// result may have changed.
     pub(crate) fn update(&mut self, node: usize, machine: &SharedMachine) -> bool {
         if self.error.is_some() {
             return false;
         }
         let has_changed = self.copies.update(node, machine);
         let Ok(own) = &mut self.machine else { return true };
-        // Given properties share no global variable with the program.
+        // Properties that the scenario supplies share no global variables with the program.
         let has_withheld = !self.module.is_given() && own.follow(&mut machine.borrow_mut());
         if has_withheld {
             self.calls.fill_with(|| None);
         }
-        // The global variables that a property has written are among what it reads next time.
+        // If a property has written a global variable, its next call may read that and give another
+        // result.
         let has_written = std::mem::replace(&mut self.writes, own.writes()) != own.writes();
         has_changed || has_withheld || has_written || self.is_exhausted()
     }
 
-    /// Whether their budget is used up. The next call then ends with that error.
+    /// Whether the properties' budget is used up. Their next call then fails with that error.
     fn is_exhausted(&self) -> bool {
         self.copies.budget.spend(0).is_err()
     }
@@ -203,12 +207,12 @@ impl PythonProperties {
         self.calls.iter().flatten().any(|call| call.reads.sent)
     }
 
-    /// Whether one of them has changed a global variable.
+    /// Whether any property has changed a global variable, and so may depend on earlier states.
     pub(crate) fn keeps_history(&self) -> bool {
         self.machine.as_ref().is_ok_and(|machine| machine.writes() > 0)
     }
 
-    /// From now on, their steps and their memory count in `budget`.
+    /// Charges the properties' steps and memory to `budget` from now on.
     pub(crate) fn charge(&mut self, budget: Budget) {
         if let Ok(machine) = &mut self.machine {
             machine.charge(budget.clone());
@@ -223,8 +227,9 @@ impl PythonProperties {
         call.iter().flat_map(|call| &call.reads.fields).map(|read| read.name().into()).collect()
     }
 
-    /// Judges `nodes` by the property at `index` of the module. Before the run is over, one that must
-    /// hold eventually leaves no trace: neither in the global variables, nor as an error.
+    /// Evaluates the property at `index` of the module on `nodes`, using the cached result if
+    /// possible. Before the run is over, a call of an `eventually_` property has no lasting effect:
+    /// its writes to globals and its errors are discarded.
     pub(crate) fn judge(
         &mut self,
         index: usize,
@@ -251,7 +256,8 @@ impl PythonProperties {
         finding
     }
 
-    /// Whether a call with `nodes` would read what `last` has read.
+    /// Whether the cached call `last` is still valid, because a new call with `nodes` would read
+    /// the same values.
     fn would_repeat(&self, last: &PropertyCall, nodes: &[NodeStatus], history: &History) -> bool {
         let both = || last.nodes.iter().zip(nodes);
         self.machine.as_ref().is_ok_and(|machine| machine.writes() == last.writes)
@@ -311,7 +317,8 @@ impl PythonProperties {
         PropertyCall { nodes, reads, writes, result }
     }
 
-    /// A call has returned `False` or failed an `assert`, which is a violation, or it has an error.
+    /// Converts a failed call into a finding. Returning `False` or failing an `assert` is a
+    /// violation. Any other exception is an error in the property, and leaves the verdict open.
     fn failure(&mut self, index: usize, call: &PropertyCall) -> Finding {
         let states: Vec<_> = call.nodes.iter().filter_map(|node| self.describe(node)).collect();
         let states = states.iter().map(|state| with_short_fields(state, &states)).collect();
@@ -363,7 +370,8 @@ impl PythonProperties {
         measures
     }
 
-    /// The operation of the command of `client` with this `number`; `None` after an error.
+    /// Calls the Python function `operation` to draw the command `number` of `client`. Returns
+    /// `None` after an error.
     pub(crate) fn operation(&mut self, client: NodeId, number: u32, draws: Draws) -> Option<Data> {
         let arguments = [client, number].map(|it| Argument::Data(it.into())).into();
         let result = try_out(&self.machine, OPERATION, arguments, &mut OperationHost(draws));
@@ -386,8 +394,8 @@ impl PythonProperties {
         Some((state, self.machine.as_mut().ok()?.without_classes(&result)))
     }
 
-    /// Passes the `result` of the function `name` to `read`. An error of either becomes that of the
-    /// properties, and gives `None`.
+    /// Converts the `result` of the Python function `name` with `read`. If either fails, this
+    /// stores the error as the properties' error and returns `None`.
     fn read_result<T>(
         &mut self,
         name: &str,
@@ -408,7 +416,8 @@ impl PythonProperties {
         None
     }
 
-    /// The fields of a node that properties have read. `None` if there is nothing to say about it.
+    /// Describes `node` for a violation, by the fields that properties have read. Returns `None` if
+    /// there are none.
     fn describe(&mut self, node: &NodeStatus) -> Option<NodeFields> {
         let mut fields = self.copies.values(node.id);
         fields.retain(|(name, _)| {
@@ -435,7 +444,8 @@ impl PythonProperties {
     }
 }
 
-/// [`PropertyMachine::try_out`], or the error with which the properties failed to load.
+/// Calls the function `name` with [`PropertyMachine::try_out`], or returns the error with which the
+/// properties failed to load.
 fn try_out(
     machine: &Result<PropertyMachine, Error>,
     name: &str,
@@ -456,7 +466,7 @@ fn with_short_fields(state: &NodeFields, all: &[NodeFields]) -> NodeFields {
     NodeFields { node: state.node, fields: state.fields.iter().map(short).collect() }
 }
 
-/// A wrong result, for an error.
+/// Formats an invalid result for an error message, shortened to `TEXT_MAX` characters.
 fn short(data: &Data) -> String {
     shortened(data.to_string(), TEXT_MAX)
 }

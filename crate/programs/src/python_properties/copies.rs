@@ -1,5 +1,6 @@
-//! The copies of the nodes' fields that properties in Python read. A field is copied when a property
-//! first reads it. After each handler it is compared with the node, and replaced only if it differs.
+//! The copies of node fields that Python properties read. A field is copied lazily, when a property
+//! first reads it. After each handler the copy is compared with the node, and replaced only if it
+//! differs.
 
 use bivouac_interpreter::{Budget, Data, FieldCopy, Machine};
 use std::cell::RefCell;
@@ -14,7 +15,7 @@ pub(crate) type CopiedFields = BTreeMap<Rc<str>, Rc<FieldCopy>>;
 /// About how much memory an entry of [`CopiedFields`] takes beside its name and its value.
 const ENTRY_BYTES: u64 = 160;
 
-/// A property has read `name` of the node with the id `node`, and got `copy`.
+/// The record that a property read the field `name` of `node` and got `copy`.
 #[derive(Debug)]
 pub(crate) struct FieldRead {
     node: usize,
@@ -28,10 +29,11 @@ impl FieldRead {
     }
 }
 
-/// What there is of a node that has started.
+/// The copied fields of a node that has started, with the machine from which more can be copied.
 #[derive(Debug, Default)]
 struct CopiedNode {
-    /// The machine that ran its last handler. `None` in a state of the exhaustive search.
+    /// The machine that ran the node's last handler. `None` for a state that the exhaustive search
+    /// restored.
     machine: Option<SharedMachine>,
     /// The memory of that machine if the node has crashed. It counts in the properties' budget.
     crashed_bytes: u64,
@@ -41,7 +43,7 @@ struct CopiedNode {
 /// The copies of all nodes of a run.
 #[derive(Debug)]
 pub(crate) struct NodeCopies {
-    /// By id; `None` before the start.
+    /// The copies of each node, indexed by id. `None` until the node has started.
     nodes: Vec<Option<CopiedNode>>,
     /// Whether copies have only built-in types, so that no code of the program runs in a property.
     is_plain: bool,
@@ -61,7 +63,8 @@ impl NodeCopies {
         self.nodes[node].is_some()
     }
 
-    /// `machine` has started or run a handler of `node`. Says whether properties can notice it.
+    /// Refreshes the copies of `node` after its `machine` has started or run a handler. Returns
+    /// whether anything that properties can see has changed.
     pub(crate) fn update(&mut self, node: usize, machine: &SharedMachine) -> bool {
         let mut has_changed = !self.has_started(node);
         let copied = self.nodes[node].get_or_insert_default();
@@ -81,7 +84,8 @@ impl NodeCopies {
         has_changed
     }
 
-    /// `node` has crashed. Its machine stays, because a property may yet read another field.
+    /// Records that `node` has crashed. Its machine is kept, because a property may still read
+    /// another field.
     pub(crate) fn crash(&mut self, node: usize) {
         let Some(CopiedNode { machine: Some(machine), crashed_bytes, .. }) = &mut self.nodes[node]
         else {
@@ -93,7 +97,8 @@ impl NodeCopies {
         let _ = self.budget.allocate(*crashed_bytes);
     }
 
-    /// Reads a field. `None` if there is neither a copy nor a machine; the name is noted even then.
+    /// Reads the field `name` of `node`, copying it on first use. Returns `None` if there is
+    /// neither a copy nor a machine, but still adds the name to `names`.
     pub(crate) fn read(&mut self, node: usize, name: &str) -> Option<FieldRead> {
         let copied = self.nodes[node].as_mut()?;
         if let Some((name, copy)) = copied.fields.get_key_value(name) {
@@ -128,7 +133,8 @@ impl NodeCopies {
         names.into_iter().filter_map(value).collect()
     }
 
-    /// The copies of `node` for all of [`Self::names`]. They outlast its machine.
+    /// Copies every field in [`Self::names`] from `node`, so that the result can be used without
+    /// the node's machine.
     pub(crate) fn complete(&mut self, node: usize) -> Option<&CopiedFields> {
         if self.nodes[node].as_ref()?.fields.len() < self.names.len() {
             for name in self.names.clone() {
@@ -138,7 +144,7 @@ impl NodeCopies {
         self.nodes[node].as_ref().map(|node| &node.fields)
     }
 
-    /// Puts a result of [`Self::complete`] in place of `node`.
+    /// Replaces the copies of `node` with an earlier result of [`Self::complete`].
     pub(crate) fn restore(&mut self, node: usize, fields: Option<CopiedFields>) {
         self.nodes[node] = fields.map(|fields| CopiedNode { fields, ..CopiedNode::default() });
     }

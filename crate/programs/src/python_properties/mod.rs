@@ -1,7 +1,11 @@
-//! Properties in Python: the functions `invariant_…` and `eventually_…` of the program, or those that
-//! the scenario gives in their place. They run in a machine of their own, with a budget of its own,
-//! and get copies of the nodes. So they cannot change the run, and the program cannot reach them.
-//! Measures run there, too, and so do `operation` and `apply` for clients.
+//! Properties written in Python: the program's functions `invariant_…` and `eventually_…`, or those
+//! that the scenario supplies instead. Measures, and the clients' `operation` and `apply`, are
+//! handled here too.
+//!
+//! They run in a separate interpreter with its own budget, so they cannot change the run and the
+//! program cannot reach them. They receive the nodes as empty records, and a field is copied when
+//! it is first read (`copies.rs`). Results are cached, and invalidated when a field that the
+//! property read changes (`calls.rs`).
 
 pub(crate) mod calls;
 pub(crate) mod copies;

@@ -10,9 +10,10 @@ use std::sync::Arc;
 
 /// The key of the program's text.
 pub(crate) const PROGRAM_KEY: &str = "py";
-/// How the names of properties begin.
+/// The prefixes that make a function a property: `invariant` for safety, and `eventually` for
+/// liveness.
 const WORDS: [&str; 2] = ["invariant", "eventually"];
-/// How the names of measures begin.
+/// The prefix that makes a function a measure.
 const MEASURE: &str = "measure_";
 /// The functions that draw the operations of clients, and that specify their results.
 pub(crate) const OPERATION: &str = "operation";
@@ -26,29 +27,32 @@ pub(crate) fn is_eventual(name: &str) -> bool {
     name.starts_with(WORDS[1])
 }
 
-/// A text in Python that has properties.
+/// A parsed Python source that defines properties or measures: the program itself, or a separate
+/// text from the scenario.
 #[derive(Debug)]
 pub(crate) struct PropertyModule {
-    /// [`PROPERTIES_KEY`], or that of the program.
+    /// The scenario key that holds the source: [`PROPERTIES_KEY`] or the program's key.
     pub(crate) key: &'static str,
     pub(crate) text: String,
     pub(crate) program: Arc<Program>,
     pub(crate) names: Vec<String>,
-    /// The names of its functions `measure_…`.
+    /// The names of the functions `measure_…`.
     pub(crate) measures: Vec<String>,
-    /// Whether it has [`OPERATION`] and [`APPLY`], and the scenario has clients that use them.
+    /// Whether the source defines [`OPERATION`] (and, in `has_apply`, [`APPLY`]) and the scenario
+    /// has clients that use it.
     pub(crate) has_operation: bool,
     pub(crate) has_apply: bool,
 }
 
-/// The rest follows from the text.
+/// The other fields are derived from the text, so they need not be compared.
 impl PartialEq for PropertyModule {
     fn eq(&self, other: &Self) -> bool {
         self.key == other.key && self.text == other.text
     }
 }
 
-/// The host while properties are loaded. A program may draw numbers then, so there are some.
+/// The interpreter's host while the properties' module is loaded. It supplies random numbers,
+/// because a program's top-level code may draw some.
 #[derive(Default)]
 pub(crate) struct LoadingHost {
     draws: u64,
@@ -62,8 +66,8 @@ impl Host for LoadingHost {
 }
 
 impl PropertyModule {
-    /// Whether a module calls the function `name`. `has_clients` says whether the scenario has
-    /// `problem=custom` with clients.
+    /// Whether Bivouac calls a function named `name` as a property, a measure or a client's
+    /// specification. `has_clients` says whether the scenario has `problem=custom` with clients.
     pub(crate) fn calls(name: &str, has_clients: bool) -> bool {
         WORDS.iter().chain(&[MEASURE]).any(|word| name.starts_with(word))
             || (has_clients && [OPERATION, APPLY].contains(&name))
@@ -78,12 +82,14 @@ impl PropertyModule {
         Self::new(PROGRAM_KEY, text, program.clone(), has_clients)
     }
 
-    /// The properties of a text that has nothing else, such as those of an assignment.
+    /// Parses properties that the scenario supplies separately from the program, such as those of
+    /// an assignment.
     pub(crate) fn given(text: &str, has_clients: bool) -> Result<Option<Self>, InputError> {
         let refused = |error| program_error(PROPERTIES_KEY, text, error);
         let program = Arc::new(Program::parse(text).map_err(refused)?);
         let module = Self::new(PROPERTIES_KEY, text, program.clone(), has_clients)?;
-        // A property with any other name would let every program pass.
+        // Reject functions that nothing calls: a misnamed property would silently let every program
+        // pass.
         if let Some(name) = program.unused_functions().find(|name| !Self::calls(name, has_clients))
         {
             return Err(InputError::value(PROPERTIES_KEY, name, Allowed::Properties));
@@ -101,7 +107,7 @@ impl PropertyModule {
     ) -> Result<Option<Self>, InputError> {
         let refused = |error| program_error(key, text, error);
         let names = program.properties(&WORDS).map_err(refused)?;
-        // A function of such a name that the program calls itself is a helper.
+        // A `measure_…` function that the program calls itself is a helper, not a measure.
         let measures = program.unused_functions().filter(|name| name.starts_with(MEASURE));
         let measures: Vec<String> = measures.map(String::from).collect();
         let has_operation = has_clients && program.defines(OPERATION);
@@ -128,7 +134,8 @@ impl PropertyModule {
         }
     }
 
-    /// Whether the scenario gives them.
+    /// Whether the scenario supplies these properties in the key `properties`, as opposed to the
+    /// program defining them.
     pub(crate) fn is_given(&self) -> bool {
         self.key == PROPERTIES_KEY
     }

@@ -10,7 +10,8 @@ use bivouac_sim::{NodeId, Tick};
 use std::cell::Ref;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many events a run takes before it is asked for its time again.
+/// The number of events that a replay handles between two checks of whether it has passed the
+/// wanted tick.
 const EVENTS_A_SLICE: u32 = 64;
 
 /// Begins the run of `scenario`, and records the calls that are `watched`. `None` if no program runs.
@@ -34,7 +35,7 @@ pub fn last_call(scenario: &Scenario, tick: Tick, node: Option<NodeId>) -> Optio
     shared(&*run).recorder.call.clone()
 }
 
-/// The handlers of a run, and what a property has read of their work.
+/// The record of all handler calls in a run, with the fields that a property read.
 #[derive(Clone, Debug)]
 pub struct CallHistory {
     /// The handlers, in the order in which they ran.

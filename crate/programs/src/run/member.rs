@@ -1,4 +1,4 @@
-//! The one type of node that the engine has in a run of a program.
+//! The engine needs a single node type, so this enum combines a program's nodes and its clients.
 
 use crate::clients::client::Client;
 use crate::messages::message::ProgramMessage;
@@ -27,7 +27,8 @@ impl Member {
     }
 }
 
-/// A client only starts, receives and wakes.
+/// Forwards each handler to the node or client. A client only implements `start`, `receive` and
+/// `wake`.
 impl Node for Member {
     type Message = ProgramMessage;
 

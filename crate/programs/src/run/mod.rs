@@ -22,7 +22,7 @@ use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// Of how many messages the report has the fields.
+/// The maximum number of messages whose fields the report includes.
 const REPORTED_MAX: usize = 10_000;
 
 /// A run of a program.
@@ -140,19 +140,20 @@ impl TracedRun for ProgramRun {
     }
 }
 
-/// What a search learns from a handler of a program.
+/// What the checker's random search learns from one handler call of a program.
 #[derive(Debug)]
 pub struct LastHandler {
-    /// The node that has run it.
+    /// The node that ran the handler.
     pub node: NodeId,
-    /// The lines that ran, ascending and each once. Only a run with a source of faults has them.
+    /// The distinct lines that were executed, in ascending order. They are only recorded in runs
+    /// with a fault source.
     pub lines: Vec<u32>,
-    /// The variables of the node after the handler, as numbers.
+    /// Numeric summaries of the node's variables after the handler.
     pub gauges: Vec<Gauge>,
 }
 
-/// The last handler of a program's run. `None` if none has run since the last call, or if the
-/// algorithm is no program.
+/// Takes the record of the most recent handler of `run`. Returns `None` if no handler has run since
+/// the last call of this function, or if the algorithm is not a Python program.
 pub fn last_handler(run: &dyn ProtocolRun) -> Option<LastHandler> {
     let run: &ProgramRun = (run as &dyn Any).downcast_ref()?;
     let node = run.shared.borrow_mut().last.take()?;

@@ -1,4 +1,5 @@
-//! Numbers sequences in the order in which they first appear. They are compared exactly.
+//! Interns sequences: gives each distinct sequence a number, in the order of first appearance.
+//! Sequences are compared exactly, so hash collisions do no harm.
 
 use hashbrown::HashTable;
 use rustc_hash::FxBuildHasher;
@@ -33,7 +34,7 @@ impl<T> Index<u32> for InternTable<T> {
 }
 
 impl<T: Copy + Eq + Hash> InternTable<T> {
-    /// The number of a sequence, and whether it is new.
+    /// Interns `sequence`. Returns its number, and whether it was new.
     pub fn insert(&mut self, sequence: &[T]) -> (u32, bool) {
         let hash = FxBuildHasher.hash_one(sequence) as u32;
         let spread = |hash: u32| u64::from(hash) << 32 | u64::from(hash);
@@ -48,17 +49,18 @@ impl<T: Copy + Eq + Hash> InternTable<T> {
         (number, true)
     }
 
-    /// The number of a sequence.
+    /// Interns `sequence` and returns its number.
     pub fn number(&mut self, sequence: &[T]) -> u32 {
         self.insert(sequence).0
     }
 
-    /// How many sequences it has.
+    /// The number of distinct sequences in the table.
     pub fn count(&self) -> u32 {
         self.starts.len() as u32 - 1
     }
 
-    /// About how much memory it may have reserved. The number is the same on every machine.
+    /// An estimate of the table's memory in bytes. It is computed from the contents, so it is the
+    /// same on every machine.
     pub fn bytes(&self) -> u64 {
         2 * (self.items.len() * size_of::<T>()) as u64 + SEQUENCE_BYTES * self.starts.len() as u64
     }

@@ -1,5 +1,6 @@
-//! Single steps of a program's nodes, for the exhaustive search. A step runs the same node and the
-//! same handlers as the engine does. States of nodes and messages are known by their numbers.
+//! Executes single steps of a program's nodes, for the exhaustive search. A step runs the same node
+//! and handlers as the engine does. Node states and messages are interned, and referred to by their
+//! numbers.
 
 pub(crate) mod intern_table;
 
@@ -29,32 +30,35 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-/// The most handlers of a step. A node may send to itself for ever.
+/// The maximum number of handlers in one step. It stops a node that keeps sending messages to
+/// itself.
 const HANDLERS_MAX: usize = 1_000;
 /// The most coins that a step may toss, and the most seeds that are tried to see them all.
 const TOSSES_MAX: u32 = 8;
 const SEEDS_MAX: u64 = 10_000;
 /// How many states are sampled to find the variable with the most values.
 const SAMPLE_MAX: usize = 2_000;
-/// About how much memory is taken by a summary, by a cached state beside its machine, and by the
-/// data for each byte of its key.
+/// Estimates of memory in bytes: per state summary, per cached state (without its machine), and of
+/// interned data per byte of its key.
 const SUMMARY_BYTES: u64 = 80;
 const CACHED_BYTES: u64 = 1_000;
 const DATA_BYTES_PER_KEY_BYTE: u64 = 16;
-/// The optional parts that the search does not model, as a program writes them.
+/// The optional parts that the exhaustive search does not support, each with the code by which a
+/// program reads it.
 const REFUSED: [(OptionalState, &str); 3] = [
     (OptionalState::WholeNode, "vars(me), str(me)"),
     (OptionalState::Clock, "me.now"),
     (OptionalState::Sent, "node.sent"),
 ];
 
-/// The number of the state of a node. The first ones are the nodes before their start, by id.
+/// The interned id of a node's state. The ids `0..n` are the states of the nodes before their
+/// start.
 pub type LocalStateId = u32;
 
 /// What makes a node take a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Trigger {
-    /// It starts with this input.
+    /// The node starts with this input.
     Start(Value),
     /// The message with this number arrives.
     Receive(u32),
@@ -62,52 +66,53 @@ pub enum Trigger {
     Wake(Timer),
     /// A round ends.
     EndRound(Round),
-    /// It receives what it has sent to itself at its start or at the end of a round. If the program
-    /// has properties, this is a step of its own, because the other nodes come first.
+    /// The node receives the messages that it sent to itself at its start or at the end of a round.
+    /// If the program has properties, this is a separate step, because the other nodes take their
+    /// turns first.
     Own,
 }
 
 /// What a node does in a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Act {
-    /// It sends the message with this number to another node.
+    /// The node sends the interned message with this number to another node.
     Send(NodeId, u32),
-    /// It decides.
+    /// The node decides this value.
     Decide(Value),
-    /// It sets a timer for so many ticks.
+    /// The node sets a timer for this many ticks.
     Set(Timer, Tick),
-    /// It cancels a timer.
+    /// The node cancels a timer.
     Cancel(Timer),
     /// A handler returns after sending, deciding, or changing a field that properties read. The
     /// payload is the new [`NodeView::fields`].
     Return(u32),
-    /// A handler fails.
+    /// A handler raises an error.
     Fail,
 }
 
-/// A message.
+/// A message as the exhaustive search stores it. Equal messages are interned under one number.
 #[derive(Clone, Debug, PartialEq)]
 pub struct InternedMessage {
-    /// Its sender, round and phase. The phase is 1 if the program cannot read it.
+    /// The sender, round and phase. The phase is always 1 if the program does not read phases.
     pub step: StepKey,
-    /// Its value.
+    /// The message's value as Python data.
     pub value: Data,
-    /// Its named fields.
+    /// The message's named fields.
     pub fields: Vec<(String, Data)>,
 }
 
 /// Why a step cannot be taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// The program uses this, which the search does not model.
+    /// The program uses the named feature, which the exhaustive search does not support.
     Uses(&'static str),
     /// The program or a property has read something that the states leave out. The search must begin
     /// again, with [`Steps::reads`].
     Inexact,
 }
 
-/// What a program and its properties are known to read. States differ only in that. The default is
-/// nothing, and a search adds to it until nothing else is read.
+/// What a program and its properties are known to read. Only these parts distinguish states. It
+/// starts out empty, and the search extends it until nothing else is read.
 #[derive(Clone, Debug, Default)]
 pub struct KnownReads {
     optional_reads: BTreeSet<OptionalState>,
@@ -116,7 +121,8 @@ pub struct KnownReads {
 }
 
 impl KnownReads {
-    /// All that keeps states apart without giving Byzantine nodes more lies.
+    /// Every optional part that only distinguishes more states, without giving Byzantine nodes more
+    /// possible lies.
     pub fn assumed() -> Self {
         let optional_reads = [
             OptionalState::Input,
@@ -133,24 +139,25 @@ impl KnownReads {
 pub struct NodeView {
     /// The interned id of the field values that properties read; 0 before the node starts.
     pub fields: u32,
-    /// Its decision.
+    /// The node's decision, if it has decided.
     pub decision: Option<Value>,
-    /// Whether it has crashed.
+    /// Whether the node has crashed.
     pub crashed: bool,
 }
 
 /// What the properties say about the nodes at one moment.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Assessment {
-    /// No safety property is violated.
+    /// Whether no safety property is violated.
     pub is_safe: bool,
-    /// Termination is violated if nothing more happens.
+    /// Whether a liveness property would be violated if the run ended in this state.
     pub is_waiting: bool,
-    /// The engine ends the run after this many more rounds, if all nodes are done.
+    /// If all nodes are done, the number of further rounds after which the engine would end the
+    /// run.
     pub rounds_left: Option<Round>,
 }
 
-/// All of a node that can change.
+/// The complete mutable state of one node: its interpreter, and what the engine keeps for it.
 #[derive(Debug, Default)]
 struct LocalState {
     machine: Option<SharedMachine>,
@@ -162,20 +169,21 @@ struct LocalState {
 struct EngineState {
     round: Round,
     decided: Option<Value>,
-    /// Empty unless the program can read phases.
+    /// A round, and the number of messages to each receiver in it. Empty unless the program reads
+    /// phases.
     sent: (Round, BTreeMap<NodeId, u8>),
-    /// Empty unless it can ask who was silent.
+    /// The round and sender of each received message. Empty unless the program calls `me.silent`.
     heard: BTreeSet<(Round, NodeId)>,
-    /// Ascending.
+    /// The pending timers, in ascending order.
     timers: Vec<Timer>,
-    /// The messages to itself that it has not received yet.
+    /// The interned messages that the node has sent to itself and not yet received.
     own: VecDeque<u32>,
     /// The messages that leave at the end of the round.
     waiting: Vec<(NodeId, ProgramMessage)>,
 }
 
-/// What is kept of every state. Its machine can be computed again from the step that first led to
-/// it.
+/// The little that is stored for every state. The state's machine can be recomputed by replaying
+/// the step that first led to it.
 #[derive(Clone, Copy, Debug)]
 struct LocalSummary {
     node: NodeId,
@@ -190,7 +198,7 @@ struct LocalSummary {
 struct FirstStep {
     from: LocalStateId,
     trigger: Trigger,
-    /// The seed of its coins.
+    /// The seed that produced the step's coin tosses.
     seed: u32,
 }
 
@@ -199,39 +207,41 @@ struct FirstStep {
 pub struct Steps {
     scenario: Scenario,
     shared: Rc<RefCell<Shared>>,
-    /// Each takes on a state for one step.
+    /// One node object per id, into which a state is swapped to execute a step.
     nodes: Vec<ProgramNode>,
     context: Context<ProgramMessage>,
-    /// For how many names the views have the fields.
+    /// The number of field names that properties were known to read when this search started.
     field_count: usize,
     keys: InternTable<u8>,
     key: Vec<u8>,
     summaries: Vec<LocalSummary>,
     timers: InternTable<Timer>,
-    /// The latest states, in order and with their sizes.
+    /// The cache of complete recent states. `cached` lists them with their sizes, oldest first.
     cache: FxHashMap<LocalStateId, LocalState>,
     cached: VecDeque<(LocalStateId, u64)>,
-    /// How many bytes they take, and how many they may take.
+    /// The current size of the cache in bytes. `cache_bytes_max` is its limit.
     cache_bytes: u64,
     cache_bytes_max: u64,
-    /// The result of the last step, if that state was known. Most steps change nothing.
+    /// The result of the last step, if that state was already known. It is reused to save a copy,
+    /// because most steps change nothing.
     spare: Option<(LocalStateId, LocalState)>,
     message_keys: InternTable<u8>,
     messages: Vec<(InternedMessage, Option<ProgramMessage>)>,
     field_keys: InternTable<u8>,
-    /// What properties read of a node, by number; `None` before its start.
+    /// The interned sets of field values that properties read from a node. Entry 0, `None`, is a
+    /// node before its start.
     fields: Vec<Option<CopiedFields>>,
     /// Whether each line has run.
     lines: Vec<bool>,
-    /// The messages that nodes have sent, also to themselves.
+    /// The interned ids of all messages that nodes have sent, including those to themselves.
     pub sent: BTreeSet<u32>,
     /// Whether a node has tossed a coin.
     pub has_tossed: bool,
-    /// What is shown to the properties.
+    /// A reusable run state, into which node views are copied to evaluate the properties.
     moment: RunState,
 }
 
-/// Appends bytes that differ for different data.
+/// Appends an encoding of `data` to `out`. Different data always gives different bytes.
 fn encode(data: &Data, out: &mut Vec<u8>) {
     match data {
         Data::None => out.push(0),
@@ -268,11 +278,12 @@ fn encode_copies(fields: &CopiedFields, out: &mut Vec<u8>) {
 }
 
 impl Steps {
-    /// The nodes of a program's scenario, with states that have what is in `reads`. Copies of nodes
-    /// may take `cache_bytes_max`.
+    /// Prepares single steps for the nodes of `scenario`. States include only the optional parts in
+    /// `reads`, and cached copies of nodes may take `cache_bytes_max` bytes.
     ///
     /// # Errors
-    /// The name of something that the scenario has and the search does not model.
+    ///
+    /// The name of a feature of the scenario that the exhaustive search does not support.
     pub fn new(
         scenario: &Scenario,
         reads: KnownReads,
@@ -339,10 +350,13 @@ impl Steps {
         }
     }
 
-    /// Checks the steps and the assessments so far. None of them counts after an error.
+    /// Checks that the steps and assessments so far have only read what the states contain. After
+    /// an error, none of their results is valid.
     ///
     /// # Errors
-    /// Code has read what the states leave out, or a property keeps a history, which they lack.
+    ///
+    /// If code has read something that the states leave out, or a property remembers earlier states
+    /// in a global variable.
     pub fn check_reads(&self) -> Result<(), Refusal> {
         let Shared { python, optional_reads, .. } = &mut *self.shared.borrow_mut();
         let mut has_new_fields = false;
@@ -380,7 +394,7 @@ impl Steps {
         self.scenario.config::<ProgramConfig>().program.defines("wake")
     }
 
-    /// How many rounds the engine ends at most.
+    /// The maximum number of rounds, or 0 if the program has no `end_round`.
     pub fn rounds(&self) -> Round {
         let config: &ProgramConfig = self.scenario.config();
         if config.has_rounds() { config.rounds } else { 0 }
@@ -403,17 +417,17 @@ impl Steps {
         &self.nodes[node as usize].runtime.neighbours
     }
 
-    /// `me.values`.
+    /// The scenario's values, as a program sees them in `me.values`.
     pub fn values(&self) -> Vec<Data> {
         (0..self.scenario.values).map(|index| self.nodes[0].runtime.data(Value(index))).collect()
     }
 
-    /// How many states of nodes there are.
+    /// The number of distinct node states seen so far.
     pub fn count(&self) -> u32 {
         self.keys.count()
     }
 
-    /// About how much memory it takes.
+    /// An estimate of the memory in bytes that the states, messages and cache take.
     pub fn bytes(&self) -> u64 {
         let data = self.message_keys.bytes() + self.field_keys.bytes();
         let summaries = SUMMARY_BYTES * self.summaries.len() as u64;
@@ -435,12 +449,12 @@ impl Steps {
         self.summaries[local as usize].has_own
     }
 
-    /// The message with a number.
+    /// The interned message with the id `number`.
     pub fn message(&self, number: u32) -> &InternedMessage {
         &self.messages[number as usize].0
     }
 
-    /// The number of a message.
+    /// Interns a message and returns its id.
     pub fn number(&mut self, interned: InternedMessage) -> u32 {
         let (number, is_new) = self.message_id(interned.step, &interned.value, &interned.fields);
         if is_new {
@@ -463,11 +477,12 @@ impl Steps {
         self.message_keys.insert(&self.key)
     }
 
-    /// Each state that a step can lead to, with what the node does on the way. There are several if
-    /// it tosses coins.
+    /// Executes one step from the state `local`. Returns each possible next state with the node's
+    /// actions; there are several if the node tosses coins.
     ///
     /// # Errors
-    /// The step does what the search cannot follow.
+    ///
+    /// If the step does something that the exhaustive search does not support.
     pub fn step(
         &mut self,
         local: LocalStateId,
@@ -500,7 +515,8 @@ impl Steps {
         Err(Refusal::Uses("me.toss"))
     }
 
-    /// A copy of a state.
+    /// A private copy of the state `local`, taken from the cache or rebuilt by replaying the steps
+    /// that led to it.
     fn state(&mut self, local: LocalStateId) -> Result<LocalState, Refusal> {
         if let Some((_, state)) = self.spare.take_if(|(spare, _)| *spare == local) {
             return Ok(state);
@@ -578,7 +594,8 @@ impl Steps {
             return Ok(local);
         }
         self.summaries.push(LocalSummary { node, origin: Some(origin), fields, timers, has_own });
-        // A node fails when it crashes with a disk that cannot be copied.
+        // In the engine, a node fails if it crashes with a disk that cannot be copied. The search
+        // does not model that.
         let disk = machine.borrow_mut().copy_field(DISK, &self.shared.borrow().budget);
         if disk == FieldCopy::Impossible {
             return Err(Refusal::Uses("me.disk"));
@@ -587,8 +604,9 @@ impl Steps {
         Ok(local)
     }
 
-    /// Takes a step from `local`, of which `state` is a copy. Returns the coins as bits after a
-    /// leading 1, and the number of the fields that properties read.
+    /// Executes a step on `state`, which is a copy of the state `local`, and appends the node's
+    /// actions to `acts`. Returns the coin tosses as bits after a leading 1, and the interned id of
+    /// the fields that properties read.
     fn run(
         &mut self,
         local: LocalStateId,
@@ -649,7 +667,8 @@ impl Steps {
         Ok((toss_bits, fields))
     }
 
-    /// The limits of a run do not apply to a search, so each step and each assessment has a budget.
+    /// Gives the properties a fresh budget. The limits of a run do not apply to a whole search, so
+    /// each step and each assessment gets its own.
     fn renew_budget_of_properties(&self) {
         if let Some(python) = &mut self.shared.borrow_mut().python {
             python.charge(Budget::default());
@@ -797,10 +816,12 @@ impl Steps {
         self.check_reads()
     }
 
-    /// The number of what properties read of a node now.
+    /// Interns the fields that properties read from node `id` in its current state, and returns
+    /// their id.
     fn published(&mut self, id: NodeId) -> u32 {
         let Some(python) = &mut self.shared.borrow_mut().python else { return 0 };
-        // The copies may be those of another state, if the program has no handler for this step.
+        // Refresh the copies. If the program has no handler for this step, they may still be those
+        // of another state.
         if let Some(machine) = &self.nodes[id as usize].machine {
             python.update(id as usize, machine);
         }
@@ -887,7 +908,7 @@ impl LocalState {
     }
 }
 
-/// A message that no node has sent, as the engine would inject it.
+/// Builds a Byzantine message that no node has sent, in the same way as the engine would inject it.
 fn made_up(interned: &InternedMessage, node: &ProgramNode) -> Option<ProgramMessage> {
     let value = ("value".into(), interned.value.clone());
     let fields = write_fields(interned.fields.iter().cloned().chain([value]).collect());
