@@ -1,4 +1,5 @@
-//! Puts files into the CLI: the examples, the English translations, and for a release the built page.
+//! Embeds files in the CLI: the examples, the English translations and, for a release, the built
+//! page.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -15,7 +16,8 @@ fn main() {
     }
 }
 
-/// The files below a folder, sorted. The script runs again when one of them changes.
+/// All files below `folder`, sorted. Also tells Cargo to rerun this script when one of them
+/// changes.
 fn files(folder: &Path) -> Vec<PathBuf> {
     println!("cargo::rerun-if-changed={}", folder.display());
     let entries = fs::read_dir(folder).unwrap_or_else(|it| panic!("{}: {it}", folder.display()));
@@ -36,7 +38,8 @@ fn read(path: &Path) -> String {
     fs::read_to_string(path).expect("a text")
 }
 
-/// The name, the English title and the text of each example.
+/// Generates the Rust source of a list with the name, English title and scenario text of each
+/// example.
 fn examples() -> String {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let mut sentences = String::new();
@@ -64,7 +67,8 @@ fn examples() -> String {
     format!("&{:?}", entries.collect::<Vec<_>>())
 }
 
-/// The expression for the page: its files, or else the folder in which it is built.
+/// Generates the Rust expression for `Site`: the embedded files of the page for a release, and
+/// otherwise the path of the folder in which the page is built.
 fn site() -> String {
     println!("cargo::rerun-if-env-changed={SITE}");
     let Some(folder) = env::var_os(SITE).map(PathBuf::from) else {

@@ -1,4 +1,5 @@
-//! The table of a sweep's cells for people: the columns that matter most, with small bars.
+//! The human-readable table of a sweep's cells, which shows the most important columns with small
+//! bar charts.
 
 use crate::style::{BOLD, DIM, align, paint};
 use crate::texts::{filled, text};
@@ -9,15 +10,17 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::io::{self, Write};
 
-/// The length of a bar that stands for all runs.
+/// The length of a full bar (100 % of the runs), in characters.
 const BAR: usize = 5;
-/// Stands for a missing value.
+/// The placeholder that is printed for a missing value.
 const MISSING: &str = "–";
 
-/// Writes the rows with these verdicts and measures; if none are given, with the default ones.
+/// Writes `rows` as an aligned table with the verdicts and measures in `names`, or with the default
+/// ones if `names` is empty.
 ///
 /// # Errors
-/// They cannot be written.
+///
+/// If writing to `out` fails.
 pub(crate) fn write(
     columns: &Columns,
     rows: &[Row],
@@ -25,7 +28,8 @@ pub(crate) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let is_verdict = |name: &String| columns.shares().contains(name);
-    // Without the open runs, one that does not end would look like a violation.
+    // Show the share of open verdicts if there are any, or runs that never end would look like
+    // violations.
     let is_open =
         |name: &str| name.ends_with("_open") && rows.iter().any(|row| row.share(name).count > 0);
     let shares = columns.shares().iter().filter(|name| name.ends_with("_held") || is_open(name));
@@ -71,7 +75,8 @@ fn counts(runs: &BTreeMap<impl Display, u64>) -> String {
     if each.is_empty() { MISSING.into() } else { each.join(", ") }
 }
 
-/// A bar, the share with its interval, and how many runs it applies to if not to all.
+/// Formats a share as a bar, a percentage and its confidence interval. If it covers fewer than all
+/// `runs`, their number is added.
 fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
     if of == 0 {
         return MISSING.into();
@@ -84,11 +89,12 @@ fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
     format!("{bar} {share:>3} % ({low}–{high}){total}")
 }
 
-/// The mean, and what nine in ten runs do not exceed.
+/// Formats a distribution as its mean, followed by the 90th percentile in parentheses.
 fn mean(summary: Option<&Summary>) -> String {
     match summary {
         Some(Summary { mean: Some(mean), p90: Some(most), .. }) => {
-            // A mean is a share, too, if the measure is 0 or 1, or is per mille.
+            // Never round to 0, 1 or 1000: for a measure that is 0 or 1, or in thousandths, that
+            // would suggest "none" or "all".
             let mean = decimal(*mean, usize::from(*mean < 100.0), &[0.0, 1.0, 1_000.0]);
             format!("{mean} ({most})")
         }

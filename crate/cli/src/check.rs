@@ -30,7 +30,7 @@ Exit codes: 0 no violation was found, 1 a property is violated or has an error,
 2 wrong input, or a file could not be read. With several files, the highest code
 counts. Ctrl+C prints the result so far, and the exit code is then 130.";
 
-/// The sentences about an exhaustive search that only `--verbose` prints.
+/// The translation codes of the details about an exhaustive search that only `--verbose` prints.
 const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
 
 /// What to check.
@@ -102,7 +102,7 @@ pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
             CheckFormat::Json => writeln!(out, "{line}"),
             CheckFormat::Text => write_text(&mut out, &label, &line, &input),
         };
-        // The exit code counts all files, also if the reader of the output has stopped.
+        // Keep going if the output pipe is closed, so that the exit code still covers all files.
         if let Err(error) = written
             && !is_closed_pipe(&error)
         {
@@ -115,7 +115,8 @@ pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
     Ok(worst)
 }
 
-/// Writes the sentences in `line`, the JSON of a result, and what the user can do next.
+/// Prints the text of a check's result from its JSON `line`, followed by hints on how to replay or
+/// continue it.
 fn write_text(
     out: &mut impl Write,
     label: &str,
@@ -182,14 +183,15 @@ fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, V
     job.finish()
 }
 
-/// Searches the series of these runs on all cores, up to the first one with a finding.
+/// Searches the series of `runs` in parallel on all cores. Series after the first one with a
+/// finding are abandoned.
 fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
     let count = runs.len() as u64;
     let mut all = Series::all(runs);
     let bar = progress::bar(count, "{wide_bar} {percent} %, {eta} left");
     let share = count as f32 / all.len() as f32;
     let first = AtomicUsize::new(usize::MAX);
-    // The bridge hands out the series in order.
+    // `par_bridge` hands out the series in order, so that earlier series are searched first.
     all.iter_mut().enumerate().par_bridge().for_each(|(index, series)| {
         let mut is_over = false;
         while !is_over && index <= first.load(Relaxed) && !is_interrupted() {
@@ -205,8 +207,8 @@ fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
     all
 }
 
-/// The result, the model, and the counterexample in numbered sentences. An exhaustive search always
-/// names its bounds, or why it has not finished.
+/// Formats a check's report: the result, the model, and the numbered steps of the counterexample.
+/// For an exhaustive search, it always names the bounds or says why the search did not finish.
 pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     let mut given = report.exhaustive.as_ref().map_or_else(|| json!({}), parameters);
     given["runs"] = report.runs.into();
@@ -249,7 +251,7 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     head.into_iter().chain(story).chain(states).collect::<Vec<_>>().join("\n")
 }
 
-/// The parameters of the sentences about an exhaustive search.
+/// The parameters for the translations that describe an exhaustive search.
 fn parameters(report: &ExhaustiveReport) -> Value {
     let mut given = json!(report);
     given["properties"] = report.properties.iter().map(|it| texts::property(it)).collect();

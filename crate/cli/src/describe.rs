@@ -8,10 +8,10 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 
-/// The columns of both tables.
+/// The descriptions of the columns in a sweep's two kinds of table.
 #[derive(Serialize)]
 struct Tables {
-    /// The columns of `--each cell`. A name stands for one column with each of its ends.
+    /// The columns of `--each cell`. Each entry describes a group of columns, one per suffix.
     cell: Vec<ColumnGroup>,
     /// The columns of `--each run`.
     run: Vec<DescribedColumn>,
@@ -20,7 +20,7 @@ struct Tables {
 #[derive(Serialize)]
 struct ColumnGroup {
     name: &'static str,
-    /// The ends of its columns' names.
+    /// The suffixes that are appended to `name` to form the column names, such as `_mean`.
     ends: &'static [&'static str],
     unit: &'static str,
     help: &'static str,
@@ -36,7 +36,7 @@ struct DescribedColumn {
     words: Vec<&'static str>,
     unit: &'static str,
     help: &'static str,
-    /// The algorithms whose runs may have it; empty for all.
+    /// The algorithms whose runs may have this column. Empty means all algorithms.
     algorithms: Vec<&'static str>,
 }
 
@@ -56,7 +56,8 @@ const VERDICTS: [ColumnGroup; 3] = [
     counted("PROPERTY_open", "The same for the runs that end before its verdict is known."),
 ];
 
-/// Prints the description.
+/// Prints all algorithms, parameters, measures and table columns as JSON, with their English help
+/// texts.
 pub(crate) fn describe() -> io::Result<u8> {
     let described = bivouac::describe();
     let mut json = json!(described);
@@ -79,7 +80,8 @@ fn explain(described: &mut Value, help: &str, unit: &str) {
     described["unit"] = texts::unit(unit).into();
 }
 
-/// The columns of a measure that is a value, by the ends of their names. Each counts runs.
+/// The column suffixes for a measure that holds a value. Each column counts the runs with that
+/// letter.
 const LETTERS: [&str; 8] = ["_a", "_b", "_c", "_d", "_e", "_f", "_g", "_h"];
 
 fn tables() -> Tables {

@@ -1,4 +1,4 @@
-//! The errors that end the command, and its exit codes.
+//! The errors that end the CLI, and its exit codes.
 
 use crate::texts;
 use bivouac::InputError;
@@ -6,7 +6,7 @@ use std::io;
 
 /// The exit code if a file cannot be read or written, or the system refuses something else.
 const EXIT_SYSTEM: u8 = 1;
-/// The exit code if the program of a run has an error, or a property in Python.
+/// The exit code if a run's Python program, or a property written in Python, has an error.
 pub(crate) const EXIT_PROGRAM: u8 = 1;
 /// The exit code if a check finds a violation.
 pub(crate) const EXIT_VIOLATED: u8 = 1;
@@ -38,7 +38,8 @@ impl Error {
     }
 }
 
-/// Whether the reader of the output has stopped early, as `head` does. That is no failure.
+/// Whether `error` means that the process reading the output has exited, as `head` does. The CLI
+/// does not treat that as a failure.
 pub(crate) fn is_closed_pipe(error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::BrokenPipe
 }

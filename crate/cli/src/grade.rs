@@ -27,7 +27,7 @@ be written, 2 the assignment, one of its properties or an option is wrong.
 A case in which a property has an error is marked ERROR, and earns no points.
 Ctrl+C writes the submissions that are finished, and the exit code is then 130.";
 
-/// A larger file is not read.
+/// The maximum size of a submission, in bytes. A larger file is not read.
 const FILE_MAX: u64 = 1 << 20;
 
 /// What to grade.
@@ -76,7 +76,7 @@ struct GradedCase<'a> {
     number: usize,
     case: &'a AssignmentCase,
     grade: Grade,
-    /// The result in texts, with the counterexample.
+    /// The text that explains the result to the student, including any counterexample.
     feedback: String,
 }
 
@@ -118,7 +118,7 @@ pub(crate) fn grade(arguments: &GradeArguments) -> Result<u8> {
         GradeFormat::Json => formats::json,
         GradeFormat::Gradescope => formats::gradescope,
     };
-    // The exit code tells the result, also if the reader of the output has stopped.
+    // Ignore a closed output pipe, so that the exit code still reports the result.
     if let Err(error) = write(&submissions, &mut out).and_then(|()| out.finish())
         && !is_closed_pipe(&error)
     {
@@ -153,7 +153,8 @@ fn read_assignment(name: &str) -> Result<Assignment> {
     })
 }
 
-/// A symbolic link could name another student's program, or a device that never ends.
+/// Reads a student's file. Anything but a regular file is rejected, because a symbolic link could
+/// point to another student's program or to a device that never ends.
 fn read_submission(path: &Path) -> io::Result<String> {
     let found = fs::symlink_metadata(path)?;
     if !found.is_file() {
@@ -165,7 +166,8 @@ fn read_submission(path: &Path) -> io::Result<String> {
     read_text(path)
 }
 
-/// After Ctrl+C, it returns the submissions that are finished.
+/// Grades all submissions in parallel. After Ctrl+C, returns only the submissions that are
+/// finished.
 fn grade_all<'a>(paths: &[PathBuf], cases: &[NumberedCase<'a>]) -> Vec<Submission<'a>> {
     let count = (paths.len() * cases.len()) as u64;
     let bar = progress::bar(count, "{wide_bar} {pos} of {len} cases, {eta} left");
@@ -179,7 +181,8 @@ fn grade_all<'a>(paths: &[PathBuf], cases: &[NumberedCase<'a>]) -> Vec<Submissio
     submissions
 }
 
-/// Even a bug of Bivouac that a submission triggers costs only this case. `None` after Ctrl+C.
+/// Grades one submission on one case, or returns `None` after Ctrl+C. A panic is caught, so that a
+/// bug in Bivouac only fails this case.
 fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<GradedCase<'a>> {
     if is_interrupted() {
         return None;
@@ -235,12 +238,13 @@ impl GradedCase<'_> {
         self.grade.result == GradeResult::Passed
     }
 
-    /// Whether a property has an error. The lecturer or the student may have caused it.
+    /// Whether the case failed because a property had an error or was too slow. Either the lecturer
+    /// or the student may be at fault.
     fn has_error(&self) -> bool {
         matches!(self.grade.result, GradeResult::PropertyError | GradeResult::PropertiesTooSlow)
     }
 
-    /// Its number and its name.
+    /// The case's number and English name, such as `2. Crashes`.
     fn title(&self) -> String {
         format!("{}. {}", self.number, english(&self.case.name))
     }

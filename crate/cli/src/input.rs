@@ -15,7 +15,7 @@ use std::fs;
 use std::io::{self, BufRead};
 use std::path::Path;
 
-/// The number of nodes of a program, or of an algorithm by its name, if nothing gives one.
+/// The default number of nodes, for a program or an algorithm name that comes without `n`.
 const DEFAULT_N: &str = "n=4";
 
 /// A scenario, a program and settings. Each of them is optional.
@@ -36,10 +36,11 @@ impl InputArguments {
         self.words[0] == "-"
     }
 
-    /// The text of the scenario.
+    /// Combines the arguments into the text of one scenario.
     ///
     /// # Errors
-    /// The program cannot be read, or another file is named.
+    ///
+    /// If the program's file cannot be read, or an argument names a file that is not a program.
     pub(crate) fn text(&self) -> Result<String> {
         text_of(self.words.iter().map(String::as_str))
     }
@@ -49,7 +50,8 @@ impl InputArguments {
         self.words.iter().filter(|word| is_program(word)).map(Path::new).collect()
     }
 
-    /// The same settings with each program in turn, and its file. Without a program, only this.
+    /// Splits the arguments into one set per program file, each with all the settings and the
+    /// file's name. Without a program, returns the arguments unchanged.
     pub(crate) fn each_program(&self) -> Vec<(Option<&str>, Self)> {
         let (files, settings): (Vec<_>, Vec<_>) = self.words.iter().partition(|it| is_program(it));
         let with = |file| Self { words: settings.iter().copied().chain(file).cloned().collect() };
@@ -59,24 +61,26 @@ impl InputArguments {
         files.into_iter().map(|file| (Some(file.as_str()), with(Some(file)))).collect()
     }
 
-    /// The arguments that run a scenario, for a shell.
+    /// The shell arguments with which the user can run `scenario` again.
     pub(crate) fn replay(&self, scenario: &str) -> String {
         if !self.words.iter().any(|word| is_program(word)) {
             return for_shell(scenario);
         }
-        // A scenario omits defaults. One that was given must still win over the first line.
+        // The canonical text omits defaults. Add back those that the user gave, because they must
+        // still override the program's first line.
         let settings = self.words.iter().filter(|word| !is_program(word) && !word.contains('&'));
         let given = settings.fold(Pairs::default(), |all, word| all.with(Pairs::of(word)));
         self.display(&Pairs::of(scenario).or(given.without(|key, _| key == "t")).to_string())
     }
 
-    /// The scenario of `line` of a list, with the settings of the command line.
+    /// Combines one `line` of standard input with the settings from the command line into a
+    /// scenario.
     pub(crate) fn text_of_line(&self, line: &str) -> Result<String> {
         combined(line, self.words[1..].iter().map(String::as_str))
     }
 
-    /// A scenario for people, without the text of its program. If that is in a file, these are the
-    /// arguments that repeat the run.
+    /// Formats `scenario` for display, without the source of its program. If the program came from
+    /// a file, the result is the arguments that repeat the run.
     pub(crate) fn display(&self, scenario: &str) -> String {
         let pairs = Pairs::of(scenario);
         let has_role = |key: &str, role| REGISTRY.params.role(key) == Some(role);
@@ -90,7 +94,7 @@ impl InputArguments {
     }
 }
 
-/// A text as one word of a shell.
+/// Quotes `word` so that a shell reads it as one argument.
 pub(crate) fn for_shell(word: &str) -> String {
     if word.chars().all(|it| it.is_alphanumeric() || "-_.,=%/:".contains(it)) {
         word.into()
@@ -127,7 +131,7 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> Result<String> {
         return Err(list::unknown(scenario, "no algorithm and no scenario", list::names()));
     }
     let text = combined(&format!("alg={scenario}"), others.chain(programs))?;
-    // A program of the library has a number of nodes in its first line.
+    // For a library program, take the number of nodes from its `# bivouac:` line.
     let size = Pairs::of(&complete(&REGISTRY, &text)).without(|key, _| key != "n");
     Ok(Pairs::of(&text).or(size).or(Pairs::of(DEFAULT_N)).to_string())
 }
@@ -138,7 +142,8 @@ fn is_name(word: &str) -> bool {
         && word.chars().all(|it| it.is_alphanumeric() || it == '-')
 }
 
-/// A scenario or a link with further settings, and with a program if one of the words is its file.
+/// Combines a scenario or link with the further settings in `words`, and with a program if one of
+/// the words is a Python file.
 fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> Result<String> {
     let (programs, settings): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
     let text = with_settings(&scenario_in_link(scenario), &settings.join("&"));
@@ -153,10 +158,12 @@ fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> Result<
     Ok(with_constants(&REGISTRY, text))
 }
 
-/// The text of a file.
+/// Reads a text file.
 ///
 /// # Errors
-/// It cannot be read, or is not in UTF-8. Then the error names the first such line.
+///
+/// If the file cannot be read, or is not valid UTF-8. In that case the error names the first
+/// invalid line.
 pub(crate) fn read_text(path: &Path) -> io::Result<String> {
     String::from_utf8(fs::read(path)?).map_err(|error| {
         let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
@@ -174,8 +181,8 @@ fn with_program(text: &str, file: &str) -> io::Result<String> {
     Ok(pairs.or_first_line(&program).or(defaults).to_string())
 }
 
-/// The scenario with other settings, without the digest and the checksum of the old text. If that
-/// is of version 1, it is converted first, and the notice about it is printed.
+/// Applies `settings` to the scenario `text`, and drops the digest and checksum, which no longer
+/// match. A version 1 text is converted first, and the notice about that is printed.
 pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     if settings.is_empty() {
         return text.into();
@@ -190,7 +197,8 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     Pairs::of(&plain).without(|key, _| is_stale(key)).with(Pairs::of(settings)).to_string()
 }
 
-/// The notices about a text that its plain text does not have.
+/// The notices about `text` that are lost when it is rewritten as plain text: a wrong checksum, or
+/// a conversion from version 1.
 pub(crate) fn lost_notices(text: &str) -> impl Iterator<Item = Notice> {
     let notices = Scenario::read(&REGISTRY, text, Source::File).notices.into_iter();
     notices.filter(|notice| matches!(notice, Notice::Cut | Notice::Converted { .. }))
@@ -202,8 +210,8 @@ fn is_program(word: &str) -> bool {
     path.extension().is_some_and(|it| it == "py") && (!word.contains('=') || path.is_file())
 }
 
-/// Whether the command refuses a scenario with this notice: the run would not be the one that was
-/// meant. The page only shows a notice, because a reader sees it beside the run.
+/// Whether the CLI treats this notice as an error, because the run would not be the one that the
+/// user meant. The page only shows a notice, because there the user sees it next to the run.
 pub(crate) fn is_error(notice: &Notice) -> bool {
     matches!(notice, Notice::Unknown { .. } | Notice::Misspelt { .. } | Notice::Cut)
 }
@@ -229,18 +237,19 @@ fn without_faulty(preview: &Preview) -> Vec<Notice> {
     if needs.iter().any(is_given) {
         return Vec::new();
     }
-    // Programs use signatures themselves, and in the other network checking one takes time.
+    // `signatures` only needs faulty nodes in gossip on the ideal network. Programs use signatures
+    // themselves, and in the p2psimpy network checking them takes time.
     let only_stops_forgeries = valid.algorithm == "gossip" && valid.values["network"] == "ideal";
     let keys = ["strategy"].into_iter().chain(only_stops_forgeries.then_some("signatures"));
     let notice = |key| Notice::Unused { key, needs: needs.iter().map(|&it| it.into()).collect() };
     keys.filter(is_given).map(notice).collect()
 }
 
-/// The scenario of an argument or a line. In a share link it is the part after `#` or, for tools
-/// that remove that part, the value of `?s=`.
+/// Extracts the scenario from an argument or input line. In a share link, it is the part after `#`
+/// or, for tools that strip that part, the value of `?s=`.
 ///
-/// A link may name the moment that the page shows, such as `at=first-lie`. The command always shows
-/// the whole run, so it leaves the name out.
+/// A link may name the moment that the page shows, as in `at=first-lie`. The CLI always shows the
+/// whole run, so it drops that name.
 fn scenario_in_link(text: &str) -> Cow<'_, str> {
     let text = in_address(text);
     let pairs = Pairs::of(&text);
@@ -251,7 +260,7 @@ fn scenario_in_link(text: &str) -> Cow<'_, str> {
     pairs.without(|key, _| key == "at" || key == "c").to_string().into()
 }
 
-/// Whether a value of `at` is words with hyphens between them.
+/// Whether a value of `at` is the name of a moment, such as `first-lie`, as opposed to a time.
 fn names_moment(name: &str) -> bool {
     let is_word =
         |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
@@ -270,8 +279,8 @@ fn in_address(text: &str) -> Cow<'_, str> {
 /// The keys of a query that set up the page, as `PAGE_KEYS` in `www/store/address.js`.
 const PAGE_KEYS: [&str; 6] = ["theme", "lang", "view", "layout", "follow", "node"];
 
-/// The value of `s`. It may be escaped as a whole; if not, the pairs after it belong to the
-/// scenario.
+/// Extracts the scenario from the parameter `s` of a URL's query. The scenario may be
+/// percent-encoded as a whole; if not, the pairs after `s` belong to it too.
 fn of_query(query: &str) -> Option<Cow<'_, str>> {
     let start = query.strip_prefix("s=").or_else(|| Some(query.split_once("&s=")?.1))?;
     let value = start.split_once('&').map_or(start, |(value, _)| value);
@@ -280,20 +289,22 @@ fn of_query(query: &str) -> Option<Cow<'_, str>> {
     Some(if is_escaped { unescape(value).map_or(value.into(), Cow::from) } else { text.into() })
 }
 
-/// How long the address of the page before the scenario may be.
+/// The bytes that a line of input may have beyond the limit for a scenario, for the address in
+/// front of it.
 const ADDRESS_MAX: usize = 4_096;
 
-/// How many bytes are shown before the first invalid one.
+/// The number of bytes before the first invalid one that an error about bad UTF-8 quotes.
 const BEFORE: usize = 20;
 
 /// The text of a line, or what is wrong with it.
 pub(crate) type Line = Result<String, InputError>;
 
-/// The next line, without its line end; `None` at the end of the input. A line that is too long for
-/// a scenario is measured, but not stored.
+/// Reads the next line without its line end, or returns `None` at the end of the input. A line that
+/// is too long for a scenario is skipped without being stored, and gives an error with its length.
 ///
 /// # Errors
-/// The input cannot be read.
+///
+/// If the input cannot be read.
 pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
     let limit = bivouac::TEXT_MAX;
     let mut buffer = Vec::new();
@@ -323,7 +334,7 @@ pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
     }
 }
 
-/// The text, without the byte order mark that some editors put before it.
+/// Decodes a line as UTF-8, and removes the byte order mark that some editors add.
 fn decode(bytes: Vec<u8>) -> Line {
     let text = String::from_utf8(bytes);
     text.map(|text| text.trim_start_matches('\u{feff}').to_owned()).map_err(|error| {

@@ -1,4 +1,4 @@
-//! Ctrl+C, for the subcommands that then write what they have so far.
+//! Handles Ctrl+C for the subcommands that print their partial results when they are interrupted.
 
 use signal_hook::consts::SIGINT;
 use signal_hook::flag;
@@ -10,7 +10,8 @@ pub(crate) const EXIT_INTERRUPTED: u8 = 130;
 
 static INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
-/// From now on, only a second Ctrl+C ends the process.
+/// Installs the handler for Ctrl+C. The first Ctrl+C then only sets a flag, and a second one ends
+/// the process.
 pub(crate) fn catch() -> io::Result<()> {
     flag::register_conditional_default(SIGINT, INTERRUPTED.clone())?;
     flag::register(SIGINT, INTERRUPTED.clone()).map(drop)

@@ -13,7 +13,7 @@ use std::io::{self, Write};
 pub(crate) const EXAMPLES: &[(&str, &str, &str)] =
     include!(concat!(env!("OUT_DIR"), "/examples.rs"));
 
-/// Other names that people know an algorithm by. An error about one of them suggests ours.
+/// Other common names of algorithms, each with the name in Bivouac that an error message suggests.
 const SYNONYMS: &[(&str, &str)] =
     &[("nakamoto", "lottery"), ("bitcoin", "lottery"), ("generals", "om")];
 
@@ -40,7 +40,8 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     algorithms().into_iter().map(|(name, _)| name).chain(EXAMPLES.iter().map(|(name, ..)| *name))
 }
 
-/// The error for a `name` that is none of `names`. `what` says what it is not.
+/// The error for a `name` that is not in `names`, with a suggestion. `what` completes the message,
+/// as in "no algorithm".
 pub(crate) fn unknown(name: &str, what: &str, names: impl Iterator<Item = &'static str>) -> Error {
     let synonym = SYNONYMS.iter().find(|(other, _)| name.eq_ignore_ascii_case(other));
     let similar = synonym.map(|&(_, ours)| ours).or_else(|| nearest(name, names));

@@ -1,5 +1,6 @@
-//! The command `bivouac`. It uses the same core as the page, so it gives the same digests and
-//! numbers.
+//! The `bivouac` CLI. It uses the same core as the page, so it gives the same digests and numbers.
+//!
+//! The doc comments on `clap` types and fields in this crate are the text of `--help`.
 
 mod cells;
 mod check;
@@ -31,8 +32,8 @@ use std::io::{self, Write};
 use std::process::ExitCode;
 use std::sync::atomic::Ordering::Relaxed;
 
-/// Programs allocate many small objects. The allocator of the system takes a fifth of a check.
-/// Without optimisation, the calls of this one cost more than it saves.
+/// Python programs allocate many small objects, and the system allocator would take a fifth of the
+/// time of a check. Debug builds keep the system allocator, because unoptimised mimalloc is slower.
 #[cfg(not(debug_assertions))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -75,8 +76,9 @@ enum Command {
     Completions { shell: Shell },
 }
 
-/// The words of the command line. The Python package gives only `--from-python`, and writes them to
-/// standard input as a JSON list, because a scenario can be longer than a command line.
+/// The command-line arguments. The Python package passes only `--from-python`, and writes the real
+/// arguments to standard input as a JSON list, because a scenario can be longer than a command
+/// line.
 fn words() -> io::Result<Vec<OsString>> {
     let mut words: Vec<OsString> = std::env::args_os().collect();
     if words.len() == 2 && words.pop_if(|word| word == "--from-python").is_some() {
@@ -87,10 +89,11 @@ fn words() -> io::Result<Vec<OsString>> {
     Ok(words)
 }
 
-/// Parses the command line, or prints its help or its error and exits.
+/// Parses the command line. For `--help` and for most errors, this prints a message and exits.
 ///
 /// # Errors
-/// A key of a scenario is written as an option, such as `--n 7`.
+///
+/// If a scenario key is written as an option, such as `--n 7` instead of `n=7`.
 fn parse(words: Vec<OsString>) -> Result<Command> {
     let error = match CommandLine::try_parse_from(words) {
         Ok(line) => return Ok(line.command),
@@ -106,7 +109,8 @@ fn parse(words: Vec<OsString>) -> Result<Command> {
     Err(Error::Usage(format!("{option} is no option. Write the setting as {key}=VALUE.")))
 }
 
-/// Bash offers files if no name fits. The other shells would not, so there only files are offered.
+/// Prints the completion script for `shell`. Bash completes algorithm names and falls back to
+/// files. The other shells have no such fallback, so they only complete files.
 fn completions(shell: Shell) -> io::Result<u8> {
     let complete = |argument: clap::Arg| match argument.get_id().as_str() {
         "words" if shell == Shell::Bash => {
@@ -122,7 +126,7 @@ fn completions(shell: Shell) -> io::Result<u8> {
 }
 
 fn main() -> ExitCode {
-    // On Windows, the stack of the main thread has only 1 MB.
+    // Run on a new thread with a large stack, because the main thread has only 1 MB on Windows.
     let thread = std::thread::Builder::new().stack_size(threads::STACK_BYTES).spawn(execute);
     let result = thread.expect("the system starts a thread").join();
     result.unwrap_or_else(|panic| std::panic::resume_unwind(panic))

@@ -1,6 +1,6 @@
 //! `bivouac open`: serves the page on loopback, and opens a run in the browser.
 //!
-//! The server has only the files of the page. A scenario is in the fragment of the address.
+//! The server only serves the page's static files. The scenario travels in the fragment of the URL.
 
 use crate::error::{EXIT_INPUT, Result};
 use crate::input::{self, InputArguments};
@@ -13,17 +13,19 @@ use std::path::Path;
 use std::{fs, thread};
 use tiny_http::{Header, Method, Request, Response, ResponseBox, Server};
 
-/// The files of the page by their paths. Only a release has them inside; other builds read a
-/// folder.
+/// The files of the page. A release embeds them in `files`, by path, and other builds read them
+/// from `folder`.
 struct Site {
     files: &'static [(&'static str, &'static [u8])],
     folder: Option<&'static str>,
 }
 
 const SITE: Site = include!(concat!(env!("OUT_DIR"), "/site.rs"));
-/// The browser keeps drafts for each port, so it is always the same one if that is free.
+/// The ports to try, in order. The browser stores drafts per port, so the same port is used
+/// whenever it is free.
 const PORTS: std::ops::Range<u16> = 8462..8482;
-/// The path that redirects to the run. Its address may be too long for the arguments of a browser.
+/// The URL path that redirects to the run. It is needed because the full URL may be too long for a
+/// browser's command line.
 const RUN: &str = "run";
 /// The longest scenario that is printed as an address.
 const PRINTED_MAX: usize = 300;
@@ -42,7 +44,7 @@ pub(crate) struct OpenArguments {
     no_browser: bool,
 }
 
-/// Serves the page until the command is stopped.
+/// Serves the page until the process is stopped.
 pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
     let Some(scenario) = scenario(&arguments.input.text()?) else { return Ok(EXIT_INPUT) };
     if SITE.read("index.html").is_none() {
@@ -67,7 +69,7 @@ pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
                 eprintln!("bivouac: no browser could be started. Open the address yourself.");
             }
         });
-        // A browser may close a connection at any time, so errors are of no interest.
+        // Ignore errors when responding, because a browser may close a connection at any time.
         for request in server.incoming_requests() {
             let response = answer(&request, scenario);
             let response = response.with_header(header("Cache-Control", "no-store"));
@@ -77,14 +79,16 @@ pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
     Ok(0)
 }
 
-/// The text for the address. `None` if it is wrong; then its errors are printed.
+/// Validates `text` and returns the scenario to put into the URL. If it is invalid, prints the
+/// errors and returns `None`.
 fn scenario(text: &str) -> Option<String> {
     if text.is_empty() {
         return Some(String::new());
     }
     let preview = preview(&REGISTRY, text, Source::File);
     let is_accepted = input::check(&preview, "");
-    // The page shows the decisions of a run that is too large, and a program's error in the editor.
+    // Allow two errors that the page handles well: it shows the decisions of a run that is too
+    // large, and a program's error in the editor.
     let errors = preview.errors.iter().filter(|it| !["E_COST", "E_PROGRAM"].contains(&it.code));
     let errors: Vec<String> = errors.map(texts::error).collect();
     for error in &errors {

@@ -1,5 +1,6 @@
-//! The output of a subcommand: standard output, or a file that gets its name when it is complete.
-//! All files are written through [`Output`], which refuses to overwrite the user's own work.
+//! The output of a subcommand: standard output, or a file that is written under a temporary name
+//! and renamed when it is complete. All files are written through [`Output`], which refuses to
+//! overwrite the user's own work.
 
 use crate::error::{Error, Result};
 use anstream::{AutoStream, ColorChoice, StripStream};
@@ -12,13 +13,14 @@ use std::process;
 
 /// The extensions of programs, assignments and scenarios.
 const SOURCE_EXTENSIONS: [&str; 3] = ["py", "toml", "bivouac"];
-/// A program or an assignment with another extension is recognised by a line that begins with one
-/// of these. A result has such a line only if a program has printed it after a line break.
+/// An existing file with a line that starts with one of these is taken to be a program or an
+/// assignment, whatever its extension. A result only has such a line if a program printed it.
 const SOURCE_LINES: [&str; 3] = ["def ", "# bivouac:", "[[case]]"];
-/// How many bytes of an existing file are searched for such a line. A table of runs can be huge.
+/// The number of bytes of an existing file that are searched for `SOURCE_LINES`. A table of runs
+/// can be huge.
 const SEARCHED_BYTES: u64 = 1 << 20;
 
-/// The error with the name of its file.
+/// Adds the file's path to the message of `error`.
 pub(crate) fn file_error(path: &Path, error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("{}: {error}", path.display()))
 }
@@ -30,19 +32,21 @@ pub(crate) struct Output {
     has_colours: bool,
 }
 
-/// An incomplete file. It is beside the one that was asked for, and its name says that it is
-/// incomplete.
+/// A file that is being written. `temp` is next to the final `path`, and has `.incomplete` in its
+/// name.
 struct TempFile {
     temp: PathBuf,
     path: PathBuf,
 }
 
 impl Output {
-    /// Begins to write to a file, or to standard output. `inputs` are the files that the subcommand
-    /// reads. Call this before the work starts, so that a refusal costs the user no time.
+    /// Opens the file at `path` for writing, or standard output if there is no path. `inputs` are
+    /// the files that the subcommand reads. Call this before the work starts, so that a refusal
+    /// costs the user no time.
     ///
     /// # Errors
-    /// The file cannot be written, or is an input, a program, an assignment or a scenario. The
+    ///
+    /// If the file cannot be written, or is an input, a program, an assignment or a scenario. The
     /// message names the file.
     pub(crate) fn open(path: Option<&Path>, inputs: &[&Path]) -> Result<Self> {
         let Some(path) = path else {
@@ -58,7 +62,8 @@ impl Output {
             )));
         }
         let named = |error| file_error(path, &error);
-        // A device or a pipe must not be replaced by a file, nor a symbolic link by its target.
+        // Write to a device or pipe directly, and resolve symbolic links, so that the final rename
+        // replaces neither.
         let (file, temp) = match fs::metadata(path) {
             Ok(found) if !found.is_file() => (File::create(path).map_err(named)?, None),
             found => {
@@ -70,7 +75,8 @@ impl Output {
         Ok(Self { sink: BufWriter::new(Box::new(file)), temp, has_colours: false })
     }
 
-    /// Writes a text for people. Its colours are removed, unless a terminal shows them.
+    /// Calls `write` to produce coloured text. The colours are stripped unless the output is a
+    /// terminal that shows them.
     pub(crate) fn styled(
         &mut self,
         write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
@@ -81,10 +87,11 @@ impl Output {
         write(&mut StripStream::new(self as &mut dyn Write))
     }
 
-    /// Gives the complete file its name.
+    /// Flushes the output and renames the temporary file to its final name.
     ///
     /// # Errors
-    /// The last bytes cannot be written, or the file cannot be named.
+    ///
+    /// If the last bytes cannot be written, or the file cannot be renamed.
     pub(crate) fn finish(mut self) -> io::Result<()> {
         self.flush()?;
         match self.temp.take() {
@@ -94,7 +101,8 @@ impl Output {
     }
 }
 
-/// Why a result must not be written to `path`, as the predicate of a sentence; `None` if it may be.
+/// The reason why `path` must not be overwritten, such as "is an input of this command", or `None`
+/// if it may be.
 ///
 /// Comparing with the inputs is not enough: the shell expands `--out *.py` to `--out a.py b.py`,
 /// and then `a.py` is not an input.
@@ -130,7 +138,7 @@ fn has_source_line(path: &Path) -> bool {
         && String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines().any(is_source)
 }
 
-/// Creates a new file beside the path. No other process uses it.
+/// Creates a temporary file next to `path`, with a name that no other process uses.
 fn create_beside(path: &Path) -> io::Result<(File, PathBuf)> {
     for number in 0.. {
         let mut name = OsString::from(path);

@@ -1,4 +1,4 @@
-//! Prints a run: its result as text for people, or its trace as CSV.
+//! Prints a run: its result as human-readable text, or its trace as CSV.
 
 use crate::input::for_shell;
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
@@ -81,7 +81,7 @@ fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     style::table(&["measure", "value"], &declared.chain(own).collect::<Vec<_>>(), out)
 }
 
-/// The commands of a program's clients.
+/// Prints the table of client commands, with their times and results.
 fn history(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let time = |tick| format!("{} ms", milliseconds(tick));
     let row = |command: &Command| {
@@ -98,9 +98,10 @@ fn history(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     style::table(&["client", "operation", "requested", "answered", "result"], &rows, out)
 }
 
-/// The rounds, the messages, the duration and the digest.
+/// Formats the summary line of a run: rounds, messages, duration and digest.
 fn totals(report: &Report, run: &Run) -> String {
-    // The rounds of OM(m) and of a network have no periods in the trace, but the report counts them.
+    // For a program, show rounds only if the trace has round spans. Built-in algorithms such as
+    // OM(m) have no spans, but their report counts rounds.
     let has_rounds =
         if run.scenario().has_program() { !run.rounds().is_empty() } else { report.rounds > 0 };
     let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
@@ -115,12 +116,13 @@ fn totals(report: &Report, run: &Run) -> String {
     )
 }
 
-/// A count with its noun.
+/// Formats a count with the singular or plural noun, such as `1 round` or `3 rounds`.
 fn counted(count: u64, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }
 
-/// The value of a measure. A count needs no unit: the name of its measure says what it counts.
+/// Formats the value of a measure with its unit. A plain count gets no unit, because the measure's
+/// name says what it counts.
 fn quantity(value: u64, measure: &bivouac::Measure) -> String {
     if let Some(letter) = measure.letter(value) {
         return letter.into();
@@ -133,7 +135,7 @@ fn quantity(value: u64, measure: &bivouac::Measure) -> String {
     }
 }
 
-/// Such as `agreement held, validity violated`, each verdict in its colour.
+/// Formats verdicts as in `agreement held, validity violated`, each in its colour.
 fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> String {
     let named = |(name, verdict): (&str, Verdict)| {
         let style = match verdict {
@@ -147,7 +149,7 @@ fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> Strin
     verdicts.into_iter().map(named).collect::<Vec<_>>().join(", ")
 }
 
-/// The entries of the schedule that had an effect.
+/// Prints the table of the schedule entries that had an effect.
 fn faults(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let done = report.schedule.iter().filter(|it| it.missed.is_none());
     let time = |entry: &FaultReport| format!("{} ms", milliseconds(entry.tick.unwrap_or(0)));
@@ -192,7 +194,7 @@ fn nodes(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     style::table(&["node", "role", "heard", "holds", "decides", "last state"], &rows, out)
 }
 
-/// How many correct nodes hold each value, in a run that is too large for a table of nodes.
+/// Prints how many correct nodes hold each value, for a run that is too large for a table of nodes.
 fn holders(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let mut holders = BTreeMap::<&str, u32>::new();
     for value in report.nodes.iter().filter(|node| node.correct).flat_map(|node| &node.holds) {
@@ -204,8 +206,8 @@ fn holders(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nThe trace of so large a run has only the changes of values, and no messages.")
 }
 
-/// What each node of a program shows at the end, such as `role='leader', term=2`. All are empty if
-/// there is no program, or if the trace lacks the last changes.
+/// The final displayed state of each node of a program, such as `role='leader', term=2`. All are
+/// empty if the run has no program, or if the trace stopped recording changes early.
 fn last_states(run: &Run) -> impl Iterator<Item = String> {
     let changes = run.trace().changes();
     let is_known = run.scenario().has_program() && changes.truncated.is_none();
@@ -230,7 +232,8 @@ fn last_states(run: &Run) -> impl Iterator<Item = String> {
     states.into_iter().map(move |state| state.into_iter().map(field).collect::<Vec<_>>().join(", "))
 }
 
-/// The value of a field as Python writes it. In its JSON, `{"tuple":[1,2]}` is a tuple.
+/// Formats the JSON of a trace field as a Python literal. For example, `{"tuple":[1,2]}` becomes
+/// `(1, 2)`.
 fn python(value: &Json) -> String {
     let list = |items: &Json, item: fn(&Json) -> String| {
         items.as_array().into_iter().flatten().map(item).collect::<Vec<_>>().join(", ")
@@ -257,7 +260,7 @@ fn python(value: &Json) -> String {
     }
 }
 
-/// How many honest nodes end with each version of each payment.
+/// Prints how many honest nodes end with each version of each payment.
 fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let honest: BTreeSet<usize> =
         report.nodes.iter().filter(|node| node.correct).map(|node| node.id as usize).collect();
@@ -278,7 +281,7 @@ fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "With --format json, `decide` has this for other payments and algorithms.")
 }
 
-/// Such as `a: 3, b: 1`.
+/// Formats the non-zero counts by value, as in `a: 3, b: 1`.
 fn counts<'a>(counts: impl IntoIterator<Item = (&'a str, u32)>) -> String {
     let counts = counts.into_iter().filter(|(_, count)| *count > 0);
     counts.map(|(value, count)| format!("{value}: {count}")).collect::<Vec<_>>().join(", ")
@@ -388,8 +391,8 @@ pub(crate) fn changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<
     changes.truncated.map_or(Ok(()), |time| writeln!(out, "{},,truncated,,", milliseconds(time)))
 }
 
-/// A text of a program as a cell. One that a spreadsheet would take for a formula gets an
-/// apostrophe in front, and control characters are escaped.
+/// Escapes a program's text as a CSV field. Text that a spreadsheet would take for a formula gets a
+/// leading apostrophe, and control characters are escaped.
 fn cell(text: &str) -> String {
     let formula = text.starts_with(['=', '+', '-', '@']) && text.parse::<f64>().is_err();
     let mut cell = String::from(if formula { "'" } else { "" });

@@ -38,7 +38,7 @@ enum RunFormat {
     Trace,
 }
 
-/// The command draws no pictures.
+/// File extensions that `--out` rejects with a hint, because the CLI does not draw pictures.
 const PICTURE_ENDINGS: [&str; 6] = ["svg", "png", "jpg", "jpeg", "gif", "pdf"];
 
 /// Runs all scenarios that the arguments name. Returns the highest exit code.
@@ -66,14 +66,16 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
                 }
                 Err(error) => unreadable(error, number, arguments.format, &mut out)?,
             };
-            // Then a reader has every complete line, even if the command is stopped.
+            // Flush after each scenario, so that a consumer gets every complete result even if the
+            // CLI is stopped.
             out.flush()?;
             worst = worst.max(code);
         }
     } else {
         worst = run_one(&seeded(arguments.input.text()?, arguments)?, None, arguments, &mut out)?;
         if worst >= EXIT_INPUT {
-            // Nothing was printed, so a file that exists already stays as it is.
+            // Nothing was written, so return without `finish`, which leaves an existing output file
+            // untouched.
             return Ok(worst);
         }
     }
@@ -81,7 +83,8 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
     Ok(worst)
 }
 
-/// The scenario with the seed that the arguments ask for.
+/// Applies `--random-seed` to the scenario `text`, and prints the new seed so that the run can be
+/// repeated.
 fn seeded(text: String, arguments: &RunArguments) -> io::Result<String> {
     if !arguments.random_seed {
         return Ok(text);
@@ -95,7 +98,9 @@ fn stdin_error(error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("standard input: {error}"))
 }
 
-/// Runs and prints one scenario. In a list, a wrong one has its errors in place of a report.
+/// Runs one scenario, prints its result and returns the exit code. `line` is set if the scenario
+/// comes from a list on standard input, where an invalid one prints its errors in place of a
+/// report.
 fn run_one(
     text: &str,
     line: Option<usize>,
@@ -149,13 +154,14 @@ fn unreadable(
     Ok(EXIT_INPUT)
 }
 
-/// Takes the place of a report in a list, if a scenario cannot run.
+/// The JSON object that replaces the report of a scenario that cannot run, in the output for a
+/// list.
 fn errors_json(errors: impl IntoIterator<Item = serde_json::Value>) -> serde_json::Value {
     let errors: Vec<_> = errors.into_iter().collect();
     serde_json::json!({ "error": errors })
 }
 
-/// A sentence if the run has another digest than its text expects.
+/// A warning if the run's digest differs from the one that the scenario's key `d` expects.
 fn digest_mismatch(run: &Run, report: &Report) -> Option<String> {
     let expected = run.scenario().expected_digest.as_ref()?;
     let digest = &report.digest;

@@ -14,7 +14,7 @@ pub(crate) struct RunColumn {
     pub(crate) kind: ColumnType,
     pub(crate) unit: &'static str,
     pub(crate) help: &'static str,
-    /// The algorithms whose runs may have it; empty for all.
+    /// The algorithms whose runs may have this column. Empty means all algorithms.
     pub(crate) algorithms: Vec<&'static str>,
 }
 
@@ -27,11 +27,11 @@ impl RunColumn {
 /// The type of a column's values. Any of them may be missing.
 #[derive(Clone, Copy)]
 pub(crate) enum ColumnType {
-    /// Signed, so that differences may be negative.
+    /// A signed integer, so that differences that users compute from it may be negative.
     Int,
     Seed,
     Bool,
-    /// With its possible values, if they are the same in every table.
+    /// A string, with the list of its possible values if that is the same in every table.
     Text(&'static [&'static str]),
 }
 
@@ -53,7 +53,7 @@ pub(crate) enum Field<'a> {
     Refused,
     Error,
     Limit,
-    /// That of the property with this name.
+    /// The verdict on the property with this name.
     Verdict(&'a str),
     Number(fn(&RunResult) -> u64),
     Measure(&'static Measure),
@@ -92,7 +92,8 @@ pub(crate) fn identity_columns() -> [RunColumn; 4] {
     ]
 }
 
-/// The columns after them. One stands for those of all properties.
+/// The columns with a run's results, which follow the identity columns. One placeholder column
+/// represents all properties.
 pub(crate) fn result_columns() -> Vec<(RunColumn, Field<'static>)> {
     let refused = "Whether the run was not possible: the scenario is not valid, or too large. Then \
                    the other columns are empty.";
@@ -131,7 +132,8 @@ pub(crate) fn result_columns() -> Vec<(RunColumn, Field<'static>)> {
     columns
 }
 
-/// The name of a key's column. It has `key_` in front if another column has the key's name.
+/// The column name for a key that varies. It gets the prefix `key_` if another column already has
+/// that name.
 fn name_of(key: &str) -> String {
     let results = result_columns().into_iter().map(|(column, _)| column);
     let is_taken = identity_columns().into_iter().chain(results).any(|column| column.name == key);
@@ -147,7 +149,7 @@ fn is_numeric(values: &[&str]) -> bool {
 pub(crate) struct Schema<'a> {
     grid: &'a Grid,
     pub(crate) names: Vec<String>,
-    /// For each key that varies, whether it has numbers.
+    /// For each key that varies, whether its values are written as numbers.
     numeric: Vec<bool>,
     fields: Vec<Field<'a>>,
 }

@@ -1,4 +1,5 @@
-//! Colours and tables for people. `anstream` removes the colours unless a terminal shows them.
+//! Colours and aligned tables for terminal output. `anstream` strips the colours unless a terminal
+//! shows them.
 
 use anstream::adapter::strip_str;
 use anstyle::{AnsiColor, Style};
@@ -11,7 +12,7 @@ pub(crate) const GOOD: Style = AnsiColor::Green.on_default();
 pub(crate) const BAD: Style = AnsiColor::Red.on_default().bold();
 pub(crate) const OPEN: Style = AnsiColor::Yellow.on_default();
 
-/// A text in a style.
+/// Wraps `text` in the ANSI escape codes of `style`.
 pub(crate) fn paint(style: Style, text: impl Display) -> String {
     format!("{style}{text}{style:#}")
 }

@@ -14,7 +14,8 @@ use serde_json::json;
 use std::io;
 use std::ops::Range;
 
-/// So many blocks for each thread are computed before they are written. This limits the memory.
+/// The number of blocks per thread that are computed before their results are written. This bounds
+/// the memory use.
 const BLOCKS_PER_THREAD: usize = 64;
 
 /// What to sweep.
@@ -52,16 +53,16 @@ pub(crate) struct SweepArguments {
 /// One of several consecutive parts of a sweep.
 #[derive(Clone, Copy)]
 struct Shard {
-    /// Which part, from 1.
+    /// The number of this part, starting at 1.
     part: u64,
-    /// Of how many.
+    /// The total number of parts.
     of: u64,
 }
 
 impl Shard {
     const WHOLE: Self = Self { part: 1, of: 1 };
 
-    /// Reads `2/8`.
+    /// Parses a shard such as `2/8`.
     fn parse(text: &str) -> Result<Self, String> {
         let numbers = text.split_once('/').map(|(part, of)| (part.parse(), of.parse()));
         match numbers {
@@ -70,7 +71,7 @@ impl Shard {
         }
     }
 
-    /// The numbers of its blocks. There may be none.
+    /// The range of the grid's block numbers that belong to this shard. It may be empty.
     fn blocks(self, grid: &Grid) -> Range<u64> {
         let all = u128::from(grid.block_count());
         let end = |part: u64| (all * u128::from(part)).div_ceil(self.of.into()) as u64;
@@ -103,7 +104,7 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
     let mut table =
         TableWriter::open(&grid, arguments.each, &arguments.destination, &inputs, shard.part == 1)?;
     compute(arguments, &grid, shard.blocks(&grid), &mut table)?;
-    // The runs that are possible may all be in other shards.
+    // A shard without valid runs is no error if another shard has some.
     let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
     if !(table.has_runs() || (shard.of > 1 && grid.cells().iter().any(is_valid))) {
         for error in &preview(&REGISTRY, grid.cells()[0].text(), Source::File).errors {
@@ -152,9 +153,9 @@ fn check(text: &str, grid: &Grid) -> bool {
         cells.any(|cell| is_random(cell.values.get("t")) || is_random(cell.values.get("faulty")))
     };
     first.notices.retain(|notice| match notice {
-        // Other seeds have other graphs.
+        // Drop the notice about a disconnected graph, because other seeds may give other graphs.
         Notice::Groups { .. } => false,
-        // Other seeds have other attackers.
+        // Drop the notice about a futile attack, because other seeds choose other attackers.
         Notice::AttackObstacle { .. } if has_random_faulty() => false,
         Notice::Unused { .. } | Notice::Overridden { .. } | Notice::AttackObstacle { .. } => {
             previews().all(|other| other.notices.contains(notice))

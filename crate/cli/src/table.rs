@@ -44,10 +44,11 @@ pub(crate) enum Each {
     Run,
 }
 
-/// The sums of a block and, in a table of runs, its lines.
+/// The processed results of a block: its sums and, for a table of runs, its formatted lines.
 pub(crate) type Formatted = (Sums, Vec<u8>);
 
-/// A table that is being written. Runs are written at once, cells at the end.
+/// A sweep's table that is being written. Rows for runs are written as they come, and rows for
+/// cells at the end.
 pub(crate) struct TableWriter<'a> {
     grid: &'a Grid,
     each: Each,
@@ -58,8 +59,8 @@ pub(crate) struct TableWriter<'a> {
 }
 
 impl<'a> TableWriter<'a> {
-    /// Begins a table. Without `has_header` its rows continue those of another shard. The table
-    /// will not overwrite one of `inputs`.
+    /// Opens the table's output. If `has_header` is `false`, no header is written, because the rows
+    /// continue another shard. The output will not overwrite any of `inputs`.
     pub(crate) fn open(
         grid: &'a Grid,
         each: Each,
@@ -115,8 +116,8 @@ impl<'a> TableWriter<'a> {
         self.out.write_all(lines)
     }
 
-    /// Writes the cells, if it is a table of cells. With `measures` the table has no other verdicts
-    /// and measures.
+    /// Writes the rows if this is a table of cells. If `measures` is not empty, only those verdicts
+    /// and measures are included.
     pub(crate) fn write_cells(&mut self, measures: &[String]) -> io::Result<()> {
         if self.each == Each::Run {
             return Ok(());
@@ -164,7 +165,7 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
     eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", where_and_why.join(", "));
 }
 
-/// If some runs had an error, prints how many, and that of the first one.
+/// If some runs had an error, prints how many, and the error of the first one.
 fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
     let errors: u64 = cells.iter().map(|cell| cell.errors).sum();
     let first =

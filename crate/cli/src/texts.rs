@@ -1,4 +1,5 @@
-//! The English text for each code of the core. The page uses the same Fluent files.
+//! Turns the core's codes for errors, notices and violations into English text. The page uses the
+//! same Fluent files.
 
 use bivouac::scenario::params::Param;
 use bivouac::{FaultReport, InputError, Limit, Notice, Violation, milliseconds};
@@ -13,13 +14,14 @@ static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
     let resource = FluentResource::try_new(text.into()).expect("the sentences are Fluent");
     let mut bundle = FluentBundle::new_concurrent(vec!["en".parse().expect("a language tag")]);
     bundle.set_use_isolating(false);
-    // As on the page, a line break in a sentence is a space.
+    // As on the page, treat a line break in a translation as a space.
     bundle.set_transform(Some(|text| text.replace('\n', " ").into()));
     bundle.add_resource(resource).expect("no id is defined twice");
     bundle
 });
 
-/// What is wrong, and what would be allowed.
+/// The English message for an input error: what is wrong and what would be allowed, with any Python
+/// traceback.
 pub(crate) fn error(error: &InputError) -> String {
     let text = sentence("errors", "reason", error);
     let allowed = json!(error.allowed);
@@ -39,7 +41,7 @@ pub(crate) fn property(name: &str) -> String {
     own.unwrap_or(name).replace('_', " ")
 }
 
-/// How a property is violated, or which error a run has.
+/// The English message that says how a property was violated, or which error a run had.
 pub(crate) fn violation(violation: &Violation) -> String {
     let Violation { nodes, values, .. } = violation;
     let ms = milliseconds(violation.tick);
@@ -63,12 +65,13 @@ pub(crate) fn violation(violation: &Violation) -> String {
     visible(&text)
 }
 
-/// At which limit a run has ended.
+/// The English message that says which limit ended a run.
 pub(crate) fn limit(limit: Limit) -> String {
     sentence("limit", "code", &limit)
 }
 
-/// A text of a program without control characters, which a terminal would obey.
+/// Replaces control characters in a program's text, other than line breaks and tabs, so that it
+/// cannot send escape sequences to the terminal.
 pub(crate) fn visible(text: &str) -> String {
     text.replace(|it: char| it.is_control() && !matches!(it, '\n' | '\t'), "\u{fffd}")
 }
@@ -78,31 +81,31 @@ pub(crate) fn one_line(text: &str) -> String {
     visible(text).replace(['\n', '\t'], " ")
 }
 
-/// A notice for programs: its code, its parameters, and its sentence.
+/// A notice as JSON for scripts: its code, its parameters, and the English message.
 pub(crate) fn notice_json(one: &Notice) -> Value {
     let mut json = json!(one);
     json["message"] = notice(one).into();
     json
 }
 
-/// The sentence of a notice.
+/// The English message for a notice.
 pub(crate) fn notice(notice: &Notice) -> String {
     sentence("notices", "code", notice)
 }
 
-/// Why an entry of the schedule had no effect.
+/// The English message that says why a schedule entry had no effect.
 pub(crate) fn missed(entry: &FaultReport) -> String {
     sentence("missed", "missed", entry)
 }
 
-/// An error for programs: its stable code, its key, and sentences for people.
+/// An error as JSON for scripts: its stable code, its key, and the English messages.
 pub(crate) fn error_json(one: &InputError) -> Value {
     let InputError { code, key, got, allowed, .. } = one;
     let allowed = sentence("allowed", "type", allowed);
     json!({ "code": code, "key": key, "got": got, "allowed": allowed, "message": error(one) })
 }
 
-/// What a parameter means. An algorithm can have a sentence of its own for a key.
+/// The English help text for a parameter. An algorithm can override the general text for a key.
 pub(crate) fn help(param: &Param) -> &'static str {
     let own = param.algorithms.first().and_then(|algorithm| {
         ENGLISH.get_message(&format!("{algorithm}-help"))?.get_attribute(param.key)
@@ -110,32 +113,33 @@ pub(crate) fn help(param: &Param) -> &'static str {
     own.map_or_else(|| text("help", param.key), |own| format(own, &Value::Null).leak())
 }
 
-/// The text of a section for a code that has no parameters. It is never freed, so it is for
-/// headings and descriptions, not for each run.
+/// The translation of `code` in `section`, for a code without parameters. The string is leaked, so
+/// use this for headings and descriptions, not once per run.
 pub(crate) fn text(section: &str, code: &str) -> &'static str {
     filled(section, code, &Value::Null).leak()
 }
 
-/// The word for a unit; empty for none.
+/// The English word for the unit `code`, or an empty string if there is no unit.
 pub(crate) fn unit(code: &str) -> &'static str {
     if code.is_empty() { "" } else { text("units", code) }
 }
 
-/// The sentence of a section for a message whose code is in the field `tag`.
+/// Translates `message`, whose field `tag` holds its code in `section` and whose other fields are
+/// the parameters.
 fn sentence(section: &str, tag: &str, message: &impl Serialize) -> String {
     let given = serde_json::to_value(message).expect("a message is plain data");
     let code = given[tag].as_str().expect("a message has a code");
     filled(section, code, &given)
 }
 
-/// The sentence of a section for a code. Its variables are the fields of `record`.
+/// Formats the translation of `code` in `section`, with the fields of `record` as its variables.
 pub(crate) fn filled(section: &str, code: &str, record: &Value) -> String {
     format(attribute(section, code).expect("every code has a translation"), record)
 }
 
 fn format(translation: FluentAttribute<'static>, record: &Value) -> String {
     let fields = record.as_object().into_iter().flatten();
-    // A sentence can choose its form by a number, but not by the text of one.
+    // Pass integers as numbers, not strings, so that Fluent can select plural forms.
     let argument = |value: &Value| match value.as_u64().map(u32::try_from) {
         Some(Ok(number)) => Some(FluentValue::from(number)),
         _ => field_text(value).map(FluentValue::from),
@@ -152,7 +156,7 @@ fn attribute(section: &str, code: &str) -> Option<FluentAttribute<'static>> {
     ENGLISH.get_message(&format!("core-{section}"))?.get_attribute(code)
 }
 
-/// `None` if no sentence can show the value.
+/// Formats a JSON value as a variable for a translation. Returns `None` if it has no textual form.
 fn field_text(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,
@@ -164,7 +168,7 @@ fn field_text(value: &Value) -> Option<String> {
             let code = value["type"].as_str()?;
             attribute("allowed", code).map(|_| filled("allowed", code, value))
         }
-        // A whole number of milliseconds has no point.
+        // Format floats without a trailing `.0`, so that whole milliseconds look like integers.
         Value::Number(number) if number.is_f64() => number.as_f64().map(|it| it.to_string()),
         number => Some(number.to_string()),
     }

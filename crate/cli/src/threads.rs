@@ -15,12 +15,13 @@ pub(crate) struct Threads {
 }
 
 impl Threads {
-    /// Starts the threads of all parallel iterators.
+    /// Starts the global thread pool that all parallel iterators use.
     ///
     /// # Errors
-    /// The system refuses a thread.
+    ///
+    /// If the system cannot create a thread.
     pub(crate) fn start(&self) -> io::Result<()> {
-        // With 0, rayon counts the cores.
+        // For 0 threads, rayon uses one per core.
         let pool = rayon::ThreadPoolBuilder::new().num_threads(self.threads.map_or(0, usize::from));
         pool.stack_size(STACK_BYTES).build_global().map_err(io::Error::other)
     }

@@ -1,5 +1,5 @@
 //! `cargo xtask bench`: runs the scripts of `tests/bench`, which measure how fast the page and the
-//! command are on this machine, also against other tools, and writes `docs/speed.md`.
+//! CLI are on this machine, also against other tools, and writes `docs/speed.md`.
 
 use std::fs;
 
@@ -9,8 +9,8 @@ use crate::{bindings, build, python, setup, shell};
 
 const PEERS: &str = "tests/bench/requirements.txt";
 
-/// Builds the site and the command, runs every bench and writes the page. With a name it runs only
-/// that bench and writes no page.
+/// Builds the site and the CLI, runs every benchmark and writes `docs/speed.md`. If `only` names a
+/// benchmark, runs just that one and writes no file.
 pub(crate) fn all(only: Option<&str>) -> Result<()> {
     build::site(bindings::Profile::Full, None)?;
     shell::run(&["cargo", "build", "--quiet", "--release", "--package", "bivouac-cli"])?;

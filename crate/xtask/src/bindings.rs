@@ -1,5 +1,5 @@
-//! Compiles the core for the page into `www/pkg`: the module and its JavaScript. The TypeScript
-//! types of its data are a step of their own, because the page runs without them.
+//! Compiles the core to WebAssembly and writes the module and its JavaScript bindings to `www/pkg`.
+//! The TypeScript types are generated in a separate step, because the page runs without them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,16 +12,17 @@ use crate::{setup, shell};
 /// The Cargo profile of a build.
 #[derive(Clone, Copy)]
 pub(crate) enum Profile {
-    /// For this machine only, so it is built quickly.
+    /// A quick build for local development and tests.
     Preview,
-    /// For readers, who download it, so it is small and fast.
+    /// An optimised build for publishing, which is small to download and fast.
     Full,
 }
 
-/// The most memory of an instance, in bytes. A phone does not give more to a page.
+/// The maximum memory of a WebAssembly instance, in bytes. Phones do not give a page more.
 const MEMORY_MAX: u32 = 256 << 20;
 
-/// The names of the two cores' files.
+/// The file names of the two WebAssembly builds: the full core, and the small one without Python
+/// and analysis.
 pub(crate) const WHOLE: &str = "bivouac_wasm";
 pub(crate) const SMALL: &str = "bivouac_small";
 
@@ -45,14 +46,15 @@ pub(crate) fn types() -> Result<()> {
         .context("cannot write www/pkg/types.d.ts")
 }
 
-/// Builds a module that fails if a scenario asks for it, to test how the page recovers. The page's
-/// own script loads it, so it must not differ in anything else.
+/// Builds a WebAssembly module that fails on request, to test how the page recovers. The page's
+/// normal bindings load it, so it must not differ from the real module in any other way.
 pub(crate) fn sabotaged() -> Result<()> {
     let compiled = compile(Profile::Preview, &["--features", "sabotage"])?;
     bind(&compiled, &shell::target_dir()?.join("sabotage"), WHOLE)
 }
 
-/// Compiles the core with these arguments for its features. Returns the path of the module.
+/// Compiles the core to WebAssembly, passing `features` as extra arguments to Cargo. Returns the
+/// path of the module.
 pub(crate) fn compile(profile: Profile, features: &[&str]) -> Result<PathBuf> {
     let profile = match profile {
         Profile::Preview => "preview",
@@ -67,8 +69,8 @@ pub(crate) fn compile(profile: Profile, features: &[&str]) -> Result<PathBuf> {
     Ok(shell::target_dir()?.join(setup::TARGET).join(profile).join("bivouac_wasm.wasm"))
 }
 
-/// Replaces the paths of libraries in panic messages. So the module is the same on every machine
-/// and does not contain paths of this one.
+/// The compiler flags that replace the local paths of libraries in panic messages. The module is
+/// then the same on every machine, and reveals no local paths.
 pub(crate) fn remaps() -> Vec<String> {
     let cargo = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let cargo = cargo.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default();

@@ -9,9 +9,11 @@ use anyhow::{Context, Result};
 use crate::bindings::{self, Profile};
 use crate::{notices, out_folder, package, setup, shell};
 
-/// Builds the site into `out` (a path from where the command was called), or `dist/`.
+/// Builds the site into `out`, which is relative to the current directory, or by default into
+/// `dist/`.
 pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
-    // The bundler empties its folder, so it never gets a folder of the user.
+    // The bundler empties its output folder, so never give it the user's folder. Build elsewhere
+    // and copy.
     let folder = match out {
         Some(_) => shell::target_dir()?.join("site"),
         None => shell::root().join("dist"),
@@ -52,7 +54,8 @@ pub(crate) fn pictures() -> Result<()> {
     shell::run(&["node", "crate/xtask/scripts/pictures.js"])
 }
 
-/// Puts the whole core into `www/pkg`. npm downloads its packages while Rust compiles.
+/// Builds the full WebAssembly core into `www/pkg`. npm installs its packages in parallel while
+/// Rust compiles.
 fn core(profile: Profile) -> Result<()> {
     println!("Compiling the simulation");
     setup::target()?;
@@ -64,8 +67,8 @@ fn core(profile: Profile) -> Result<()> {
     bindings::generate(&compiled, profile, bindings::WHOLE)
 }
 
-/// Makes a second build wait until this file is closed, because two builds at once would overwrite
-/// each other's files.
+/// Takes the build lock, which is held until the returned file is closed. Two builds at once would
+/// overwrite each other's files.
 fn lock() -> Result<File> {
     let path = shell::target_dir()?.join("site.lock");
     let file = File::create(path).context("cannot create the build's lock file")?;

@@ -1,4 +1,5 @@
-//! `cargo xtask`: builds, serves, tests and releases the project with other tools.
+//! `cargo xtask`: the project's task runner. It calls other tools to build, serve, test and release
+//! Bivouac.
 
 mod bench;
 mod bindings;
@@ -73,7 +74,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
     }
 }
 
-/// Runs checks or tests, and ends with their sum.
+/// Runs a set of checks or tests, and prints a summary of their results.
 fn run_steps(steps: impl FnOnce(&mut Tally)) -> Result<()> {
     setup::ready()?;
     let mut tally = Tally::default();

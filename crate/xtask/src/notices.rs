@@ -1,6 +1,6 @@
-//! Writes `LICENSES.txt`: every library in the site or in the command, with its licence and the
-//! text of the licence. Cargo lists the crates that are linked, and Vite the packages that it
-//! bundled. Tools of the build are not in the list.
+//! Writes `LICENSES.txt`: every library in the site or in the CLI, with its licence and the text of
+//! the licence. Cargo lists the crates that are linked, and Vite the packages that it bundled.
+//! Tools of the build are not in the list.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -33,13 +33,14 @@ pub(crate) fn of_site(site: &Path) -> Result<()> {
     fs::write(site.join("LICENSES.txt"), page(&notices)?).context("cannot write LICENSES.txt")
 }
 
-/// Writes the notices of the command that was built for a platform.
+/// Writes the licence notices for the CLI, as built for `platform`, to `file`.
 pub(crate) fn of_command(platform: &str, file: &Path) -> Result<()> {
     let notices = crates("bivouac-cli", platform)?;
     fs::write(file, page(&notices)?).context("cannot write the licences of the command")
 }
 
-/// The list of libraries, then each text once, after the names of all libraries that have it.
+/// Formats `LICENSES.txt`: the list of libraries, then each distinct licence text once, headed by
+/// the libraries that use it.
 fn page(notices: &[Notice]) -> Result<String> {
     let mut page = HEAD.to_owned();
     let mut terms = BTreeMap::<&str, Vec<&str>>::new();
@@ -64,7 +65,7 @@ fn crates(package: &str, platform: &str) -> Result<Vec<Notice>> {
     let metadata: Value = serde_json::from_str(&shell::capture(&words)?)?;
     let mut notices = Vec::new();
     for one in metadata["packages"].as_array().context("Cargo lists no packages")? {
-        // A line of the project's own crates also has their path.
+        // The project's own crates never match this line, because `cargo tree` appends their path.
         let line = format!("{} v{}", field(one, "name"), field(one, "version"));
         if linked.lines().any(|other| other == line) {
             let folder = Path::new(field(one, "manifest_path")).with_file_name("");
@@ -84,7 +85,7 @@ fn packages(list: &Path) -> Result<Vec<Notice>> {
     Ok(packages.iter().map(notice).collect())
 }
 
-/// Name, version and licence in one line.
+/// Formats a package as `name version (licence)`. `licence` is the JSON key that holds the licence.
 fn library(package: &Value, licence: &str) -> String {
     let [name, version, licence] = ["name", "version", licence].map(|key| field(package, key));
     format!("{name} {version} ({licence})")

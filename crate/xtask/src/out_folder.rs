@@ -23,7 +23,7 @@ pub(crate) fn update(out: &Path, site: &Path) -> Result<()> {
     for path in old.iter().map(|file| out.join(file)).filter(|path| path.is_file()) {
         fs::remove_file(path)?;
     }
-    // The manifest comes first, so that the next build can replace an interrupted one.
+    // Write the manifest first, so that the next build can clean up after an interrupted one.
     fs::create_dir_all(out)?;
     fs::write(out.join(MANIFEST), new.join("\n"))?;
     for file in &new {
@@ -70,7 +70,7 @@ mod tests {
 
     use super::{MANIFEST, files_below, update};
 
-    /// A new folder. Each of its files contains the name of the folder.
+    /// Creates a test folder with the given `files`, each of which contains the folder's name.
     fn folder(name: &str, files: &[&str]) -> PathBuf {
         let folder = crate::shell::target_dir().unwrap().join("tmp/out-folder").join(name);
         let _ = fs::remove_dir_all(&folder);

@@ -1,4 +1,5 @@
-//! The package for Python: its wheel, and its tests, from the sources or as people install it.
+//! Builds the Python package's wheel, and runs its tests either from the sources or from the
+//! installed wheel.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -21,13 +22,14 @@ fn add(file: &Path) -> Result<()> {
     copied.map(drop).with_context(|| format!("cannot copy {}", file.display()))
 }
 
-/// Builds the wheel into `folder`. It has the command, and the command has the site in `dist/`.
-/// Returns the path of the command, which contains no paths of this machine.
+/// Builds the wheel into `folder`. The wheel contains the CLI, which embeds the site from `dist/`.
+/// Returns the path of the CLI's executable, which contains no local paths.
 pub(crate) fn wheel(licences: &Path, folder: &Path) -> Result<PathBuf> {
     let site = shell::root().join("dist");
     add(&site.join("embed.html"))?;
     add(licences)?;
-    // Its flags differ from those of other builds, which so are not compiled again.
+    // Use a separate target folder. This build has different flags, and would otherwise force other
+    // builds to recompile.
     let target = shell::target_dir()?.join("release-command");
     let mut maturin = in_python(python::TOOLS)?;
     maturin.args(["-m", "maturin", "build", "--quiet", "--release", "--out"]).arg(folder);
@@ -37,8 +39,8 @@ pub(crate) fn wheel(licences: &Path, folder: &Path) -> Result<PathBuf> {
     Ok(target.join("release/bivouac").with_extension(env::consts::EXE_EXTENSION))
 }
 
-/// A Python that imports the package from its sources. It uses the command of the last debug build,
-/// and the site in `dist/`.
+/// A command that starts Python with the package importable from its sources. The package uses the
+/// last debug build of the CLI, and the site in `dist/`.
 pub(crate) fn from_sources() -> Result<Command> {
     add(&shell::root().join("dist/embed.html"))?;
     let mut path = vec![shell::target_dir()?.join("debug")];
@@ -48,7 +50,7 @@ pub(crate) fn from_sources() -> Result<Command> {
     Ok(python)
 }
 
-/// Tests the package. `python` makes the command of a Python that can import it.
+/// Runs the package's tests. `python` creates a command for a Python that can import the package.
 pub(crate) fn test(tally: &mut Tally, python: impl Fn() -> Result<Command>) {
     tally.count("the Python package", || {
         tally::printed(python()?.arg("test_package.py"), tally::unittest)
@@ -64,19 +66,22 @@ pub(crate) fn test(tally: &mut Tally, python: impl Fn() -> Result<Command>) {
     }
 }
 
-/// A Python that has the wheel of this folder, and what the tests of a release need.
+/// Installs the wheel from `folder` into the environment for release tests, and returns a command
+/// that starts its Python.
 pub(crate) fn installed(folder: &Path) -> Result<Command> {
     let requirements = "crate/python/release-requirements.txt";
     let mut pip = in_python(requirements)?;
     pip.args(["-m", "pip", "install", "--quiet", "--force-reinstall", "--no-deps", "--no-index"]);
     shell::complete(pip.arg("--find-links").arg(folder).arg("bivouac"))?;
     let mut python = in_python(requirements)?;
-    // Without the first, Python would use the sources beside a test instead of the package.
+    // Without `PYTHONSAFEPATH`, Python would import the sources next to a test instead of the
+    // installed package.
     python.env("PYTHONSAFEPATH", "1").env("RELEASE", folder);
     Ok(python)
 }
 
-/// A Python with these requirements, which starts in the folder of the package.
+/// A command that starts Python in the package's folder, in an environment with the given
+/// `requirements`.
 fn in_python(requirements: &str) -> Result<Command> {
     let mut command = Command::new(python::with(requirements)?);
     command.current_dir(shell::root().join(SOURCES));

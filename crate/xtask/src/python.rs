@@ -1,5 +1,5 @@
-//! Python environments with their own packages, in a folder below `target/`. The machine's own
-//! Python packages do not change.
+//! Creates Python virtual environments below `target/`, so that the machine's own Python packages
+//! are never changed.
 
 use std::path::PathBuf;
 
@@ -10,7 +10,7 @@ use crate::shell;
 /// The requirements file of maturin and ruff.
 pub(crate) const TOOLS: &str = "crate/xtask/requirements.txt";
 
-/// The name of a Python that the packages support. The error says how to get one.
+/// Finds the command name of a supported Python (3.11 or newer). The error says how to install one.
 pub(crate) fn find() -> Result<&'static str> {
     let check = "import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))";
     let is_supported = |name: &&str| {
@@ -22,13 +22,13 @@ pub(crate) fn find() -> Result<&'static str> {
     )
 }
 
-/// A Python with the packages that a file of the repository lists. pip uses the network only if
-/// one is missing.
+/// The path of a Python whose environment has the packages in the file `requirements`. pip only
+/// uses the network if a package is missing.
 pub(crate) fn with(requirements: &str) -> Result<PathBuf> {
     let name = requirements.replace(['/', '.'], "-");
     let folder = shell::target_dir()?.join("python").join(name);
     let python = folder.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });
-    // pip is added last. Without it, an earlier attempt was interrupted.
+    // `venv` installs pip last, so a missing pip means that an earlier attempt was interrupted.
     let pip = python.with_file_name("pip").with_extension(std::env::consts::EXE_EXTENSION);
     if !python.exists() || !pip.exists() {
         println!("installing the packages of {requirements}");

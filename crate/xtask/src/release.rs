@@ -1,5 +1,5 @@
 //! `cargo xtask release`: makes and tests the files that people download. These are the site as a
-//! zip for any web host, embed.html, the command and the wheel for this platform, checksums and notes.
+//! zip for any web host, embed.html, the CLI and the wheel for this platform, checksums and notes.
 
 use std::fs;
 use std::path::PathBuf;

@@ -15,7 +15,7 @@ pub(crate) fn ready() -> Result<()> {
 
 /// Adds the wasm target if it is missing.
 pub(crate) fn target() -> Result<()> {
-    // Without rustup, the system's own packages must contain the target.
+    // Without rustup, assume that the system's Rust installation includes the target.
     let Ok(installed) = shell::capture(&["rustup", "target", "list", "--installed"]) else {
         return Ok(());
     };
@@ -35,8 +35,8 @@ pub(crate) fn packages() -> Result<()> {
         .context("the page needs the packages of package-lock.json, which could not be installed")
 }
 
-/// The path of a program that `crate/xtask/scripts/browsers.js` lists. A missing one is installed, if
-/// that is possible. The error gives the reason and the cure.
+/// The path of the browser or tool `name` from `crate/xtask/scripts/browsers.js`, which is
+/// installed first if it is missing. The error says what went wrong and how to fix it.
 pub(crate) fn browser(name: &str) -> Result<String> {
     let mut script = shell::command(&["node", "crate/xtask/scripts/get-browser.js", name]);
     let (output, is_found) = shell::tee(&mut script)?;

@@ -22,12 +22,12 @@ pub(crate) fn target_dir() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// A path as an argument of a command.
+/// Converts `path` to a string for use as a command argument. Fails if it is not UTF-8.
 pub(crate) fn text(path: &Path) -> Result<&str> {
     path.to_str().with_context(|| format!("the path {} is not UTF-8", path.display()))
 }
 
-/// A command that starts in the root, from words: the program and its arguments.
+/// Builds a command that runs in the repository's root. `words` are the program and its arguments.
 pub(crate) fn command(words: &[&str]) -> Command {
     let (program, rest) = words.split_first().expect("a command has a program");
     // On Windows, `Command` finds only names that end in .exe, but npm is npm.cmd.
@@ -42,7 +42,8 @@ pub(crate) fn run(words: &[&str]) -> Result<()> {
     complete(&mut command(words))
 }
 
-/// Runs a command that has more than words, such as variables, and fails if it does.
+/// Runs a prepared `command`, for example one with environment variables. It is an error if the
+/// command fails.
 pub(crate) fn complete(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| cannot_start(command))?;
     ensure!(status.success(), "{command:?} failed ({status})");
@@ -58,7 +59,8 @@ pub(crate) fn capture(words: &[&str]) -> Result<String> {
     Ok(String::from_utf8(output.stdout)?)
 }
 
-/// Runs a program, shows each line of its output and returns all of them, and whether it succeeded.
+/// Runs `command`, echoing its standard output line by line. Returns that output, and whether the
+/// command succeeded.
 pub(crate) fn tee(command: &mut Command) -> Result<(String, bool)> {
     let mut child =
         command.stdout(Stdio::piped()).spawn().with_context(|| cannot_start(command))?;

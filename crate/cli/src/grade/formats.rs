@@ -7,12 +7,14 @@ use bivouac::sweep::quoted;
 use serde_json::{Value, json};
 use std::io::{Result, Write};
 
-/// The table comes last, so that it stays in sight in a terminal.
+/// Writes the feedback on failed cases, then the table of points. The table comes last so that it
+/// stays visible in a terminal.
 pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
     for submission in submissions {
         for case in submission.failed() {
             writeln!(out, "{}, case {}", submission.file, case.title())?;
-            // The bar keeps a submission's words from passing for ours, or for a command to a CI.
+            // Prefix each line with a bar, so that a submission's output cannot pass for the
+            // grader's, or for a command to a CI system.
             case.feedback.lines().try_for_each(|line| writeln!(out, "| {line}"))?;
             writeln!(out)?;
         }
@@ -43,7 +45,8 @@ pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<(
 }
 
 pub(super) fn csv(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
-    // A spreadsheet that splits at semicolons ignores the quotes. No text may begin a cell there.
+    // Remove semicolons and line breaks. A spreadsheet that splits at semicolons ignores the
+    // quotes, so a submission could otherwise start a cell with a formula.
     let quoted = |text: &str| quoted(&text.replace(';', ",").replace(['\n', '\r'], " "));
     let titles: Vec<_> = submissions[0].cases.iter().map(|it| quoted(&it.title())).collect();
     writeln!(out, "file,points,max_points,{},feedback", titles.join(","))?;
