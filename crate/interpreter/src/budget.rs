@@ -1,24 +1,27 @@
-//! The steps and the memory that all nodes of a run may use together.
+//! The budget of interpreter steps and memory that all nodes of a run share.
 //!
-//! Sizes are fixed estimates, never measured. So a run ends at the same step on every machine.
+//! Sizes are fixed estimates and are never measured, so a run exhausts its budget at the same step
+//! on every machine.
 
 use crate::error::Problem;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// The most steps of a run, in millions.
+/// The default limit on the interpreter steps of a run, in millions.
 pub const MILLION_STEPS: u32 = 50;
-/// The most memory of a run. The page has twice as much, and needs the rest to show the run.
+/// The memory limit of a run, in megabytes. The page has twice as much, and needs the rest to
+/// display the run.
 const MEGABYTES: u32 = 128;
 const BYTES_MAX: u64 = MEGABYTES as u64 * 1_000_000;
 
-/// What a run has used. Its clones share the counts.
+/// Counts the steps and memory that a run has used, and enforces their limits. Clones share the
+/// same counters.
 #[derive(Clone, Debug)]
 pub struct Budget(Rc<Used>);
 
 #[derive(Debug, Default)]
 struct Used {
-    /// The most steps, in millions.
+    /// The limit on steps, in millions.
     millions: u32,
     steps: Cell<u64>,
     bytes: Cell<u64>,
@@ -35,12 +38,13 @@ impl Default for Budget {
 impl Budget {
     pub(crate) const OUT_OF_MEMORY: Problem = Problem::RunMemory { megabytes: MEGABYTES };
 
-    /// A budget of so many million steps.
+    /// Creates a budget of `millions` million steps, with the standard memory limit.
     pub fn new(millions: u32) -> Self {
         Self(Rc::new(Used { millions, ..Used::default() }))
     }
 
-    /// A separate budget with the same limits.
+    /// Creates a budget with the same limits but its own counters. Its steps also count towards
+    /// [`Self::total_steps`].
     #[must_use]
     pub fn sibling(&self) -> Self {
         let millions = self.0.millions;
@@ -48,15 +52,16 @@ impl Budget {
         Self(Rc::new(Used { millions, total, ..Used::default() }))
     }
 
-    /// The steps that it and its siblings have counted.
+    /// The steps that this budget and all its siblings have counted together.
     pub fn total_steps(&self) -> u64 {
         self.0.total.get()
     }
 
-    /// Counts steps.
+    /// Charges `steps` to the budget.
     ///
     /// # Errors
-    /// The run has taken too many.
+    ///
+    /// If the total now exceeds the limit on steps.
     pub fn spend(&self, steps: u64) -> Result<(), Problem> {
         self.0.steps.update(|before| before + steps);
         self.0.total.update(|before| before + steps);
@@ -66,10 +71,11 @@ impl Budget {
         Ok(())
     }
 
-    /// Counts memory.
+    /// Charges `bytes` of memory to the budget.
     ///
     /// # Errors
-    /// The run needs too much.
+    ///
+    /// If the total now exceeds the memory limit.
     pub fn allocate(&self, bytes: u64) -> Result<(), Problem> {
         self.0.bytes.update(|before| before + bytes);
         if self.0.bytes.get() > BYTES_MAX {
@@ -78,7 +84,7 @@ impl Budget {
         Ok(())
     }
 
-    /// Gives back memory that was counted.
+    /// Returns `bytes` of memory that were charged with [`Self::allocate`].
     pub fn free(&self, bytes: u64) {
         self.0.bytes.update(|before| before - bytes);
     }

@@ -1,11 +1,12 @@
-//! The constants of a program that a scenario can set: top-level statements `NAME = number` whose
-//! name is in capitals.
+//! The constants that a scenario can override in a program: top-level statements `NAME = number`
+//! whose name is in capitals.
 
 use crate::ast::{Expression, ExpressionKind, Operand, Program, StatementKind};
 use crate::data::Data;
 use crate::value::Value;
 
-/// Whether `name` can be that of a constant: a capital, then capitals, digits and `_`.
+/// Whether `name` has the form of a constant: a capital letter, followed by capitals, digits or
+/// `_`.
 pub fn is_constant_name(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_uppercase())
         && name.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'0'..=b'9' | b'_'))
@@ -29,13 +30,13 @@ fn defined_by(statement: &StatementKind) -> Option<&str> {
 }
 
 impl Program {
-    /// The names of its constants, in the order of the text.
+    /// The names of the program's constants, in source order.
     pub fn constant_names(&self) -> impl Iterator<Item = &str> {
         self.functions[0].body.iter().filter_map(|statement| defined_by(&statement.kind))
     }
 
-    /// Puts `number` in place of the literal that defines the constant `name`. Returns `false` if
-    /// there is no such constant, or if `number` is no integer and no float.
+    /// Replaces the value of the constant `name` with `number`. Returns `false` if there is no such
+    /// constant, or if `number` is neither an integer nor a float.
     pub fn set_constant(&mut self, name: &str, number: &Data) -> bool {
         let value = match *number {
             Data::Int(int) => Value::Int(int),

@@ -1,17 +1,17 @@
-//! Values outside the memory of a program: the content of messages, and the arguments and results
-//! of the host's functions.
+//! Python values that live outside any program's heap: the content of messages, and the arguments
+//! and results of the host's functions.
 
 use crate::error::Problem;
 use crate::evaluator::{float_repr, str_repr};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
-/// Estimates of sizes: of a value, and of a name without its characters.
+/// The estimated size in bytes of one value, and of one field name without its characters.
 const DATA_BYTES: u64 = 48;
 const NAME_BYTES: u64 = 32;
 
-/// A value that does not refer to the memory of a program. Messages contain such values, so nodes
-/// share no memory.
+/// A self-contained Python value that does not refer to any program's heap. Messages carry such
+/// values, so nodes share no memory.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Data {
     /// `None`.
@@ -20,7 +20,7 @@ pub enum Data {
     Bool(bool),
     /// An integer.
     Int(i64),
-    /// A number with a fraction.
+    /// A floating-point number.
     Float(f64),
     /// A string.
     Text(String),
@@ -52,12 +52,12 @@ impl Data {
         Self::call_of("int", vec![Self::Text(digits)])
     }
 
-    /// As Python's `str` writes it: a string has no quotes.
+    /// Formats the value like Python's `str`, so a string has no quotes.
     pub fn to_text(&self) -> String {
         if let Self::Text(text) = self { text.clone() } else { self.to_string() }
     }
 
-    /// Whether it passes a test, or any value within it does.
+    /// Whether `test` holds for this value or for any value nested in it.
     pub fn any(&self, test: &dyn Fn(&Self) -> bool) -> bool {
         let in_list = |items: &[Self]| items.iter().any(|item| item.any(test));
         let in_fields = |fields: &[(String, Self)]| fields.iter().any(|(_, data)| data.any(test));
@@ -73,7 +73,7 @@ impl Data {
             }
     }
 
-    /// The values directly within it, without the keys of a dictionary.
+    /// The values that are directly nested in this one, except the keys of a dictionary.
     pub fn parts_mut(&mut self) -> Vec<&mut Self> {
         match self {
             Self::List(items) | Self::Tuple(items) | Self::Set(items) => items.iter_mut().collect(),
@@ -88,7 +88,8 @@ impl Data {
         }
     }
 
-    /// About how much memory it takes. The number is the same on every machine.
+    /// An estimate of the value's size in bytes. It is computed by fixed rules, so it is the same
+    /// on every machine.
     pub fn bytes(&self) -> u64 {
         DATA_BYTES
             + match self {
@@ -110,7 +111,7 @@ impl Data {
             }
     }
 
-    /// About how much memory values with names take.
+    /// An estimate of the size of named `fields` in bytes, including their names.
     pub fn bytes_of_fields(fields: &[(String, Self)]) -> u64 {
         fields.iter().map(|(name, data)| NAME_BYTES + name.len() as u64 + data.bytes()).sum()
     }
@@ -119,17 +120,19 @@ impl Data {
 /// The arguments of a call to the host.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arguments {
-    /// Those without a name, in order.
+    /// The positional arguments, in order.
     pub values: Vec<Data>,
-    /// Those with a name.
+    /// The keyword arguments, in order.
     pub named: Vec<(String, Data)>,
 }
 
 impl Arguments {
-    /// Takes an argument by its name or, without one, the first that is left.
+    /// Removes and returns the keyword argument `name` or, if there is none, the next positional
+    /// argument. `function` is only used in the error.
     ///
     /// # Errors
-    /// There is none.
+    ///
+    /// If the argument is missing.
     pub fn take(&mut self, function: &str, name: &str) -> Result<Data, Problem> {
         if let Some(index) = self.named.iter().position(|(known, _)| known == name) {
             return Ok(self.named.remove(index).1);
@@ -140,10 +143,11 @@ impl Arguments {
         Ok(self.values.remove(0))
     }
 
-    /// Checks that all arguments were taken.
+    /// Checks that no argument is left after the calls of [`Self::take`].
     ///
     /// # Errors
-    /// The first argument that is left.
+    ///
+    /// If one is left. The error names it.
     pub fn end(&self, function: &str) -> Result<(), Problem> {
         let extra = (!self.values.is_empty()).then(|| self.values[0].to_string());
         let left = self.named.first().map(|(name, _)| name.clone()).or(extra);
@@ -154,7 +158,7 @@ impl Arguments {
     }
 }
 
-/// A text that is cut off after so many characters.
+/// Truncates `text` after `most` characters, and marks the cut with an ellipsis.
 pub fn shortened(mut text: String, most: usize) -> String {
     if let Some((end, _)) = text.char_indices().nth(most) {
         text.replace_range(end.., "…");
@@ -201,7 +205,7 @@ pub fn shortened_at_differences(
 }
 
 impl fmt::Display for Data {
-    /// As Python writes it.
+    /// Formats the value like Python's `repr`.
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         let list =
             |items: &[Self]| items.iter().map(Self::to_string).collect::<Vec<_>>().join(", ");

@@ -17,13 +17,15 @@ pub struct Location {
 /// An error in a program.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Error {
-    /// Where it is. An error in the library is where the program calls the library.
+    /// Where the error occurred. For an error inside the standard library, this is where the
+    /// program calls the library.
     pub location: Location,
-    /// What it is.
+    /// The kind of error, with its details.
     pub problem: Problem,
     /// The calls that led to it, the most recent last. Of many, only the last ones are kept.
     pub traceback: Vec<TracebackEntry>,
-    /// The line in the function that it is leaving, or 0.
+    /// The current line in the function that the error is propagating out of, or 0 if it is not set
+    /// yet.
     line: u32,
     /// The exception object, once there is one.
     pub(crate) exception: Option<Value>,
@@ -31,13 +33,13 @@ pub struct Error {
     pub(crate) argument: Option<Value>,
 }
 
-/// A call that was running at an error.
+/// One frame of a traceback: a call that was in progress when the error occurred.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct TracebackEntry {
     /// The name of the function.
     pub function: String,
-    /// The line that it was running.
+    /// The line that the function was executing.
     pub line: u32,
 }
 
@@ -65,38 +67,41 @@ impl Error {
     }
 }
 
-/// What is wrong.
+/// The kind of error in a Python program. Each variant has a translation, and its fields are the
+/// parameters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Problem {
-    /// Something else belongs here.
+    /// A syntax error: the parser expected a particular token and found another.
     Expected {
-        /// What belongs here.
+        /// The token that was expected.
         wanted: &'static str,
-        /// What stands here.
+        /// The source text that was found instead.
         found: String,
     },
-    /// A name belongs here.
+    /// A syntax error: the parser expected a name.
     NeedsName {
-        /// What stands here.
+        /// The source text that was found instead of a name.
         found: String,
     },
-    /// A value belongs here.
+    /// A syntax error: the parser expected an expression.
     NeedsValue {
-        /// What stands here.
+        /// The source text that was found instead of an expression.
         found: String,
     },
-    /// Nothing can begin with this.
+    /// A syntax error: a character or token that cannot appear here.
     Unexpected {
-        /// What stands here.
+        /// The unexpected character or token.
         found: String,
     },
-    /// A character that word processors and web pages put in place of one of Python.
+    /// A character that looks like Python syntax but is not, such as a curly quote from a word
+    /// processor.
     Lookalike {
-        /// Its code point, such as `U+00A0`.
+        /// The character's code point, such as `U+00A0`.
         code: String,
-        /// What it looks like: `space`, `quote`, `minus`, or `invisible` if it has no width.
+        /// What the character looks like: `space`, `quote`, `minus`, or `invisible` if it has no
+        /// width.
         like: String,
     },
     /// The line is indented differently from those above it.
@@ -107,269 +112,270 @@ pub enum Problem {
     Tab,
     /// A string without a closing quote.
     OpenText,
-    /// Python has it, but this subset does not.
+    /// The program uses a Python feature that this interpreter does not support.
     Unsupported {
-        /// What it is.
+        /// The name of the unsupported feature.
         feature: String,
     },
-    /// Only a name, a field or an entry can get a value.
+    /// The target of an assignment is not a name, an attribute or a subscript.
     NotAssignable,
-    /// It belongs into a loop.
+    /// A statement such as `break` or `continue` is used outside a loop.
     OutsideLoop {
-        /// The word.
+        /// The misplaced keyword.
         word: &'static str,
     },
-    /// It belongs into a function.
+    /// A statement such as `return` is used outside a function.
     OutsideFunction {
-        /// The word.
+        /// The misplaced keyword.
         word: &'static str,
     },
     /// Expressions, blocks or calls are nested too deeply.
     TooDeep,
-    /// Nothing has this name.
+    /// The program uses a name that is not defined.
     UnknownName {
-        /// The name.
+        /// The undefined name.
         name: String,
     },
-    /// Nothing has this name, but something has a similar one.
+    /// The program uses a name that is not defined, but a similar name is.
     SimilarName {
-        /// The name.
+        /// The undefined name.
         name: String,
-        /// The similar one.
+        /// The similar name that was probably meant.
         nearest: String,
     },
-    /// The variable has no value yet.
+    /// A variable is read before it has been assigned.
     NoValue {
-        /// Its name.
+        /// The name of the variable.
         name: String,
     },
-    /// The operation does not exist for these types.
+    /// A binary operator does not support the types of its operands.
     Operation {
-        /// Its sign.
+        /// The operator, such as `+`.
         sign: &'static str,
-        /// The left type.
+        /// The type of the left operand.
         left: String,
-        /// The right type.
+        /// The type of the right operand.
         right: String,
     },
-    /// The function or operation does not take this.
+    /// A function or operation got an argument of the wrong type.
     Type {
-        /// Its name.
+        /// The name of the function or operation.
         function: String,
-        /// The type that it got.
+        /// The type of the argument.
         found: String,
     },
     /// The value cannot be called.
     NotCallable {
-        /// Its type.
+        /// The type of the value that was called.
         found: String,
     },
     /// The value has no such field or method.
     NoAttribute {
-        /// Its type.
+        /// The type of the value.
         of: String,
-        /// The name.
+        /// The name of the missing attribute.
         name: String,
     },
-    /// A value that can change cannot be a key or an element of a set.
+    /// A mutable value is used as a dictionary key or as a set element.
     NotAKey {
-        /// Its type.
+        /// The type of the unhashable value.
         found: String,
     },
     /// The dictionary has no such key.
     NoKey {
-        /// The key.
+        /// The missing key.
         key: String,
     },
     /// The list, tuple or text has no such index.
     NoIndex {
-        /// The index.
+        /// The index that is out of range.
         index: String,
-        /// The length.
+        /// The length of the sequence.
         length: String,
     },
-    /// The list does not contain it.
+    /// A value that was searched for is not in the list.
     NotFound {
-        /// What was looked for.
+        /// The value that was searched for.
         value: String,
     },
-    /// The function needs another argument.
+    /// A call lacks a required argument.
     MissingArgument {
-        /// The function.
+        /// The name of the function that was called.
         function: String,
-        /// The argument.
+        /// The name of the missing argument.
         name: String,
     },
-    /// The function takes fewer arguments.
+    /// A call has too many arguments.
     ManyArguments {
-        /// The function.
+        /// The name of the function that was called.
         function: String,
-        /// How many it takes.
+        /// The maximum number of arguments that the function takes.
         most: usize,
     },
-    /// The function has no argument of this name, or has it already.
+    /// A call has a keyword argument that the function does not take, or that was already given.
     WrongArgument {
-        /// The function.
+        /// The name of the function that was called.
         function: String,
-        /// The argument.
+        /// The name of the offending argument.
         name: String,
     },
-    /// There are more or fewer names than values.
+    /// An unpacking assignment has a different number of targets and values.
     Unpack {
-        /// How many names.
+        /// The number of targets.
         names: usize,
-        /// How many values.
+        /// The number of values.
         values: usize,
     },
     /// Division by 0.
     Division,
-    /// The text is not a number.
+    /// A string cannot be converted to a number.
     NotANumber {
-        /// The text.
+        /// The string that is not a number.
         text: String,
     },
-    /// The function needs at least one value.
+    /// A function such as `min` got an empty collection.
     Empty {
-        /// The function.
+        /// The name of the function.
         function: String,
     },
     /// The number or the text is too large.
     TooLarge,
-    /// One call by the host takes too many steps.
+    /// A single call by the host, such as one handler, takes too many steps.
     TooManySteps {
-        /// The limit.
+        /// The maximum number of steps per call.
         most: u32,
     },
-    /// The node keeps too many values.
+    /// A node keeps too much data between calls.
     TooMuchMemory {
-        /// The limit.
+        /// The memory limit per node, in megabytes.
         megabytes: u32,
     },
     /// An object gets too many attributes.
     TooManyAttributes {
-        /// The limit.
+        /// The maximum number of attributes.
         most: u32,
     },
     /// An exception that no other variant describes, such as one from `raise`.
     Exception {
-        /// The name of its class.
+        /// The name of the exception's class.
         name: String,
-        /// What `str` returns for it.
+        /// The exception's message, as `str` returns it.
         message: String,
     },
-    /// The library has no such module.
+    /// The program imports a module that the standard library here does not have.
     UnknownModule {
-        /// The name.
+        /// The name of the unknown module.
         name: String,
-        /// The modules that it has.
+        /// The names of the available modules.
         known: String,
     },
-    /// A module of the library does not have this name.
+    /// The program uses a name that a module of the library does not have.
     UnknownExport {
-        /// The module.
+        /// The name of the module.
         module: &'static str,
-        /// The name.
+        /// The name that the module does not have.
         name: String,
-        /// The names that it has.
+        /// The names that the module does have.
         known: String,
     },
     /// A `case` matches everything, but is not the last one.
     IrrefutablePattern,
     /// `is` cannot compare numbers, strings or tuples.
     Identity,
-    /// A dictionary or set has changed while a loop goes through it.
+    /// A dictionary or set was changed while a loop iterated over it.
     Changed,
     /// An `assert` does not hold.
     Assertion {
-        /// What it says.
+        /// The message of the `assert`.
         message: String,
-        /// `message`, or `bare` if it says nothing. It selects the sentence.
+        /// Selects the translation: `message`, or `bare` if the `assert` has no message.
         form: &'static str,
     },
-    /// The node has no such field or method.
+    /// The node `me` has no such field or method.
     NoNodeAttribute {
-        /// The name.
+        /// The name of the missing attribute.
         name: String,
-        /// Its methods.
+        /// The names of the node's methods.
         known: String,
     },
     /// The value has no such field or method, but one with a similar name.
     SimilarAttribute {
-        /// Its type.
+        /// The type of the value.
         of: String,
-        /// The name.
+        /// The name of the missing attribute.
         name: String,
-        /// The similar one.
+        /// The similar name that was probably meant.
         nearest: String,
     },
     /// A program cannot change this attribute of the node.
     ReadOnly {
-        /// The name.
+        /// The name of the read-only attribute.
         name: String,
     },
-    /// A function stands where its result was meant.
+    /// A function is used without calling it, where its result was probably meant.
     NotCalled {
-        /// The name.
+        /// The name of the function.
         name: String,
     },
-    /// A statement only compares with `==`.
+    /// A statement consists only of a comparison with `==`, where an assignment was probably meant.
     UnusedComparison,
     /// A handler is not defined exactly once, by a `def` at the top level.
     HandlerPlace {
-        /// The handler with its parameters.
+        /// The expected signature, such as `receive(me, message)`.
         wanted: String,
     },
     /// A handler has too few or too many parameters.
     HandlerParameters {
-        /// The handler with its parameters.
+        /// The expected signature, such as `receive(me, message)`.
         wanted: String,
     },
     /// A handler is a generator function, so its body would never run.
     HandlerYields {
-        /// The handler with its parameters.
+        /// The handler's signature, such as `receive(me, message)`.
         wanted: String,
     },
-    /// Nobody calls this function, and a handler has a similar name.
+    /// A function is never called and its name resembles a handler's, so it is probably misspelt.
     SimilarHandler {
-        /// The name.
+        /// The name of the function.
         name: String,
-        /// The similar one.
+        /// The handler that was probably meant.
         nearest: String,
     },
-    /// Nobody calls this function, and it has the parameters of a handler.
+    /// A function is never called and has the parameters of a handler, so it was probably meant as
+    /// one.
     UnknownHandler {
-        /// The name.
+        /// The name of the function.
         name: String,
-        /// The handlers.
+        /// The signatures of the valid handlers.
         known: String,
     },
-    /// A property is defined twice, indented or assigned, so it would not be judged.
+    /// A property is defined twice, in a nested block or by assignment, so it would not be checked.
     PropertyPlace {
-        /// Its name.
+        /// The name of the property.
         name: String,
     },
     /// A property cannot be called with one argument.
     PropertyParameters {
-        /// Its name.
+        /// The name of the property.
         name: String,
     },
-    /// Nobody calls this function, and its name is nearly that of a property.
+    /// A function is never called and its name resembles a property's, so it is probably misspelt.
     SimilarProperty {
-        /// The name.
+        /// The name of the function.
         name: String,
-        /// The name that would be judged.
+        /// The name under which the function would be checked as a property.
         nearest: String,
     },
     /// A property returns neither `True` nor `False`.
     PropertyResult {
-        /// Its name.
+        /// The name of the property.
         name: String,
-        /// What it returns.
+        /// The value that the property returned.
         found: String,
     },
     /// A property reads a field of a node that cannot be copied.
     NotCopyable {
-        /// The field.
+        /// The name of the field.
         name: String,
     },
     /// A property reads a global variable or a class attribute that a handler has changed.
@@ -379,100 +385,100 @@ pub enum Problem {
     },
     /// A property compares objects by their identity, which a copy does not keep.
     CopyIdentity {
-        /// Their type.
+        /// The type of the compared objects.
         found: String,
     },
-    /// The scenario forbids something.
+    /// The program uses a feature that the scenario forbids.
     NeedsModel {
-        /// What the program uses.
+        /// The feature that the program uses, such as `me.sign`.
         feature: &'static str,
-        /// The setting that allows it.
+        /// The setting that would allow the feature, such as `signatures=on`.
         needs: &'static str,
     },
     /// The function `show` calls a method of the node.
     ShowActs {
-        /// The method.
+        /// The name of the method that `show` called.
         name: String,
     },
     /// The function `show` returns no dictionary.
     ShowResult {
-        /// The type of what it returns.
+        /// The type of the value that `show` returned.
         found: String,
     },
-    /// A timer is set, but there is no handler for it.
+    /// The program sets a timer, but defines no `wake` handler.
     NoTimerHandler,
-    /// A field of the node must outlast the program, but cannot be copied.
+    /// A field of the node that must survive a crash, such as `me.disk`, cannot be copied.
     NotStorable {
-        /// The field.
+        /// The name of the field.
         name: String,
     },
     /// All nodes together take too many steps.
     RunSteps {
-        /// The limit.
+        /// The run's limit on steps, in millions.
         millions: u32,
     },
     /// All nodes and their messages need too much memory.
     RunMemory {
-        /// The limit.
+        /// The run's memory limit, in megabytes.
         megabytes: u32,
     },
-    /// `me.reply` has got something that no client has requested.
+    /// `me.reply` was called with something that is not a command of a client.
     NotACommand {
-        /// What it has got.
+        /// The argument that was passed to `me.reply`.
         found: String,
     },
-    /// The function `apply` beside the properties has returned no pair.
+    /// The specification function `apply` did not return a pair of state and result.
     ApplyResult {
-        /// What it has returned.
+        /// The value that `apply` returned.
         found: String,
     },
     /// A function `measure_…` has returned neither a whole number from 0 nor `None`.
     MeasureResult {
         /// The name of the function.
         name: String,
-        /// What it has returned.
+        /// The value that the function returned.
         found: String,
     },
-    /// No message can go to this node.
+    /// The receiver of a message is not the id of a node that the sender can reach.
     NotANode {
-        /// What was given.
+        /// The receiver that the program gave.
         found: String,
-        /// The greatest id.
+        /// The largest valid node id.
         most: u32,
     },
-    /// A value has the wrong type, or is too long.
+    /// A value that a node holds, decides or signs has an unsupported type, or is too long.
     ValueType {
-        /// What was given.
+        /// The value that the program gave.
         found: String,
-        /// The most characters.
+        /// The maximum length of a value, in characters.
         most: u32,
     },
     /// A run has too many different values.
     TooManyValues {
-        /// The limit.
+        /// The maximum number of different values.
         most: u32,
     },
     /// The signature is forged.
     NotSigned {
-        /// The value.
+        /// The value that is claimed to be signed.
         value: String,
         /// The alleged signers.
         signers: String,
     },
     /// A node cannot change its decision.
     Decided {
-        /// Its decision.
+        /// The value that the node decided first.
         before: String,
-        /// The new value.
+        /// The different value that it now tries to decide.
         now: String,
     },
     /// A number outside its range.
     Range {
-        /// What it is for.
+        /// The name of the function or argument that the number is for.
         name: String,
-        /// The least.
+        /// The smallest allowed value.
         least: u32,
-        /// The greatest.
+        /// The largest allowed value.
         most: u32,
     },
 }
@@ -598,7 +604,7 @@ pub(crate) fn error<T>(location: Location, problem: Problem) -> Result<T> {
     Err(Box::new(Error::new(location, problem)))
 }
 
-/// A feature that is missing.
+/// The problem that the program uses the unsupported `feature`.
 pub(crate) fn unsupported(feature: &str) -> Problem {
     Problem::Unsupported { feature: feature.into() }
 }

@@ -1,5 +1,5 @@
-//! Runs the statements of a program. Time and memory are counted as steps before they are used, so
-//! a run ends at the same step on every machine.
+//! Executes the statements of a program. Time and memory are charged as steps before they are used,
+//! so a run ends at the same step on every machine.
 
 mod attributes;
 mod builtins;

@@ -1,6 +1,5 @@
-//! Checks the functions that the host of a program calls: handlers and properties. A program may
-//! leave out each of them, so one with a wrong name or in a wrong place would never run, without
-//! any error.
+//! Validates the functions that the host calls: handlers and properties. Each of them is optional,
+//! so without these checks a misspelt or misplaced one would silently never run.
 
 use crate::ast::{Definition, Function, ParameterKind, Program, StatementKind};
 use crate::error::{Error, Problem};
@@ -9,7 +8,7 @@ use crate::resolver::nearest;
 /// The name of a handler, and the names of its parameters.
 pub type Handler = (&'static str, &'static [&'static str]);
 
-/// The name of the parameter with which a property asks for the history of the clients.
+/// The parameter name by which a property asks for the history of client commands.
 pub const HISTORY: &str = "history";
 
 fn signature(handler: &Handler) -> String {
@@ -32,11 +31,13 @@ fn abbreviates(short: &str, word: &str) -> bool {
 }
 
 impl Program {
-    /// Reads a program whose host calls these handlers. Few programs have the `rare` ones, so a
-    /// program may also use their names for functions that it calls itself.
+    /// Parses a program and validates its `handlers`. The `rare` handlers are validated too, unless
+    /// the program calls a function of that name itself and so uses it as a helper.
     ///
     /// # Errors
-    /// The first thing that is wrong with it.
+    ///
+    /// The first syntax error, or the first handler that is misspelt, misplaced or has wrong
+    /// parameters.
     pub fn with_handlers(
         text: &str,
         handlers: &[Handler],
@@ -62,9 +63,11 @@ impl Program {
         Ok(program)
     }
 
-    /// The names of its properties: the functions that begin with one of these words and `_`.
+    /// The names of the program's properties: the functions whose name starts with one of `words`
+    /// and `_`.
     ///
     /// # Errors
+    ///
     /// The first definition that looks like a property, but would not be called as one.
     pub fn properties(&self, words: &[&str]) -> Result<Vec<String>, Error> {
         let mut names = Vec::new();

@@ -1,7 +1,7 @@
-//! The memory of one machine: objects that refer to each other by number.
+//! The heap of one machine, in which objects refer to each other by number.
 //!
-//! Objects that are not reachable any more are removed between two calls, when no value is in use.
-//! So objects may contain themselves, and may be nested to any depth.
+//! A mark-and-sweep collector removes unreachable objects between two calls, when no temporary
+//! value is in use. Objects may therefore contain cycles and be nested to any depth.
 
 mod attributes;
 mod dict;

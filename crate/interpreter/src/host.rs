@@ -1,4 +1,5 @@
-//! What a program can ask of its node.
+//! The interface through which a running program reaches the outside: the methods of `me`,
+//! randomness and printing.
 
 use crate::data::{Arguments, Data};
 use crate::error::{Problem, unsupported};
@@ -12,16 +13,17 @@ pub trait Host {
         &[]
     }
 
-    /// Calls one of [`Self::methods`].
+    /// Calls `method`, which is one of [`Self::methods`].
     ///
     /// # Errors
-    /// What is wrong with the arguments.
+    ///
+    /// If the arguments are invalid.
     fn call(&mut self, method: &str, _arguments: Arguments) -> Result<Data, Problem> {
         Err(Problem::UnknownName { name: method.into() })
     }
 
-    /// Whether a method only compares its arguments. Then it gets the built-in value inside an
-    /// instance: `'a'` for a member of a `StrEnum`. So does [`Self::set`].
+    /// Whether `method` only compares its arguments. If so, it gets the built-in value inside an
+    /// instance, such as `'a'` for a member of a `StrEnum`. [`Self::set`] always gets such values.
     fn compares(&self, _method: &str) -> bool {
         false
     }
@@ -36,25 +38,29 @@ pub trait Host {
         false
     }
 
-    /// A watched field gets a value.
+    /// Called when the program assigns `value` to a field of `me` that the host watches.
     ///
     /// # Errors
-    /// What is wrong with the value.
+    ///
+    /// If the value is not allowed for that field.
     fn set(&mut self, _field: &str, _value: &Data) -> Result<(), Problem> {
         Ok(())
     }
 
-    /// The program has looked for a field that a record of the type `record` does not have.
+    /// Called when the program tries to read a field that a record of the type `record` does not
+    /// have.
     fn misses_field(&mut self, _record: &str, _field: &str) {}
 
-    /// The program has seen all fields of a record of the type `record`, as `vars` and `str` do.
+    /// Called when the program enumerates all fields of a record of the type `record`, as `vars`
+    /// and `str` do.
     fn lists_fields(&mut self, _record: &str) {}
 
-    /// A field of the node with the id `node`, for a property. While the field is unchanged, the
-    /// host should give the same `Rc`.
+    /// Supplies a field of the node with the id `node` to a property. As long as the field is
+    /// unchanged, the host should return the same `Rc`.
     ///
     /// # Errors
-    /// The host cannot tell.
+    ///
+    /// If the host cannot provide the field.
     fn field(&mut self, _node: usize, _name: &str) -> Result<Rc<FieldCopy>, Problem> {
         Err(unsupported("nodes"))
     }
@@ -67,14 +73,15 @@ pub trait Host {
         Err(unsupported("random"))
     }
 
-    /// The program prints a string.
+    /// Called when the program prints `text`.
     ///
     /// # Errors
-    /// There is no memory for it.
+    ///
+    /// If the memory budget has no room for the text.
     fn print(&mut self, _text: &str) -> Result<(), Problem> {
         Ok(())
     }
 }
 
-/// A host that offers nothing.
+/// The unit type is a host without methods or randomness, which discards printed text.
 impl Host for () {}

@@ -1,7 +1,8 @@
-//! What the calls of a program have changed, and on which earlier calls each one depends.
+//! Records what each handler call changed and on which earlier calls it depends, to explain a
+//! counterexample.
 //!
-//! A call uses a variable if a statement that it ran has an attribute or a key of that name. That is
-//! a guess: it serves to explain a run, never to judge one.
+//! A call is taken to use a variable if a statement that it executed mentions an attribute or key
+//! of that name. This is a heuristic, which only serves to explain a run and never to judge one.
 
 use crate::syntax::Mentions;
 use crate::{Budget, Data, FieldCopy, Machine, Program};
@@ -10,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A new value of a variable, or of a part of one.
 #[derive(Clone, Debug)]
 pub struct Change {
-    /// Such as `votes[2]` or `state.term`.
+    /// The expression that leads to the changed part, such as `votes[2]` or `state.term`.
     pub path: String,
     /// The last attribute or string in `path`, such as `votes` or `term`.
     pub name: String,
@@ -21,7 +22,8 @@ pub struct Change {
 }
 
 impl Change {
-    /// Whether a number falls, a collection shrinks, or a value becomes `None`.
+    /// Whether this change loses something: a number decreases, a collection shrinks, or a value
+    /// becomes `None`.
     pub fn is_loss(&self) -> bool {
         match (&self.old, &self.new) {
             (Some(Data::Int(old)), Data::Int(new)) => new < old,
@@ -35,23 +37,23 @@ impl Change {
     }
 }
 
-/// What one call has done.
+/// What one handler call changed and executed, and the earlier calls on which it depends.
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
-    /// The smallest parts of variables that it has changed.
+    /// The changes, each at the smallest part of a variable that differs.
     pub changes: Vec<Change>,
     /// The lines that have made these changes.
     pub lines: BTreeSet<u32>,
-    /// All lines that it has run.
+    /// All lines that the call executed.
     pub executed: BTreeSet<u32>,
-    /// The numbers of the calls that have last changed what it tests or sends.
+    /// The numbers of the calls that last changed a variable that this call tests or sends.
     pub causes: BTreeSet<usize>,
-    /// The numbers of the calls that have last changed what it uses only to change variables. They
-    /// less often explain what it does.
+    /// The numbers of the calls that last changed a variable that this call only uses to compute
+    /// other variables. Those less often explain its behaviour.
     pub sources: BTreeSet<usize>,
 }
 
-/// The calls of several nodes, numbered from 0.
+/// The record of the handler calls of all nodes in a run. Calls are numbered from 0.
 #[derive(Debug, Default)]
 pub struct Journal {
     /// What the program names in each line.
@@ -65,13 +67,13 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// An empty one for this program.
+    /// Creates an empty journal for `program`.
     pub fn new(program: &Program) -> Self {
         Self { lines: program.mentions(), ..Self::default() }
     }
 
-    /// Adds the last call of a node's machine, which has recorded its lines. It leaves out the
-    /// variables for which `is_ignored` holds.
+    /// Adds the most recent call of `machine`, which must have recorded its lines, and returns its
+    /// effects. Variables for which `is_ignored` returns `true` are left out.
     pub fn add(
         &mut self,
         node: u32,

@@ -1,5 +1,5 @@
-//! Reads and writes arguments that consist only of literals, such as `'x', log=[(1, None)]`. No
-//! code runs for them.
+//! Parses and formats argument lists that consist only of literals, such as `'x', log=[(1, None)]`.
+//! No code is executed for them.
 
 use crate::ast::{Call, Constant, Expression, ExpressionKind, Program, StatementKind};
 use crate::data::{Arguments, Data};
@@ -9,7 +9,8 @@ use crate::value::{Builtin, Value};
 use std::fmt;
 
 impl Arguments {
-    /// Reads what stands between the parentheses of a call; `None` unless all are literals.
+    /// Parses the text between the parentheses of a call. Returns `None` unless all arguments are
+    /// literals.
     pub fn parse(text: &str) -> Option<Self> {
         let program = crate::parser::parse(&format!("print({text})\n"), Module::MAIN).ok()?;
         let [statement] = program.functions[0].body.as_slice() else { return None };

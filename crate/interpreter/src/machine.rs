@@ -1,4 +1,4 @@
-//! One node's copy of a program.
+//! A [`Machine`]: one node's running copy of a program.
 
 mod fields;
 mod plain;
@@ -20,9 +20,9 @@ use std::sync::Arc;
 /// An argument of a function of the program.
 #[derive(Clone, Debug)]
 pub enum Argument<'a> {
-    /// The node.
+    /// The node itself, which handlers receive as `me`.
     Me,
-    /// A value.
+    /// An ordinary value, which is copied into the program's heap.
     Data(Data),
     /// The type and the fields of a [`Data::Record`], which need not be copied for the call.
     Record(&'static str, Vec<(&'a str, &'a Data)>),
@@ -30,7 +30,7 @@ pub enum Argument<'a> {
     Nodes(&'a [usize]),
 }
 
-/// A running program: its variables, and those of its node.
+/// A running copy of a program, with its own heap, global variables and node `me`.
 #[derive(Debug)]
 pub struct Machine {
     program: Arc<Program>,
@@ -42,7 +42,7 @@ pub struct Machine {
     budget: Budget,
     /// How many bytes of the heap the budget has counted.
     counted: u64,
-    /// What it has of the nodes, if it belongs to a [`PropertyMachine`].
+    /// The copies of node fields, if this machine belongs to a [`PropertyMachine`].
     copies: Option<Box<Copies>>,
     /// The lines that ran in the last call, in order. They are recorded only if this is not `None`.
     pub lines: Option<Vec<u32>>,
@@ -50,28 +50,30 @@ pub struct Machine {
 
 /// The type of the record `me`, and of the nodes that a property gets.
 pub const NODE: &str = "node";
-/// The function with which a program says what readers see of its node.
+/// The name of the function with which a program chooses what the page displays of its node.
 const SHOW: &str = "show";
 
-/// Named values for readers. One that cannot leave the program is a string, as Python writes it.
+/// The named values that the page displays for a node. A value that cannot be copied out of the
+/// program is an `Err` with its Python text.
 pub type Shown = Vec<(String, Result<Data, String>)>;
 
-/// The most fields that are shown.
+/// The maximum number of fields that are displayed for a node.
 const SHOWN_MAX: usize = 100;
-/// The most steps of one call. Copying a value is a step, too.
+/// The limit on steps for one call. Copying a value also counts as a step.
 pub(crate) const STEPS_MAX: u64 = 100_000;
-/// The most that a node may keep between two calls.
+/// The most memory that a node may keep between two calls, in megabytes.
 const LIVE_MEGABYTES_MAX: u32 = 4;
 const LIVE_BYTES_MAX: usize = LIVE_MEGABYTES_MAX as usize * 1_000_000;
-/// For a run, it is a step to allocate this many bytes, as for a message that has arrived.
+/// Allocating this many bytes, for example for an arriving message, costs the run one step.
 const ALLOCATED_BYTES_PER_STEP: u64 = 64;
 
 impl Machine {
-    /// Runs the program once from top to bottom, which defines its functions. The node begins with
-    /// these fields.
+    /// Creates a machine by running the program's top-level code, which defines its functions. The
+    /// node `me` starts with `fields`.
     ///
     /// # Errors
-    /// What is wrong, and where.
+    ///
+    /// If the top-level code raises an error or exceeds a limit.
     pub fn new(
         program: Arc<Program>,
         fields: &[(&str, Data)],
@@ -151,10 +153,11 @@ impl Machine {
         }
     }
 
-    /// Calls a function of the program.
+    /// Calls the program's top-level function `name`, and returns its result.
     ///
     /// # Errors
-    /// What is wrong, and where; the machine must not be used after that.
+    ///
+    /// If the function raises an error or exceeds a limit. The machine must not be used after that.
     pub fn call(
         &mut self,
         name: &str,
@@ -209,8 +212,9 @@ impl Machine {
         Ok(value.ok_or_else(|| Problem::UnknownName { name: name.into() })?)
     }
 
-    /// The dictionary that `show(me)` returns, or else the fields of the node with these names; and
-    /// the steps that this took. It works on a copy with its own budget, so it changes nothing.
+    /// Computes what to display for the node: the dictionary that `show(me)` returns, or else the
+    /// fields listed in `names`. Also returns the steps that this took. It works on a copy with its
+    /// own budget, so it does not affect the run.
     pub fn show(&self, names: &[&str], host: &mut dyn Host) -> (Result<Shown, Error>, u64) {
         let mut steps = 0;
         if self.program.defines(SHOW) {
@@ -281,7 +285,8 @@ impl Machine {
         error(Location { line, column: 1 }, unsupported("GeneratorExit"))
     }
 
-    /// An independent copy. From its first call on, its memory counts until [`Self::release`].
+    /// Creates an independent copy. From its first call on, its memory is charged to `budget` until
+    /// [`Self::release`].
     #[must_use]
     pub fn copy(&self, budget: Budget) -> Self {
         Self {
@@ -295,7 +300,8 @@ impl Machine {
         }
     }
 
-    /// Its memory counts no longer. Its fields can still be copied, but it must not be called.
+    /// Returns the machine's memory to its budget. Its fields can still be copied afterwards, but
+    /// it must not be called.
     pub fn release(&mut self) {
         self.budget.free(std::mem::take(&mut self.counted));
     }
@@ -313,7 +319,7 @@ impl Machine {
         debug_assert!(result.is_ok(), "only collections and instances can fail");
     }
 
-    /// The fields of the node as Python writes them, in the order in which they got values.
+    /// The name and Python text of each field of `me`, in the order of their first assignment.
     pub fn fields(&mut self) -> Vec<(String, String)> {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return Vec::new() };
         let fields = fields.clone();
@@ -325,11 +331,12 @@ impl Machine {
     }
 }
 
-/// For a model checker.
+/// The methods that the checker uses to compare, copy and restore machines.
 impl Machine {
-    /// Appends its state. Two machines of one program that write the same bytes behave alike, as far
-    /// as the distinctions go. Says whether it could: an iterator over a set or a dictionary cannot
-    /// be written.
+    /// Appends an encoding of the machine's state to `out`. Two machines of one program with equal
+    /// encodings behave alike, as long as the program only observes what `distinctions` includes.
+    /// Returns `false` if the state cannot be encoded, as with an iterator over a set or
+    /// dictionary.
     pub fn encode(&self, distinctions: Distinctions, out: &mut Vec<u8>) -> bool {
         out.push(self.seed.is_some().into());
         out.extend(self.seed.iter().flat_map(|seed| seed.to_le_bytes()));
@@ -337,17 +344,18 @@ impl Machine {
         Encoder::new(&self.heap, self.program.constants.len(), distinctions).write(&roots, out)
     }
 
-    /// Appends a gauge for each small part of the node's fields.
+    /// Appends a numeric summary ([`Gauge`]) for each small part of the node's fields.
     pub fn gauges(&self, out: &mut Vec<Gauge>) {
         self.heap.gauges(Value::Object(self.me), out);
     }
 
-    /// The distinctions that the program has observed so far.
+    /// Which fine distinctions, such as object identity or set order, the program has observed so
+    /// far.
     pub fn revealed(&self) -> Revealed {
         self.heap.revealed
     }
 
-    /// About how much memory it takes.
+    /// An estimate of the machine's heap size in bytes.
     pub fn bytes(&self) -> u64 {
         self.heap.bytes()
     }
@@ -358,7 +366,7 @@ impl Machine {
         self.copy(self.budget.clone())
     }
 
-    /// From now on, its steps and its memory count in another budget.
+    /// Charges the machine's steps and memory to `budget` from now on.
     pub fn charge(&mut self, budget: Budget) {
         self.budget = budget;
         self.counted = 0;

@@ -1,5 +1,6 @@
-//! Resolves all names before a program runs. Each one is a variable of a function around it, or a
-//! built-in function. A name that a function assigns anywhere is a variable of that function.
+//! Resolves all names before a program runs. Each name refers to a variable of an enclosing
+//! function, or to a built-in function. As in Python, a name that a function assigns anywhere is
+//! local to that function.
 
 use crate::ast::{
     Binding, Call, Case, ClassDef, Clause, Comprehension, ComprehensionKind, Definition,

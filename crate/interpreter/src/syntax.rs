@@ -1,5 +1,5 @@
-//! What the syntax tree says about a program without running it: its lines, and the attributes that
-//! its statements name. Comments, docstrings and the names of variables play no part.
+//! Static queries on a program's syntax tree, such as its lines and the attributes that its
+//! statements mention. Comments, docstrings and variable names have no influence on the results.
 
 use crate::ast::{
     Block, Constant, Expression, ExpressionKind, Function, Program, Statement, StatementKind,
@@ -50,7 +50,7 @@ impl Program {
         function.body.first().map_or(Location::default(), |first| first.location)
     }
 
-    /// The functions without indentation whose names no expression has.
+    /// The names of the top-level functions that no expression in the program refers to.
     pub fn unused_functions(&self) -> impl Iterator<Item = &str> {
         self.function_names().filter(|&name| !self.used.iter().any(|used| **used == *name))
     }
@@ -62,7 +62,7 @@ impl Program {
         }
     }
 
-    /// Whether it calls a method of this name, whatever its owner is.
+    /// Whether the program calls a method with this name on any object.
     pub fn calls_method(&self, method: &str) -> bool {
         let mut is_called = false;
         self.visit_all(&mut |part| {
@@ -75,7 +75,7 @@ impl Program {
         is_called
     }
 
-    /// Its string literals.
+    /// All string literals in the program.
     pub fn strings(&self) -> BTreeSet<&str> {
         let constants = self.constants.iter();
         constants
@@ -83,7 +83,7 @@ impl Program {
             .collect()
     }
 
-    /// The names of the attributes that it reads or assigns, whatever their owner is.
+    /// The names of all attributes that the program reads or assigns, on any object.
     pub fn attributes(&self) -> BTreeSet<String> {
         let mut names = BTreeSet::new();
         self.visit_all(&mut |part| {

@@ -1,4 +1,4 @@
-//! Values, and the functions that every program has.
+//! The representation of values inside a machine, and the list of built-in functions.
 
 use crate::heap::Handle;
 

@@ -1,4 +1,4 @@
-//! The functions that every program has.
+//! The built-in functions, which every program can use without an import.
 
 use super::Evaluator;
 use super::calls::{Keywords, wrong_argument};

@@ -1,4 +1,4 @@
-//! Calls: of the program's functions, of built-in functions, and of methods.
+//! Executes calls of the program's functions, of built-in functions and of methods.
 
 use super::expressions::many_arguments;
 use super::{Evaluator, Flow};

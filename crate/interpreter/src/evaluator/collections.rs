@@ -1,4 +1,4 @@
-//! Entries and methods of lists, tuples, dictionaries and sets.
+//! Subscripts and methods of lists, tuples, dictionaries and sets.
 
 use super::Evaluator;
 use super::calls::Keywords;

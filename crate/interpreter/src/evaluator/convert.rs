@@ -1,4 +1,4 @@
-//! The types and truth of values, and their keys in dictionaries.
+//! The type and truth value of a value, and its key for use in dictionaries.
 
 use super::Evaluator;
 use super::iterate::range_length;

@@ -1,6 +1,6 @@
-//! Reads of what a machine does not have: a field that a record lacks, or a global variable without
-//! a value. The host learns of them. So it observes what code reads by leaving it out, and a read
-//! that succeeds costs nothing.
+//! Handles reads of things that a machine does not have: a field that a record lacks, or a global
+//! variable without a value. Such a read is reported to the host. The host can therefore observe
+//! what code reads by leaving it out, while a successful read costs nothing extra.
 //!
 //! A property gets its nodes as empty records, and each field is copied in when it is first read.
 

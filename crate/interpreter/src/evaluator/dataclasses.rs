@@ -1,5 +1,5 @@
-//! The `__init__` of a dataclass. `CPython` generates its source; here it follows a plan that
-//! `dataclasses.py` has made. The rest of that module is in Python.
+//! The `__init__` of a dataclass. `CPython` generates its source code; here it is executed from a
+//! plan that `dataclasses.py` prepares. The rest of that module is written in Python.
 
 use super::Evaluator;
 use super::calls::Keywords;

@@ -1,5 +1,6 @@
-//! `raise`, `try` and `with`. An error of the interpreter gets an exception object only when a handler looks
-//! at it. Limits, missing features and the host's rules pass through `except` and `finally`.
+//! Implements `raise`, `try` and `with`. An interpreter error only gets an exception object when an
+//! `except` clause inspects it. Exceeded limits, unsupported features and violations of the host's
+//! rules cannot be caught, and pass through `except` and `finally`.
 
 use super::{Evaluator, Flow};
 use crate::ast::{Except, Expression, ExpressionKind, Statement, Try};

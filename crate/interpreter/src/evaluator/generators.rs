@@ -1,7 +1,7 @@
 //! Runs generator functions (PEP 255, 342 and 380).
 //!
-//! `yield` is a statement here, so a generator only pauses between statements. On the way out, each
-//! open block notes where it was. The next call follows this path back in.
+//! `yield` is a statement here, so a generator only pauses between statements. When it pauses, each
+//! enclosing block records its position, and resuming follows those positions back in.
 
 use super::{Evaluator, Flow};
 use crate::ast::{

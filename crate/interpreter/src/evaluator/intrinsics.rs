@@ -1,5 +1,5 @@
-//! The functions with which the library does what Python alone cannot. Their arguments may come from
-//! a program, so they are checked.
+//! The native helper functions that the standard library uses for what Python alone cannot do.
+//! Their arguments may come from a program, so they are validated.
 
 use super::Evaluator;
 use crate::cost;

@@ -1,8 +1,9 @@
-//! Reads the operands that make up most of a handler, such as `1`, `term`, `me.term` and `m["term"]`.
+//! A fast path for the operands that make up most of a handler, such as `1`, `term`, `me.term` and
+//! `m["term"]`.
 //!
-//! These reads run no code, allocate nothing and cannot fail. So they need no nesting, and their
-//! result fits into two registers. Where one gives `None`, the evaluator takes its general way, which
-//! also makes the errors.
+//! These reads run no code, allocate nothing and cannot fail, so they need no recursion and their
+//! result fits into two registers. If the fast path returns `None`, the evaluator takes its general
+//! path, which also produces any error.
 
 use super::Evaluator;
 use crate::ast::{Expression, ExpressionKind, Operand};

@@ -1,4 +1,4 @@
-//! Values as strings: `str`, `repr`, and previews, for which no code of the program runs.
+//! Converts values to strings: `str`, `repr`, and previews, which run no code of the program.
 
 use super::Evaluator;
 use super::convert::STR_BYTES_MAX;

@@ -1,5 +1,5 @@
-//! `sorted`, `min` and `max`. A comparison may run code and fail, so Rust's own sort serves only for
-//! integers.
+//! Implements `sorted`, `min` and `max`. A comparison may run Python code and fail, so Rust's own
+//! sort is only used for integers.
 
 use super::Evaluator;
 use super::calls::{Keywords, wrong_argument};

@@ -1,5 +1,6 @@
-//! Copies values out of the heap as [`Data`], and back. A class is named, not copied: it must be a
-//! global variable of the program or of a module that it imports, a collection, or a command.
+//! Copies values out of the heap as [`Data`], and back in. A class is referred to by name instead
+//! of being copied, so it must be a global variable of the program or of an imported module, a
+//! collection, or the class of client commands.
 
 use super::Evaluator;
 use super::attributes::{ATTRIBUTES_MAX, OWNER};

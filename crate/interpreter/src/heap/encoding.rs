@@ -1,5 +1,5 @@
-//! Writes the objects of a heap as bytes that do not depend on where they are. A model checker
-//! compares states by these bytes.
+//! Encodes the objects of a heap as bytes that do not depend on their positions in the heap. The
+//! exhaustive search compares states by these bytes.
 
 use super::{Attributes, Handle, Heap, Iter, Object, trace};
 use crate::value::Value;

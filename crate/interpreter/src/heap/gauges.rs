@@ -1,5 +1,5 @@
-//! A value as a few numbers, by which a search compares states. Unlike the encoding it is cheap,
-//! and loses information.
+//! Summarises a value as a few numbers ("gauges"), by which the checker's random search recognises
+//! new kinds of state. Unlike the full encoding, this is cheap and lossy.
 
 use super::{Heap, Instance, Object};
 use crate::value::Value;
@@ -11,12 +11,13 @@ const PARTS_MAX: usize = 8;
 /// So many bytes of a string count.
 const BYTES_MAX: usize = 32;
 
-/// A part of a value as a number.
+/// A number that summarises one part of a node's state, such as a counter or the length of a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gauge {
-    /// A hash of the names and indices that lead to it. It is the same on every machine.
+    /// A hash of the names and indices that lead to this part. It is the same on every machine.
     pub path: u64,
-    /// An integer, the length of a collection, the hash of a string, or else the least number.
+    /// The part's number: the value of an integer, the length of a collection, the hash of a
+    /// string, or the smallest `i64` for anything else.
     pub level: i64,
 }
 

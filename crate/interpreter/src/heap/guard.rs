@@ -1,4 +1,4 @@
-//! A write barrier: it notices when one of some chosen objects may have changed.
+//! A write barrier, which notices when any of a chosen set of objects may have changed.
 
 use super::{Handle, Heap, trace};
 use crate::value::Value;

@@ -1,26 +1,27 @@
-//! Copies of the fields of a node, for those who watch it. Copying changes nothing in the program.
+//! Copies the fields of a node for outside observers, such as properties. Copying does not affect
+//! the program.
 
 use super::{Machine, STEPS_MAX};
 use crate::heap::{Heap, Object};
 use crate::value::Value;
 use crate::{Budget, Data};
 
-/// In place of the name of a field, this asks for the list of the names of all fields.
+/// A pseudo field name that asks for the list of all field names of a node.
 pub const FIELD_NAMES: &str = "*";
 
-/// A field of a node at some moment.
+/// The result of copying one field of a node.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FieldCopy {
     /// The node has no such field.
     Absent,
     /// The value is too large, or contains what cannot leave a program, such as a function.
     Impossible,
-    /// Its value.
+    /// A copy of the field's value.
     Value(Data),
 }
 
 impl Machine {
-    /// The names of the node's fields, in the order in which they got values.
+    /// The names of the fields of `me`, in the order of their first assignment.
     pub fn field_names(&self) -> impl Iterator<Item = &str> {
         let fields = match self.heap.get(self.me) {
             Object::Record(_, fields) => &fields[..],
@@ -29,8 +30,8 @@ impl Machine {
         fields.iter().map(|(name, _)| &**name)
     }
 
-    /// A copy of the field `name`. Its steps count in `budget`; if they use it up, the next call
-    /// with that budget fails.
+    /// Copies the field `name` of `me`, and charges the steps to `budget`. If that exhausts the
+    /// budget, the next call with that budget fails.
     pub fn copy_field(&mut self, name: &str, budget: &Budget) -> FieldCopy {
         if name == FIELD_NAMES {
             let names: Vec<Data> = self.field_names().map(Data::from).collect();
@@ -46,8 +47,9 @@ impl Machine {
         data.map_or(FieldCopy::Impossible, FieldCopy::Value)
     }
 
-    /// Whether [`Self::copy_field`] would surely give `copy` again. It allocates nothing for lists,
-    /// tuples and dictionaries, and says `false` for an instance. Its steps count in `budget`.
+    /// A cheap test whether [`Self::copy_field`] would certainly return `copy` again. It allocates
+    /// nothing for lists, tuples and dictionaries, and always returns `false` for an instance. The
+    /// steps are charged to `budget`.
     pub fn still_has(&self, name: &str, copy: &FieldCopy, budget: &Budget) -> bool {
         let mut comparison = FieldComparison { heap: &self.heap, steps: 1 };
         let is_same = match (self.field(name), copy) {

@@ -1,10 +1,12 @@
-//! Values of a program as built-in values only.
+//! Converts a program's values to built-in types, for code that does not have the program's
+//! classes.
 
 use super::Machine;
 use crate::Data;
 
 impl Machine {
-    /// A copy of a value of this machine, as a program without its classes can read it.
+    /// Converts `data`, a value from this machine, to built-in types, so that a program without
+    /// this machine's classes can read it.
     pub fn without_classes(&mut self, data: &Data) -> Data {
         plain(data, false, &mut |name| self.value_of_member(name))
     }

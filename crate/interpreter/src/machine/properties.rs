@@ -1,6 +1,6 @@
-//! The machine in which properties run. It has loaded its program as the nodes have, but runs no
-//! handler. So its global variables and class attributes are those of a node only until a handler
-//! changes them. From then on it is an error to read them.
+//! The machine in which Python properties run. It loads the program like a node does, but runs no
+//! handlers. Its global variables and class attributes therefore match a node's only until a
+//! handler changes them, and from then on it is an error for a property to read them.
 
 use super::{ALLOCATED_BYTES_PER_STEP, Argument, Machine};
 use crate::error::{Error, Result};
@@ -48,10 +48,11 @@ pub struct PropertyMachine {
 }
 
 impl PropertyMachine {
-    /// Loads a program.
+    /// Loads `program` by running its top-level code.
     ///
     /// # Errors
-    /// Those of [`Machine::new`].
+    ///
+    /// If the top-level code raises an error or exceeds a limit.
     pub fn new(program: Arc<Program>, budget: Budget, host: &mut dyn Host) -> Result<Self, Error> {
         let mut machine = Machine::new(program, &[], budget, host)?;
         machine.copies = Some(Box::default());
@@ -65,13 +66,14 @@ impl PropertyMachine {
         self.writes
     }
 
-    /// From now on, its steps and its memory count in another budget.
+    /// Charges the steps and memory of the properties to `budget` from now on.
     pub fn charge(&mut self, budget: Budget) {
         self.machine.charge(budget);
     }
 
-    /// Looks for changes that the handlers of `node` have made outside `me`. The node must run the
-    /// same program. Says whether that has made another place unreadable.
+    /// Checks whether the handlers of `node`, which must run the same program, have changed global
+    /// variables or class attributes. Returns whether that made another one unreadable for
+    /// properties.
     pub fn follow(&mut self, node: &mut Machine) -> bool {
         if node.heap.is_intact() {
             return false;
@@ -86,11 +88,12 @@ impl PropertyMachine {
         has_grown
     }
 
-    /// Calls the function `name`. `host` has the fields of the nodes in [`Argument::Nodes`]. What
-    /// the function changes in these copies is lost after the call.
+    /// Calls the function `name`. `host` supplies the fields of the nodes in [`Argument::Nodes`].
+    /// Changes that the function makes to those copies are discarded after the call.
     ///
     /// # Errors
-    /// What is wrong, and where.
+    ///
+    /// If the function raises an error or exceeds a limit.
     pub fn call(
         &mut self,
         name: &str,
@@ -110,10 +113,11 @@ impl PropertyMachine {
         result
     }
 
-    /// Like [`Self::call`], but all that the function changes is lost.
+    /// Like [`Self::call`], but runs on a copy of the machine, so all changes are discarded.
     ///
     /// # Errors
-    /// What is wrong, and where.
+    ///
+    /// If the function raises an error or exceeds a limit.
     pub fn try_out(
         &self,
         name: &str,
@@ -126,7 +130,7 @@ impl PropertyMachine {
         result
     }
 
-    /// See [`Machine::without_classes`].
+    /// Converts `data` to built-in types; see [`Machine::without_classes`].
     pub fn without_classes(&mut self, data: &Data) -> Data {
         self.machine.without_classes(data)
     }

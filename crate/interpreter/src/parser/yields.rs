@@ -1,7 +1,9 @@
-//! Moves each `yield` within an expression to a statement of its own, because a generator only pauses
-//! between statements. What Python evaluates before the `yield` goes to temporary variables first.
+//! Moves each `yield` within an expression to a statement of its own, because a generator only
+//! pauses between statements. What Python evaluates before the `yield` goes to temporary variables
+//! first.
 //!
-//! The resolver refuses a `yield` that is left, as in a comprehension or in the guard of a `case`.
+//! The resolver rejects any `yield` that could not be moved, as in a comprehension or in the guard
+//! of a `case`.
 
 use super::variable;
 use crate::ast::{Block, Expression, ExpressionKind, FormatPart, Statement, StatementKind, Yield};
