@@ -1,4 +1,4 @@
-"""Drives the page of this package in the user's browser, which draws all figures and animations.
+"""Drives the packaged page in a headless browser, which draws all figures and animations.
 
 Playwright runs in a thread with its own event loop, so callers may be inside another loop, as they
 are in Jupyter. The browser stays open for later calls, and ends with this process.
@@ -35,7 +35,7 @@ _CALL = """async ([name, argument]) => {
 
 
 def _candidates():
-    """The options with which Playwright may find a browser, the best first."""
+    """The Playwright launch options to try in order, each for one way of finding a browser."""
     if path := os.environ.get("BIVOUAC_BROWSER"):
         return [{"executable_path": path}]
     names = ["chromium-headless-shell", "chromium", "chromium-browser"]
@@ -52,7 +52,7 @@ async def call(page, name, argument=None):
 
 
 class Browser:
-    """One browser, which does one task at a time."""
+    """A browser that is started on first use, and runs one task at a time."""
 
     def __init__(self):
         # On Windows, Jupyter's default loop cannot start processes.
@@ -105,17 +105,17 @@ class Browser:
         raise error
 
     async def blank_page(self, **options):
-        """A new, empty page. The caller closes it. The options are those of Playwright."""
+        """Opens an empty page with Playwright's `options`. The caller must close it."""
         return await self._browser.new_page(**options)
 
     async def load(self, page, lang, theme="light"):
-        """Loads Bivouac into a page, with only its stage and its headline."""
+        """Loads Bivouac into `page` without its controls, so only the stage and headline show."""
         await page.route("**/*", lambda route: route.fulfill(path=PAGE))
         await page.goto(f"{_ADDRESS}?controls=none&lang={lang}&theme={theme}#{_FIRST_RUN}")
         await page.wait_for_selector("[data-fonts]", state="attached")
 
     async def shared_page(self, lang):
-        """Bivouac in this language. It is loaded only once, which makes later figures fast."""
+        """A cached page with Bivouac loaded in the language `lang`, which makes figures fast."""
         if lang not in self._pages:
             page = await self.blank_page()
             await self.load(page, lang)

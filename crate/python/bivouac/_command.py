@@ -1,4 +1,4 @@
-"""Finds the command and the page that the package has, and calls the command."""
+"""Locates the `bivouac` CLI and the page that this package ships, and calls the CLI."""
 
 import json
 import os
@@ -19,34 +19,34 @@ from tqdm import TqdmWarning
 with warnings.catch_warnings(action="ignore", category=TqdmWarning):
     from tqdm.auto import tqdm
 
-# The page in one file.
+# The whole page, bundled as a single HTML file.
 PAGE = Path(__file__).absolute().parent / "pkg/embed.html"
 
 
 class BivouacError(ValueError):
-    """A scenario or a setting that is refused. The text says what would be allowed."""
+    """Raised for an invalid scenario or setting. The message says what would be allowed."""
 
 
 class BivouacWarning(UserWarning):
-    """A setting has no effect, or some runs of a sweep were refused or failed."""
+    """Warns that a setting has no effect, or that runs of a sweep were refused or failed."""
 
 
 @dataclass(frozen=True)
 class Answer:
-    """What the command printed. `notes` are the lines of its standard error."""
+    """The result of a CLI call: standard output, the lines of standard error, and exit code."""
 
     output: bytes
     notes: list[str]
     code: int
 
     def warn(self):
-        """Raises the notes as warnings."""
+        """Issues each of the `notes` as a `BivouacWarning`, and returns this answer."""
         warn(self.notes)
         return self
 
 
 def warn(notes):
-    """Raises warnings at the first caller outside this package."""
+    """Issues each note as a `BivouacWarning` that points to the caller outside this package."""
     frame, level = sys._getframe(), 1
     while frame.f_back and frame.f_globals.get("__package__") == __package__:
         frame, level = frame.f_back, level + 1
@@ -55,7 +55,7 @@ def warn(notes):
 
 
 def executable():
-    """The command beside this package, or the one on the path."""
+    """The path of the CLI: the one installed with this package, or else the one on PATH."""
     name = "bivouac.exe" if os.name == "nt" else "bivouac"
     schemes = [sysconfig.get_default_scheme(), sysconfig.get_preferred_scheme("user")]
     folders = [sysconfig.get_path("scripts", scheme) for scheme in schemes]
@@ -67,16 +67,16 @@ def executable():
 
 
 def progress_bar(is_shown, total=None):
-    """A bar that appears if the work takes more than a second."""
+    """A progress bar that only appears if the work takes more than a second."""
     form = "{percentage:3.0f}%|{bar}| {remaining} left"
     return tqdm(total=total, disable=not is_shown, delay=1, leave=False, bar_format=form)
 
 
 def call(*words, progress=False):
-    """Runs the command. Ctrl+C ends it.
+    """Runs the CLI with the arguments `words`, and returns an `Answer`. Ctrl+C stops it.
 
-    Exit code 1 with an output is a result: a violation, or a program that failed. Any other failure
-    raises `BivouacError`.
+    Exit code 1 with output counts as a result: a violation, or a program that failed. Any other
+    failure raises `BivouacError`.
     """
     pipes = {"stdin": subprocess.PIPE, "stderr": subprocess.PIPE}
     notes = []
@@ -100,7 +100,7 @@ def call(*words, progress=False):
         output.seek(0)
         answer = Answer(output.read(), notes, process.returncode)
     if answer.code and not (answer.code == 1 and answer.output):
-        # The caller has not written the escapes in the values that are quoted.
+        # Undo the percent-encoding in quoted values, because this package added it, not the caller.
         message = re.sub("“.*?”", lambda got: unquote(got[0]), "\n".join(notes))
         raise BivouacError(message or f"the command ended with code {answer.code}")
     return answer
@@ -112,5 +112,9 @@ def _description():
 
 
 def describe() -> dict:
-    """Every algorithm, every key of a scenario, every measure and every column."""
+    """Describes everything that a scenario or a result can contain.
+
+    Returns a dict with the entries "algorithms", "params" (the keys of a scenario), "measures" and
+    "columns" (those of a sweep's table), among others.
+    """
     return json.loads(_description())

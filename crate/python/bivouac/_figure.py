@@ -1,4 +1,4 @@
-"""Figures and animations of a run. The page draws them; this module only asks for them."""
+"""Figures and animations of a run. The page draws them in a browser; this module drives it."""
 
 import io
 import re
@@ -14,11 +14,11 @@ from ._command import BivouacError, progress_bar
 
 _LANGUAGES = ("en", "de")
 _FRAME_MS = 80
-# How long the last frame stays before the animation repeats.
+# How long the last frame is shown before the animation repeats.
 _END_MS = 3000
-# Pillow holds all frames in memory.
+# The longest animation. It is limited because Pillow holds all frames in memory.
 _SECONDS_MAX = 150
-# The palette of an animation is chosen from so many of its frames.
+# The number of frames that are sampled to choose an animation's palette.
 _PALETTE_FRAMES = 16
 
 
@@ -29,7 +29,7 @@ def _one_of(name, value, allowed):
 
 
 def _moment(at):
-    """A moment as a link writes it. None stays None, and means the end of the run."""
+    """Formats a moment as a link's `at` value. None, the end of the run, stays None."""
     if isinstance(at, timedelta):
         at /= timedelta(milliseconds=1)
     if isinstance(at, Real):
@@ -39,17 +39,17 @@ def _moment(at):
 
 @dataclass(frozen=True)
 class Figure:
-    """A picture of a run for paper: white, cropped, and made for a width of 16 cm.
+    """A printable picture of a run: on white, cropped, and designed for a width of 16 cm.
 
-    As the last value of a cell, it is shown in a notebook, and saved with it.
+    As the last value of a notebook cell, it is displayed and saved with the notebook.
     """
 
     svg: str = field(repr=False)
-    """The text of its SVG file."""
+    """The figure as the text of an SVG file."""
 
     @cached_property
     def png(self) -> bytes:
-        """Its PNG file, with three pixels for each px of the SVG."""
+        """The figure as a PNG file, at three pixels for each px of the SVG."""
 
         async def task(browser):
             return await call(await browser.shared_page("en"), "png", self.svg)
@@ -58,7 +58,7 @@ class Figure:
 
     @cached_property
     def pdf(self) -> bytes:
-        """Its PDF file: one page of the size of the figure, with text and lines as vectors."""
+        """The figure as a one-page PDF file of its own size, with text and lines as vectors."""
         width, height = self._size()
         style = f"@page {{ size: {width}px {height}px; margin: 0 }} svg {{ position: fixed }}"
 
@@ -83,7 +83,7 @@ class Figure:
         return self.svg
 
     def _repr_png_(self):
-        # A notebook that is not trusted shows no SVG.
+        # A PNG is offered too, because a notebook that is not trusted shows no SVG.
         return self.png, {"width": self._size()[0]}
 
 
@@ -108,7 +108,7 @@ def figure(run, view, at, node, answers, lang):
 
 
 async def _record(page, request, speed, bar):
-    """Plays a run with a clock that stands still for each frame. Returns the frames as PNGs."""
+    """Plays a run, advancing a fake clock one frame at a time. Returns the frames as PNGs."""
     ticks = await call(page, "prepare", request)
     if ticks["start"] >= ticks["end"]:
         start, end = ticks["start"] / 1000, ticks["end"] / 1000
@@ -131,7 +131,7 @@ async def _record(page, request, speed, bar):
 
 
 def _gif(frames):
-    """All frames share one palette, so that unchanged pixels need not be stored again."""
+    """Encodes PNG frames as a GIF. They share one palette, so unchanged pixels are stored once."""
     from PIL import Image
 
     def decoded(frame):

@@ -7,75 +7,75 @@ from typing import Any, NamedTuple, Protocol
 
 
 class Message(Protocol):
-    """What `receive` gets. It also has the fields that its sender gave it."""
+    """The message that `receive` gets. Fields that the sender added are attributes too."""
 
     sender: int
-    """The node that sent it."""
+    """The id of the node that sent the message."""
     value: Any
-    """Its value, or None."""
+    """The value of the message, or None if it has none."""
     round: Any
-    """The round in which it was sent, or the field of this name."""
+    """The round in which the message was sent, unless the sender set a field `round`."""
     phase: Any
-    """1 for the sender's first message to this node in the round, or the field of this name."""
+    """Counts the sender's messages to this node in the round, from 1, unless set as a field."""
     signers: list[int]
-    """The nodes that have signed its value, in order."""
+    """The ids of the nodes that have signed the value, in order."""
 
     def __getattr__(self, name: str) -> Any: ...
 
 
 class Node(Protocol):
-    """The node that runs the program. Any other attribute is the program's own variable."""
+    """The type of `me`, the node that runs the program. A program may add its own attributes."""
 
     id: int
-    """Its number, from 0 to `n - 1`."""
+    """This node's id, from 0 to `n - 1`."""
     n: int
     """The number of nodes."""
     f: int
     """The number of faulty nodes to tolerate."""
     input: Any
-    """The value that it starts with."""
+    """The value with which this node starts."""
     values: list[Any]
     """The values of the scenario, such as `['a', 'b']`."""
     neighbours: list[int]
-    """The nodes that it is connected to."""
+    """The ids of the nodes that this node is linked to."""
     now: float
     """The milliseconds since the program started."""
     rounds: int
-    """The most rounds for which `end_round` runs."""
+    """The maximum number of rounds, and so of calls of `end_round`."""
     value: Any
-    """The value that it holds, which the page shows. A program can change it."""
+    """The value that this node holds, which the page shows. A program can change it."""
     round: int
-    """The round of the messages that it sends. A program can change it."""
+    """The round that is stamped on outgoing messages. A program can change it."""
     disk: Any
     """The only variable that survives a crash. It is None at first."""
 
     def send(self, to: int, value: Any = None, **fields: Any) -> None:
-        """Sends a value, fields or both to one node."""
+        """Sends a message with a value, named fields or both to the node `to`."""
 
     def broadcast(self, value: Any = None, **fields: Any) -> None:
-        """Sends a value, fields or both to all neighbours and to itself."""
+        """Sends a message to all neighbours and to this node itself."""
 
     def reply(self, command: Any, result: Any = None) -> None:
-        """Answers the command of a client."""
+        """Sends `result` to the client that requested `command`."""
 
     def decide(self, value: Any) -> None:
-        """Decides. A node cannot change its decision."""
+        """Decides `value`. It is an error to decide a different value later."""
 
     def wake_in(self, ms: float, name: Any = None) -> None:
-        """Sets a timer. After so many milliseconds `wake(me, name)` runs."""
+        """Sets a timer, so that `wake(me, name)` runs after `ms` milliseconds."""
 
     def cancel(self, name: Any = None) -> None:
         """Cancels all timers of this name."""
 
     def toss(self) -> Any:
-        """Tosses a fair coin: the first or the second of `values`."""
+        """Tosses a fair coin, and returns the first or the second of `values`."""
 
     def silent(self, round: int) -> list[int]:
-        """The neighbours from which no message of this round has come."""
+        """The ids of the neighbours from which no message of `round` has arrived."""
         ...
 
     def sign(self, value: Any) -> Any:
-        """The value or message with its signature, which nobody can forge."""
+        """Returns a value or message with this node's signature, which nobody can forge."""
 
     def __getattr__(self, name: str) -> Any: ...
 
@@ -83,11 +83,11 @@ class Node(Protocol):
 
 
 class ClientCommand(NamedTuple):
-    """What `request` gets from a client."""
+    """The command of a client, which the handler `request` gets."""
 
     client: int
-    """The id of the client, from `me.n`."""
+    """The id of the client. Client ids start at `me.n`."""
     number: int
-    """Its number among the commands of that client, from 1."""
+    """The command's number among those of its client, starting at 1."""
     operation: Any
-    """What it asks for, such as `('put', 'x', 'kqz')`."""
+    """The requested operation, such as `('put', 'x', 'kqz')`."""

@@ -1,4 +1,4 @@
-"""Shows a run in a notebook: as a summary, which the saved notebook keeps, and as the page."""
+"""Displays a run in a notebook: as a text summary, which is saved, and as the playable page."""
 
 from html import escape
 from textwrap import shorten
@@ -15,7 +15,7 @@ _SCENARIO_LENGTH_MAX = 160
 
 
 def _frame(scenario):
-    """The page with this run. A notebook has no address for it, so the iframe contains it."""
+    """An iframe that plays `scenario`. It embeds the page, which has no URL in a notebook."""
     return (
         f'<iframe name="?controls=basic#{escape(scenario)}" title="Bivouac" width="720" '
         'height="480" sandbox="allow-scripts" style="max-width: 100%; border: 0" '
@@ -24,7 +24,7 @@ def _frame(scenario):
 
 
 def _verdicts(verdict):
-    """The verdicts in one line. Of many, those that held are only counted."""
+    """Formats the verdicts in one line. If there are many, those that held are only counted."""
     told = [f"{name} {word}" for name, word in verdict.items()]
     if len(told) <= _VERDICTS_MAX:
         return ", ".join(told)
@@ -33,7 +33,7 @@ def _verdicts(verdict):
 
 
 def _has_reader():
-    """Whether a person runs this cell. nbconvert and other batch tools allow no input."""
+    """Whether a person runs this cell, as opposed to a batch tool such as nbconvert."""
     kernel = getattr(get_ipython(), "kernel", None)
     if kernel is None:
         return False
@@ -53,11 +53,11 @@ def _summary(run):
 
 
 def show(run):
-    """Shows a summary of the run, and a widget, which hides the summary while it works.
+    """Displays a text summary of the run, and a widget with the page that hides the summary.
 
-    They are two outputs. Of a single one, Jupyter would show the widget even without a kernel. The
-    page is in a widget because a notebook does not save the state of widgets unless it is asked to.
-    Batch tools do save it, so they get only the summary.
+    These are two separate outputs, because given a single one, Jupyter would show the widget even
+    without a kernel. The page is in a widget because notebooks do not save widget state by default,
+    which keeps the file small. Batch tools do save it, so they get only the summary.
     """
     lines = _summary(run)
     name = f"bivouac-{uuid4().hex}"

@@ -1,4 +1,4 @@
-"""Makes a scenario of an algorithm that is written in Python."""
+"""Builds a scenario from an algorithm that is written in Python."""
 
 import re
 

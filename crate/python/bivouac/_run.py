@@ -1,4 +1,4 @@
-"""One run, and the check that looks for one."""
+"""`run` and `check`, and the types of their results."""
 
 import json
 from dataclasses import dataclass, field
@@ -15,7 +15,7 @@ from ._tables import history, states, trace, value_of
 
 
 class ProgramError(BivouacError):
-    """A program or a property has an error. The `scenario` of `report` repeats the run."""
+    """Raised if a program or property has an error. `report["scenario"]` repeats the run."""
 
     report: dict
 
@@ -25,72 +25,74 @@ class Violation:
     """The violation of a property."""
 
     property: str
-    """Its name, such as 'agreement' or 'invariant_one_leader'."""
+    """The name of the property, such as 'agreement' or 'invariant_one_leader'."""
     reason: str
-    """What is wrong, such as 'disagreement'."""
+    """The kind of violation, such as 'disagreement'."""
     ms: float
-    """When it is violated."""
+    """The simulated time of the violation, in milliseconds."""
     nodes: list[int]
-    """The nodes that show it."""
+    """The ids of the nodes that are involved."""
 
 
 @dataclass(frozen=True)
 class Run:
-    """One run. Times are milliseconds of simulated time.
+    """The result of one run. All times are milliseconds of simulated time.
 
-    As the last value of a cell, it plays in a notebook.
+    As the last value of a notebook cell, the run is shown as a playable animation.
     """
 
     scenario: str
     verdict: dict[str, Literal["held", "violated", "vacuous", "open"]]
     """The verdict on each property, by its name."""
     decisions: list
-    """What each node decided, or None."""
+    """Each node's decision by node id, or None if it has not decided."""
     rounds: int
     messages: int
-    """How many were sent."""
+    """The number of messages that were sent."""
     duration_ms: float = field(repr=False)
     digest: str = field(repr=False)
     measures: dict[str, int] = field(repr=False)
-    """`describe()["measures"]` explains them. Those of a program begin with `measure_`."""
+    """Measures by name; see `describe()["measures"]`. A program's own start with `measure_`."""
     violations: list[Violation] = field(repr=False)
-    """The earliest first."""
+    """The violations of properties, the earliest first."""
     error: str | None = field(repr=False)
-    """The error of a program or a property. Only a counterexample can have one."""
+    """The error of a program or property. It is only set for the counterexample of a check."""
     report: dict = field(repr=False)
-    """All that the command reports."""
+    """The full JSON report of the CLI."""
 
     @property
     def link(self) -> str:
-        """Its address on the page that this package has. It opens in a browser on this machine."""
+        """A `file:` URL that opens this run on the packaged page, in a browser on this machine."""
         return f"{PAGE.as_uri()}#{self.scenario}&d={self.digest}"
 
     @cached_property
     def trace(self) -> pandas.DataFrame:
-        """A row for each event. Each field of a message has a column."""
+        """A DataFrame with one row per event, and a column for each field of the messages."""
         return trace(self.scenario)
 
     @cached_property
     def states(self) -> pandas.DataFrame:
-        """A row for each node and each time at which its state changed, with all its fields."""
+        """A DataFrame with one row per change of a node's state, and a column for each field."""
         return states(self.scenario)
 
     @cached_property
     def history(self) -> pandas.DataFrame:
-        """A row for each command of a client. An open one has no `answered_ms`."""
+        """A DataFrame with one row per client command. `answered_ms` is missing if unanswered."""
         return history(self.report.get("history", []))
 
     def figure(self, view="stage", *, at=None, node=None, answers=True, lang="en") -> Figure:
-        """The figure that Share saves, as in `run.figure("tree", node=2).save("tree.pdf")`.
+        """Draws a figure of this run, as in `run.figure("tree", node=2).save("tree.pdf")`.
 
-        `view` is "stage", "diagram" (the execution graph, or the values by round), "tree" (the
-        reports of a general) or "spacetime". `at` is the moment: milliseconds, a timedelta, a text
-        such as "2s", or a name such as "first-lie". By default it is the end of the run. `node` is
-        selected in the picture, and is the general whose tree is drawn. With answers=False, the
-        figure has no decisions, vote results or verdicts, and does not mark lies or stale blocks.
+        The figure is the one that Share saves on the page. `view` is "stage", "diagram" (the
+        execution graph, or the values by round), "tree" (the reports of a general) or "spacetime".
+        `at` is the moment to draw: milliseconds, a timedelta, a text such as "2s", or a name such
+        as "first-lie". By default it is the end of the run. `node` is selected in the picture, and
+        is the general whose tree is drawn. With answers=False, as for an exam, the figure has no
+        decisions, vote results or verdicts, and does not mark lies or stale blocks. `lang` is "en"
+        or "de".
 
         Needs the extra `figures`, and Chrome, Chromium or Edge. Raises `BivouacError` if one of
-        them is missing, if an argument is wrong, or if the run is too large for the page.
+        them is missing, if an argument is invalid, or if the run is too large for the page.
         """
         return figure(self, view, at, node, answers, lang)
 
@@ -106,19 +108,20 @@ class Run:
         lang="en",
         progress=True,
     ) -> Path:
-        """Saves a GIF of the stage and its headline, and returns its path.
+        """Saves an animated GIF of this run to `path`, and returns the path.
 
-        It plays from `start` to `end`, which are moments like `at` of `figure`. At speed=1 it has
-        the pace of the page. `size` is in pixels, and `theme` is "light" or "dark". Ctrl+C stops
-        the recording, and then no file is written.
+        The animation shows the stage and its headline from `start` to `end`, which are moments like
+        the argument `at` of `figure`. At speed=1 it plays as fast as on the page. `size` is (width,
+        height) in pixels, and `theme` is "light" or "dark". Ctrl+C stops the recording, and no file
+        is written then.
 
-        Needs the same as `figure`, and raises the same errors. It also raises `BivouacError` if
-        the animation would be longer than 150 seconds.
+        Has the same requirements and errors as `figure`. It also raises `BivouacError` if the
+        animation would be longer than 150 seconds.
         """
         return animation(self, path, start, end, speed, size, theme, lang, progress)
 
     def _ipython_display_(self):
-        # Only notebooks need IPython, which takes long to import.
+        # Import lazily, because only notebooks need IPython and it is slow to import.
         from ._notebook import show
 
         show(self)
@@ -126,21 +129,21 @@ class Run:
 
 @dataclass(frozen=True)
 class CheckResult:
-    """The result of `check`. It prints as sentences."""
+    """The result of `check`. Printing it gives the same explanation as the CLI."""
 
     result: Literal["violated", "holds", "not_found", "property_error"]
     runs: int
     violation: Violation | None
     scenario: str | None
-    """The counterexample."""
+    """The scenario of the counterexample, or None if none was found."""
     schedule: list[str]
-    """The entries of its schedule."""
+    """The entries of the counterexample's fault schedule."""
     report: dict
-    """All that the command reports."""
+    """The full JSON report of the CLI."""
 
     @cached_property
     def counterexample(self) -> Run | None:
-        """Its run, even if that ends with an error."""
+        """The run of the counterexample, even if it ends with an error, or None."""
         return self.scenario and _run([self.scenario])
 
     def __repr__(self):
@@ -174,11 +177,11 @@ def _run(arguments):
 
 
 def run(scenario=None, /, **settings) -> Run:
-    """Runs one scenario, as in `run(alg="om", n=7, t=2)`.
+    """Runs one scenario and returns a `Run`, as in `run(alg="om", n=7, t=2)`.
 
-    `scenario` is a text, a name such as "raft", the path of a program, or an earlier result.
-    Settings replace its own. Raises `BivouacError` if they are wrong, and `ProgramError` if the
-    program or a property has an error.
+    `scenario` is the text of a scenario, a name such as "raft", the path of a program, or an
+    earlier result. Keyword arguments override its settings. Raises `BivouacError` if the settings
+    are invalid, and `ProgramError` if the program or a property has an error.
     """
     result = _run(words(scenario, settings))
     if result.error is not None:
@@ -205,9 +208,12 @@ def check(
 ) -> CheckResult:
     """Searches for a run that violates a property, as in `check("minimum.py", n=5)`.
 
-    It tries up to 20,000 random runs, and then every run within bounds. With `runs` it tries only
-    random ones, unless exhaustive=True. That also allows the bounds `timers`, `repeats` and
-    `memory` (in MB). `run` takes the result, and repeats its counterexample.
+    By default the check tries up to 20,000 random runs, and then searches all runs of a program
+    within bounds. If `runs` is given, it tries only that many random runs, unless exhaustive=True.
+    With exhaustive=True you can also set the bounds `timers`, `repeats` and `memory` (in MB).
+
+    Returns a `CheckResult`. Pass it to `run` to repeat its counterexample. Raises `BivouacError` if
+    the settings are invalid.
     """
     given = [*words(scenario, settings), "--format", "json", *["--exhaustive"] * exhaustive]
     given += options(runs=runs, threads=threads, timers=timers, repeats=repeats, memory=memory)

@@ -1,4 +1,4 @@
-"""Writes values of Python as the settings of a scenario."""
+"""Converts Python values to the `key=value` settings of a scenario."""
 
 import os
 import re
@@ -35,7 +35,7 @@ def is_edge_map(key, value):
 
 
 def _plain(value):
-    """The same without the types of numpy, whose reprs are no literals."""
+    """Converts numpy values in `value` to built-in types, so that their reprs are literals."""
     if isinstance(value, numpy.generic | numpy.ndarray):
         return value.tolist()
     if isinstance(value, Mapping):
@@ -47,12 +47,12 @@ def _plain(value):
 
 @cache
 def _types(key):
-    """The types that a key has in any algorithm."""
+    """The set of parameter types that `key` has across all algorithms."""
     return {param["kind"]["type"] for param in describe()["params"] if param["key"] == key}
 
 
 def _float(key, value):
-    """A float without an exponent. Shares and weights are rounded, but never to 0."""
+    """Formats a float without an exponent. Shares and weights are rounded, but never to 0."""
     if "count" in _types(key) and value == 1:
         raise ValueError(f"{key}: 1.0 may mean one node or all nodes; write 1 or '100%'")
     if "weights" in _types(key) and value and not round(value, SHARE_DIGITS):
@@ -89,8 +89,11 @@ def _is_number(node):
 
 
 def _edges(graph):
-    """The edges of a graph of networkx. Nodes 0 to n - 1 keep their ids, also if they are texts.
-    Names and coordinates are numbered in their order."""
+    """The sorted edges of a networkx graph, as pairs of node ids.
+
+    Nodes labelled 0 to n - 1 keep their ids, even if the labels are strings. Other labels, such as
+    names or coordinates, are numbered in the graph's order.
+    """
     if graph.is_directed():
         raise ValueError(
             "edges: got a directed graph; allowed is an undirected one. "
@@ -109,7 +112,7 @@ def _edges(graph):
 
 
 def with_n(settings):
-    """The settings with the number of nodes of their graph of networkx, if they have one."""
+    """Adds `n` to the settings if their `edges` are a networkx graph."""
     graph = settings.get("edges")
     if not is_graph("edges", graph):
         return settings
@@ -120,7 +123,7 @@ def with_n(settings):
 
 
 def text(key, value):
-    """A value as it stands after `key=`."""
+    """Formats `value` as the text that follows `key=` in a scenario."""
     types = _types(key)
     is_path = isinstance(value, os.PathLike) or re.fullmatch(r".*\.py", str(value))
     if "program" in types and is_path:
@@ -151,7 +154,7 @@ def pairs(settings):
 
 
 def options(**counts):
-    """The options of the command for whole numbers that are not None."""
+    """Formats CLI options such as `--runs=100`, skipping counts that are None."""
     for name, count in counts.items():
         if count is not None and not (isinstance(count, Real) and count % 1 == 0):
             raise ValueError(f"{name}: got {count!r}; allowed is a whole number")
@@ -159,7 +162,7 @@ def options(**counts):
 
 
 def words(scenario, settings):
-    """The arguments of the command for a scenario, if there is one, and settings."""
+    """The CLI arguments for `scenario`, which may be None, followed by `settings`."""
     if hasattr(scenario, "scenario") and (scenario := scenario.scenario) is None:
         raise ValueError("this result has no run, because nothing was found")
     if isinstance(scenario, os.PathLike):

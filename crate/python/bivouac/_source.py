@@ -75,7 +75,7 @@ def _definition(function):
 
 
 def _is_altered(function):
-    """Whether a function has got attributes or another name."""
+    """Whether a function was given attributes or a different name after its definition."""
     return bool(vars(function)) or function.__name__ != function.__code__.co_name
 
 

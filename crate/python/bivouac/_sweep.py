@@ -1,4 +1,4 @@
-"""Many runs as a table, on this machine or with an executor."""
+"""`sweep`: many runs as a table, computed on this machine or with an executor."""
 
 import io
 import json
@@ -28,15 +28,18 @@ def sweep(
     progress=True,
     **settings,
 ) -> pandas.DataFrame:
-    """Runs a grid of scenarios with many seeds.
+    """Runs a grid of scenarios with `seeds` seeds each, and returns a DataFrame of the runs.
 
-    `vary` names keys and their values: {"n": range(4, 17), "loss": [0, 0.05]}. Keys that vary
-    together are a tuple: {("n", "t"): [(4, 1), (7, 2)]}. There is a row for each run.
+    `vary` maps keys to their values, as in {"n": range(4, 17), "loss": [0, 0.05]}, and every
+    combination is run. Keys that vary together form a tuple, as in {("n", "t"): [(4, 1), (7, 2)]}.
+    The table has one row per run, with the varied keys, the seed, the verdicts and the measures.
 
-    om, majority and neighbours have the column `duration_ms` only with duration=True. It is slower.
+    The algorithms om, majority and neighbours only have the column `duration_ms` with
+    duration=True, which is slower.
 
-    Without an `executor`, all cores of this machine work, or so many `threads`. An executor gets 64
-    or so many `tasks`, each for one core. Its workers need this package, but no shared files.
+    Without an `executor`, the sweep uses all cores of this machine, or `threads` of them. With an
+    executor, it is split into `tasks` single-core tasks, 64 by default. The executor's workers need
+    this package, but no shared files. Raises `BivouacError` if the settings are invalid.
     """
     if (tasks if executor is None else threads) is not None:
         raise TypeError("threads is allowed only without an executor, and tasks only with one")
@@ -51,7 +54,7 @@ def sweep(
         table = _sweep_with(executor, [*given, *grid], 64 if tasks is None else tasks, progress)
     columns = {key: values for axis in axes for key, values in axis.items()}
     for key, values in columns.items():
-        # Shares and paths are shown as they were given; as texts, if they have no common type.
+        # Show shares and paths as the caller gave them, or as strings if their types differ.
         plain = [
             it for it in values if not (is_list(it) or is_graph(key, it) or is_edge_map(key, it))
         ]
@@ -63,7 +66,7 @@ def sweep(
 
 
 def _axes(vary):
-    """For each axis, the values of each of its keys."""
+    """Converts `vary` to a list of axes, each a dict from its keys to their values."""
     if not isinstance(vary, Mapping):
         raise TypeError(f"vary: got a {type(vary).__name__}; allowed is a dict of keys and values")
     axes = []
@@ -79,7 +82,7 @@ def _axes(vary):
 
 
 def _with_n(axis):
-    """Graphs of networkx bring their numbers of nodes."""
+    """If the axis varies networkx graphs, makes `n` vary with their numbers of nodes."""
     graphs = axis.get("edges", [])
     if "n" in axis or not graphs or not all(is_graph("edges", graph) for graph in graphs):
         return axis
@@ -87,14 +90,14 @@ def _with_n(axis):
 
 
 def _vary(axis):
-    """The option of the command. In brackets, a value may have commas and hyphens."""
+    """Formats an axis as a `--vary` option. Brackets let a value contain commas and hyphens."""
     texts = [[f"[{text(key, it)}]" for it in row] for key, row in axis.items()]
     cells = ",".join("-".join(cell) for cell in zip(*texts, strict=True))
     return f"--vary={'-'.join(axis)}={cells}"
 
 
 def _shard(arguments, program, shard):
-    """The task of a worker. The text of a `program` replaces the file in the first argument."""
+    """Computes one shard on a worker. `program`, if given, replaces the first argument's file."""
     with tempfile.TemporaryDirectory() as folder:
         if program is not None:
             arguments = [Path(folder) / "program.py", *arguments[1:]]
@@ -123,7 +126,8 @@ def _sweep_with(executor, arguments, tasks, progress):
         for future in futures:
             future.cancel()
     table = _read_runs(b"".join(answer.output for answer in answers))
-    # Notes on the settings are those that all shards have. The others count the runs of one shard.
+    # Keep the notes that all shards share, which are about the settings. The others count the runs
+    # of a single shard.
     notes = [note for note in answers[0].notes if all(note in it.notes for it in answers)]
     for column, what in [("refused", "were refused"), ("error", "had an error")]:
         if column in table and table[column].any():

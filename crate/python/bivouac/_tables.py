@@ -1,4 +1,7 @@
-"""The events, the states and the history of a run as tables. Each column has one type, as Parquet needs."""
+"""Builds DataFrames of a run's events, states and client history.
+
+Each column has a single type, so that the tables can be saved as Parquet.
+"""
 
 import ast
 import io
@@ -13,7 +16,8 @@ def trace(scenario):
     """The events of a run."""
     ids = dict.fromkeys(["node", "peer", "message", "cause"], "Int64")
     texts = dict.fromkeys(["message_kind", "value", "fields"], "string")
-    # Messages often have fields with the names of the last columns, and the fields keep these names.
+    # Drop the CLI's columns after `fields`, so that message fields with the same names can keep
+    # them.
     events = _read(scenario, "csv", ids | texts).loc[:, :"fields"].copy()
     events["value"] = _column([value_of(name) for name in events.value])
     fields = [json.loads(text) for text in events.pop("fields").fillna("{}")]
@@ -21,7 +25,7 @@ def trace(scenario):
 
 
 def states(scenario):
-    """The states of a run. The command writes only the fields that change."""
+    """The node states of a run, rebuilt from the changed fields that the CLI writes."""
     changes = _read(scenario, "states", {"node": "Int64", "name": "string", "value": "string"})
     warn(f"the states end at {ms} ms" for ms in changes.ms[changes.kind == "truncated"])
     latest, rows = {}, {}
@@ -45,7 +49,7 @@ def history(commands):
 
 
 def value_of(name):
-    """The value with a name, which is a letter or a literal."""
+    """Converts the name of a value, a letter or a Python literal, to the value itself."""
     if not isinstance(name, str):
         return None
     try:
@@ -70,7 +74,7 @@ def _with_fields(table, rows, prefix):
 
 
 def _column(values):
-    """Numbers, or bools. Any other column has the texts of its values."""
+    """Builds a column of numbers or bools if possible, and otherwise of the values as strings."""
     column = pandas.Series(values, dtype=object).convert_dtypes()
     return column.astype("string") if column.dtype == object else column
 
