@@ -108,7 +108,7 @@ impl Origin {
 /// One concrete run that a search has chosen: its seed, inputs, Byzantine nodes and fault schedule.
 #[derive(Clone, Debug)]
 pub struct Case {
-    /// The seed of coins and jitter.
+    /// The run's random seed, which determines coin tosses and jitter.
     pub seed: u64,
     /// The input of each node; empty if the algorithm has none.
     pub inputs: Vec<Value>,
@@ -251,7 +251,8 @@ impl Checker {
         run < self.base.values.into() || self.planned_case(run).is_some()
     }
 
-    /// The run with this number, if its whole schedule is known before it begins.
+    /// The case for the run number `run` if that is a planned run, whose whole schedule is known
+    /// before it starts.
     fn planned_case(&self, run: u32) -> Option<Case> {
         if run < GIVEN_RUNS && !self.given.is_empty() {
             let byzantine = self.model.liars_of(&self.given);
@@ -371,8 +372,8 @@ fn may_be_slow(violation: &Violation, engine: &Engine) -> bool {
         && engine.faults().outcomes().any(|(entry, _)| is_early(entry))
 }
 
-/// A built-in algorithm has no deadline. Its run may end too soon after the last fault to show that
-/// it does not terminate, so such a run is no counterexample.
+/// Whether a built-in algorithm had enough time for `violation` to count. Such an algorithm has no
+/// deadline, so a run that ends soon after the last fault does not show that it never terminates.
 fn had_time(violation: &Violation, engine: &Engine) -> bool {
     matches!(violation.end, None | Some(RunEnd::Cycle { .. }))
         || engine.is_open()

@@ -47,7 +47,7 @@ const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
 /// The answer if there is no decision, or no smallest value.
 const NONE: &str = "none";
 
-/// How a question begins, unless it names a property or a measure.
+/// The words with which a question can begin, other than the name of a property or a measure.
 const SUBJECTS: &[&str] = &[
     "decision of",
     "rounds",
@@ -291,8 +291,9 @@ fn changed(registry: &'static Registry, scenario: &str, changes: &str) -> String
         .to_string()
 }
 
-/// A scenario ignores a key that it does not know, so a question that changes such a key would be
-/// answered for the unchanged run. `text` is the scenario with the `changes`.
+/// Rejects `changes` that set an unknown key. A scenario would ignore such a key, so the question
+/// would silently be answered for the unchanged run. `text` is the scenario with the changes
+/// applied.
 fn refuse_unknown_keys(
     registry: &'static Registry,
     text: &str,

@@ -15,7 +15,7 @@ pub(crate) const EXIT_INPUT: u8 = 2;
 /// The exit code if a run would have too many messages.
 pub(crate) const EXIT_COST: u8 = 3;
 
-/// Why a subcommand has no result.
+/// The errors with which a subcommand can fail.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum Error {
     /// An argument is wrong. The text says what is allowed.

@@ -224,8 +224,8 @@ pub(crate) fn check(preview: &Preview, label: &str) -> bool {
     !preview.notices.iter().any(is_error)
 }
 
-/// The notices about keys that only matter with faulty nodes, in a scenario that asks for none. The
-/// page needs no such notice: it shows who is faulty, and a click changes that.
+/// Notices about keys that only matter with faulty nodes, for a scenario that has none. The page
+/// needs no such notice, because it shows which nodes are faulty and a click changes that.
 fn without_faulty(preview: &Preview) -> Vec<Notice> {
     let Some(valid) = preview.valid.as_ref().filter(|_| preview.ok) else { return Vec::new() };
     let is_given = |key: &&str| valid.given.contains(key);

@@ -1,5 +1,6 @@
 //! `bivouac sweep`: runs a grid of scenarios on all cores, and writes a table of its cells or of
-//! its runs. A shard is a part of a table of runs: the shards in their order are the whole table.
+//! its runs. A table of runs can be computed in shards, whose outputs concatenate to the whole
+//! table.
 
 use crate::error::{EXIT_INPUT, Error, Result};
 use crate::input::{self, InputArguments};

@@ -136,7 +136,7 @@ impl<'a> TableWriter<'a> {
         }
     }
 
-    /// Whether any run was possible.
+    /// Whether at least one run was valid and small enough to execute.
     pub(crate) fn has_runs(&self) -> bool {
         self.cells.iter().any(|cell| cell.runs > 0)
     }

@@ -35,7 +35,8 @@ type Roots = (
     Extensions,
 );
 
-/// The extensions that algorithms add to the shared types. `EXTENDED` says where each one goes.
+/// The extensions that algorithms add to the shared types. `EXTENDED` declares which shared type
+/// each one extends.
 type Extensions = (
     (generals::GeneralsPreview, lottery::LotteryPreview, programs::ProgramPreview),
     (gossip::PaymentsExtension, programs::ProgramExtension),

@@ -523,10 +523,11 @@ impl Expression {
 }
 
 impl Program {
-    /// Reads a program.
+    /// Parses Python source code, and resolves its names.
     ///
     /// # Errors
-    /// The first thing that is wrong with it.
+    ///
+    /// The first syntax error, unsupported feature or unknown name.
     pub fn parse(text: &str) -> Result<Self, Error> {
         Self::parse_module(text, Module::MAIN).map_err(|error| *error)
     }
@@ -540,7 +541,7 @@ impl Program {
         &self.functions[0].variables
     }
 
-    /// Whether it defines a function of this name.
+    /// Whether the program defines a top-level function with this name.
     pub fn defines(&self, name: &str) -> bool {
         self.top_level(name).is_some() || self.assigned.iter().any(|known| **known == *name)
     }

@@ -46,8 +46,8 @@ struct Lexer<'a> {
     names: BTreeSet<Arc<str>>,
 }
 
-/// A program as Python reads it from a file: without a byte order mark, and with `\n` for every
-/// kind of line end.
+/// Normalises source code as Python does when it reads a file: removes a byte order mark, and
+/// converts all line ends to `\n`.
 pub fn source_text(file: &str) -> String {
     file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
 }

@@ -19,17 +19,18 @@ pub(crate) enum OptionalState {
     Clock,
     /// All fields of `me` at once.
     WholeNode,
-    /// `me.input` and `me.value`, if a handler other than `start` has not assigned them itself.
+    /// `me.input` and, in the next variant, `me.value`, unless a handler after `start` has assigned
+    /// it.
     Input,
     Value,
     /// The round and the phase of a message.
     Round,
     Phase,
-    /// Who was silent in a round.
+    /// Which neighbours were silent in a round, as `me.silent` reports.
     Silence,
     /// Object identity: which equal strings and tuples are the same object.
     Identity,
-    /// The order in which a set got its elements.
+    /// The order in which elements were added to a set.
     SetOrder,
     /// `node.sent` in a property.
     Sent,

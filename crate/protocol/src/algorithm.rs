@@ -90,7 +90,7 @@ pub struct AlgorithmStep {
     pub rounds: (Round, Round),
     /// The phase whose messages match, or 0 for every phase.
     pub phase: u8,
-    /// A key and the value that it must have for the step to exist.
+    /// An optional `(key, value)` pair. The step only applies to scenarios with that setting.
     pub only_with: Option<(&'static str, &'static str)>,
     /// If two steps happen at about the same time, the page shows the one with the greater weight.
     pub weight: u8,

@@ -6,8 +6,9 @@ use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 
-/// An assumption that several algorithms make. An algorithm declares further ones in an enum of its
-/// own, with the same attributes. The fields are the numbers that the page needs to describe one.
+/// An assumption that several algorithms make. A variant is reported if a run breaks it, and its
+/// fields are the numbers that the page needs to explain that. An algorithm declares further
+/// assumptions in its own enum, with the same attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "name", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedAssumption"))]

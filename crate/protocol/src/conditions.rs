@@ -7,7 +7,7 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Condition {
-    /// The inequality as the algorithm states it, such as `n>=3m+1`. The page selects its text by it.
+    /// The inequality as text, such as `n>=3m+1`. The page uses it to select the explanation.
     pub name: &'static str,
     /// The value of the left side in this scenario, such as `n`.
     #[cfg_attr(feature = "types", ts(type = "number"))]

@@ -143,8 +143,8 @@ pub trait Protocol: Sync {
         Vec::new()
     }
 
-    /// The notices about a valid scenario that follow from the rules of this algorithm. The preview
-    /// shows them after those that follow from the table of parameters.
+    /// Algorithm-specific warnings about a valid scenario, such as an attack that cannot work. The
+    /// preview shows them after the general notices.
     fn notices(&self, _scenario: &Scenario) -> Vec<Notice> {
         Vec::new()
     }
@@ -155,7 +155,8 @@ pub trait Protocol: Sync {
         Vec::new()
     }
 
-    /// The value of `key` as text, if its default follows from other keys.
+    /// The default of the protocol's parameter `key` as text, if it is computed from other keys.
+    /// For example, `m` in OM(m) depends on the number of traitors.
     fn derived(&self, _scenario: &Scenario, _key: &str) -> Option<String> {
         None
     }
@@ -177,8 +178,9 @@ pub trait Protocol: Sync {
         None
     }
 
-    /// The result of a run, computed without an engine. It is faster, and equals the engine's
-    /// result except that it has no duration. `None` if the scenario needs the engine.
+    /// Computes the result of a run without the engine, as a shortcut for sweeps. It must equal the
+    /// engine's result, except that it has no duration. Return `None` if the scenario needs the
+    /// engine.
     fn evaluate(&self, _scenario: &Scenario) -> Option<RunResult> {
         None
     }

@@ -18,7 +18,7 @@ use std::fmt;
 /// The name of a property. A property written in Python is named after its function.
 pub type Name = Cow<'static, str>;
 
-/// What is known about a property.
+/// The verdict on a property at some point of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -44,7 +44,7 @@ impl Verdict {
     }
 }
 
-/// When a property must hold.
+/// Whether a property is a safety or a liveness property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -55,7 +55,7 @@ pub enum PropertyKind {
     Eventually,
 }
 
-/// A property without its predicate.
+/// The name, kind and definition of a property, without the predicate that evaluates it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PropertyInfo {
@@ -68,7 +68,7 @@ pub struct PropertyInfo {
     pub definition: &'static str,
 }
 
-/// What a predicate says about one state.
+/// The result of evaluating a property's predicate on one state.
 pub enum Finding {
     /// The property holds.
     Held,

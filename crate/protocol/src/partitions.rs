@@ -8,7 +8,8 @@ use bivouac_sim::trace::{EventKind, NONE};
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
 
-/// The group of all nodes while there is no partition. A node without a row is in it.
+/// The group to which all nodes belong while there is no partition. A node that has no row yet is
+/// in this group.
 const UNDIVIDED: u32 = 0;
 
 struct Row {

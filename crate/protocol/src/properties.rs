@@ -8,7 +8,8 @@ use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Value};
 
-/// How a node has failed so far.
+/// The fault status of a node at some point of a run, which determines what properties demand of
+/// it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultStatus {
     /// The node has not failed.

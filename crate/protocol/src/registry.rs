@@ -8,9 +8,10 @@ use bivouac_scenario::python::Python;
 use bivouac_sim::trace::EventKind;
 use std::fmt;
 
-/// A list of protocols. Parsing takes it, and each [`Scenario`](crate::Scenario) keeps a reference to it.
+/// The list of protocols that scenarios may name. Parsing a scenario requires a registry, and each
+/// [`Scenario`](crate::Scenario) keeps a reference to it.
 ///
-/// It leaks its lists of names, so make it once and keep it in a `static`.
+/// A registry leaks its lists of names, so create it once and keep it in a `static`.
 pub struct Registry {
     /// Every protocol, in the order in which they are offered to the user.
     pub protocols: Vec<&'static dyn Protocol>,

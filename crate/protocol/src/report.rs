@@ -130,7 +130,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
         let missed = schedule.iter().filter(|entry| entry.missed.is_some());
         measures.insert(MISSED_ENTRIES.name.into(), missed.count() as u64);
     }
-    // What was measured before a program failed says nothing about the algorithm.
+    // If the program failed, discard the measures, which would say nothing about the algorithm.
     if judgement.error.take_if(|error| error.reason == ViolationReason::Error).is_some() {
         measures.clear();
     }

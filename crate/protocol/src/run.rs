@@ -168,8 +168,8 @@ pub trait TracedRun {
     fn value_names(&self, scenario: &Scenario) -> Vec<ValueName> {
         scenario.value_names()
     }
-    /// The columns that the protocol adds to the encoded trace. They state what follows from its
-    /// rules, such as the votes that a node has counted. The digest does not cover them.
+    /// Extra columns that the protocol adds to the encoded trace. They hold facts that follow from
+    /// the algorithm's rules, such as the votes that a node counted, and do not affect the digest.
     fn columns(&self, _scenario: &Scenario) -> Vec<NamedColumn<'static>> {
         Vec::new()
     }

@@ -132,8 +132,9 @@ impl Reading {
 }
 
 impl Scenario {
-    /// Reads a text. Never panics and never allocates more than a small multiple of its length. If
-    /// a chat program or a mail filter has damaged a link, it is repaired, with a notice.
+    /// Parses a scenario's text leniently, returning the valid part together with any errors. A
+    /// link that a chat program or mail filter has damaged is repaired, with a notice. This never
+    /// panics, and allocates at most a small multiple of the text's length.
     pub fn read(registry: &'static Registry, text: &str, source: Source) -> Reading {
         let text = text.trim_ascii();
         let reading = Self::read_as_it_is(registry, text, source);

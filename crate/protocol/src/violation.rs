@@ -58,7 +58,8 @@ pub enum ViolationReason {
     Abort,
     /// Node `first` elected `one`, which is not an input or is less than the input `other`.
     NotLargest,
-    /// The correct nodes hold `one`, but `other` was more common among them at the start.
+    /// The correct nodes ended with the value `one`, although `other` was more common among their
+    /// inputs.
     NotMostCommon,
     /// The listed nodes have not decided.
     Undecided,
@@ -108,7 +109,7 @@ pub enum RunEnd {
         /// The length of the cycle in rounds, which is 1 for a fixed point.
         period: Round,
     },
-    /// The last round is over.
+    /// The last round that the scenario allows is over.
     Rounds {
         /// The number of rounds.
         rounds: Round,
@@ -122,7 +123,8 @@ pub enum RunEnd {
         /// never terminate.
         chance: bool,
     },
-    /// The algorithm stops by its own rule.
+    /// The run ended by the algorithm's own stopping rule, for example when an observer saw
+    /// agreement.
     Stop,
 }
 

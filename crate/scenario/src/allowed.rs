@@ -123,7 +123,7 @@ pub enum Allowed {
     First,
     /// The key may appear only once.
     Once,
-    /// One of two keys, but not both.
+    /// Two keys conflict, so only one of them may be set.
     Either {
         /// The key that is rejected.
         one: &'static str,
@@ -201,7 +201,7 @@ pub enum Allowed {
     Nothing,
     /// Functions that are properties, or that are called.
     Properties,
-    /// Valid TOML.
+    /// A syntactically valid TOML file.
     Toml {
         /// The TOML parser's error message, in English.
         problem: String,

@@ -154,8 +154,8 @@ pub enum Notice {
         /// The key that takes precedence.
         by: &'static str,
     },
-    /// The settings keep the attack of the faulty nodes from working. This notice names no key,
-    /// because it follows from several settings and none of them is wrong.
+    /// The settings make it impossible for the faulty nodes' attack to work. This notice names no
+    /// key, because it results from several settings, none of which is wrong by itself.
     AttackObstacle {
         /// The reason, which selects the explanation: `no_power`, `no_honest_power`, `merchant`,
         /// `one_miner` or `late_fork`.

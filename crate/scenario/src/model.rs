@@ -22,7 +22,7 @@ pub(crate) const PARAMS: &[Param] = &[
 ];
 
 crate::choice! {
-    /// How nodes fail.
+    /// The values of the key `faults`: how faulty nodes may fail.
     FaultKind {
         /// Faulty nodes crash and never come back.
         Crash = "crash",
@@ -66,7 +66,7 @@ crate::choice! {
 /// A fault model: the limits within which the checker may choose faults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Model {
-    /// How nodes fail.
+    /// How faulty nodes may fail: by crashing, by crashing and restarting, or by lying.
     pub faults: FaultKind,
     /// The maximum number of faulty nodes.
     pub t: u32,
@@ -103,8 +103,8 @@ impl Model {
         liars.into_iter().collect()
     }
 
-    /// Whether a checker may choose these Byzantine nodes and this schedule. A schedule is finite,
-    /// so the network stabilises after it.
+    /// Whether this model allows the checker to choose these `byzantine` nodes and this `schedule`.
+    /// A schedule is finite, so the network counts as stable after its last entry.
     pub fn allows(&self, byzantine: &[NodeId], schedule: &[ScheduleEntry]) -> bool {
         let lies = |node: NodeId| byzantine.contains(&node);
         let may_crash = |node| self.faults != FaultKind::Byzantine || lies(node);

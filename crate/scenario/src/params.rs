@@ -74,13 +74,13 @@ pub enum Role {
     Size,
     /// Which nodes are faulty, and what they do.
     Faulty,
-    /// What the algorithm does, and when it ends.
+    /// Settings of the algorithm itself, including when a run ends.
     Algorithm,
     /// The topology: which nodes are linked.
     Graph,
-    /// How long messages take.
+    /// Settings of the network's timing, such as the message delay.
     Network,
-    /// The fault model and the problem.
+    /// The fault model for the checker, and the problem that a program must solve.
     Model,
     /// Faults other than those of the faulty nodes, such as message loss. The checker chooses these
     /// itself.
@@ -89,7 +89,7 @@ pub enum Role {
     Seed,
     /// Display settings, such as the title, which do not affect the run.
     Label,
-    /// A program or an assignment.
+    /// Source code: a Python program, its properties, or an assignment.
     Code,
 }
 
@@ -270,7 +270,8 @@ impl ParamTable {
         self.params.iter().find(|param| param.key == key).map(|param| param.role)
     }
 
-    /// The suggested algorithms that have a key; `None` if none has it.
+    /// The names of the algorithms that have the parameter `key`, for an error message. Only those
+    /// in `suggested` are listed, and the result is `None` if there are none.
     pub(crate) fn algorithms_for(&self, key: &str) -> Option<Vec<&'static str>> {
         let same = self.params.iter().filter(|param| param.key == key);
         let mut algorithms: Vec<&str> = same.flat_map(|param| param.algorithms).copied().collect();

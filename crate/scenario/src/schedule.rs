@@ -18,7 +18,7 @@ const ENTRIES_MAX: usize = 20_000;
 /// The maximum number of characters between the parentheses of an entry.
 pub const PAYLOAD_MAX: usize = 4_096;
 
-/// Each verb with examples of its entries.
+/// Each verb of the schedule, with example entries that error messages show.
 const FORMS: [(&str, &str); 14] = [
     ("crash", "crash-2-at-5ms, crash-0-to-1-msg-1-reaching-2"),
     ("restart", "restart-2-at-9ms"),
@@ -55,7 +55,7 @@ pub struct Limits<'a> {
     pub nodes: u32,
     /// How many nodes can crash or be cut off: `n`, or `nodes` if clients can, too.
     pub fallible: u32,
-    /// How many values there are.
+    /// The number of different values in the scenario.
     pub values: u8,
 }
 

@@ -7,7 +7,7 @@ use crate::error::{InputError, SCENARIO};
 use crate::pairs::{key_and_value, pieces};
 use std::fmt::Write;
 
-/// Where a text comes from.
+/// Where a scenario's text comes from, which determines whether it must state its version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
     /// The fragment of a share link. It must begin with its version.

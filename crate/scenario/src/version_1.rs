@@ -154,7 +154,7 @@ impl<'a> Old<'a> {
         self.number("n").map_or(1, |n| n.clamp(1, crate::params::NODES_MAX) as u32)
     }
 
-    /// Removes a key, and returns its value or its old default.
+    /// Removes `key` and returns its value, or the version 1 `default` if the key is missing.
     fn take(&mut self, key: &str, default: &str) -> String {
         let index = self.pairs.iter().position(|pair| pair.0 == key);
         index.map_or_else(|| default.into(), |index| self.pairs.remove(index).1)

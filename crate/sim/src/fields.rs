@@ -32,8 +32,8 @@ impl MessageKind {
 pub struct Fields {
     /// Each name with its value as JSON.
     pub named: Vec<(Cow<'static, str>, String)>,
-    /// The work that it took to describe the fields: their bytes, plus any steps that a protocol
-    /// adds. A trace stops recording fields when their total cost exceeds a limit.
+    /// The work of producing the fields: their size in bytes, plus any interpreter steps that the
+    /// protocol adds. A trace stops recording fields when their total cost exceeds a limit.
     pub cost: usize,
 }
 

@@ -100,7 +100,8 @@ impl Network {
         self.inboxes.as_mut().map_or(now, |it| it.enqueue(now, to, meta, counters(key, to)))
     }
 
-    /// Whether a receiver rejects a message whose value is `says`.
+    /// Whether a validating receiver rejects the message with `meta` and the value `says`, because
+    /// it is invalid or tampered with.
     pub fn rejects(&self, meta: &MessageMeta, says: Value) -> bool {
         self.inboxes.as_ref().is_some_and(|inboxes| inboxes.rejects(meta, says))
     }

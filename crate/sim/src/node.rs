@@ -14,7 +14,7 @@ use slab::Slab;
 use std::any::Any;
 use std::rc::Rc;
 
-/// A message. The adversary sees its key and its value, and may change the value.
+/// A message of a protocol. The adversary can see its key and value, and may change the value.
 pub trait Message: Clone {
     /// The key that identifies this message. It must be unique among the messages from one sender
     /// to one receiver.
@@ -135,10 +135,10 @@ pub trait Node {
         None
     }
 
-    /// A twin (Bano et al. 2021): a copy of this node before its start, which believes that its id
-    /// is `role` and its input `input`. Running it must not affect other nodes. `None` if the
-    /// protocol needs no twins, because changing the values of messages already gives every
-    /// possible lie.
+    /// Creates a twin (Bano et al. 2021): a fresh copy of this node that believes its id is `role`
+    /// and its input is `input`. The checker runs twins to generate plausible lies, so running one
+    /// must not affect other nodes. Return `None` if the protocol needs no twins, because changing
+    /// the values of messages already covers every possible lie.
     fn twin(&self, _role: NodeId, _input: Value) -> Option<Self>
     where
         Self: Sized,
@@ -321,7 +321,7 @@ impl<M> Context<M> {
         }
     }
 
-    /// Sends a message.
+    /// Sends `message` to the node `to`. A message to the node itself arrives at once.
     pub fn send(&mut self, to: NodeId, message: M) {
         let slot = self.messages.insert(message) as u32;
         self.effects.push(Effect::Send(to, slot));

@@ -44,7 +44,8 @@ pub const NO_VALUE: u8 = u8::MAX;
 /// A message that is delivered has three events: send, depart and arrive.
 const EVENTS_PER_MESSAGE: usize = 3;
 
-/// How much of a run is kept.
+/// How much of a run the trace keeps. The less it keeps, the faster the run and the less memory it
+/// needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
     /// Every event and every message, with the fields of messages and the states of nodes.
@@ -138,8 +139,8 @@ impl Trace {
         self
     }
 
-    /// Reserves memory for `messages` messages. Without that, a table that doubles its size would
-    /// for a moment need three times as much.
+    /// Reserves memory for `messages` messages in advance, because growing a large table briefly
+    /// needs both the old and the new allocation.
     #[must_use]
     pub fn with_capacity(mut self, messages: usize) -> Self {
         if self.keeps_all() {

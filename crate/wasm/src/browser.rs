@@ -5,8 +5,9 @@ use bivouac::scenario::unicode;
 use js_sys::{JsString, RegExp};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Runs when the module is initialised. After that a panic throws its message, so that an error
-/// report can contain it. The instance cannot be used after a panic.
+/// Runs when the WebAssembly module is initialised. From then on, a panic throws its message as a
+/// JavaScript exception, so that an error report can include it. The instance cannot be used after
+/// a panic.
 #[wasm_bindgen(start)]
 pub fn start() {
     std::panic::set_hook(Box::new(|panic| wasm_bindgen::throw_str(&panic.to_string())));

@@ -1,5 +1,5 @@
-//! When OM(m) is guaranteed to work (Lamport, Shostak, Pease 1982, Theorem 1), and which of its
-//! assumptions a run has broken.
+//! The conditions under which OM(m) is guaranteed to work (Lamport, Shostak, Pease 1982, Theorem
+//! 1), and the check of which assumptions a run has broken.
 
 use super::params::{OmConfig, Rule};
 use bivouac_protocol::Scenario;

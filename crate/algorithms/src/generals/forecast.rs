@@ -180,8 +180,8 @@ fn arrangements(from: u128, m: u32) -> Option<u128> {
     Some(sum)
 }
 
-/// The forecast for one general if all traitors send `lie`. A report says the order if its relays
-/// are all loyal, and else the lie.
+/// Predicts the reports and decisions of one general if all traitors send `lie`. A report carries
+/// the true order if all its relays are loyal, and otherwise the lie.
 fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<GeneralForecast> {
     if node == COMMANDER {
         return Some(GeneralForecast { attack: 0, retreat: 0, flat: None, recursive: None });

@@ -86,7 +86,7 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
     }
 }
 
-/// The value of all loyal lieutenants that decided, if it is the same one.
+/// The common decision of the loyal lieutenants that have decided, or `None` if they disagree.
 fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
     let mut values = scenario.correct_nodes().filter_map(|node| decisions[node as usize]);
     let first = values.next()?;

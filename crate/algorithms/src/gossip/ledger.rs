@@ -20,10 +20,11 @@ pub const GENESIS: BlockId = SubjectId::MAX - 1;
 /// The number of low bits in a payment or block id that hold the serial number.
 const NTH_BITS: u32 = 16;
 
-/// The most payments that one client, or blocks that one node, can make.
+/// The largest serial number, and so the most payments per client or blocks per miner.
 pub(crate) const NTH_MAX: u32 = (1 << NTH_BITS) - 1;
 
-/// The version of a payment that a cheating client sends to the first half of its neighbours.
+/// The first version of a payment. An honest client sends only this one, and a cheating client
+/// sends it to half of its neighbours.
 pub(crate) const A: Value = Value(0);
 /// The version of a payment that a cheating client records, and sends to its other neighbours.
 pub(crate) const B: Value = Value(1);

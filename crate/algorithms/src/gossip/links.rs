@@ -35,7 +35,7 @@ impl Links {
         !self.given
     }
 
-    /// Makes a link, unless there is one, and says whether it is new.
+    /// Adds a link to `neighbour` unless there is one already. Returns whether it was added.
     pub(crate) fn add(&mut self, neighbour: NodeId, now: Tick) -> bool {
         let Err(index) = self.index(neighbour) else { return false };
         if !self.given {
@@ -45,7 +45,7 @@ impl Links {
         !self.given
     }
 
-    /// Removes a link, and says whether there was one.
+    /// Removes the link to `neighbour`. Returns whether there was one.
     pub(crate) fn remove(&mut self, neighbour: NodeId) -> bool {
         let Ok(index) = self.index(neighbour) else { return false };
         self.last_message.remove(index);

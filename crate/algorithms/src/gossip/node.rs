@@ -27,7 +27,7 @@ const PAY: Timer = 3;
 pub(crate) const WIN: Timer = 4;
 const ROUND: Timer = 5;
 
-/// The part of a node that makes and keeps blocks. Gossip only carries them.
+/// The mining part of a node, which makes and stores blocks. The gossip node only transports them.
 pub(crate) trait BlockProducer: Any {
     /// Called once when the run begins.
     fn start(&mut self, cx: &mut Context<GossipMessage>);
@@ -247,7 +247,7 @@ impl GossipNode {
         cx.wake_in(PING_EVERY, PING);
     }
 
-    /// Makes a link, and says whether it is new.
+    /// Adds a link to `neighbour` and records that in the trace. Returns whether the link is new.
     fn link(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) -> bool {
         let is_new = self.links.add(neighbour, cx.now);
         if is_new {

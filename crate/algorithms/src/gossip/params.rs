@@ -47,9 +47,9 @@ pub(crate) struct GossipConfig {
     /// Whether nodes keep pinging a neighbour whose link they have dropped, and link to it again.
     /// Miners do this. In p2psimpy's gossip, a dropped link is lost for good.
     pub restores_links: bool,
-    /// What receivers check.
+    /// Whether receivers reject invalid messages, and whether validation takes time.
     pub validation: Validation,
-    /// What the client does.
+    /// The behaviour of the client that makes the payments.
     pub client: ClientConfig,
     /// Whether the run ends as soon as all correct nodes have all payments.
     pub ends_when_delivered: bool,

@@ -1,5 +1,5 @@
-//! The properties of gossip. Each is judged for each payment, and holds for the run if it holds for
-//! all.
+//! The properties of gossip. Each property is evaluated separately for every payment, and holds for
+//! the run if it holds for all payments.
 
 use super::ledger::{self, PaymentId};
 use bivouac_protocol::Scenario;

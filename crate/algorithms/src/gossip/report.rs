@@ -35,7 +35,8 @@ pub struct PaymentReport {
     pub inputs: Vec<Named>,
     /// The version that each node ends with: in gossip its first, in a lottery the confirmed one.
     pub decisions: Vec<Named>,
-    /// The verdicts on this payment, by name. A lottery has them only if its trace is kept.
+    /// The verdicts on this payment, by property name. A lottery only has them if the full trace is
+    /// kept.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, bivouac_protocol::monitor::Verdict>"))]
     pub verdict: Verdicts,
     /// The number of gossip rounds that the payment took to spread or, in a lottery, the height of
@@ -142,7 +143,7 @@ pub(crate) fn report_with(
     ProtocolReport { measures, extension, ..ProtocolReport::of_decisions(decisions, rounds) }
 }
 
-/// By node, the version of a payment that it received first.
+/// For each node, the version of payment `id` that the node received first, if any.
 fn first_versions(nodes: &[GossipNode], id: PaymentId) -> Vec<Option<Value>> {
     nodes.iter().map(|node| Some(node.store().get(id)?.payment.version)).collect()
 }

@@ -81,7 +81,7 @@ impl Store {
         last
     }
 
-    /// Notes that a payment exists.
+    /// Records that the payment `id` exists, so that `missing` can ask for it and for earlier ones.
     pub(crate) fn note_id(&mut self, id: PaymentId) {
         let highest = self.highest.entry(creator(id)).or_insert(0);
         *highest = (*highest).max(sequence_of(id));

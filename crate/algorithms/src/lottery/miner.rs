@@ -125,7 +125,8 @@ impl Miner {
         }
     }
 
-    /// Makes a block of the stored payments that its chain does not have yet, and adds it.
+    /// Mines a block with the stored payments that the chain does not contain yet, and adds it to
+    /// the miner's chain.
     pub(super) fn mine(&mut self, store: &Store, cx: &mut Context<GossipMessage>) -> Rc<Block> {
         let parent = self.tip();
         let is_open = |payment: &Payment| !self.chain.has_up_to(parent, payment);
@@ -206,8 +207,8 @@ impl Miner {
         self.record_tip(cx.now);
     }
 
-    /// Adds the blocks that the miner has asked for, the newest first. If it changes to another
-    /// chain, it passes the last block on, because its neighbours may have missed the same blocks.
+    /// Adds the `blocks` that the miner requested, which come newest first. If the head changes,
+    /// the miner forwards the new head, because its neighbours may have missed the same blocks.
     fn catch_up(
         &mut self,
         node: &mut GossipNode,

@@ -108,8 +108,8 @@ fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<H
     ]
 }
 
-/// Each correct node has the confirmed blocks of the longest chain. The newest block never counts,
-/// because it may be on its way when the run ends.
+/// Checks that every correct node has the confirmed blocks of the longest chain. The newest block
+/// never counts, because it may still be in transit when the run ends.
 fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> Finding {
     let heads = nodes.distinct();
     let heads = || heads.iter().map(|&(node, head)| (node, head.map(|it| it.block)));

@@ -12,7 +12,8 @@ use bivouac_sim::node::Context;
 use bivouac_sim::rng::below;
 
 impl Miner {
-    /// Whether `block` ties with the head of the miner's chain, and replaces it.
+    /// Whether the miner switches to `block`, an attacker's block at the same height as its own
+    /// head. An honest miner does so with probability `gamma`.
     pub(super) fn wins_tie(&self, block: &Block, cx: &Context<GossipMessage>) -> bool {
         let config = &self.lottery.config;
         let chance = || cx.draw(LOTTERY_DRAWS, &[u64::from(self.me), u64::from(block.id), 1]);

@@ -58,7 +58,8 @@ const DRAWS_MAX: u64 = 4_000_000;
 /// A miner's current lottery ticket: when it wins next, and on which block.
 #[derive(Debug)]
 pub(super) struct Ticket {
-    /// The head of the miner's chain when it drew. With `draw=normal` it builds on that block.
+    /// The head of the miner's chain at the time of the draw. With `draw=normal`, the miner builds
+    /// on that block.
     pub(super) parent: BlockId,
     /// How many times the miner has drawn.
     pub(super) drawn: u64,

@@ -213,7 +213,7 @@ impl VoteEvaluation {
         self.held.iter().copied().map(Some).collect()
     }
 
-    /// Computes the next round, and says whether the vote is over.
+    /// Computes the next round. Returns `true` when the vote is over.
     pub(super) fn next_round(&mut self) -> bool {
         let is_over = self.take_turns();
         if let Some(trace) = &mut self.trace {
@@ -289,7 +289,7 @@ impl VoteEvaluation {
         honest.map(|&node| self.links.of(node).len() as u64).sum()
     }
 
-    /// Lets the observer look at the values, and says whether it ends the vote.
+    /// Shows the current values to the observer. Returns whether the observer ends the vote.
     fn observe(&mut self) -> bool {
         let look = self.observer.look(&self.held, self.correct_decided);
         if let Some((value, _)) = look.unanimous {

@@ -50,11 +50,11 @@ pub struct VotingConfig {
 choice! {
     /// The values of the key `rule`: how many votes a value needs for a node to adopt it.
     VoteRule {
-        /// More than half of the votes.
+        /// A value needs more than half of the votes.
         Strict = "strict",
-        /// More than any other value.
+        /// A value needs more votes than any other value.
         Plurality = "plurality",
-        /// At least two thirds of the votes.
+        /// A value needs at least two thirds of the votes.
         TwoThirds = "two_thirds",
     }
 }
@@ -64,7 +64,7 @@ choice! {
     Update {
         /// One after another: later nodes see the new values of the earlier ones.
         InPlace = "in_place",
-        /// All at the same time.
+        /// All nodes vote at the same time, on the values of the previous round.
         Sync = "sync",
     }
 }

@@ -6,7 +6,7 @@ use bivouac_sim::Value;
 use bivouac_sim::rng::below;
 
 choice! {
-    /// The values of the key `tie`.
+    /// The values of the key `tie`: which value a node adopts if several have the most votes.
     Tie {
         /// Among the tied values, the value whose sender has the lowest id.
         First = "first",

@@ -169,9 +169,9 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
     }
 }
 
-/// The rounds as the observer counts them; a voter that has restarted counts fewer. A round ends one
-/// tick before the observer looks, because the next one begins in the tick of the look. The last
-/// round ends with the run.
+/// The time span of each round, as the observer counts rounds (a voter that has restarted counts
+/// fewer). A round ends one tick before the observer looks, because the next round begins at that
+/// tick. The last round ends with the run.
 pub(super) fn round_spans(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
     let Observer { first, every, .. } = observer(scenario);
     let looks = (0..).map(|past| first + past * every).take_while(|&look| look < trace.ticks());

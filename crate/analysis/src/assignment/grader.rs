@@ -151,7 +151,7 @@ impl Grader {
         is_over
     }
 
-    /// The grade, once [`Self::advance`] says that it is known.
+    /// The grade of the case. Call this after [`Self::advance`] has returned `true`.
     pub fn grade(&mut self) -> Grade {
         let unjudged = self.job.as_ref().map_or(0, Job::unjudged);
         let tried =

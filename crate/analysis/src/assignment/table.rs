@@ -1,4 +1,5 @@
-//! Reads values from tables of TOML. Each error has its line, and says what is allowed.
+//! Reads typed values from TOML tables. Each error has a line number and says what would be
+//! allowed.
 
 use super::{AssignmentError, Result};
 use bivouac_scenario::{Allowed, InputError, ParamType, Reason, escape};

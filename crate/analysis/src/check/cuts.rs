@@ -66,7 +66,8 @@ pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
         if has_log_client {
             schedule.extend(requests(n, [start, end - length / 4]));
         }
-        // The first client reaches only the near side, and the others do not reach it.
+        // Let the first client reach only the nodes in `near`, and the other clients only the
+        // remaining nodes.
         let rest: Vec<NodeId> = (0..n).filter(|node| !near.contains(node)).collect();
         let clients: Vec<NodeId> = (n..n + checker.clients()).collect();
         if let [first, others @ ..] = &clients[..] {
@@ -101,7 +102,8 @@ fn links_between(some: &[NodeId], others: &[NodeId]) -> Vec<(NodeId, NodeId)> {
     some.iter().flat_map(both).collect()
 }
 
-/// A request at each node at each of these ticks. Neighbouring nodes get different commands.
+/// Schedules a log request at every node at each of the `ticks`. Nodes with adjacent ids get
+/// different commands.
 fn requests(n: u32, ticks: [Tick; 2]) -> impl Iterator<Item = ScheduleEntry> {
     ticks.into_iter().enumerate().flat_map(move |(shift, tick)| {
         let commands = LOG_COMMANDS.iter().cycle().skip(shift);

@@ -46,7 +46,8 @@ enum Stage {
     Random(usize),
     Exhaustive,
     Shrinking {
-        /// The exhaustive search may need other settings for its counterexample than the job has.
+        /// The checker for the counterexample. If the exhaustive search found it, this may have
+        /// other settings than the job's checker.
         checker: Box<Checker>,
         shrinker: Box<Shrinker>,
         /// The work of `checker` before the shrinking.

@@ -35,7 +35,8 @@ pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
     let usual = checker.scale.usual.min(UNIT_MAX);
     let stable = STABILISATION * usual;
     let mut schedule = blackout(checker, stable);
-    // Without an earlier fault, a run ends at its deadline.
+    // If there is no blackout, crash before the deadline, because a run without earlier faults ends
+    // there.
     let deadline = checker.program()?.deadline?;
     let late =
         if schedule.is_empty() { stable.min(deadline) - 1 } else { stable + SETTLING * usual };
@@ -59,8 +60,9 @@ fn blackout(checker: &Checker, stable: Tick) -> Vec<ScheduleEntry> {
     outage(checker, links.filter(|(from, to)| from != to), 0..stable).unwrap_or_default()
 }
 
-/// No message that is sent on these links during `period` arrives before its end. Reliable channels
-/// only delay. `None` if the model allows neither losses nor delays.
+/// The entries that keep every message sent on `links` during `period` from arriving before the
+/// period ends. Messages are dropped on lossy channels, and otherwise delayed. Returns `None` if
+/// the model allows neither.
 pub(super) fn outage(
     checker: &Checker,
     links: impl IntoIterator<Item = (NodeId, NodeId)>,

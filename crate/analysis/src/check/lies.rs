@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 /// The maximum number of a run's messages that liars remember for replaying.
 const SEEN_MAX: usize = 32;
-/// The fields of its own message that a liar does not change when it sends it inside another one.
+/// The fields that a liar never changes when it nests one of its own messages inside another.
 const FIXED: [&str; 4] = ["sender", "signers", "round", "phase"];
 
 // The following tables hold "strengths": probabilities in per cent, of which each period of a run
@@ -122,7 +122,8 @@ enum Proof {
     Own,
 }
 
-/// For how long a receiver gets only the messages of a node, or only those of its twin.
+/// For how long each receiver hears only a Byzantine node or only that node's twin: for a whole
+/// period, or for one round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Split {
     Period,
@@ -160,7 +161,7 @@ impl Strengths {
     }
 }
 
-/// The Byzantine nodes of a run.
+/// Generates the lies of all Byzantine nodes in one period of a run.
 #[derive(Clone, Debug)]
 pub(super) struct Liars {
     random: Random,
@@ -404,8 +405,9 @@ impl Liars {
         })
     }
 
-    /// A liar that gets `message` sends it back in its own name. So each honest node has the liars' votes
-    /// for whatever it wants.
+    /// If echoing is enabled and `message` goes to a liar, returns the entry by which the liar
+    /// sends it back in its own name. Each honest node thus gets the liars' votes for whatever it
+    /// proposes.
     fn echo(&self, message: &Outgoing) -> Option<ScheduleEntry> {
         let MessageId { from: honest, to: liar, .. } = message.id;
         if !self.echoes || !self.nodes.contains(&liar) {

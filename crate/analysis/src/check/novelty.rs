@@ -96,8 +96,9 @@ impl Sightings {
         self.gauges.insert(node, gauges);
     }
 
-    /// The kind of a change: which gauge has moved in which direction, and how it now compares with
-    /// those of other nodes. `None` if it is new, or has the same level in `before`.
+    /// Classifies a change of `gauge`: which variable moved in which direction, and how it now
+    /// compares with the same variable at other nodes. Returns `None` if the gauge is new or
+    /// unchanged from `before`.
     fn change(&self, before: &[Gauge], gauge: &Gauge) -> Option<[u64; 5]> {
         let lead = |others: &[Gauge]| {
             let other = others.iter().find(|other| other.path == gauge.path)?;

@@ -420,7 +420,8 @@ impl Period {
         });
     }
 
-    /// Takes over from the period before it, when the run reaches its start.
+    /// Carries over the liars' memory, and possibly the partition, from the period `before` when
+    /// this period starts.
     pub(super) fn inherit(&mut self, before: Self) {
         if self.keeps_partition && before.partition.until > self.start {
             self.partition = Partition { until: self.stable, ..before.partition };
@@ -467,7 +468,7 @@ impl Period {
         }
     }
 
-    /// The delay of `message` in ticks; `None` if it is lost.
+    /// Draws the fate of `message`: its extra delay in ticks, or `None` if it is lost.
     pub(super) fn fate(&mut self, message: &Outgoing) -> Option<Tick> {
         let delay = self.delay(message);
         let is_lost = delay > 0 && self.random.chance(self.strengths.loss);

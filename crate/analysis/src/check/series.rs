@@ -189,8 +189,8 @@ impl Series {
     }
 }
 
-/// For how many ticks the run with the number `run` goes on after its last fault, if it waits for
-/// nothing. `None` if it has its full length.
+/// For how many ticks the run numbered `run` continues after its last fault, once no node is
+/// waiting. Returns `None` if the run is not shortened.
 fn tail(checker: &Checker, run: u32) -> Option<Tick> {
     let mut random = Random::of_run(checker.base.seed, run, Stream::Length);
     if checker.is_fixed(run) || random.chance(FULL_LENGTH_PERCENT) {

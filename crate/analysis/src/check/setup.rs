@@ -252,9 +252,9 @@ impl Checker {
         Ok(())
     }
 
-    /// The time that a run without faults needs to fail, or with `stop=quiet` to come to rest. It is 0
-    /// if it does neither within `limit` ticks. A deadline ends a run soon after termination, so it
-    /// could hide what the same run shows without one.
+    /// The ticks that a run without faults or deadline needs to fail or, with `stop=quiet`, to come
+    /// to rest. Returns 0 if it does neither within `limit` ticks. The deadline must cover this
+    /// time, because a deadline ends a run soon after termination and could hide that failure.
     fn time_without_deadline(&self, limit: Tick) -> Result<Tick, Errors> {
         let mut settings = self.base.settings.clone();
         settings.forget("deadline");
@@ -303,7 +303,8 @@ impl Checker {
             terminates |= run.terminated().is_some();
             // One tick more lets the longest timer fire after termination, too.
             times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer() + 1));
-            // A run that uses up its steps takes seconds. The search will report the error.
+            // Stop measuring after an error, because a run that uses up its steps takes seconds.
+            // The search will report the error.
             if run.has_failed() && run.judge(&self.base).error.is_some() {
                 terminates = false;
                 break;

@@ -81,8 +81,9 @@ pub struct StoryStep {
     pub changes: Vec<String>,
     /// The lines of the program that make these changes.
     pub lines: Vec<u32>,
-    /// How the sentence ends: with `changes`, with a `line` or `lines` after them, with the message
-    /// being `ignored`, with the `model` of crashes, or with none of these.
+    /// Selects how the step's translation ends: `changes`, `line` or `lines` (changes with their
+    /// source lines), `ignored` (the message had no effect), `model` (a note on the crash model),
+    /// or empty.
     pub ending: &'static str,
 }
 

@@ -19,7 +19,7 @@ use std::sync::Arc;
 const ENTRIES_MAX: usize = 2_000;
 /// Replaces `ENTRIES_MAX` for slow algorithms, because shrinking takes several runs per entry.
 const SLOW_ENTRIES_MAX: usize = 100;
-/// The seed of a run is less than this, so that it is short in a link.
+/// The exclusive upper bound on the seed of a run, which keeps links to counterexamples short.
 const SEEDS: u64 = 1_000_000_000;
 
 /// The probability (%) that all inputs are equal. Most kinds of validity can only be violated then.

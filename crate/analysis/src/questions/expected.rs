@@ -20,7 +20,7 @@ pub(super) enum Answers {
     Words(Vec<String>),
     /// Integers from 0, with an optional maximum.
     Numbers(Option<u32>),
-    /// A program may decide whatever it computes.
+    /// Any answer is possible, because a Python program may decide whatever it computes.
     Any,
 }
 

@@ -14,12 +14,13 @@ pub struct Columns<'a> {
     registry: &'static Registry,
     keys: Vec<&'a str>,
     shares: Vec<String>,
-    /// Rounds and messages.
+    /// Which of the distributions `rounds` and `messages` are included.
     lengths: Vec<&'a str>,
     measures: BTreeSet<&'a str>,
-    /// The measures that the scenarios define, also if no row has them.
+    /// The measures that the scenarios define themselves, even if no row has a value for them.
     own_measures: Vec<&'a str>,
-    /// The measures that are values, each with every letter that it is in some run.
+    /// For measures that hold a value: each pair of measure name and letter that occurs in some
+    /// run.
     letters: BTreeSet<(&'a str, &'a str)>,
 }
 

@@ -36,7 +36,8 @@ pub struct RunSet {
     pub share: Option<Share>,
     /// The mean of the values that are numbers.
     pub mean: Option<f64>,
-    /// What theory expects of the statistic. For `percent` it is a share, not a percentage.
+    /// The value that a formula from the literature predicts, if one applies. For `percent` it is a
+    /// share, not a percentage.
     pub formula: Option<Formula>,
     /// The name of the first condition of the algorithm's theorem that the scenario does not meet.
     pub beyond: Option<&'static str>,

@@ -32,12 +32,12 @@ pub struct Row {
     pub messages: Summary,
     /// For each measure that is a quantity, its distribution over the runs that have it.
     pub measures: BTreeMap<String, Summary>,
-    /// For each measure that is a value, such as `winner`: in how many runs it is each letter.
+    /// For each measure that holds a value, such as `winner`: the number of runs for each letter.
     pub values: BTreeMap<&'static str, BTreeMap<&'static str, u64>>,
 }
 
-/// The runs in which a property has one verdict, as a share of those in which it is not vacuous,
-/// with its Wilson interval at 95 % (Wilson 1927).
+/// The share of runs in which a property has a given verdict, among those in which it is not
+/// vacuous, with a 95 % Wilson confidence interval (Wilson 1927).
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Share {

@@ -7,21 +7,26 @@ use crate::value::Value;
 /// Tuples are written as often as they occur, so their bytes may grow exponentially.
 const BYTES_MAX: usize = 1 << 20;
 
-/// What an encoding keeps apart, although few programs can observe it.
+/// The fine distinctions that a state's encoding can include. Few programs can observe them, and
+/// leaving them out makes more states equal.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Distinctions {
-    /// Which equal strings and tuples are the same object. Only `is` can tell.
+    /// Whether to encode which equal strings and tuples are the same object. Only `is` can observe
+    /// that.
     pub identity: bool,
-    /// The order in which a set got elements that it sorts; see [`Revealed::set_order`].
+    /// Whether to encode the insertion order of sets whose elements are sorted; see
+    /// [`Revealed::set_order`].
     pub set_order: bool,
 }
 
 /// Which of the [`Distinctions`] a program has observed.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Revealed {
-    /// Whether equal strings or tuples are the same object, by comparing them with `is`.
+    /// Whether the program has observed object identity, by comparing equal strings or tuples with
+    /// `is`.
     pub identity: bool,
-    /// The order of insertion of a set, by adding an element that cannot be sorted.
+    /// Whether the program has observed a set's insertion order, by adding an element that cannot
+    /// be sorted.
     pub set_order: bool,
 }
 

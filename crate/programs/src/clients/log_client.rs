@@ -38,8 +38,8 @@ pub(crate) struct LogClient {
     last: Tick,
 }
 
-/// The commands of a run. Their order and number differ between runs, so that no program can know
-/// its log beforehand.
+/// The commands that the log's client requests in this run. Their order and number depend on the
+/// seed, so that no program can know its log in advance.
 pub(crate) fn log_commands(scenario: &Scenario) -> Vec<&'static str> {
     let mut choice = Draws::new(scenario.seed, CLIENT_DRAWS, &[0]);
     let mut commands = LOG_COMMANDS.to_vec();

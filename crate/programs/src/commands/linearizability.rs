@@ -47,7 +47,8 @@ pub trait Specification {
 pub enum Linearizability {
     /// Some sequential order of the calls explains all results.
     Holds,
-    /// No order explains the results of the calls at these indices, whatever the others have done.
+    /// The history is not linearizable: no order explains the results of the calls at these
+    /// indices, whatever the other calls returned.
     Violated(Vec<usize>),
     /// The search has used up its steps or its memory.
     Unknown,

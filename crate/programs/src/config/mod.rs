@@ -34,7 +34,7 @@ pub struct ProgramConfig {
     pub text: String,
     /// The parsed program.
     pub(crate) program: Arc<Program>,
-    /// How many faulty nodes the program is told to tolerate.
+    /// The number of faulty nodes that the program is meant to tolerate, which it reads as `me.f`.
     pub f: u32,
     /// The maximum number of rounds.
     pub rounds: Round,
@@ -59,7 +59,7 @@ pub struct ProgramConfig {
     pub(crate) disks: BTreeMap<NodeId, Data>,
     /// The properties in Python, if there are any.
     pub(crate) properties: Option<Arc<PropertyModule>>,
-    /// The most steps of a run, in millions.
+    /// The limit on the interpreter steps of a run, in millions.
     pub(crate) steps_max: u32,
     /// Which handler calls are recorded for inspection. This does not affect the run.
     pub(crate) watched: Option<Watched>,
@@ -138,7 +138,8 @@ impl ProgramConfig {
         self.program.strings().into_iter()
     }
 
-    /// Whether the program has an attribute with the name of a field that holds its input.
+    /// Whether the program mentions an attribute `input` or `value`, and so may depend on its
+    /// input.
     pub fn mentions_input(&self) -> bool {
         self.program.attributes().iter().any(|name| name == "input" || name == "value")
     }

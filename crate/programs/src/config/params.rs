@@ -188,7 +188,8 @@ fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
     }
 }
 
-/// Whether the scenario says `channels=fifo`, or else the first line of `program`.
+/// Whether links are FIFO: `channels=fifo` is set by the scenario or, failing that, by the first
+/// line of `program`.
 fn is_fifo(reader: &mut ParamReader, program: &str) -> bool {
     let is_in_line = in_first_line(reader, program, "channels").as_deref() == Some(model::FIFO);
     if !reader.settings.has("channels") {

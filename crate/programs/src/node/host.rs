@@ -178,7 +178,7 @@ impl NodeRuntime {
         StepKey { round: self.round, phase: *phase, from: self.me }
     }
 
-    /// Sends a message, or keeps it for the next round.
+    /// Sends `message` to `to`, or holds it back until the end of the round if `holds_back` is set.
     pub(crate) fn send(
         &mut self,
         to: NodeId,
@@ -520,7 +520,7 @@ impl NodeHost<'_> {
 
     fn cancel(&mut self, name: &Data) -> Result<(), Problem> {
         let Some(timer) = self.find_timer(name)? else { return Ok(()) };
-        // The engine searches its queue, which has at most this many events.
+        // Charge for the engine's search of its queue, which holds at most this many events.
         let queued = self.shared.borrow().timers_set + self.cx.messages.len() as u64;
         self.budget().spend(queued / EVENTS_A_STEP)?;
         self.cx.cancel(timer as u32);

@@ -280,7 +280,8 @@ impl Node for ProgramNode {
         self.call_within_round("wake", Argument::Data(name), cx);
     }
 
-    /// After the last honest node has decided, programs are not told about later rounds.
+    /// Calls the program's `end_round`. Once all honest nodes have decided, later rounds are not
+    /// announced, unless the run continues after decisions.
     fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
         let mut progress = self.runtime.progress.borrow_mut();
         if progress.undecided.is_empty() && round > progress.ended && !progress.goes_on {

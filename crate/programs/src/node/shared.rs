@@ -63,7 +63,8 @@ impl Shared {
         if config.keeps_logs() {
             shared.logs = vec![NodeLog::default(); scenario.n as usize];
         }
-        // A low limit for the program must not make its properties fail.
+        // Give the properties at least the default budget, so that a low limit for the program does
+        // not make them fail.
         let of_properties = Budget::new(config.steps_max.max(MILLION_STEPS));
         let load = |module| PythonProperties::new(module, scenario.n, of_properties);
         shared.python = config.properties.clone().map(load);

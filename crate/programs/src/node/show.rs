@@ -26,7 +26,8 @@ impl Host for Spectator {
     }
 }
 
-/// The state of a node. An error in `show` must not end the run, so it is shown as the state.
+/// Computes the displayed state of a node. An error in `show` must not end the run, so the error
+/// itself is displayed as the state.
 pub(crate) fn shown_state(machine: &Machine, config: &ProgramConfig) -> Fields {
     let (shown, steps) = machine.show(&DEFAULT_NAMES, &mut Spectator);
     let state = Fields { cost: steps as usize, ..Fields::default() };

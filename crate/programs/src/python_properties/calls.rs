@@ -23,8 +23,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The field of a node that counts its messages to others. It changes in most handlers, so a
-/// property depends on it only if it asks for it by name.
+/// The name of the field that counts a node's messages to others. It changes in most handlers, so a
+/// property only depends on it if it reads the field by name.
 const SENT: &str = "sent";
 /// The other fields of a node that the engine supplies to properties, besides `sent`.
 const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];

@@ -35,7 +35,8 @@ struct CopiedNode {
     /// The machine that ran the node's last handler. `None` for a state that the exhaustive search
     /// restored.
     machine: Option<SharedMachine>,
-    /// The memory of that machine if the node has crashed. It counts in the properties' budget.
+    /// If the node has crashed, the size of `machine` in bytes, which is then charged to the
+    /// properties' budget.
     crashed_bytes: u64,
     fields: CopiedFields,
 }
@@ -119,7 +120,8 @@ impl NodeCopies {
         now.is_some_and(|now| Rc::ptr_eq(now, &read.copy))
     }
 
-    /// The fields of `node` that properties have read of any node, in the order of its `me`.
+    /// The values in `node` of all fields that properties have read from any node, in the order of
+    /// the fields of `me`.
     pub(crate) fn values(&mut self, node: usize) -> Vec<(String, Data)> {
         let Some(CopiedNode { machine: Some(machine), .. }) = &self.nodes[node] else {
             return Vec::new();

@@ -1,4 +1,4 @@
-//! Repeats a run to find out what its handlers did.
+//! Replays a run with recording switched on, to find out what its handlers did.
 
 use crate::config::{ProgramConfig, Watched};
 use crate::node::recorder::{HandlerCall, ProgramCall};

@@ -17,7 +17,7 @@ pub(crate) enum Member {
 }
 
 impl Member {
-    /// `None` for a client.
+    /// The program's node, or `None` if this member is a client.
     pub(crate) fn node(&self) -> Option<&ProgramNode> {
         if let Self::Node(node) = self { Some(node) } else { None }
     }

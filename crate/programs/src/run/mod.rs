@@ -119,7 +119,7 @@ impl TracedRun for ProgramRun {
         let output = Output { fields, ..self.shared.borrow().output.clone() };
         let agreed = engine.observation().and_then(|seen| seen.reached);
         let report = match agreed.filter(|_| output.error.is_none()) {
-            // The value that a node holds counts as its decision, unless it has decided.
+            // For a node that has not decided, the value that it holds counts as its decision.
             Some(round) => {
                 let held = engine.held().into_iter().zip(&engine.trace().tally().decided);
                 let decisions = held.map(|(held, decided)| decided.map(|it| it.0).or(held));

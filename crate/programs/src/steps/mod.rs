@@ -33,7 +33,8 @@ use std::rc::Rc;
 /// The maximum number of handlers in one step. It stops a node that keeps sending messages to
 /// itself.
 const HANDLERS_MAX: usize = 1_000;
-/// The most coins that a step may toss, and the most seeds that are tried to see them all.
+/// The maximum number of coin tosses in one step, and of seeds that are tried to cover all their
+/// outcomes.
 const TOSSES_MAX: u32 = 8;
 const SEEDS_MAX: u64 = 10_000;
 /// How many states are sampled to find the variable with the most values.
@@ -231,7 +232,7 @@ pub struct Steps {
     /// The interned sets of field values that properties read from a node. Entry 0, `None`, is a
     /// node before its start.
     fields: Vec<Option<CopiedFields>>,
-    /// Whether each line has run.
+    /// For each line number of the program, whether the search has executed that line.
     lines: Vec<bool>,
     /// The interned ids of all messages that nodes have sent, including those to themselves.
     pub sent: BTreeSet<u32>,

@@ -484,7 +484,8 @@ impl Engine {
         Ok(self.node_event(EventKind::HEAL, NONE))
     }
 
-    /// Sends a forged message in the name of the sender of `key`. The adversary does not change it.
+    /// Sends a forged message in the name of the sender of `key`, bypassing the adversary's
+    /// strategy. Returns the index of the `INJECT` event.
     fn inject(
         &mut self,
         key: MessageKey,
@@ -713,8 +714,9 @@ impl Engine {
         }
     }
 
-    /// Removes a message from the delayed ones, and says whether it was one. If the trace does not
-    /// keep all messages, a later message may reuse its number.
+    /// Removes `message` from the list of delayed messages, and returns whether it was listed. This
+    /// is necessary because a later message may reuse the number if the trace does not keep all
+    /// messages.
     pub(super) fn forget_delay(&mut self, message: u32) -> bool {
         let delayed = &mut self.faults.delayed;
         let before = delayed.len();

@@ -10,7 +10,7 @@ use crate::trace::Trace;
 pub(super) enum Queued {
     /// The next delivery step of a message in transit.
     Message(Delivery),
-    /// A node receives a message from itself: the node, the slot, and the event that is its cause.
+    /// A node's message to itself, as `(node id, slot of the message, index of the causing event)`.
     Own(NodeId, u32, u32),
     Wake(NodeId, Timer),
     Observe,

@@ -77,9 +77,9 @@ impl Eq for Latency {}
 /// A normally distributed time, in ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Normal {
-    /// The mean.
+    /// The mean, in ticks.
     pub mean: Tick,
-    /// The standard deviation.
+    /// The standard deviation, in ticks.
     pub sd: Tick,
 }
 

@@ -43,7 +43,7 @@ impl GraphBuilder {
         self.index(one, two).is_ok()
     }
 
-    /// Adds an edge, and says whether it is new.
+    /// Adds an edge unless it exists already. Returns whether it was added.
     fn connect(&mut self, (one, two): Edge) -> bool {
         let Err(in_one) = self.index(one, two) else { return false };
         let Err(in_two) = self.index(two, one) else { return false };
@@ -219,7 +219,7 @@ pub fn groups(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
     groups
 }
 
-/// About how many steps it takes to build `graph` with `n` nodes: random draws, or edges.
+/// Estimates the work of building `graph` with `n` nodes, as the number of random draws or edges.
 pub fn draws(graph: &Graph, n: u32) -> u64 {
     let n = u64::from(n);
     match *graph {

@@ -57,7 +57,7 @@ impl Trace {
         &self.changes
     }
 
-    /// Whether changes are recorded.
+    /// Whether changes of node states and timers are still being recorded.
     #[inline]
     pub(crate) fn keeps_changes(&self) -> bool {
         self.observes() && self.changes.truncated.is_none()

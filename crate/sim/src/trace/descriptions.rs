@@ -8,7 +8,8 @@ use crate::fields::{Fields, MessageKind};
 /// The memory budget for the fields of all messages, in bytes. Once it is used up, only the kind of
 /// each further message is recorded.
 const BYTES_MAX: usize = 4_000_000;
-/// The most kinds that are interned. All further kinds share the index `KINDS_MAX`.
+/// The maximum number of distinct message kinds that are stored. All further kinds share the index
+/// `KINDS_MAX`.
 const KINDS_MAX: usize = u8::MAX as usize;
 
 /// The kinds and fields of the messages.

@@ -231,7 +231,8 @@ impl Trace {
         }
     }
 
-    /// Interns `path`, and returns where it starts in `hops`. Only the last path is shared.
+    /// Stores `path` in `hops` and returns its offset. If it equals the previous path, that copy is
+    /// reused.
     fn intern(&mut self, path: &[u16]) -> u32 {
         if self.hops[self.last_path..] != *path {
             self.last_path = self.hops.len();

@@ -107,8 +107,8 @@ impl StrategyMasks {
         }
     }
 
-    /// The receivers that get ATTACK in the last round from a traitor that has RETREAT, and from
-    /// one that has ATTACK; `None` if it depends on the path.
+    /// The masks of receivers that get ATTACK from a traitor that holds RETREAT, and from one that
+    /// holds ATTACK. Returns `None` if the lie also depends on the path.
     #[inline]
     pub(super) fn last_round(&self) -> Option<[u64; 2]> {
         match &self.choice {

@@ -48,7 +48,8 @@ pub(super) struct Attack {
     private: Vec<Rc<Block>>,
     /// The public block at which a double spend forks.
     base: BlockId,
-    /// The block with the double spend, once that is published, and while it is in the chain.
+    /// The published block that contains the double spend, as long as it is in the miner's main
+    /// chain.
     pub(super) double_spend: Option<Rc<Block>>,
     /// The height of the public chain, as far as a selfish miner knows it.
     public: u32,

@@ -27,8 +27,8 @@ type Kind<'a> = Vec<(&'a str, String)>;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Alphabet {
     contents: Vec<Contents>,
-    /// The rounds of honest messages and the next ones, and their phases. Both are empty unless the
-    /// program reads them.
+    /// The rounds that a lie may claim: those of honest messages, and the next ones. Like `phases`,
+    /// this is empty unless the program reads the round or phase of messages.
     pub(super) rounds: BTreeSet<Round>,
     pub(super) phases: BTreeSet<u8>,
 }
@@ -91,7 +91,7 @@ impl Alphabet {
         steps.flat_map(|step| self.contents.iter().map(move |it| message(step, it))).collect()
     }
 
-    /// Each message as the arguments of `me.send`, without its round and phase.
+    /// Formats each possible lie like the arguments of `me.send`, without round and phase.
     pub(super) fn texts(&self) -> Vec<String> {
         self.contents
             .iter()

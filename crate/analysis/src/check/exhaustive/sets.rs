@@ -17,7 +17,8 @@ use std::rc::Rc;
 pub(super) type Inbox = u32;
 pub(super) type Configuration = u32;
 pub(super) type Set = u32;
-/// The empty inbox, and the set of a node that takes no steps: it has crashed or is Byzantine.
+/// The id of the empty inbox, and also of the empty set, which represents a crashed or Byzantine
+/// node.
 pub(super) const EMPTY: u32 = 0;
 
 /// If an inbox holds this many equal items, the search assumes that it grows without end.

@@ -48,7 +48,7 @@ struct State {
     sets: [Set; NODES_MAX],
 }
 
-/// What happens between two states.
+/// A transition between two states of the system.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     /// A node makes a visible move. If the last field is set, the node crashes before the action
@@ -86,7 +86,7 @@ pub(super) struct Cuts {
     pub(super) rounds: bool,
 }
 
-/// What a move sends to each node.
+/// The messages that one move sends, as an inbox for each receiver.
 type Mail = Rc<[(NodeId, Inbox)]>;
 
 #[derive(Debug)]

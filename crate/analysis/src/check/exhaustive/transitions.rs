@@ -119,8 +119,8 @@ impl Transitions {
         Err(Halt::Grows)
     }
 
-    /// Whether nodes might answer each other for ever. For that a node must return to a state and
-    /// send on the way, and the messages that it sends must lead to such a step again.
+    /// Whether the nodes might keep answering each other forever. That requires a node that returns
+    /// to an earlier state and sends messages on the way, which in turn trigger such a step again.
     pub(super) fn may_be_endless(&self) -> bool {
         let mut edges: Vec<Edge> = Vec::new();
         for (&(from, trigger), outcomes) in &self.known {

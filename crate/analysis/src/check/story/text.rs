@@ -32,12 +32,14 @@ pub(super) struct MessageText {
     pub(super) short: String,
     /// The text with nothing left out.
     pub(super) whole: String,
-    /// Whether the text has its signers or its round. The round of its arrival then matters, too.
+    /// Whether the text shows the message's signers or round. If so, the round in which it arrives
+    /// matters too.
     pub(super) has_round_or_signers: bool,
 }
 
-/// The message of an event, if it has one. `arrival` is the round in which the message arrives, if
-/// the step states it. The round that the message claims is then shown only if it is another one.
+/// Formats the message of `event`, if the event has one. `arrival` is the round in which the
+/// message arrives, if the step mentions it. The round that the message claims is then only shown
+/// if it differs.
 pub(super) fn message_in(run: &Run, event: usize, arrival: Option<Round>) -> Option<MessageText> {
     let trace = run.trace();
     let index = *trace.events().message.get(event).filter(|&&it| it != NONE)? as usize;
@@ -213,8 +215,8 @@ fn fitted(data: &Data, most: usize) -> String {
     fitting.unwrap_or_else(|| shortened(written(data, Some(1)), most))
 }
 
-/// `data` as Python writes it. With a `depth`, only so many levels of nested collections are
-/// written, and of a long collection only its ends.
+/// Formats `data` in Python syntax. If `depth` is set, only that many levels of nested collections
+/// are written, and long collections show only their first and last item.
 fn written(data: &Data, depth: Option<usize>) -> String {
     let inner = depth.map(|depth| depth.saturating_sub(1));
     let item = |data: &Data| written(data, inner);
