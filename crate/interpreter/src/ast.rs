@@ -541,7 +541,7 @@ impl Program {
         &self.functions[0].variables
     }
 
-    /// Whether the program defines a top-level function with this name.
+    /// Whether the program defines this name at the top level, with `def` or by an assignment.
     pub fn defines(&self, name: &str) -> bool {
         self.top_level(name).is_some() || self.assigned.iter().any(|known| **known == *name)
     }
