@@ -6,8 +6,9 @@ use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 
-/// An assumption that several algorithms make. An algorithm declares further ones in an enum of its
-/// own, with the same attributes. The fields are the numbers that the page needs to describe one.
+/// An assumption that several algorithms make. A variant is reported if a run breaks it, and its
+/// fields are the numbers that the page needs to explain that. An algorithm declares further
+/// assumptions in its own enum, with the same attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "name", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedAssumption"))]
@@ -21,7 +22,7 @@ pub enum Assumption {
     NoLiars,
     /// The graph is connected, and no link is cut.
     Connected,
-    /// No honest node is offline for a while.
+    /// No honest node goes offline, or crashes and restarts.
     Online,
     /// No message of an honest node is lost.
     NoLoss,
@@ -29,12 +30,12 @@ pub enum Assumption {
     Authentic,
 }
 
-/// The faults of a whole run.
+/// A summary of the faults that occurred in a finished run, for checking assumptions.
 #[derive(Debug)]
 pub struct RunFaults {
-    /// By node, whether it is Byzantine at any time.
+    /// For each node, whether it was Byzantine at any time.
     pub byzantine: Vec<bool>,
-    /// By node, whether it is crashed at the end.
+    /// For each node, whether it is crashed at the end of the run.
     pub crashed: Vec<bool>,
     /// The broken assumptions about the network, the earliest first.
     network: Vec<Assumption>,
@@ -81,8 +82,8 @@ impl RunFaults {
         nodes.map(|(&is_byzantine, &is_crashed)| u32::from(is_byzantine || is_crashed)).sum()
     }
 
-    /// The broken assumptions: first those of `own`, in which each has whether it holds, and then
-    /// those about the network.
+    /// Lists the broken assumptions. `own` pairs each of the algorithm's assumptions with whether
+    /// it holds. Those that do not hold come first, followed by the broken network assumptions.
     pub fn broken<T>(&self, own: &[(T, bool)]) -> Vec<Extension>
     where
         T: Copy + Serialize + Send + Sync + 'static,

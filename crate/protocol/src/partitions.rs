@@ -1,5 +1,6 @@
-//! The table `groups` of an encoded trace: into which groups partitions divide the nodes. A row says
-//! that a node is in a group from a tick on. A client that reaches all nodes is in no group.
+//! Builds the table `groups` of an encoded trace, which shows how partitions divide the nodes. Each
+//! row says that a node belongs to a group from a given tick on. A client that is exempt from
+//! partitions belongs to no group.
 
 use crate::encode::{Cells, NamedColumn, each};
 use crate::run::Run;
@@ -7,7 +8,8 @@ use bivouac_sim::trace::{EventKind, NONE};
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
 
-/// The group of all nodes while there is no partition. A node without a row is in it.
+/// The group to which all nodes belong while there is no partition. A node that has no row yet is
+/// in this group.
 const UNDIVIDED: u32 = 0;
 
 struct Row {
@@ -25,7 +27,8 @@ pub(crate) fn columns(run: &Run) -> [NamedColumn<'static>; 3] {
     ]
 }
 
-/// Each partition splits every group into the nodes on its side and the others.
+/// Computes the rows from the trace. Each partition splits every existing group into the nodes on
+/// its side and the rest, and a heal merges all groups again.
 fn rows(run: &Run) -> Vec<Row> {
     let trace = run.trace();
     let exempt = (0..run.scenario().nodes()).filter(|&node| run.faults().is_exempt(node));

@@ -1,4 +1,5 @@
-//! The protocols that a scenario may name, and the tables that follow from them.
+//! The registry of the protocols that a scenario may name, with the tables that are derived from
+//! them.
 
 use crate::Protocol;
 use crate::report::{MISSED_ENTRIES, Measure};
@@ -7,11 +8,12 @@ use bivouac_scenario::python::Python;
 use bivouac_sim::trace::EventKind;
 use std::fmt;
 
-/// A list of protocols. Parsing takes it, and each [`Scenario`](crate::Scenario) keeps a reference to it.
+/// The list of protocols that scenarios may name. Parsing a scenario requires a registry, and each
+/// [`Scenario`](crate::Scenario) keeps a reference to it.
 ///
-/// It leaks its lists of names, so make it once and keep it in a `static`.
+/// A registry leaks its lists of names, so create it once and keep it in a `static`.
 pub struct Registry {
-    /// Every protocol, in the order in which people choose between them.
+    /// Every protocol, in the order in which they are offered to the user.
     pub protocols: Vec<&'static dyn Protocol>,
     /// The parameters of all protocols.
     pub params: ParamTable,
@@ -22,12 +24,13 @@ pub struct Registry {
 }
 
 impl Registry {
-    /// The registry of `main` and then `library`. An error about `alg` suggests only those of `main`.
-    /// Without `python`, scenarios that contain Python are refused.
+    /// Builds the registry from the `main` protocols followed by the `library`. Error messages
+    /// suggest only the `main` ones. Without `python`, scenarios that contain Python are rejected.
     ///
     /// # Panics
-    /// If two kinds of event have the same number, if a step names an unknown kind of event, or if
-    /// a default is no value of its parameter's type.
+    ///
+    /// If two event kinds have the same number, if a step names an unknown event kind, or if a
+    /// default is not a valid value of its parameter's type.
     pub fn new(
         main: &[&'static dyn Protocol],
         library: &[&'static dyn Protocol],

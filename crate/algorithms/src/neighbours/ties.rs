@@ -6,15 +6,15 @@ use bivouac_sim::Value;
 use bivouac_sim::rng::below;
 
 choice! {
-    /// The values of the key `tie`.
+    /// The values of the key `tie`: which value a node adopts if several have the most votes.
     Tie {
         /// Among the tied values, the value whose sender has the lowest id.
         First = "first",
-        /// The value the node holds.
+        /// The node keeps the value that it holds.
         Own = "own",
-        /// A random one of them.
+        /// One of the tied values, drawn at random.
         Random = "random",
-        /// The first one in the alphabet.
+        /// The tied value that comes first in the alphabet.
         Lowest = "lowest",
     }
 }
