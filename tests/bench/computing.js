@@ -12,6 +12,21 @@ const WORK = [
     end: '[data-digest]',
   },
   {
+    what: 'Open a grid of 4,096 neighbours',
+    address: '#v=2&alg=neighbours&n=4096&tie=random',
+    end: '[data-digest]',
+  },
+  {
+    what: 'Open Many runs of the neighbours',
+    address: '?view=many-runs#v=2&alg=neighbours&n=9',
+    end: '[data-sweep=done]',
+  },
+  {
+    what: 'Open Many runs of the lottery',
+    address: '?view=many-runs#v=2&alg=lottery&n=8&t=1&strategy=private',
+    end: '[data-sweep=done]',
+  },
+  {
     what: 'Open Many runs of the generals',
     address: '?view=many-runs#v=2&alg=om&n=4',
     end: '[data-sweep=done]',
