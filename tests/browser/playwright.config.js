@@ -8,8 +8,22 @@ import { chromiumOptions, find } from '../../crate/xtask/scripts/browsers.js';
 // tests must not either.
 const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
 
-/** Audits try one rule on many pages, controls or inputs. Only `cargo xtask test --all` runs them. */
-const AUDITS = /@audit|\b(axe|every-use|hostile|idle|overlap|random-moves)\.spec/;
+/**
+ * Specs that only `cargo xtask test --all` runs. Without them, the browser tests cover the main ways
+ * to use the page, and take less than half the time.
+ */
+const EXTENDED_SPECS = [
+  // Audits, which try one rule on many pages, controls or inputs. The tag `@audit` marks further ones.
+  ...['accessibility', 'axe', 'every-use', 'hostile', 'idle', 'overlap', 'random-moves'],
+  ...['reduced-motion', 'rule-for-time', 'typing'],
+  // Unusual screens, hosts and failures.
+  ...['course-material', 'hosts', 'presenting', 'recovery', 'small-screens', 'stage-size'],
+  'translators-and-remotes',
+  // Features whose logic the tests in tests/page cover.
+  ...['assignment', 'authors', 'cards', 'digest', 'drafts', 'old-links', 'quick-input'],
+  ...['step-view', 'table', 'tutorial'],
+];
+const EXTENDED = new RegExp(`@audit|(?<![\\w-])(${EXTENDED_SPECS.join('|')})\\.spec`);
 
 const RESULTS = '../../target/playwright';
 const chromium = { launchOptions: chromiumOptions() };
@@ -27,8 +41,8 @@ export default defineConfig({
   reporter: process.env.PLAYWRIGHT_JSON_OUTPUT_FILE ? [['list'], ['json']] : [['list']],
   use: { baseURL: process.env.SITE, locale: 'en-US' },
   projects: [
-    { name: 'chromium', outputDir: `${RESULTS}/chromium`, grepInvert: AUDITS, use: chromium },
-    { name: 'audits', outputDir: `${RESULTS}/audits`, grep: AUDITS, use: chromium },
+    { name: 'chromium', outputDir: `${RESULTS}/chromium`, grepInvert: EXTENDED, use: chromium },
+    { name: 'extended', outputDir: `${RESULTS}/extended`, grep: EXTENDED, use: chromium },
     {
       name: 'firefox',
       outputDir: `${RESULTS}/firefox`,

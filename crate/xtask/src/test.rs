@@ -14,7 +14,7 @@ const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
 /// The flags of the command.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Options {
-    /// Adds the lints, the audits and two more browsers, and counts a skipped test as failed.
+    /// Adds the lints, the slower browser tests and two more browsers, and counts a skipped test as failed.
     all: bool,
     /// Tests all cases instead of a sample, the optimised site, and a release.
     long: bool,
@@ -46,7 +46,7 @@ pub(crate) fn run(tally: &mut Tally, Options { all, long }: Options) {
             tally.count("tests under Node", || under_node(long));
         },
     );
-    let projects: &[&str] = if all { &["chromium", "audits"] } else { &["chromium"] };
+    let projects: &[&str] = if all { &["chromium", "extended"] } else { &["chromium"] };
     in_browser(tally, "chromium", projects, long);
     if all {
         tally.parallel(lints, |tally| in_webkit(tally, long));
