@@ -2,6 +2,7 @@
 
 import { clamp } from '../trace/clamp.js';
 import { cross, glyph } from './figures.js';
+import { angleBetween } from './points.js';
 import { filledStyle, styleOf } from './styles.js';
 
 /** @import { Pen, Point } from './pen.js' */
@@ -45,7 +46,7 @@ export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {})
   if (tip === null) return;
   if (tip === 'lost') return pen.group(to, () => cross(pen, r).paint('undelivered'));
   if (tip !== 'head') return glyph(pen, tip, to.x, to.y, r).paint(filledStyle(style));
-  const angle = Math.atan2(to.y - bend.y, to.x - bend.x);
+  const angle = angleBetween(bend, to);
   const lineWidth = width ?? styleOf(style).width ?? 1;
   const length = HEAD.length + HEAD.growth * lineWidth;
   // Move the tip forward, so that the head covers the line's round cap.

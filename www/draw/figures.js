@@ -113,3 +113,14 @@ export const cross = (pen, r) => pen.move(-r, -r).line(r, r).move(r, -r).line(-r
  * @param {Box} box
  */
 export const rect = (pen, { x, y, width, height }) => pen.rect(x, y, width, height);
+
+/**
+ * Writes a text so that its capitals are centred vertically on a point.
+ * @param {Pen} pen
+ * @param {string} text
+ * @param {import('./pen.js').Point} at
+ * @param {string} style
+ * @param {number} [size]
+ */
+export const textAt = (pen, text, { x, y }, style, size = TEXT_MIN) =>
+  pen.text(text, x, y + 0.36 * size, style, { size });

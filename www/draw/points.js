@@ -21,3 +21,33 @@ export const pointBetween = (from, to, share) => ({
   x: from.x + share * (to.x - from.x),
   y: from.y + share * (to.y - from.y),
 });
+
+/**
+ * The point at an angle and a distance from a center. The angle 0 points to the right.
+ * @param {Point} center
+ * @param {number} angle
+ * @param {number} distance
+ * @returns {Point}
+ */
+export const pointAround = ({ x, y }, angle, distance) => ({
+  x: x + distance * Math.cos(angle),
+  y: y + distance * Math.sin(angle),
+});
+
+/**
+ * The direction from one point to another, as an angle for `pointAround`.
+ * @param {Point} from
+ * @param {Point} to
+ */
+export const angleBetween = (from, to) => Math.atan2(to.y - from.y, to.x - from.x);
+
+/**
+ * Spreads `n` points evenly over the unit circle, clockwise from the top.
+ * @param {number} n
+ * @returns {Point[]}
+ */
+export const onCircle = (n) =>
+  Array.from({ length: n }, (_, i) => {
+    const angle = (2 * Math.PI * i) / n;
+    return { x: Math.sin(angle), y: -Math.cos(angle) };
+  });

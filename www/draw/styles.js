@@ -10,7 +10,7 @@ import { valueStyle } from './values.js';
  * @typedef {Object} Style
  * @property {string} [fill] the name of a colour token
  * @property {string} [stroke] the name of a colour token
- * @property {number} [width]    the width of the stroke
+ * @property {number} [width]    the width of the stroke; 1 by default
  * @property {number[]} [dash]
  * @property {number} [opacity]
  * @property {number} [size] the font size in px; 12 by default
@@ -24,9 +24,15 @@ import { valueStyle } from './values.js';
 /** @type {Record<string, Style>} */
 const TABLE = {
   // Styles for backgrounds.
-  ring: { stroke: 'line', width: 1 },
+  ring: { stroke: 'line' },
   ground: { fill: 'sunken' },
   paper: { fill: 'paper' },
+  // General styles for lines and text.
+  hairline: { stroke: 'ink-2' },
+  'ink-line': { stroke: 'ink', width: 1.5 },
+  'value-text': { fill: 'value', weight: 700, anchor: 'middle' },
+  'end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
+  'disc-count': { fill: 'ink', weight: 700, anchor: 'middle' },
   // Styles for the marks and labels on nodes.
   pole: { stroke: 'ink', width: 1.6 },
   mark: { fill: 'surface', stroke: 'ink', width: 1.4 },
@@ -45,15 +51,14 @@ const TABLE = {
   name: { fill: 'ink', size: 13, weight: 600, anchor: 'middle', halo: 'paper' },
   count: { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
   'count-strong': { fill: 'ink', weight: 700, anchor: 'middle', halo: 'paper' },
-  'scroll-line': { stroke: 'ink-2', width: 1 },
-  scroll: { fill: 'surface', stroke: 'ink-2', width: 1 },
+  scroll: { fill: 'surface', stroke: 'ink-2' },
   followed: { fill: 'accent', opacity: 0.13 },
   // Styles for the city that the generals besiege.
   wall: { fill: 'surface', stroke: 'ink-2', width: 1.4 },
   gate: { fill: 'ink-2' },
   cross: { stroke: 'gold', width: 1.8 },
   // Styles for messages and their routes.
-  route: { stroke: 'ink-2', width: 1, opacity: 0.5 },
+  route: { stroke: 'ink-2', opacity: 0.5 },
   'route-strong': { stroke: 'ink-2', width: 1.6 },
   lie: { stroke: 'violated', width: 1.6, dash: [6, 4] },
   'lie-strong': { stroke: 'violated', width: 2.4, dash: [7, 4] },
@@ -86,7 +91,7 @@ const TABLE = {
   'disc-name': { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
   badge: { fill: 'ink', stroke: 'paper', width: 1.6 },
   'badge-tick': { stroke: 'paper', width: 1.8 },
-  'lie-faint': { stroke: 'violated', width: 1, dash: [4, 5], opacity: 0.55 },
+  'lie-faint': { stroke: 'violated', dash: [4, 5], opacity: 0.55 },
   'flag-lie': { stroke: 'violated', width: 1.8 },
   'flag-rim': { stroke: 'paper', width: 2.4 },
   'bar-text': { fill: 'surface', size: 14, weight: 700, anchor: 'middle' },
@@ -98,19 +103,19 @@ const TABLE = {
   'group-mark': { fill: 'value', stroke: 'paper', width: 1.5 },
   'group-number': { fill: 'surface', weight: 700, face: 'serif', anchor: 'middle' },
   // Styles for network links and the traffic on them.
-  link: { stroke: 'ink-2', width: 1, opacity: 0.3 },
-  'link-closed': { stroke: 'line-2', width: 1, dash: [1, 5] },
+  link: { stroke: 'ink-2', opacity: 0.3 },
+  'link-closed': { stroke: 'line-2', dash: [1, 5] },
   'link-cut': { stroke: 'violated', width: 1.2, dash: [5, 5], opacity: 0.6 },
   'cut-bar': { stroke: 'violated', width: 2.6 },
   'disc-off': { fill: 'paper', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
   strike: { stroke: 'violated', width: 2.4 },
   ripple: { stroke: 'value', width: 3 },
   'route-faint': { stroke: 'ink-2', width: 0.8, opacity: 0.22 },
-  'dot-faint': { fill: 'paper', stroke: 'ink-2', width: 1 },
+  'dot-faint': { fill: 'paper', stroke: 'ink-2' },
   speck: { fill: 'ink-2', opacity: 0.6 },
-  'dot-related': { fill: 'accent', stroke: 'paper', width: 1 },
+  'dot-related': { fill: 'accent', stroke: 'paper' },
   undelivered: { stroke: 'violated', width: 2.2 },
-  'tally-none': { fill: 'sunken', stroke: 'line-2', width: 1 },
+  'tally-none': { fill: 'sunken', stroke: 'line-2' },
   'tally-text': { fill: 'ink-2', size: 13, weight: 600, anchor: 'middle' },
   // Styles for table diagrams, such as nodes by rounds.
   'axis-text': { fill: 'ink-2', anchor: 'middle' },
@@ -122,7 +127,6 @@ const TABLE = {
   heading: { fill: 'ink', size: 13, weight: 650 },
   note: { fill: 'ink-2' },
   // Styles for annotations on the stage.
-  'title-honest': { fill: 'ink', size: 14, weight: 700, anchor: 'middle' },
   remark: { fill: 'ink-2', size: 13, halo: 'paper' },
   'remark-honest': { fill: 'ink', size: 14, weight: 650, halo: 'paper' },
   'remark-attacker': { fill: 'violated', size: 14, weight: 650, halo: 'paper' },
@@ -131,18 +135,15 @@ const TABLE = {
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
   // Styles for the space-time diagram.
   'band-even': { fill: 'sunken', opacity: 0.7 },
-  'band-text': { fill: 'ink', weight: 600, anchor: 'middle' },
   'lane-near': { fill: 'accent', opacity: 0.1 },
-  'chart-line': { stroke: 'ink', width: 1.5 },
   lifeline: { stroke: 'line-2', width: 1.4 },
   'ground-plain': { fill: 'surface' },
   ride: { stroke: 'value', width: 1.1 },
   'ride-lie': { stroke: 'value', width: 1.6, dash: [6, 5] },
-  'tally-count': { fill: 'value', weight: 700, anchor: 'middle' },
   change: { fill: 'value', weight: 600, anchor: 'middle', halo: 'paper' },
   decided: { fill: 'value', stroke: 'surface', width: 1.6 },
   'now-text': { fill: 'accent', weight: 700, anchor: 'end', halo: 'surface' },
-  'label-plate': { fill: 'surface', stroke: 'line-2', width: 1 },
+  'label-plate': { fill: 'surface', stroke: 'line-2' },
   step: { fill: 'surface', stroke: 'ink', width: 1.4 },
   'step-now': { fill: 'surface', stroke: 'accent', width: 3 },
   'command-answered': { fill: 'surface', stroke: 'ink-2', width: 1.2 },

@@ -114,3 +114,9 @@ export function boxesBeside(anchor, { width, height }, picture, gaps) {
     ];
   });
 }
+
+/**
+ * The centre of a box.
+ * @param {Box} box
+ */
+export const centerOf = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });

@@ -2,7 +2,7 @@
 // to tolerate how many faulty ones.
 
 import { t } from '../i18n/index.js';
-import { lossAxis } from '../store/controls.js';
+import { axis, lossAxis } from '../store/controls.js';
 
 /** @import { Valid } from '../pkg/types.js' */
 /** @import { ManyRuns } from '../store/algorithm-ui.js' */
@@ -26,15 +26,12 @@ export function manyRuns({ properties, values, given }) {
     first: isJudged ? { show: 'all=held', keys: ['n', 't'] } : { show: 'messages', keys: ['n'] },
     measures: ['rounds', 'messages'],
     axes: [
-      { key: 'n', label: t('runs-setting-n'), values: [3, 4, 5, 6, 7] },
-      {
-        key: 't',
-        label: t('runs-setting-t'),
-        values: [0, 1, 2],
+      axis('n', [3, 4, 5, 6, 7]),
+      axis('t', [0, 1, 2], {
         needs: { faulty: 'random', strategy },
-      },
+      }),
       lossAxis(),
-      { key: 'delay', label: t('runs-setting-delay'), values: [1, 10, 50, 100, 200], unit: 'ms' },
+      axis('delay', [1, 10, 50, 100, 200], { unit: 'ms' }),
     ],
     // A log needs requests to have any entries, and a deadline for lateness to count as a
     // violation.

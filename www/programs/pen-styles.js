@@ -4,20 +4,15 @@ import { addStyles } from '../draw/styles.js';
 
 addStyles({
   // Styles for node cards and the messages between them.
-  card: { fill: 'surface', stroke: 'ink-2', width: 1 },
+  card: { fill: 'surface', stroke: 'ink-2' },
   'card-leader': { fill: 'surface', stroke: 'value', width: 2.6 },
-  'card-crashed': { fill: 'line', stroke: 'ink-2', width: 1, dash: [4, 4] },
-  'card-name': { fill: 'ink', weight: 700, anchor: 'middle' },
+  'card-crashed': { fill: 'line', stroke: 'ink-2', dash: [4, 4] },
   'card-role': { fill: 'ink', size: 12.5, anchor: 'middle' },
-  'card-strong': { fill: 'value', weight: 700, anchor: 'middle' },
   'card-field': { fill: 'value', weight: 700, anchor: 'end' },
-  'card-note': { fill: 'ink-2', anchor: 'middle' },
   'plate-outline': { fill: 'surface', stroke: 'value', width: 1.6 },
-  'entry-text': { fill: 'surface', weight: 700, anchor: 'middle' },
   event: { fill: 'accent' },
   'tally-chip': { fill: 'held' },
   'tally-missing': { stroke: 'ink-2', width: 0.8, dash: [2, 2] },
-  'tally-open': { fill: 'ink', weight: 700, anchor: 'end' },
   'tally-reached': { fill: 'held', weight: 700, anchor: 'end' },
   timer: { stroke: 'ink-2' },
   'timer-track': { stroke: 'line' },

@@ -8,6 +8,7 @@ import { MS, SECOND } from '../trace/time.js';
 
 /** @import { Valid } from '../pkg/types.js' */
 /** @import { Changes } from '../trace/scenario.js' */
+/** @import { Axis } from './algorithm-ui.js' */
 
 /**
  * @typedef {object} Control
@@ -153,12 +154,20 @@ export const delayControl = ({ values }) => ({
 export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
 
 /**
- * The message loss rate as an axis for the tab Many runs.
- * @returns {import('./algorithm-ui.js').Axis}
+ * An axis for the tab Many runs. Its label is the translation `runs-setting-KEY`, unless `more`
+ * has another.
+ * @param {string} key
+ * @param {number[]} values
+ * @param {Partial<Axis>} [more]
+ * @returns {Axis}
  */
-export const lossAxis = () => ({
-  key: 'loss',
-  label: t('runs-setting-loss'),
-  values: [0, 0.1, 0.2, 0.3, 0.4],
-  unit: 'share',
+export const axis = (key, values, more) => ({
+  key,
+  values,
+  ...more,
+  label: more?.label ?? t(`runs-setting-${key}`),
 });
+
+/** The message loss rate as an axis for the tab Many runs. */
+export const lossAxis = (values = [0, 0.1, 0.2, 0.3, 0.4]) =>
+  axis('loss', values, { unit: 'share' });

@@ -2,7 +2,7 @@
 // and the Story of neighbours/.
 
 import { t } from '../../i18n/index.js';
-import { lossAxis, sizeControls } from '../../store/controls.js';
+import { axis, lossAxis, sizeControls } from '../../store/controls.js';
 import { choiceControl } from '../../ui/fields.js';
 import { messageRound } from '../../views/details/parts.js';
 import { strategyControl, withFewRounds } from '../neighbours/controls.js';
@@ -41,11 +41,7 @@ export default {
     question: t('runs-question-votes'),
     first: { show: 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', 'tosses'],
-    axes: [
-      { key: 't', label: t('runs-setting-t'), values: faultyCounts(n) },
-      { key: 'n', label: t('runs-setting-n'), values: SIZES },
-      lossAxis(),
-    ],
+    axes: [axis('t', faultyCounts(n)), axis('n', SIZES), lossAxis()],
     fixed: {
       rounds: Math.max(given.includes('rounds') ? +values.rounds : 0, ROUNDS_MIN),
       until: null,

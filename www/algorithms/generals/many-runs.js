@@ -2,22 +2,17 @@
 // needed to tolerate how many traitors.
 
 import { t } from '../../i18n/index.js';
+import { axis, lossAxis } from '../../store/controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
-/** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
+/** @import { ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
  * @param {Valid} valid
  * @returns {ManyRuns}
  */
 export function manyRuns({ n, m, faulty }) {
-  /** @type {Axis} */
-  const loss = {
-    key: 'loss',
-    label: t('runs-setting-loss'),
-    values: [0, 0.1, 0.2, 0.3, 0.4, 0.5],
-    unit: 'share',
-  };
+  const loss = lossAxis([0, 0.1, 0.2, 0.3, 0.4, 0.5]);
   if (m === undefined) {
     const first = { show: 'all=held', keys: ['loss'] };
     return {
@@ -36,17 +31,14 @@ export function manyRuns({ n, m, faulty }) {
     first: { show: 'all=held', keys: ['n', 't'] },
     measures: ['messages', 'heard_attack', 'heard_retreat'],
     axes: [
-      { key: 'n', label: t('runs-setting-generals'), values: [3, 4, 5, 6, 7, 8, 9, 10] },
-      { key: 't', label: t('runs-setting-traitors'), values: [0, 1, 2, 3] },
-      {
-        key: 'm',
-        label: t('runs-setting-depth'),
-        values: [1, 2, 3, 4],
+      axis('n', [3, 4, 5, 6, 7, 8, 9, 10], { label: t('runs-setting-generals') }),
+      axis('t', [0, 1, 2, 3], { label: t('runs-setting-traitors') }),
+      axis('m', [1, 2, 3, 4], {
         // Start at m = 1: with n = 3m + 1, m = 0 would leave only the commander.
         current: Math.max(m, 1),
         tied: (depth) => ({ n: 3 * depth + 1, t: depth }),
         needs: { rule: null },
-      },
+      }),
       loss,
     ],
     runs: 100,

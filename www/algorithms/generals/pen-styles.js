@@ -4,11 +4,9 @@ import { addStyles } from '../../draw/styles.js';
 
 addStyles({
   // Styles for the background.
-  'ring-inner': { stroke: 'line', width: 1, dash: [1, 5] },
+  'ring-inner': { stroke: 'line', dash: [1, 5] },
   // Styles for camps, their tallies and their armies.
   canvas: { fill: 'surface', stroke: 'ink', width: 1.5 },
-  shade: { fill: 'sunken' },
-  'tent-edge': { stroke: 'ink', width: 1.5 },
   furled: { stroke: 'ink-2', width: 2.6 },
   opening: { fill: 'ink', opacity: 0.82 },
   rope: { stroke: 'ink-2', width: 0.8 },
@@ -17,10 +15,9 @@ addStyles({
   'count-strong-end': { fill: 'ink', weight: 700, anchor: 'end', halo: 'paper' },
   'count-strong-start': { fill: 'ink', weight: 700, halo: 'paper' },
   brick: { fill: 'value' },
-  shelf: { stroke: 'line-2', width: 1 },
+  shelf: { stroke: 'line-2' },
   army: { fill: 'value', stroke: 'paper', width: 0.8 },
   spear: { stroke: 'ink', width: 1.1 },
-  march: { fill: 'value', opacity: 0.2 },
   trail: { stroke: 'value', width: 1.8 },
   tag: { fill: 'surface', stroke: 'value', width: 1.3 },
   'tag-text': { fill: 'value', size: 13, weight: 700, anchor: 'middle' },
@@ -30,33 +27,30 @@ addStyles({
   'group-name': { fill: 'accent', size: 13, weight: 600, anchor: 'middle' },
   'group-ring': { stroke: 'accent', width: 1.6 },
   // Styles for the city.
-  'wall-faint': { stroke: 'line-2', width: 1, dash: [7, 4] },
-  'wall-line': { stroke: 'ink-2', width: 1 },
+  'wall-faint': { stroke: 'line-2', dash: [7, 4] },
   city: { fill: 'ink-2', face: 'serif', italic: true, anchor: 'middle' },
   // Styles for messengers.
   'rider-rim': { stroke: 'paper', width: 9 },
   'rider-lie': { fill: 'ink', stroke: 'violated', width: 2.4 },
   'rider-home': { fill: 'ink-2', opacity: 0.38 },
   'rider-ghost': { stroke: 'violated', width: 1.6, dash: [2, 2.4] },
-  lance: { stroke: 'ink', width: 1.5 },
   // The style for values in the legend.
   'legend-value': { fill: 'value', weight: 700, halo: 'paper' },
   // Styles for the tree of reports.
   branch: { stroke: 'ink-2', width: 1.2 },
-  'branch-empty': { stroke: 'line-2', width: 1, dash: [2, 3] },
+  'branch-empty': { stroke: 'line-2', dash: [2, 3] },
   'empty-disc': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [2, 3] },
-  sure: { fill: 'value', stroke: 'surface', width: 1 },
+  sure: { fill: 'value', stroke: 'surface' },
   twig: { fill: 'ink', weight: 600, anchor: 'middle', halo: 'surface' },
   'twig-start': { fill: 'ink', weight: 600, halo: 'surface' },
   // Styles for the execution graph.
   'order-a': { fill: 'attack-soft' },
   'order-r': { fill: 'retreat' },
-  'order-lost': { fill: 'surface', stroke: 'ink-2', width: 1, dash: [1, 3] },
+  'order-lost': { fill: 'surface', stroke: 'ink-2', dash: [1, 3] },
   'letter-a': { fill: 'ink', weight: 700, anchor: 'middle' },
   'letter-r': { fill: 'surface', weight: 700, anchor: 'middle' },
   'letter-lost': { fill: 'violated', size: 14, weight: 700, anchor: 'middle' },
-  'lie-corner': { fill: 'violated', stroke: 'surface', width: 1 },
-  'graph-name': { fill: 'ink', weight: 600, anchor: 'middle' },
+  'lie-corner': { fill: 'violated', stroke: 'surface' },
   'graph-traitor': { fill: 'violated', weight: 700, anchor: 'middle' },
   'graph-count': { fill: 'ink', anchor: 'middle' },
 });

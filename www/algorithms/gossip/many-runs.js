@@ -2,17 +2,13 @@
 // spread.
 
 import { t } from '../../i18n/index.js';
-import { lossAxis } from '../../store/controls.js';
+import { axis, lossAxis } from '../../store/controls.js';
 
 /** @returns {import('../../store/algorithm-ui.js').ManyRuns} */
 export const manyRuns = () => ({
   question: t('runs-question-gossip'),
   first: { show: 'last_heard_ms', keys: ['n'] },
   measures: ['last_heard_ms', 'messages', 'coverage_pm', 'tampered_pm'],
-  axes: [
-    { key: 'n', label: t('runs-setting-n'), values: [8, 16, 32, 64, 128] },
-    { key: 't', label: t('runs-setting-t'), values: [0, 1, 2, 3, 4, 5] },
-    lossAxis(),
-  ],
+  axes: [axis('n', [8, 16, 32, 64, 128]), axis('t', [0, 1, 2, 3, 4, 5]), lossAxis()],
   runs: 20,
 });

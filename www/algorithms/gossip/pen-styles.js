@@ -3,13 +3,12 @@
 import { addStyles } from '../../draw/styles.js';
 
 addStyles({
-  'link-faint': { stroke: 'ink-2', width: 1, opacity: 0.15 },
-  'link-one-way': { stroke: 'ink-2', width: 1, dash: [4, 4], opacity: 0.45 },
-  'disc-count': { fill: 'ink', weight: 700, anchor: 'middle' },
-  'pie-middle': { fill: 'surface' },
+  'link-faint': { stroke: 'ink-2', opacity: 0.15 },
+  'link-one-way': { stroke: 'ink-2', dash: [4, 4], opacity: 0.45 },
+
   'inbox-text': { fill: 'ink', weight: 700, halo: 'paper' },
   spread: { stroke: 'value', width: 2, opacity: 0.5 },
-  versions: { fill: 'surface', stroke: 'ink-2', width: 1 },
+  versions: { fill: 'surface', stroke: 'ink-2' },
   'pack-more': { fill: 'ink-2', weight: 700, halo: 'paper' },
   'square-all': { fill: 'ink-2', opacity: 0.62 },
   'square-some': { fill: 'line-2' },

@@ -17,7 +17,7 @@ runs-confirmations =
         Angreifer, der weiterschürft, früher oder später auf.
 runs-honest = wenn er ehrlich wäre
 runs-setting-power = Leistung des Angreifers
-runs-setting-block-time = Zeit für einen Block
+runs-setting-block_time = Zeit für einen Block
 runs-setting-confirmations = Bestätigungen
 runs-fact-faulty_blocks = Blöcke des Angreifers in der Kette
 runs-fact-stale = verwaiste Blöcke

@@ -17,7 +17,7 @@ runs-confirmations =
         who keeps mining catches up sooner or later.
 runs-honest = if it were honest
 runs-setting-power = attacker’s power
-runs-setting-block-time = time for a block
+runs-setting-block_time = time for a block
 runs-setting-confirmations = confirmations
 runs-fact-faulty_blocks = attacker’s blocks in the chain
 runs-fact-stale = stale blocks

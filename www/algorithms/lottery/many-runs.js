@@ -2,6 +2,7 @@
 // attack's success against the attacker's mining power.
 
 import { formatPercent, t } from '../../i18n/index.js';
+import { axis } from '../../store/controls.js';
 import { attackerPower } from './controls.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
@@ -36,13 +37,10 @@ function confirmationsAxis(power, safe, blocksFor) {
   const values = CONFIRMATIONS.filter((count) => count <= (last ?? Infinity));
   const most = Math.max(...values);
   const kind = safe ? 'safe' : power < 0.5 ? 'beyond' : 'never';
-  return {
-    key: 'confirmations',
-    label: t('runs-setting-confirmations'),
-    values,
+  return axis('confirmations', values, {
     needs: { blocks: blocksFor(most) },
     note: t(`runs-confirmations.${kind}`, { power: formatPercent(power), count: safe ?? most }),
-  };
+  });
 }
 
 /**
@@ -51,23 +49,15 @@ function confirmationsAxis(power, safe, blocksFor) {
  */
 export function manyRuns(valid) {
   const { n, faulty, values, given } = valid;
-  /** @type {Axis} */
-  const delay = {
-    key: 'delay',
-    label: t('runs-setting-delay'),
-    values: [10, 50, 100, 200, 500, 1000],
+  const delay = axis('delay', [10, 50, 100, 200, 500, 1000], {
     unit: 'ms',
     needs: { network: null, latency: null, regions: null },
-  };
-  /** @type {Axis} */
-  const power = {
-    key: 'power',
-    label: t('runs-setting-power'),
-    values: [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45],
+  });
+  const power = axis('power', [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45], {
     current: Number(Number(attackerPower(valid)).toFixed(SHARE_DIGITS)),
     unit: 'share',
     needs: values.draw === 'normal' ? { draw: null } : {},
-  };
+  });
   const measures = [...(valid.clients > 0 ? ['settled_blocks'] : []), 'stale', 'forks', 'messages'];
   const further = faulty.length > 0 ? FURTHER_BLOCKS.attacked : FURTHER_BLOCKS.honest;
   const blocksFor = (/** @type {number} */ confirmations) =>
@@ -83,13 +73,9 @@ export function manyRuns(valid) {
   );
   const shared = { fixed: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
   if (faulty.length === 0 && values.client === 'conflicting') {
-    /** @type {Axis} */
-    const blockTime = {
-      key: 'block_time',
-      label: t('runs-setting-block-time'),
-      values: [100, 250, 500, 1000, 2000],
+    const blockTime = axis('block_time', [100, 250, 500, 1000, 2000], {
       unit: 'ms',
-    };
+    });
     const first = { show: 'settled_blocks', keys: ['block_time'] };
     return {
       question: t('runs-question-settled'),

@@ -11,7 +11,7 @@ addStyles({
   'same-coin': { stroke: 'gold', width: 2.4 },
   'same-coin-text': { fill: 'gold', weight: 600, halo: 'paper' },
   'block-secret': { fill: 'paper', stroke: 'violated', width: 1.6, dash: [5, 4] },
-  'block-stale': { fill: 'line', stroke: 'ink-2', width: 1 },
+  'block-stale': { fill: 'line', stroke: 'ink-2' },
   'block-gap': { stroke: 'ink-2', width: 1.6, dash: [1, 4] },
   'link-honest': { stroke: 'ink', width: 1.8 },
   'link-attacker': { stroke: 'violated', width: 1.8 },

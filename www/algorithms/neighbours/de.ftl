@@ -3,7 +3,7 @@
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
     .lasting = Wie oft einigen sich die ehrlichen Knoten und sind auch { $rounds } Runden später einig?
 runs-setting-values = Werte
-runs-setting-share = Anteil von A am Anfang
+runs-setting-shares = Anteil von A am Anfang
 runs-setting-liars = Lügner
 runs-setting-degree = Nachbarn
 runs-fact-winner = der häufigste Wert am Ende

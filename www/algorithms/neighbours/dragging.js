@@ -10,6 +10,7 @@ import { setInputs } from '../../store/fault-schedule.js';
 import { invitesActions } from '../../store/lesson-state.js';
 import { valueNames } from '../../trace/votes.js';
 import { defineView, pointIn, roomOf } from '../../ui/view.js';
+import { nearest } from '../../views/stage/frame.js';
 import { sceneOf } from '../../views/stage/scene.js';
 import { toggleEdges, valueChoice } from './actions.js';
 import { field } from './field/renderer.js';
@@ -85,9 +86,7 @@ function connect(scene, size, start) {
   const { nodes, r } = neighbours.layOut(scene, size);
   /** @param {Point} point */
   function nodeAt(point) {
-    const distances = nodes.map((node) => distanceBetween(node, point));
-    const least = Math.min(...distances);
-    return least <= r + REACH ? distances.indexOf(least) : null;
+    return nearest(nodes.keys(), (id) => distanceBetween(nodes[id], point) / (r + REACH));
   }
   const from = nodeAt(start);
   if (from === null) return null;

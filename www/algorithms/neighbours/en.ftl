@@ -3,7 +3,7 @@
 runs-question-votes = How many rounds do the nodes need to agree?
     .lasting = How often do the honest nodes agree, and also agree { $rounds } rounds later?
 runs-setting-values = values
-runs-setting-share = starting share of A
+runs-setting-shares = starting share of A
 runs-setting-liars = liars
 runs-setting-degree = neighbours
 runs-fact-winner = the most common value at the end

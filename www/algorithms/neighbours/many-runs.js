@@ -2,7 +2,7 @@
 // despite liars, or, if the nodes decide by themselves, how many rounds they need.
 
 import { t } from '../../i18n/index.js';
-import { lossAxis } from '../../store/controls.js';
+import { axis, lossAxis } from '../../store/controls.js';
 import { amountOf, listOf } from '../../trace/scenario.js';
 import { LETTERS } from '../../trace/votes.js';
 import { sum } from '../../views/stage/scene.js';
@@ -46,15 +46,12 @@ function shareAxis({ values, shares }) {
   const others = Number(values) - 1;
   const weights = shares ? listOf(shares).map(amountOf) : Array(others + 1).fill(1);
   const rounded = (/** @type {number} */ share) => Number(share.toFixed(4));
-  return {
-    key: 'shares',
-    label: t('runs-setting-share'),
-    values: [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9],
+  return axis('shares', [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9], {
     unit: 'share',
     current: rounded(weights[0] / sum(weights)),
     written: (share) => `[${[share * others, ...Array(others).fill(1 - share)].map(rounded)}]`,
     needs: { inputs: null },
-  };
+  });
 }
 
 /**
@@ -75,29 +72,22 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
   const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
   /** @type {(Axis | false)[]} */
   const axes = [
-    {
-      key: 't',
+    axis('t', faultyCounts(n), {
       label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
-      values: faultyCounts(n),
       // Place the liars at random, as the control above the stage does.
       needs: {
         ...withFaults,
         ...(algorithm === 'neighbours' && faulty.length === 0 && { faulty: 'random' }),
       },
-    },
-    { key: 'n', label: t('runs-setting-n'), values: isField ? FIELD_SIZES : SIZES },
-    {
-      key: 'values',
-      label: t('runs-setting-values'),
-      values: [2, 3, 4, 6, 8],
+    }),
+    axis('n', isField ? FIELD_SIZES : SIZES),
+    axis('values', [2, 3, 4, 6, 8], {
       needs: { inputs: null, shares: null },
-    },
-    algorithm === 'neighbours' && {
-      key: 'degree',
-      label: t('runs-setting-degree'),
-      values: [2, 4, 6, 8, 10],
-      needs: { graph: 'regular', p: null, edges: null },
-    },
+    }),
+    algorithm === 'neighbours' &&
+      axis('degree', [2, 4, 6, 8, 10], {
+        needs: { graph: 'regular', p: null, edges: null },
+      }),
     algorithm === 'neighbours' && shareAxis(values),
     lossAxis(),
   ];
@@ -105,7 +95,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     question: t(`runs-question-votes${isObserved ? '.lasting' : ''}`, { rounds: stable }),
     first: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', ...winners],
-    axes: axes.filter((axis) => axis !== false),
+    axes: axes.filter((one) => one !== false),
     fixed: { ...limits, until: null },
     runs: n > 100 ? 20 : 100,
   };

@@ -4,7 +4,7 @@
 
 import { cross, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { centerOf, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
@@ -175,7 +175,7 @@ export function drawTable(pen, scene, table, marked) {
   rounds.forEach((round, row) => {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
     const y = top + cell.height * (row + 0.5) + 4;
-    pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
+    pen.text(text, left - 6, y, round === current ? 'end-strong' : 'axis-end');
     const ofRound = cells.filter((one) => one.round === round);
     const counted = ofRound.filter(({ isHonest }) => isHonest);
     // Show the counts only once all nodes have finished the round. Partial counts could suggest a
@@ -221,18 +221,17 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
 function drawCells(pen, scene, cells) {
   for (const { value, said, hasDecided, isTossed, isCrashed, isHonest, box } of cells) {
     const name = isHonest ? valueName(scene.trace.header, value) : said;
-    const x = box.x + box.width / 2;
-    const y = box.y + box.height / 2;
+    const { x, y } = centerOf(box);
     const r = Math.min(box.width, box.height) / 2;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
     else rect(pen, box);
     const isBlank = !scene.hasAnswers && name === null;
-    pen.paint(!isHonest ? 'cell-faulty' : isBlank ? 'label-plate' : `cell.${name ?? 'u'}`);
+    pen.paint(!isHonest ? 'hairline' : isBlank ? 'label-plate' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
       rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => cross(pen, r / 2).paint('crashed', { width: r / 5 }));
     else if (name && box.width >= LETTER_FROM)
-      pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'cell-text-faulty');
+      pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'axis-text');
   }
 }
 

@@ -1,8 +1,9 @@
 // Lays out the node cards on an ellipse, in two rows or in two columns, whichever lets them show
 // the most. Ids increase clockwise. Routes curve around the cards between their ends.
 
-import { distanceBetween } from '../../draw/points.js';
-import { boxAround } from '../../draw/text-layout.js';
+import { distanceBetween, onCircle, pointBetween } from '../../draw/points.js';
+import { boxAround, centerOf } from '../../draw/text-layout.js';
+import { normalize } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
 import { formatOf, TALLIES_MAX } from './content.js';
 
@@ -68,15 +69,6 @@ export const withTags = ({ boxes }) =>
   boxes.map((box) => ({ ...box, y: box.y - TAG, height: box.height + 2 * TAG }));
 
 /**
- * @param {number} n
- * @returns {Point[]}
- */
-function onEllipse(n) {
-  const angles = Array.from({ length: n }, (_, i) => (2 * Math.PI * i) / n);
-  return angles.map((angle) => ({ x: Math.sin(angle), y: -Math.cos(angle) }));
-}
-
-/**
  * Arranges the nodes in two columns. With an odd number, node 0 is centred above them.
  * @param {number} n
  * @returns {Point[]}
@@ -103,15 +95,11 @@ const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
  * @returns {Point[]}
  */
 function stretch(points, area, card) {
-  const along = (/** @type {'x' | 'y'} */ axis, /** @type {'width' | 'height'} */ side) => {
-    const all = points.map((point) => point[axis]);
-    const least = Math.min(...all);
-    const span = Math.max(...all) - least;
-    const share = (/** @type {number} */ at) => (span < 1e-6 ? 0.5 : (at - least) / span);
-    return all.map((at) => area[axis] + card[side] / 2 + share(at) * (area[side] - card[side]));
-  };
-  const ys = along('y', 'height');
-  return along('x', 'width').map((x, i) => ({ x, y: ys[i] }));
+  const center = centerOf(area);
+  return normalize(points).map(({ x, y }) => ({
+    x: center.x + (x * (area.width - card.width)) / 2,
+    y: center.y + (y * (area.height - card.height)) / 2,
+  }));
 }
 
 /**
@@ -136,8 +124,8 @@ function arrange(n, area, card, gap) {
         ),
     );
   // Four tall cards go in columns, because on an ellipse they would leave no space for labels.
-  const first = n === 4 && card.height > 0.8 * card.width ? inColumns : onEllipse;
-  return [first, inColumns, inRows, onEllipse]
+  const first = n === 4 && card.height > 0.8 * card.width ? inColumns : onCircle;
+  return [first, inColumns, inRows, onCircle]
     .map((shape) => stretch(shape(n), area, card))
     .find((all, i) => areApart(all, i === 0 ? 1.3 : 1));
 }
@@ -157,11 +145,10 @@ function routeBetween(from, to, nodes, card, size) {
   /**
    * Where the line from the middle of a card to a point leaves the card.
    * @param {Point} node
-   * @param {Point} point
-   */
-  const edge = (node, { x, y }) => {
-    const share = Math.min(rx / Math.abs(x - node.x), ry / Math.abs(y - node.y));
-    return { x: node.x + share * (x - node.x), y: node.y + share * (y - node.y) };
+   * @param {Point} target
+   */ const edge = (node, target) => {
+    const share = Math.min(rx / Math.abs(target.x - node.x), ry / Math.abs(target.y - node.y));
+    return pointBetween(node, target, share);
   };
   if (from === to) {
     const side = from.y < size.height / 2 ? 1 : -1;

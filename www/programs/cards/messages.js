@@ -177,7 +177,7 @@ export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
       roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
     if (isHighlighted) outline(4).paint('halo');
     outline().paint(isFalse ? 'message-lie' : `message.${hue}`);
-    pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `card-strong.${hue}`, { size: LABEL.size });
+    pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `value-text.${hue}`, { size: LABEL.size });
     entries.forEach((entry, i) => {
       const cell = { x: textEnd + 2 + i * LABEL.entry, y: -8, width: LABEL.entry - 3, height: 16 };
       drawEntry(pen, cell, entry, false);
@@ -203,7 +203,7 @@ export function drawDots(pen, frame) {
     pen.group({ x, y, data: { message: id } }, () => {
       drawEnvelope(pen, hue, answer === null && !isFree);
       if (answer !== null) drawAnswer(pen, answer);
-      else if (isFree) pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`);
+      else if (isFree) pen.text(valueStyle(value, 2).letter, 0, 4, `value-text.${hue}`);
     });
   }
 }

@@ -2,10 +2,10 @@
 // fields, and at the bottom its log or its value. Coordinates are relative to the card's upper left
 // corner.
 
-import { crown, glyph, mask, roundedRect } from '../../draw/figures.js';
+import { crown, glyph, mask, roundedRect, textAt } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, fitted, TEXT_MIN } from '../../draw/text-layout.js';
+import { boxAround, centerOf, fitted, TEXT_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { commandText, commandsOf, isClient } from '../../trace/clients.js';
@@ -177,11 +177,10 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
   pen.group(discOf(form), () => {
     if (timer) drawTimer(pen, form.disc, timer.left);
     else pen.ellipse(0, 0, form.disc).paint('timer-track', { width: 1.5 });
-    const size = Math.max(TEXT_MIN, form.disc);
-    pen.text(isShort ? name : String(id), 0, 0.36 * size, 'card-name', { size });
+    textAt(pen, isShort ? name : String(id), ORIGIN, 'disc-count', Math.max(TEXT_MIN, form.disc));
     const hasRoom = form.beside > 1 && form.lines >= form.beside;
     if (timer && timer.name !== formatOf(trace).longTimer && hasRoom)
-      pen.text(fitted(timer.name, indentOf(form) - 4, TEXT_MIN), 0, form.disc + 15, 'card-note');
+      pen.text(fitted(timer.name, indentOf(form) - 4, TEXT_MIN), 0, form.disc + 15, 'axis-text');
   });
 }
 
@@ -191,14 +190,11 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
  * @param {string} text
  * @param {string} plate the style name of the background
  */
-function drawRole(pen, form, text, plate, ink = 'entry-text') {
+function drawRole(pen, form, text, plate, ink = 'cell-text') {
   const x = indentOf(form);
   const box = { x, y: form.padding - 1, width: form.width - form.padding - x, height: form.line };
   roundedRect(pen, box, 6).paint(plate);
-  const center = box.x + box.width / 2;
-  pen.text(fitted(text, box.width, TEXT_MIN, 700), center, box.y + box.height / 2 + 4.5, ink, {
-    size: 12.5,
-  });
+  textAt(pen, fitted(text, box.width, TEXT_MIN, 700), centerOf(box), ink, 12.5);
 }
 
 /**
@@ -210,7 +206,7 @@ function drawRoleOf(pen, form, { role, isLeader, standsOut, hue }) {
   if (isLeader) {
     drawRole(pen, form, role, `plate.${hue}`);
     pen.group({ x: discOf(form).x, y: form.padding - 3 }, () => crown(pen));
-  } else if (standsOut) drawRole(pen, form, role, `plate-outline.${hue}`, `card-strong.${hue}`);
+  } else if (standsOut) drawRole(pen, form, role, `plate-outline.${hue}`, `value-text.${hue}`);
   else drawRole(pen, form, role, 'ground', 'card-role');
 }
 
@@ -228,7 +224,7 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
     const right = form.width - form.padding;
     const y = form.padding + (i + first) * form.line + 15;
     if (isEpoch && text.length <= 4) {
-      pen.text(`${name} ${text}`, (left + right) / 2, y + 1, `card-strong.${hue}`, { size: 15 });
+      pen.text(`${name} ${text}`, (left + right) / 2, y + 1, `value-text.${hue}`, { size: 15 });
       return;
     }
     const space = right - left - 4;
@@ -257,9 +253,8 @@ export function drawEntry(pen, box, entry, isCommitted) {
   const size = Math.max(TEXT_MIN, box.height / 2 + 1);
   roundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'plate-outline'}.${hue}`);
   const text = fitted(entryText(entry), box.width + 2, size, 700);
-  const style = isCommitted ? 'entry-text' : `card-strong.${hue}`;
-  if (text)
-    pen.text(text, box.x + box.width / 2, box.y + box.height / 2 + 0.36 * size, style, { size });
+  const style = isCommitted ? 'cell-text' : `value-text.${hue}`;
+  if (text) textAt(pen, text, centerOf(box), style, size);
 }
 
 /**
@@ -306,8 +301,8 @@ function drawValue(pen, { value, hasDecided }, { width, height }) {
   const free = width - textWidth(text, size, 700);
   if (!literalOf(value) && free > 2 * height)
     glyph(pen, shape, height / 2, height / 2, 5).paint(hasDecided ? 'flag-shape' : `dot.${value}`);
-  const style = hasDecided ? 'entry-text' : `card-strong.${value}`;
-  pen.text(free > 0 ? text : letter, width / 2, height / 2 + 0.36 * size, style, { size });
+  const style = hasDecided ? 'cell-text' : `value-text.${value}`;
+  textAt(pen, free > 0 ? text : letter, centerOf(box), style, size);
   if (hasDecided) pen.group({ x: width - 2, y: 2 }, () => drawCheck(pen, 7, 0));
 }
 
@@ -366,7 +361,7 @@ function drawClient(pen, frame, id) {
   pen.group({ x: width / 2, y: height + 5, data: { command, fate } }, () => {
     const box = boxAround(ORIGIN, textWidth(text, TEXT_MIN, 700) / 2 + 4, 8);
     roundedRect(pen, box).paint({ committed: 'tally-chip', lost: 'plate.t', open: 'event' }[fate]);
-    pen.text(text, 0, 4.2, 'entry-text');
+    pen.text(text, 0, 4.2, 'cell-text');
   });
 }
 
@@ -398,5 +393,5 @@ function drawEvent(pen, frame, id) {
   const half = textWidth(text, TEXT_MIN, 700) / 2 + 6;
   const center = { x: frame.layout.card.width - half, y: -6 };
   roundedRect(pen, boxAround(center, half, 8.5)).paint('event');
-  pen.text(text, center.x, center.y + 4.3, 'entry-text');
+  pen.text(text, center.x, center.y + 4.3, 'cell-text');
 }

@@ -99,7 +99,7 @@ function legend(frame) {
       epochName !== undefined &&
       entry(
         t('stage-log.entry', { epoch: epochName }),
-        (pen) => pen.text('2 x', 0, 4, 'card-strong.b'),
+        (pen) => pen.text('2 x', 0, 4, 'value-text.b'),
         { optional: true },
       ),
     trace.header.program?.wake &&

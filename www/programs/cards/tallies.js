@@ -56,7 +56,7 @@ export function drawTally(pen, tally, width, hasChips) {
   const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : short;
   const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
   pen.text(fitted(name, spaceBeside(text), TEXT_MIN), 0, 13, 'note');
-  pen.text(text, width, 13, isReached ? 'tally-reached' : 'tally-open');
+  pen.text(text, width, 13, isReached ? 'tally-reached' : 'end-strong');
   if (!hasChips) return;
   const pitch = (width + 3) / answers.length;
   answers.forEach((answer, node) =>
@@ -80,10 +80,10 @@ function drawChip(pen, node, answer, width, entry) {
   const hue = isValue ? answer : answer === false ? 't' : entry?.hue;
   const [plate, ink] =
     answer === undefined
-      ? ['tally-missing', 'card-note']
+      ? ['tally-missing', 'axis-text']
       : entry?.isCommitted === false
-        ? [`plate-outline.${hue}`, `card-strong.${hue}`]
-        : [hue ? `plate.${hue}` : 'tally-chip', 'entry-text'];
+        ? [`plate-outline.${hue}`, `value-text.${hue}`]
+        : [hue ? `plate.${hue}` : 'tally-chip', 'cell-text'];
   roundedRect(pen, { x: 0, y: 0, width, height: 16 }).paint(plate);
   pen.text(text, width / 2, 12, ink);
 }

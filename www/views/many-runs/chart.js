@@ -271,9 +271,9 @@ const optionsOf = (plan, cells) => (plan.axes.length > 1 ? heatMap : points)(pla
  * @type {Record<string, (pen: Pen) => void>}
  */
 const LINES = {
-  bound: (pen) => pen.move(-9, 0).line(9, 0).paint('chart-line', { width: 3 }),
-  formula: lineSymbol('chart-line', 9),
-  baseline: (pen) => pen.move(-9, 0).line(-3, 0).move(3, 0).line(9, 0).paint('chart-line'),
+  bound: (pen) => pen.move(-9, 0).line(9, 0).paint('ink-line', { width: 3 }),
+  formula: lineSymbol('ink-line', 9),
+  baseline: (pen) => pen.move(-9, 0).line(-3, 0).move(3, 0).line(9, 0).paint('ink-line'),
 };
 
 /**

@@ -216,7 +216,7 @@ export function drawTally(pen, { text, value, isReached }, box) {
   const size = (TALLY.size * box.height) / TALLY.height;
   const baseline = box.y + box.height / 2 + 0.36 * size;
   roundedRect(pen, box).paint(`${isReached ? 'plate' : 'message'}.${value}`);
-  const style = isReached ? 'flag-text' : `tally-count.${value}`;
+  const style = isReached ? 'flag-text' : `value-text.${value}`;
   pen.text(text, box.x + box.width / 2, baseline, style, { size });
 }
 

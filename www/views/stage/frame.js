@@ -154,11 +154,11 @@ export function hitTest(frame, x, y) {
 
 /**
  * @template T
- * @param {T[]} items
+ * @param {Iterable<T>} items
  * @param {(item: T) => number} distanceOf
  * @returns {T | null} the nearest item; null if every distance exceeds 1
  */
-function nearest(items, distanceOf) {
+export function nearest(items, distanceOf) {
   let least = 1;
   let found = null;
   for (const item of items) {

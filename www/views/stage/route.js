@@ -2,7 +2,7 @@
 // the generals besiege. Routes keep slightly to the right, so that opposite directions do not
 // overlap.
 
-import { distanceBetween, pointBetween } from '../../draw/points.js';
+import { angleBetween, distanceBetween, pointAround, pointBetween } from '../../draw/points.js';
 import { clamp } from '../../trace/clamp.js';
 
 /** @import { Ellipse, Pen, Point } from '../../draw/pen.js' */
@@ -64,13 +64,28 @@ export function curvedRoute(from, to, city, clearance, name) {
 }
 
 /**
- * A route along a quadratic curve.
+ * A route along a quadratic curve, on which messages move at constant speed.
  * @param {Point} from
  * @param {Point} bend the control point
  * @param {Point} to
  * @returns {Route}
  */
-export const bentRoute = (from, bend, to) => ({ from, bend, to, at: measure(from, bend, to) });
+export function bentRoute(from, bend, to) {
+  /** @param {number} u the parameter of the Bézier curve */
+  function pointAt(u) {
+    const v = 1 - u;
+    return {
+      x: v * v * from.x + 2 * u * v * bend.x + u * u * to.x,
+      y: v * v * from.y + 2 * u * v * bend.y + u * u * to.y,
+      angle: Math.atan2(
+        v * (bend.y - from.y) + u * (to.y - bend.y),
+        v * (bend.x - from.x) + u * (to.x - bend.x),
+      ),
+    };
+  }
+  const parameterAt = byArcLength(pointAt, STEPS);
+  return { from, bend, to, at: (share) => pointAt(parameterAt(clamp(share, 0, 1))) };
+}
 
 /**
  * Routes that point downward by less than this sine of their angle do not cross the camp's name.
@@ -111,8 +126,8 @@ export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) 
   const shifted = (/** @type {Point} */ point) => ({ x: point.x + x, y: point.y + y });
   const start = shifted(towards(from, to, clearance));
   const end = shifted(towards(to, from, clearance));
-  const bend = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
-  const angle = Math.atan2(end.y - start.y, end.x - start.x);
+  const bend = pointBetween(start, end, 0.5);
+  const angle = angleBetween(start, end);
   return {
     from: start,
     bend,
@@ -131,14 +146,10 @@ export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) 
  * @returns {Route}
  */
 function loop(node, center, clearance) {
-  const away = Math.atan2(node.y - center.y, node.x - center.x);
-  const pointAt = (/** @type {number} */ turn, /** @type {number} */ distance) => ({
-    x: node.x + distance * Math.cos(away + turn),
-    y: node.y + distance * Math.sin(away + turn),
-  });
-  const start = pointAt(-0.6, clearance);
-  const bend = pointAt(0, 4 * clearance);
-  const end = pointAt(0.6, clearance);
+  const away = angleBetween(center, node);
+  const start = pointAround(node, away - 0.6, clearance);
+  const bend = pointAround(node, away, 4 * clearance);
+  const end = pointAround(node, away + 0.6, clearance);
   return bentRoute(start, bend, end);
 }
 
@@ -161,11 +172,11 @@ function bendRound(from, to, city) {
   const length = Math.hypot(dx, dy) || 1;
   const share = clamp(-(a.x * dx + a.y * dy) / (length * length), 0.15, 0.85);
   const right = { x: -dy / length, y: dx / length };
-  const near = { x: a.x + share * dx, y: a.y + share * dy };
+  const near = pointBetween(a, b, share);
   const offset = near.x * right.x + near.y * right.y;
   const side = offset < -0.08 ? -1 : 1;
   const push = Math.max(0, 1 - side * offset) / (2 * share * (1 - share));
-  const center = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+  const center = pointBetween(from, to, 0.5);
   return {
     x: center.x + side * right.x * push * city.rx - BOW * (to.y - from.y),
     y: center.y + side * right.y * push * city.ry + BOW * (to.x - from.x),
@@ -185,44 +196,25 @@ function towards(from, to, distance) {
 }
 
 /**
- * Builds a curve's `at` function. A Bézier parameter is not proportional to arc length, so this
- * uses a lookup table to move messages at constant speed.
- * @param {Point} from
- * @param {Point} bend
- * @param {Point} to
- * @returns {Route['at']}
+ * Builds a function that converts a fraction of a curve's length into the curve's parameter. The
+ * two are not proportional, so equal steps of the parameter would give unequal distances.
+ * @param {(u: number) => Point} pointAt the curve, for a parameter from 0 to 1
+ * @param {number} steps the size of the lookup table
+ * @returns {(share: number) => number}
  */
-function measure(from, bend, to) {
-  /**
-   * @param {number} u
-   * @returns {Point}
-   */
-  const pointAt = (u) => ({
-    x: (1 - u) * (1 - u) * from.x + 2 * u * (1 - u) * bend.x + u * u * to.x,
-    y: (1 - u) * (1 - u) * from.y + 2 * u * (1 - u) * bend.y + u * u * to.y,
-  });
-  const lengths = new Float64Array(STEPS + 1);
-  for (let i = 1, last = from; i <= STEPS; i++) {
-    const next = pointAt(i / STEPS);
+export function byArcLength(pointAt, steps) {
+  const lengths = new Float64Array(steps + 1);
+  for (let i = 1, last = pointAt(0); i <= steps; i++) {
+    const next = pointAt(i / steps);
     lengths[i] = lengths[i - 1] + distanceBetween(last, next);
     last = next;
   }
   return (share) => {
-    const part = clamp(share, 0, 1);
-    const goal = part * lengths[STEPS];
+    const goal = share * lengths[steps];
     // Start from a guess that is usually close, because a frame may need thousands of positions.
-    let i = Math.min(STEPS - 1, Math.floor(part * STEPS));
+    let i = Math.min(steps - 1, Math.floor(share * steps));
     while (i > 0 && lengths[i] >= goal) i--;
-    while (i < STEPS - 1 && lengths[i + 1] < goal) i++;
-    const u = (i + (goal - lengths[i]) / (lengths[i + 1] - lengths[i] || 1)) / STEPS;
-    const v = 1 - u;
-    return {
-      x: v * v * from.x + 2 * u * v * bend.x + u * u * to.x,
-      y: v * v * from.y + 2 * u * v * bend.y + u * u * to.y,
-      angle: Math.atan2(
-        v * (bend.y - from.y) + u * (to.y - bend.y),
-        v * (bend.x - from.x) + u * (to.x - bend.x),
-      ),
-    };
+    while (i < steps - 1 && lengths[i + 1] < goal) i++;
+    return (i + (goal - lengths[i]) / (lengths[i + 1] - lengths[i] || 1)) / steps;
   };
 }

@@ -3,7 +3,7 @@
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
 import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatNumber, t, tFor } from '../../../i18n/index.js';
 import {
@@ -86,7 +86,7 @@ function drawFault(pen, fault, at) {
  * @param {Round | null} round
  */
 const nameStyle = (graph, id, round) =>
-  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'graph-name';
+  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'label-strong';
 
 /**
  * Draws a general's symbol or name, in a group that selects the general when clicked.
@@ -234,7 +234,7 @@ function drawMatrix(pen, graph, round) {
   for (const { box, bundle, byOutcome } of squares) {
     const [only] = bundle.ids.length === 1 && !isStaggered ? byOutcome.keys() : [];
     const outcome = byOutcome.has('lost') ? 'lost' : only;
-    const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    const center = centerOf(box);
     if (outcome) pen.text(letterOf(outcome), center.x, center.y + 5, `letter-${outcome}`);
     if (bundle === chosen) rect(pen, boxAround(center, side / 2 + 1)).paint('selected');
   }
@@ -276,7 +276,7 @@ function drawTable(pen, graph) {
    * @param {(number[] | null)[]} rows for each row, the counts by value code
    */
   function drawCounts(name, left, rows) {
-    pen.text(t(`graph-column.${name}`), left + COLUMN[name], -LINE - 4, 'graph-name');
+    pen.text(t(`graph-column.${name}`), left + COLUMN[name], -LINE - 4, 'label-strong');
     ORDERS.forEach((order, i) => {
       const x = left + COLUMN[name] * (i + 0.5);
       pen.text(letterOf(order), x, -4, `tag-text.${order}`, small);
@@ -306,7 +306,7 @@ function drawTable(pen, graph) {
     left = drawCounts('votes', left, votes);
   }
   const x = left + COLUMN.decision / 2;
-  pen.text(t('graph-column.decision'), x, -LINE - 4, 'graph-name');
+  pen.text(t('graph-column.decision'), x, -LINE - 4, 'label-strong');
   receivers.forEach((id, row) => {
     const fault = faultIn(graph, id, null);
     const order = !fault && values[index.decision(now, id) ?? -1];

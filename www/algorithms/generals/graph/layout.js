@@ -2,6 +2,7 @@
 // Panels wrap like words in a paragraph, and are as large as the space allows.
 
 import { textWidth } from '../../../draw/pen.js';
+import { onCircle } from '../../../draw/points.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
@@ -121,11 +122,10 @@ function wrapPanels(run, width, side) {
 function ring(n, side) {
   const radius = side / 2 - NODE_RADIUS - 4;
   const center = { x: side / 2, y: FLATTENING * radius + NODE_RADIUS + 2 };
-  const nodes = Array.from({ length: n }, (_, id) => {
-    const angle = (2 * Math.PI * id) / n;
-    const up = radius * Math.cos(angle);
-    return { x: center.x - radius * Math.sin(angle), y: center.y - Math.min(up, FLATTENING * up) };
-  });
+  const nodes = onCircle(n).map(({ x, y }) => ({
+    x: center.x - radius * x,
+    y: center.y + radius * Math.max(y, FLATTENING * y),
+  }));
   // Nobody sends to the commander, so its arrows need no sideways offset.
   const route = cacheRoutes(nodes, (from, to) =>
     straightRoute(from, to, NODE_RADIUS - 4, center, from === nodes[COMMANDER] ? 0 : LANE),

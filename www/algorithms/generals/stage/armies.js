@@ -1,7 +1,7 @@
 // The armies of the loyal generals after the last decision: they march to the city, or away from
 // it.
 
-import { pointBetween } from '../../../draw/points.js';
+import { angleBetween, pointBetween } from '../../../draw/points.js';
 import { arrowsOf } from './arrows.js';
 import { army } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -107,7 +107,7 @@ function awayFromCity({ x, y, side }, { scale, ring }) {
  * @param {Army} one
  */
 export function drawMarch(pen, { from, at, scale, value }) {
-  const angle = Math.atan2(at.y - from.y, at.x - from.x);
+  const angle = angleBetween(from, at);
   const dx = 14 * scale * Math.sin(angle);
   const dy = -14 * scale * Math.cos(angle);
   pen
@@ -115,7 +115,7 @@ export function drawMarch(pen, { from, at, scale, value }) {
     .line(at.x + dx, at.y + dy)
     .line(at.x - dx, at.y - dy)
     .close()
-    .paint(`march.${value}`);
+    .paint(`tint.${value}`);
 }
 
 /**

@@ -43,8 +43,8 @@ export function tents(pen, form) {
 function tent(pen) {
   pen.move(-25, 0).line(-31, 2).move(25, 0).line(31, 2).paint('rope');
   pen.shape(TENT).paint('canvas');
-  pen.shape(TENT_SHADE).paint('shade');
-  pen.shape(TENT).paint('tent-edge');
+  pen.shape(TENT_SHADE).paint('ground');
+  pen.shape(TENT).paint('ink-line');
   pen.shape(TENT_OPENING).paint('opening');
   pen.move(0, -42).line(-2, -47).move(0, -42).line(2, -47).paint('rope');
 }
@@ -106,7 +106,7 @@ export function city(pen) {
     .line(0, -36)
     .move(9, -46)
     .line(9, -36)
-    .paint('wall-line');
+    .paint('hairline');
   pen.move(0, -80).line(0, -93).move(-4, -88.5).line(4, -88.5).paint('cross');
   wall(pen);
   tower(pen, -80, 0, 26, 52);
@@ -145,7 +145,7 @@ function tower(pen, x, foot, width, height) {
   pen
     .move(x, foot - height + 11)
     .line(x, foot - height + 19)
-    .paint('wall-line');
+    .paint('hairline');
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import { distanceBetween } from '../../../draw/points.js';
 import { clamp } from '../../../trace/clamp.js';
-import { cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
+import { byArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
 
 /** @import { Ellipse, Point, Size } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
@@ -145,21 +145,10 @@ function around({ x, y, scale }) {
  * @returns {Point[]}
  */
 function spread(n, { x, y, rx, ry }) {
-  const steps = 1440;
-  const pointAt = (/** @type {number} */ i) => {
-    const angle = (i / steps) * 2 * Math.PI;
+  const pointAt = (/** @type {number} */ turn) => {
+    const angle = turn * 2 * Math.PI;
     return { x: x - rx * Math.sin(angle), y: y - ry * Math.cos(angle) };
   };
-  const lengths = [0];
-  for (let i = 1; i <= steps; i++) {
-    const a = pointAt(i - 1);
-    const b = pointAt(i);
-    lengths.push(lengths[i - 1] + distanceBetween(a, b));
-  }
-  let i = 0;
-  return Array.from({ length: n }, (_, id) => {
-    const goal = (id / n) * lengths[steps];
-    while (lengths[i + 1] < goal) i++;
-    return pointAt(i + (goal - lengths[i]) / (lengths[i + 1] - lengths[i]));
-  });
+  const turnAt = byArcLength(pointAt, 1440);
+  return Array.from({ length: n }, (_, id) => pointAt(turnAt(id / n)));
 }

@@ -321,7 +321,7 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isFalse, isHighlight
     pen
       .move(pole, y - 24 * scale)
       .line(pole, top)
-      .paint('lance');
+      .paint('ink-line');
     pen.group({ x, y: y + 10 * scale, scale, flip }, () => {
       rider(pen, 'rider-rim');
       rider(pen, isFalse ? 'rider-lie' : 'rider');

@@ -163,7 +163,7 @@ export function drawScrolls(pen, count) {
       .move(-7, top)
       .line(0, top + 5)
       .line(7, top)
-      .paint('scroll-line');
+      .paint('hairline');
   }
 }
 

@@ -247,7 +247,7 @@ function drawMessage(pen, triangle, id) {
   const { x, y, angle } = routeOf(triangle, start, end).at(0.15 + 0.75 * share);
   const size = Math.max(0.3, 0.42 * scale);
   pen.group({ x, y: y + 24 * size, scale: size, data: { message: id } }, () => {
-    pen.move(0, -34).line(0, -100).paint('lance', { width: 3 });
+    pen.move(0, -34).line(0, -100).paint('ink-line', { width: 3 });
     const style = run.index.isLie(id) ? 'rider-lie' : 'rider';
     pen.group({ flip: Math.cos(angle) < 0 }, () => rider(pen, style));
     pen.group({ y: -100, scale: 1.7 }, () => flag(pen, order, 1.7 * size));

@@ -1,6 +1,8 @@
 // How gossip's nodes are drawn: each shows its version of the followed payment, or else how many
 // payments it holds. The tally bar summarizes the same data.
 
+import { textAt } from '../../../draw/figures.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
@@ -139,8 +141,8 @@ export function drawPie(pen, r, parts, total) {
   }
   const size = Math.max(TEXT_MIN, r * 0.68);
   if (r < size) return;
-  pen.ellipse(0, 0, 0.75 * size).paint('pie-middle');
-  pen.text(String(drawn), 0, 0.36 * size, 'disc-count', { size });
+  pen.ellipse(0, 0, 0.75 * size).paint('ground-plain');
+  textAt(pen, String(drawn), ORIGIN, 'disc-count', size);
 }
 
 /**
@@ -153,7 +155,7 @@ function drawInbox(pen, r, count) {
   const y = -r * 1.05;
   pen.group({ x, y, data: { inbox: count } }, () => {
     pen.rect(0, -5, 14, 10).paint('scroll');
-    pen.move(0, -5).line(7, 1).line(14, -5).paint('scroll-line');
+    pen.move(0, -5).line(7, 1).line(14, -5).paint('hairline');
     pen.text(String(count), 17, 4, 'inbox-text');
   });
 }

@@ -2,6 +2,7 @@
 // where there is no room. Other messages are plain dots.
 
 import { drawArrow } from '../../../draw/arrow.js';
+import { pointAround } from '../../../draw/points.js';
 import { kindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { valueName } from '../../../trace/votes.js';
@@ -64,7 +65,7 @@ export const blocksInTransit = {
     }
   },
   drawMessage(pen, frame, { id, x, y, angle, isHighlighted }, box) {
-    const to = { x: x + ARROW * Math.cos(angle), y: y + ARROW * Math.sin(angle) };
+    const to = pointAround({ x, y }, angle, ARROW);
     if (isHighlighted) pen.ellipse(x, y, ARROW).paint('halo');
     drawArrow(pen, { from: { x, y }, to }, 'route-strong');
     drawChip(pen, placeTree(frame), blockIn(frame, id), box);

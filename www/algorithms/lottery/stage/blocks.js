@@ -2,7 +2,7 @@
 
 import { glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { ORIGIN } from '../../../draw/points.js';
+import { ORIGIN, pointBetween } from '../../../draw/points.js';
 import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
@@ -122,7 +122,7 @@ export function drawTree(pen, tree) {
     const hidden = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS) - 1;
     const isGap = hidden > 0 || earlier === null;
     connect(pen, from, at, half).paint(isGap ? 'block-gap' : `link-${kindOf(tree, position)}`);
-    const middle = { x: (from.x + at.x) / 2, y: (from.y + at.y) / 2 };
+    const middle = pointBetween(from, at, 0.5);
     boxes.push(boxAround(middle, middle.x - from.x - half, Math.abs(middle.y - from.y)));
     if (hidden === 0 || earlier === null) continue;
     const x = at.x - 0.75 * grid.pitch;

@@ -2,7 +2,7 @@
 // dice, and the block that it builds on. The dice are only an illustration: their faces are derived
 // from the tick, whereas the wins come from the trace.
 
-import { mask } from '../../../draw/figures.js';
+import { mask, textAt } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
@@ -74,10 +74,8 @@ function drawDisc(pen, tree, node) {
   pen.ellipse(0, 0, r).paint(plate);
   if (form === 'ring' || (isAttacker && form === 'dots'))
     pen.group({ scale: r / 21 }, () => (isAttacker ? mask : pickaxe)(pen));
-  else if (r >= LABEL_RADIUS_MIN) {
-    const size = Math.max(TEXT_MIN, 0.85 * r);
-    pen.text(String(node), 0, 0.36 * size, ink, { size });
-  }
+  else if (r >= LABEL_RADIUS_MIN)
+    textAt(pen, String(node), ORIGIN, ink, Math.max(TEXT_MIN, 0.85 * r));
   const isMerchant = ledgerOf(scene)?.shop === node;
   if (isMerchant || (isAttacker && form === 'row'))
     pen.group({ x: 0.8 * r, y: 0.7 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));

@@ -2,13 +2,15 @@
 // uses their current values, because the trace of a large vote has no messages.
 
 import { drawArrow } from '../../../draw/arrow.js';
-import { cross, mask } from '../../../draw/figures.js';
+import { cross } from '../../../draw/figures.js';
+import { angleBetween, pointAround } from '../../../draw/points.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { neighboursOf } from '../../../trace/run.js';
 import { nodeText } from '../../../ui/names.js';
+import { drawMasked } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawVote } from '../stage/figures.js';
 
@@ -84,20 +86,16 @@ export function drawHearing(pen, { run, trace: { header }, now, layout }, node) 
   function drawNode(state, at) {
     pen.group(at, () => {
       if (state === 'crashed') return cross(pen, r / 2).paint('crashed');
-      if (state !== 'liar') return drawVote(pen, state, 0, 0, r);
-      pen.ellipse(0, 0, r).paint('disc-faulty');
-      pen.group({ scale: r / 17 }, () => mask(pen));
+      if (state === 'liar') drawMasked(pen, r);
+      else drawVote(pen, state, 0, 0, r);
     });
   }
   neighbours.forEach((from, i) => {
     const angle =
       header.settings.graph === 'grid'
-        ? Math.atan2(nodes[from].y - nodes[node].y, nodes[from].x - nodes[node].x)
+        ? angleBetween(nodes[node], nodes[from])
         : (2 * Math.PI * i) / neighbours.length;
-    const at = {
-      x: center.x + DISTANCE * r * Math.cos(angle),
-      y: center.y + DISTANCE * r * Math.sin(angle),
-    };
+    const at = pointAround(center, angle, DISTANCE * r);
     drawArrow(pen, straightRoute(at, center, r - 3, center, 0), 'link-dark');
     drawNode(stateOf(run, now, from), at);
   });

@@ -1,6 +1,8 @@
 // The renderer for a vote among many neighbours: a field with one square per node. Two panels next
 // to it show the fraction of nodes with each value, and the neighbours of one node.
 
+import { rect } from '../../../draw/figures.js';
+import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
@@ -161,7 +163,7 @@ function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
  */
 function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
   if (!stroke) return;
-  for (const id of stroke.nodes) pen.rect(nodes[id].x - r, nodes[id].y - r, 2 * r, 2 * r);
+  for (const id of stroke.nodes) rect(pen, boxAround(nodes[id], r));
   pen.paint(`cell.${stroke.value}`);
 }
 
@@ -173,5 +175,5 @@ function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
  */
 function drawFocus(pen, { layout: { nodes, r } }, node) {
   const half = 2 * r >= LETTER_SIDE_MIN ? r - 1 : Math.max(3 * r, 7);
-  pen.rect(nodes[node].x - half, nodes[node].y - half, 2 * half, 2 * half).paint('field-focus');
+  rect(pen, boxAround(nodes[node], half)).paint('field-focus');
 }

@@ -2,13 +2,14 @@
 // by rounds. In a vote among neighbours, it also shows the votes that one node hears and the
 // result, in a speech bubble.
 
-import { drawArrow } from '../../../draw/arrow.js';
+import { along, drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { distanceBetween, pointBetween } from '../../../draw/points.js';
+import { angleBetween, distanceBetween, pointAround, pointBetween } from '../../../draw/points.js';
 import {
   boxAround,
   boxesBeside,
+  centerOf,
   overlap,
   placeLabel,
   wrapText,
@@ -86,7 +87,7 @@ export const neighbours = {
   drawForeground(pen, frame) {
     const { focus, bubble } = explanationOf(frame);
     const [from, to] = frame.options.edge ?? [];
-    if (from) pen.move(from.x, from.y).line(to.x, to.y).paint('selected');
+    if (from) along(pen, { from, to }).paint('selected');
     if (frame.layout.table) drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
     else if (focus) drawCaption(pen, frame, focus);
@@ -308,10 +309,10 @@ function bubbleOf(frame, focus) {
 function drawBubble(pen, frame, { node, turn, box, heading, shown, line, notes }) {
   const { nodes, r } = frame.layout;
   const at = nodes[node];
-  const x = box.x + box.width / 2;
-  const angle = Math.atan2(box.y + box.height / 2 - at.y, x - at.x);
-  pen.move(at.x + 1.3 * r * Math.cos(angle), at.y + 1.3 * r * Math.sin(angle));
-  pen.line(x, box.y + box.height / 2).paint('link-related');
+  const center = centerOf(box);
+  const { x } = center;
+  const from = pointAround(at, angleBetween(at, center), 1.3 * r);
+  along(pen, { from, to: center }).paint('link-related');
   pen.group({ data: { explains: node } }, () => {
     roundedRect(pen, box, 8).paint('bubble');
     pen.text(heading, x, box.y + 18, 'axis-text', { size: 12 });
@@ -320,7 +321,7 @@ function drawBubble(pen, frame, { node, turn, box, heading, shown, line, notes }
       const offset = VOTE * (i - (shown.length - 1) / 2);
       drawVote(pen, name, x + offset, box.y + 37, 11, flawOf(frame.run, turn, id) !== null);
     });
-    pen.text(line, x, box.y + 67, 'title-honest', { size: 15 });
+    pen.text(line, x, box.y + 67, 'node-text', { size: 15 });
     notes.forEach((note, i) =>
       pen.text(note, x, box.y + 84 + NOTE_HEIGHT * i, 'axis-text', { size: 12 }),
     );

@@ -2,7 +2,8 @@
 // deterministic.
 
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
-import { distanceBetween } from '../../../draw/points.js';
+import { distanceBetween, onCircle } from '../../../draw/points.js';
+import { centerOf } from '../../../draw/text-layout.js';
 import { listOf } from '../../../trace/scenario.js';
 
 /** @import { Box, Point } from '../../../draw/pen.js' */
@@ -16,13 +17,6 @@ export const LABEL_RADIUS_MIN = 9;
 const FORCE_STEPS = 240;
 /** The centre coordinate in the setting `positions`, which ranges from 0 to 1000. */
 const HALF = 500;
-
-/**
- * The centre of a box.
- * @param {Box} box
- * @returns {Point}
- */
-export const centerOf = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
 
 /**
  * @param {Point[]} nodes
@@ -86,10 +80,7 @@ export function byLinks(header) {
  * @returns {Point[]} coordinates from -1 to 1
  */
 function byForces(n, edges) {
-  const circle = Array.from({ length: n }, (_, id) => {
-    const angle = (2 * Math.PI * id) / n;
-    return { x: Math.sin(angle), y: -Math.cos(angle) };
-  });
+  const circle = onCircle(n);
   if (edges.length === 0) return circle;
   const nodes = circle.map(({ x, y }) => ({ x: 200 * x, y: 200 * y }));
   const links = edges.map(([source, target]) => ({ source, target }));
@@ -128,11 +119,12 @@ function lattice(n, edges) {
  * @param {Point[]} points
  * @returns {Point[]} the points scaled to fill the range from -1 to 1 on both axes
  */
-function normalize(points) {
+export function normalize(points) {
   const fit = (/** @type {number[]} */ all) => {
     const low = Math.min(...all);
     const high = Math.max(...all);
-    return (/** @type {number} */ at) => (high > low ? (2 * (at - low)) / (high - low) - 1 : 0);
+    return (/** @type {number} */ at) =>
+      high - low > 1e-6 ? (2 * (at - low)) / (high - low) - 1 : 0;
   };
   const x = fit(points.map((point) => point.x));
   const y = fit(points.map((point) => point.y));

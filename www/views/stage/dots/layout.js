@@ -2,11 +2,12 @@
 // a free position for each node's name.
 
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, fitted, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { angleBetween } from '../../../draw/points.js';
+import { boxAround, centerOf, fitted, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { cacheRoutes, straightRoute } from '../route.js';
-import { asSquares, byLinks, centerOf, LABEL_RADIUS_MIN } from './arrangements.js';
+import { asSquares, byLinks, LABEL_RADIUS_MIN } from './arrangements.js';
 import { RING } from './nodes.js';
 import { layOutTally } from './tally.js';
 
@@ -114,7 +115,7 @@ function layOutNames({ trace, names, hasIds }, arranged, area, marks) {
 function nameBoxes(node, name, { nodes, r }, area) {
   const half = textWidth(name, TEXT_MIN) / 2;
   const center = centerOf(area);
-  const outwards = Math.atan2(node.y - center.y, node.x - center.x);
+  const outwards = angleBetween(center, node);
   const around = DISTANCES.flatMap((distance) =>
     TURNS.map((turn) => outwards + (turn * Math.PI) / 8).map((angle) => ({
       x: node.x + (r * distance + 4 + half) * Math.cos(angle),

@@ -1,8 +1,9 @@
 // Draws nodes as discs that show their value, with marks for their role and state. With hundreds of
 // nodes, each is a plain square.
 
-import { glyph, mask } from '../../../draw/figures.js';
+import { glyph, mask, textAt } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../../draw/values.js';
 import { groupBy } from '../../../trace/binary-search.js';
@@ -120,7 +121,7 @@ function drawValue(pen, r, value) {
   if (literalOf(value) || isPlain) {
     const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
     pen.ellipse(0, 0, r).paint(`dot.${value}`);
-    if (r >= LABEL_RADIUS_MIN) pen.text(text, 0, size * 0.36, 'disc-letter', { size });
+    if (r >= LABEL_RADIUS_MIN) textAt(pen, text, ORIGIN, 'disc-letter', size);
     return;
   }
   const { letter, shape } = valueStyle(value);
@@ -137,6 +138,15 @@ function drawValue(pen, r, value) {
  */
 function drawByzantine(pen, r) {
   pen.ellipse(0, 0, r * RING).paint('byzantine-ring', { width: 1 });
+  drawMasked(pen, r);
+}
+
+/**
+ * Draws a disc with the mask of a Byzantine node.
+ * @param {Pen} pen
+ * @param {number} r
+ */
+export function drawMasked(pen, r) {
   pen.ellipse(0, 0, r).paint('disc-faulty');
   pen.group({ scale: r / 17 }, () => mask(pen));
 }
@@ -181,15 +191,14 @@ function drawSquares(pen, frame, look) {
    * @param {number} half
    */
   const square = (id, half) => pen.rect(nodes[id].x - half, nodes[id].y - half, 2 * half, 2 * half);
-  const size = TEXT_MIN;
+
   for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id, look))) {
     for (const id of ids) square(id, r * (r > 3 ? 0.9 : 0.96));
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
     const [, value] = style.split(/\.(.*)/);
     const letter = value && valueStyle(value).letter;
-    if (!letter || r < SQUARE_LETTER_FROM || textWidth(letter, size) > 2 * r) continue;
-    for (const id of ids)
-      pen.text(letter, nodes[id].x, nodes[id].y + size * 0.36, 'disc-letter', { size });
+    if (!letter || r < SQUARE_LETTER_FROM || textWidth(letter, TEXT_MIN) > 2 * r) continue;
+    for (const id of ids) textAt(pen, letter, nodes[id], 'disc-letter');
   }
   for (const id of nodes.keys()) {
     const highlight = highlightOf(frame, 'node', id);
