@@ -1,7 +1,7 @@
 // A pen that draws on a canvas.
 
 import { styleOf } from './styles.js';
-import { memoizeWeak } from '../trace/memoize.js';
+import { memoize, memoizeWeak } from '../trace/memoize.js';
 
 /** @import { Palette } from './palette.js' */
 /** @import { Ink, Pen, Box } from './pen.js' */
@@ -77,19 +77,8 @@ export function canvasPen(context, palette) {
   return pen;
 }
 
-/** @type {Map<string, Path2D>} */
-const known = new Map();
-
-/**
- * Returns a cached Path2D for an SVG path string.
- * @param {string} outline
- * @returns {Path2D}
- */
-function shapeOf(outline) {
-  const made = known.get(outline) ?? new Path2D(outline);
-  known.set(outline, made);
-  return made;
-}
+/** Parses an outline into a path. Each outline is parsed only once. */
+const shapeOf = memoize((/** @type {string} */ outline) => new Path2D(outline));
 
 /**
  * @param {CanvasRenderingContext2D} context

@@ -1,6 +1,8 @@
 // The drawing interface of all pictures. A pen collects a path and paints it in a named style.
 // canvas.js and svg.js implement it, and a drawing does not know which of them it uses.
 
+import { memoize } from '../trace/memoize.js';
+
 /**
  * @typedef {Object} GroupOptions
  * @property {number} [x]
@@ -44,15 +46,12 @@ const WIDTHS = { narrow: 0.33, usual: 0.61, capital: 0.71, wide: 0.98 };
 /** The width of bold text, relative to regular text. */
 const BOLD = 1.07;
 
-/** A cache of character widths. */
-const known = new Map();
-
-/** @param {string} character */
-function widthOf(character) {
+/** The width of a character, as a fraction of the font size. */
+const widthOf = memoize((/** @type {string} */ character) => {
   if (/[\sfijlrtI.,:;!'’·()[\]]/.test(character)) return WIDTHS.narrow;
   if (/[mwMW%…\u2e80-\u{10ffff}]/u.test(character)) return WIDTHS.wide;
   return /\p{Lu}/u.test(character) ? WIDTHS.capital : WIDTHS.usual;
-}
+});
 
 /**
  * Estimates the width of a text in px. It does not measure the font, so that layouts are the same
@@ -64,9 +63,6 @@ function widthOf(character) {
  */
 export function textWidth(text, size, weight = 400) {
   let width = 0;
-  for (const character of text) {
-    if (!known.has(character)) known.set(character, widthOf(character));
-    width += known.get(character);
-  }
+  for (const character of text) width += widthOf(character);
   return width * size * (weight > 500 ? BOLD : 1);
 }

@@ -4,7 +4,7 @@
 import { messageLabel, valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
 import { clipped, programKindOf } from '../trace/fields.js';
-import { memoizeWeak } from '../trace/memoize.js';
+import { memoize, memoizeWeak } from '../trace/memoize.js';
 import { changesOf, fieldHistory } from '../trace/node-state.js';
 import { cardOf, contentOf, formatOf } from './cards/content.js';
 import { countText } from './cards/tallies.js';
@@ -18,22 +18,12 @@ const CAPTIONS_MAX = 2;
 /** Captions are truncated to this many characters. */
 const CAPTION_MAX = 18;
 
-/**
- * Memoizes `make` under `key`. Each frame asks for the same messages and notes.
- * @template T
- * @param {Map<number, T>} known
- * @param {number} key
- * @param {() => T} make
- */
-function kept(known, key, make) {
-  if (!known.has(key)) known.set(key, make());
-  return /** @type {T} */ (known.get(key));
-}
+/** Looks up the contents of a trace's messages. Each message is parsed only once. */
+const contentsOf = memoizeWeak((/** @type {Run['trace']} */ trace) =>
+  memoize((/** @type {number} */ id) => contentOf(trace, id)),
+);
 
-/** @type {(trace: Trace) => Map<number, ReturnType<typeof contentOf>>} */
-const contentsOf = memoizeWeak(() => new Map());
-
-/** For each node: the ticks at which its card changes, and a cache of its notes by tick. */
+/** For each node: the ticks at which its card changes, and the memoized note for each tick. */
 const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
   Array.from({ length: trace.header.n }, (_, node) => {
     const changes = changesOf(trace, Infinity, node)
@@ -45,8 +35,8 @@ const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
     );
     return {
       ticks: [...new Set([...changes, ...events])].sort((a, b) => a - b),
-      /** @type {Map<number, Note>} */
-      notes: new Map(),
+
+      noteAt: memoize((/** @type {number} */ tick) => noteAt({ trace, index }, node, tick)),
     };
   }),
 );
@@ -105,7 +95,7 @@ function changedLines(card, before, tick, hasClients) {
 /**
  * The note for a node's lifeline at a tick. A Byzantine node gets only its role, because its state
  * says nothing about its behaviour.
- * @param {Run} run
+ * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} node
  * @param {number} tick
  * @returns {Note}
@@ -128,7 +118,7 @@ function noteAt({ trace, index }, node, tick) {
 }
 
 /** @type {typeof contentOf} */
-const messageOf = (trace, id) => kept(contentsOf(trace), id, () => contentOf(trace, id));
+const messageOf = (trace, id) => contentsOf(trace)(id);
 
 /**
  * The special label for a message that carries a proof or is outdated. A message is outdated if its
@@ -153,10 +143,8 @@ export const spacetime = {
   messageOf,
   keyLabel,
   notesOf(run, node, from, until) {
-    const { ticks, notes } = historiesOf(run)[node];
-    return ticks
-      .filter((tick) => from <= tick && tick <= until)
-      .map((tick) => kept(notes, tick, () => noteAt(run, node, tick)));
+    const { ticks, noteAt } = historiesOf(run)[node];
+    return ticks.filter((tick) => from <= tick && tick <= until).map(noteAt);
   },
   isLeader: ({ trace, index }, now, node) =>
     !index.faults.crashed(now, node) && cardOf({ trace, index, now }, node).isLeader,

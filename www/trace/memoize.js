@@ -19,20 +19,27 @@ export function memoizeLast(make) {
 }
 
 /**
+ * Memoizes a function of one argument.
+ * @template K, R
+ * @param {(key: K) => R} make
+ * @param {{ get(key: K): R | undefined, set(key: K, result: R): unknown }} [results] the cache
+ * @returns {(key: K) => R}
+ */
+export function memoize(make, results = new Map()) {
+  return (key) => {
+    const known = results.get(key);
+    if (known !== undefined) return known;
+    const result = make(key);
+    results.set(key, result);
+    return result;
+  };
+}
+
+/**
  * Memoizes a function of one object in a WeakMap, so a result is freed together with its object.
  * @template {object} O
  * @template R
  * @param {(object: O) => R} make
  * @returns {(object: O) => R}
  */
-export function memoizeWeak(make) {
-  /** @type {WeakMap<O, R>} */
-  const results = new WeakMap();
-  return (object) => {
-    const known = results.get(object);
-    if (known !== undefined) return known;
-    const result = make(object);
-    results.set(object, result);
-    return result;
-  };
-}
+export const memoizeWeak = (make) => memoize(make, new WeakMap());

@@ -326,7 +326,7 @@ story-relay =
        *[other] Die Generäle geben die Berichte der Runde davor weiter.
     }
 story-vote =
-    { CAPITALIZE($node) } zählte die Stimmen: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->
+    { CAPITALIZE($node) } zählte die Stimmen: { $a } für { $attack }, { $r } für { $retreat }. { $isTie ->
         [true] Das war ein Gleichstand, also
        *[false] Also
     } entschied er sich für { $value }.

@@ -335,7 +335,7 @@ story-relay =
        *[other] the generals pass on the reports of the round before.
     }
 story-vote =
-    { CAPITALIZE($node) } counted the votes: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->
+    { CAPITALIZE($node) } counted the votes: { $a } for { $attack }, { $r } for { $retreat }. { $isTie ->
         [true] That was a tie, so it
        *[false] So it
     } decided to { $value }.

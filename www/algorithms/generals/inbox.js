@@ -7,9 +7,9 @@ import { valueStyle } from '../../draw/values.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
 import { nodeText } from '../../ui/names.js';
-import { coloredText, markedValue } from '../../ui/values.js';
-import { COMMANDER, isFlat, isOral } from './orders.js';
-import { votesOf } from './votes.js';
+import { coloredText } from '../../ui/values.js';
+import { COMMANDER, isFlat, isOral, messagesTo } from './orders.js';
+import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
@@ -45,9 +45,9 @@ export const decisionText = (value) =>
  * @param {number} node
  */
 export function inboxTable(run, tick, node) {
-  const { header, events, messages } = run.trace;
+  const { header, messages } = run.trace;
   if (header.n > GENERALS_MAX) return nothing;
-  const arrived = Array.from(run.index.arrivals(tick, node), (event) => events.message[event]);
+  const arrived = messagesTo(run, tick, node);
   const votes = votesOf(run.trace).list(tick, node);
   const senders = header.settings.m === '0' ? [COMMANDER] : [...Array(header.n).keys()];
   const traitor = html`${icons.mask}<span class="unseen">, ${tFor(header, 'stage-byzantine')}</span>`;
@@ -76,12 +76,10 @@ export function inboxTable(run, tick, node) {
  */
 export function resultLine(run, tick, node) {
   const { header } = run.trace;
-  const [r, a] = votesOf(run.trace).tally(tick, node);
-  const [attack, retreat] = ['a', 'r'].map((value) => markedValue(header, value));
-  const votes = t('inbox-votes', { a, r, attack, retreat });
+  const votes = tallyArguments(run, tick, node);
   const decision = header.values[run.index.decision(tick, node) ?? -1];
-  return html`<p class="inbox-total"><span>${coloredText(votes)}</span>
-    <span>${decision && a === r ? t('inbox-so.tie') : nothing}
+  return html`<p class="inbox-total"><span>${coloredText(t('inbox-votes', votes))}</span>
+    <span>${decision && votes.isTie ? t('inbox-so.tie') : nothing}
       ${decision ? decisionText(decision) : nothing}</span></p>`;
 }
 
@@ -93,11 +91,11 @@ export function resultLine(run, tick, node) {
  * @param {number} node
  */
 export function inboxSummary(run, tick, node) {
-  const { header, events, messages } = run.trace;
+  const { header, messages } = run.trace;
   const receipts = () =>
-    Array.from(run.index.arrivals(tick, node), (event) =>
-      t('stage-receipt', { number: messages.round[events.message[event]] - 1 }),
-    ).join(', ');
+    messagesTo(run, tick, node)
+      .map((id) => t('stage-receipt', { number: messages.round[id] - 1 }))
+      .join(', ');
   return html`<div class="inbox">
     <b>${t('inbox-of', { node: nodeText(header, node) })}</b>
     ${isOral(run) ? resultLine(run, tick, node) : html`<p>${receipts() || '…'}</p>`}</div>`;

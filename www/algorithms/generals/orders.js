@@ -1,5 +1,6 @@
 // Queries about the orders that the generals of a run give, receive and hold.
 
+import { t } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { byKind } from '../../trace/events-by-kind.js';
@@ -82,3 +83,19 @@ export function tracedGeneral({ trace, remarked, followedNode }) {
   const hasTree = followedNode !== null && Number(trace.header.settings.m) > 1;
   return hasTree && remarked !== followedNode && remarked !== COMMANDER ? remarked : null;
 }
+
+/**
+ * The messages that a general has received up to a tick, in order.
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {number} tick
+ * @param {number} node
+ */
+export const messagesTo = ({ trace, index }, tick, node) =>
+  Array.from(index.arrivals(tick, node), (event) => trace.events.message[event]);
+
+/**
+ * The name of a general that the scenario does not name: "Commander", or "General" and its id.
+ * @param {number} id
+ */
+export const roleName = (id) =>
+  id === COMMANDER ? t('generals-node-name.label') : t('node-general', { name: String(id) });

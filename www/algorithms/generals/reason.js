@@ -6,8 +6,16 @@ import { sentences } from '../../ui/events.js';
 import { LISTED_MAX, namesIn, nodeName, nodesText } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import { liesText, programReason, votesText } from '../../views/details/reason.js';
-import { COMMANDER, isFlat, isOral, orderHeld, reportOf, silencesOf } from './orders.js';
-import { votesOf } from './votes.js';
+import {
+  COMMANDER,
+  isFlat,
+  isOral,
+  messagesTo,
+  orderHeld,
+  reportOf,
+  silencesOf,
+} from './orders.js';
+import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Header } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -60,21 +68,20 @@ function recursiveTexts({ trace, index }, tick, node) {
  * @param {number} node
  */
 function decisionReason(run, tick, node) {
-  const { header, events } = run.trace;
+  const { header } = run.trace;
   const recursive = isFlat(run) ? null : recursiveTexts(run, tick, node);
-  const [r, a] = votesOf(run.trace).tally(tick, node);
-  const [attack, retreat] = ['a', 'r'].map((letter) => markedValue(header, letter));
-  const received = Array.from(run.index.arrivals(tick, node), (event) => events.message[event]);
+  const votes = tallyArguments(run, tick, node);
+
   const hasOrder = votesOf(run.trace)
     .list(tick, node)
     .some(({ from }) => from === COMMANDER);
   const followsOrder = isFlat(run) && header.settings.tie === 'first' && hasOrder;
   return sentences(
     recursive?.text ?? t('reason-om.flat'),
-    t('reason-om.votes', { a, r, attack, retreat }),
-    a === r && t(followsOrder ? 'reason-om.tie-order' : 'reason-om.tie'),
+    t('reason-om.votes', votes),
+    votes.isTie && t(followsOrder ? 'reason-om.tie-order' : 'reason-om.tie'),
     t('reason-so', { value: valueText(header, run.index.decision(tick, node)) }),
-    liesText(run, received),
+    liesText(run, messagesTo(run, tick, node)),
     recursive?.remark,
   );
 }
@@ -108,8 +115,8 @@ function oralReason({ state, run }, node) {
  * @param {number} node
  */
 function receiptReason(run, tick, node) {
-  const { header, events, messages } = run.trace;
-  const { decision, decidedAt, arrivals, faults } = run.index;
+  const { header, messages } = run.trace;
+  const { decision, decidedAt, faults } = run.index;
   const rounds = Number(header.settings.rounds);
   // General 1 gets the messages of odd rounds, and general 0 those of even ones.
   const round = rounds % 2 === node ? rounds : rounds - 1;
@@ -118,8 +125,9 @@ function receiptReason(run, tick, node) {
     (fault) => fault.tick <= tick && ['restart', 'inject', 'duplicate'].includes(fault.kind),
   );
   if (value === null || round === 0 || isDisturbed) return programReason(run, tick, node);
-  const ids = Array.from(arrivals(decidedAt(node) ?? 0, node), (event) => events.message[event]);
-  const id = ids.find((one) => messages.round[one] === round);
+  const id = messagesTo(run, decidedAt(node) ?? 0, node).find(
+    (one) => messages.round[one] === round,
+  );
   return sentences(
     t('reason-receipt', { round }),
     id === undefined

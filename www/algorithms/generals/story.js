@@ -17,7 +17,7 @@ import {
 } from '../../views/story/decisions.js';
 import { eventEntry, participantsText, defineStory } from '../../views/story/entries.js';
 import { COMMANDER, isFlat, isOral, reportOf, silencesOf } from './orders.js';
-import { votesOf } from './votes.js';
+import { tallyArguments } from './votes.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -118,14 +118,10 @@ function orderEntries(run) {
 function voteText(run, event) {
   const { header, events } = run.trace;
   const node = events.node[event];
-  const [retreat, attack] = votesOf(run.trace).tally(events.time[event], node);
+
   const args = {
     node: nodeText(header, node),
-    attack,
-    retreat,
-    a: markedValue(header, 'a'),
-    r: markedValue(header, 'r'),
-    isTie: attack === retreat,
+    ...tallyArguments(run, events.time[event], node),
     value: valueText(header, events.value[event]),
   };
   const silences = isFlat(run) ? [] : silencesOf(run, events.time[event], node);

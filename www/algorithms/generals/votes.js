@@ -3,6 +3,7 @@
 
 import { itemsUpTo, rowsByNode, sumsUpTo } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { markedValue } from '../../ui/values.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
@@ -36,3 +37,16 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
       })).sort((a, b) => a.from - b.from),
   };
 });
+
+/**
+ * The arguments of a translation that reports a general's votes: the counts `a` and `r`, and the
+ * names of the two orders.
+ * @param {{ trace: Trace }} run
+ * @param {number} tick
+ * @param {number} node
+ */
+export function tallyArguments({ trace }, tick, node) {
+  const [r, a] = votesOf(trace).tally(tick, node);
+  const [attack, retreat] = ['a', 'r'].map((letter) => markedValue(trace.header, letter));
+  return { a, r, attack, retreat, isTie: a === r };
+}

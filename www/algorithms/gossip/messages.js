@@ -29,19 +29,26 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
  *   ids
  */
 export function carriedBy(trace, id) {
-  const { messages, contents } = trace;
+  const { messages } = trace;
   const type = kindOf(trace, id);
   if (type === 'item') {
     const payment = present(messages.about, id);
     return payment === null ? [] : [{ payment, value: messages.value[id] }];
   }
-  if (type !== 'response') return [];
-  const count = messages.count[id] ?? 0;
-  return Array.from({ length: count }, (_, i) => {
+  return type === 'response' ? listedIn(trace, id) : [];
+}
+
+/**
+ * The rows of the trace table `contents` that belong to a message.
+ * @param {Trace} trace
+ * @param {number} id
+ * @returns {Version[]}
+ */
+const listedIn = ({ messages, contents }, id) =>
+  Array.from({ length: messages.count[id] ?? 0 }, (_, i) => {
     const at = messages.contents[id] + i;
     return { payment: contents.payment[at], value: contents.value[at] };
   });
-}
 
 /**
  * The ids of the payments that a message carries, requests or announces.
@@ -50,14 +57,10 @@ export function carriedBy(trace, id) {
  * @returns {number[]}
  */
 export function paymentsIn(trace, id) {
-  const { messages, contents } = trace;
+  const { messages } = trace;
   const type = kindOf(trace, id);
   if (type === 'block' || type === 'block_request') return [];
-  const count = messages.count[id] ?? 0;
-  const listed = Array.from(
-    { length: count },
-    (_, i) => contents.payment[messages.contents[id] + i],
-  );
+  const listed = listedIn(trace, id).map(({ payment }) => payment);
   const about = present(messages.about, id);
   return listed.length > 0 || about === null ? listed : [about];
 }

@@ -2,44 +2,27 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { options } from '../../ui/fields.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { paymentName } from './names.js';
 import { queriesOf } from './queries.js';
 
-/** @import { StageOptions } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
-
-/** @typedef {(change: StageOptions) => void} Choose */
-
-/**
- * @param {Run} run
- * @param {StageOptions} options
- * @param {Choose} choose
- */
-function paymentMenu(run, { follow }, choose) {
-  const { payments } = queriesOf(run);
-  if (payments.list.length <= 1) return nothing;
-  const options = payments.list.map(
-    (payment) => html`<option value=${payment.id} .selected=${String(payment.id) === follow}
-      >${paymentName(payment)}</option>`,
-  );
-  const onChange = (/** @type {Event} */ event) =>
-    choose({ follow: inputValue(event) || undefined });
-  return html`<label class="stage-tools follow">${t('stage-follow')}
-    <select class="field" data-follow @change=${onChange}>
-      <option value="" .selected=${!follow}>${t('stage-follow.all')}</option>${options}
-    </select></label>`;
-}
-
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }) => ({
   reads: ['stage', store.run],
-  render({ stage: options }) {
+  render({ stage }) {
     const run = store.run();
-    if (!run) return nothing;
-    /** @type {Choose} */
-    const choose = (change) =>
-      store.dispatch({ type: 'stage', options: { ...options, ...change } });
-    return paymentMenu(run, options, choose);
+    const payments = run ? queriesOf(run).payments.list : [];
+    if (payments.length <= 1) return nothing;
+    const names = new Map(payments.map((payment) => [String(payment.id), paymentName(payment)]));
+    const nameOf = (/** @type {string} */ id) => names.get(id) ?? t('stage-follow.all');
+    const choose = (/** @type {Event} */ event) =>
+      store.dispatch({
+        type: 'stage',
+        options: { ...stage, follow: inputValue(event) || undefined },
+      });
+    return html`<label class="stage-tools follow">${t('stage-follow')}
+      <select class="field" data-follow @change=${choose}>
+        ${options(['', ...names.keys()], stage.follow ?? '', nameOf)}</select></label>`;
   },
 }));

@@ -3,7 +3,7 @@
 // The genesis block is not in the trace's tables, and has the position -1.
 
 import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
-import { memoizeLast, memoizeWeak } from '../../trace/memoize.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -42,8 +42,6 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  * @property {(tick: number, node: number) => number} head the tip of a node's chain
  * @property {(tick: number, node: number) => number} tipRow the row for a node's tip in the trace
  *   table `tips`, or -1
- * @property {(tick: number) => number} best the tip that most correct nodes have; on a tie, the
- *   highest
  * @property {(block: number, head: number) => boolean} isAncestorOrSelf  whether the chain that ends in
  *   `head` contains a block
  * @property {(position: number) => number} heightOf the height of a block; 0 for the genesis block
@@ -66,8 +64,7 @@ export const chainOf = ({ trace }) => buildChain(trace);
 /** @type {(trace: Trace) => Chain} */
 const buildChain = memoizeWeak((trace) => {
   const { header, tips } = trace;
-  const miners = [...Array(header.n - header.clients).keys()];
-  const correct = miners.filter((node) => !header.faulty.includes(node));
+
   const { blocks, roots, positions } = growTree(trace);
   const isAncestorOrSelf = ancestry(blocks, roots);
   const rows = rowsByNode(tips, header.n);
@@ -77,18 +74,20 @@ const buildChain = memoizeWeak((trace) => {
   /** @type {Chain['head']} */
   const head = (tick, node) => headIn(tipRow(tick, node));
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
-  const heads = (/** @type {number} */ tick) =>
-    groupBy(correct.length > 0 ? correct : miners, (node) => head(tick, node));
-  const best = memoizeLast((/** @type {number} */ tick) => mostOf(heads(tick), heightOf));
+
   const ticks = blocks.map((block) => block.tick);
   const countMinedUntil = (/** @type {number} */ tick) => upperBound(ticks, tick);
   const letters = lettersOf(blocks);
-  const placements = placementsOf(blocks);
+  const placements = groupBy(
+    blocks.flatMap(({ position, payments }) =>
+      payments.map((version) => ({ ...version, block: position })),
+    ),
+    ({ payment }) => payment,
+  );
   const paid = (/** @type {number} */ payment) => placements.get(payment) ?? [];
   return {
     blocks,
     head,
-    best,
     heightOf,
     nameOf: (position) => heightOf(position) + (letters[position] ?? ''),
     isAncestorOrSelf,
@@ -203,36 +202,4 @@ function ancestry(blocks, roots) {
   return (block, head) =>
     block === GENESIS ||
     (head !== GENESIS && enter[block] <= enter[head] && enter[head] < leave[block]);
-}
-
-/**
- * @param {Map<number, number[]>} heads
- * @param {(position: number) => number} heightOf
- */
-function mostOf(heads, heightOf) {
-  let best = GENESIS;
-  let most = -1;
-  for (const [position, { length }] of heads) {
-    const higher = length === most && heightOf(position) > heightOf(best);
-    if (length > most || higher) [best, most] = [position, length];
-  }
-  return best;
-}
-
-/**
- * The blocks that contain each payment, by payment id.
- * @param {Block[]} blocks
- * @returns {Map<number, Placement[]>}
- */
-function placementsOf(blocks) {
-  /** @type {Map<number, Placement[]>} */
-  const found = new Map();
-  for (const { position, payments } of blocks) {
-    for (const { payment, value } of payments) {
-      const there = found.get(payment);
-      if (there) there.push({ block: position, value });
-      else found.set(payment, [{ block: position, value }]);
-    }
-  }
-  return found;
 }

@@ -277,9 +277,15 @@ function chainsText(run) {
   const ledger = ledgerOf(run);
   if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
   if (chain.blocks.length === 0) return t('story-chains.no-blocks');
-  const best = chain.best(ticks);
+  // The best tip is the one that most correct nodes have; on a tie, the highest.
+  const [[best, { length: same }]] = [
+    ...groupBy(network.correct, (node) => chain.head(ticks, node)),
+  ].sort(
+    ([one, some], [other, others]) =>
+      others.length - some.length || chain.heightOf(other) - chain.heightOf(one),
+  );
   const nodeCount = network.correct.length;
-  const same = network.correct.filter((node) => chain.head(ticks, node) === best).length;
+
   const isAgreed = run.report.verdict.same_chain === 'held';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
   const { secrets, isSecret } = minersOf(run);

@@ -71,7 +71,7 @@ export function assignmentTask(assignment, store, { restartAssignment }) {
     @click=${onClick}>${t(`assignment-${name}`)}</button>`;
   return html`<details class="task" open><summary><bdi>${title}</bdi></summary>
     <div class="assignment-text">${guard([task], () => taskText(task))}</div>
-    <p class="workbench-row">${button('restart', () => restartAssignment(assignment))}
+    <p class="buttons workbench-row">${button('restart', () => restartAssignment(assignment))}
       ${isFromFile ? button('link', () => copyLink(address, store)) : nothing}</p></details>`;
 }
 

@@ -9,6 +9,7 @@ import { fieldsOf, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
+import { countValues } from '../../views/stage/dots/tally.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Data, Field, Tagged } from '../../trace/fields.js' */
@@ -122,9 +123,7 @@ function tallyOf(trace, fields, name) {
     { length: withoutClients(trace.header) },
     (_, node) => /** @type {Answer} */ (given?.get(node)),
   );
-  const letters = answers.filter((answer) => typeof answer === 'string').sort();
-  /** @type {[string, number][]} */
-  const values = Array.from(groupBy(letters, String), ([value, all]) => [value, all.length]);
+  const values = countValues(answers.filter((answer) => typeof answer === 'string'));
   const others = answers.filter((answer) => answer === true || answer === null).length;
   const count = others + Math.max(0, ...values.map(([, times]) => times));
   const quorum = Number.isInteger(fields.get('quorum')) ? Number(fields.get('quorum')) : null;

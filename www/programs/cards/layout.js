@@ -146,7 +146,8 @@ function routeBetween(from, to, nodes, card, size) {
    * Where the line from the middle of a card to a point leaves the card.
    * @param {Point} node
    * @param {Point} target
-   */ const edge = (node, target) => {
+   */
+  const edge = (node, target) => {
     const share = Math.min(rx / Math.abs(target.x - node.x), ry / Math.abs(target.y - node.y));
     return pointBetween(node, target, share);
   };

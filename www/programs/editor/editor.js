@@ -36,11 +36,11 @@ import { complete } from './completion.js';
 /** @typedef {ReturnType<typeof createEditor>} Editor */
 
 const COLOURS = HighlightStyle.define([
-  { tag: [tags.keyword, tags.operatorKeyword, tags.controlKeyword], color: 'var(--accent)' },
-  { tag: [tags.string, tags.special(tags.string)], color: 'var(--held)' },
+  { tag: tags.keyword, color: 'var(--accent)' },
+  { tag: tags.string, color: 'var(--held)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--attack)' },
   { tag: tags.comment, color: 'var(--ink-2)' },
-  { tag: [tags.definition(tags.function(tags.variableName))], color: 'var(--retreat)' },
+  { tag: tags.definition(tags.function(tags.variableName)), color: 'var(--retreat)' },
 ]);
 
 const LOOK = EditorView.theme({

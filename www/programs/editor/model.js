@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { suffixesOf, t } from '../../i18n/index.js';
+import { wholeNumbers } from '../../store/controls.js';
 import { modelOf } from '../checker/fault-model.js';
 import { paramsOf } from '../../trace/scenario.js';
 import { inputValue } from '../../ui/view.js';
@@ -23,9 +24,7 @@ const NODES_MAX = 10;
  * @returns {number[]} the integers from `from` to `to`, plus the current value `given`
  */
 const numbers = (from, to, given) =>
-  [
-    ...new Set([...Array.from({ length: to - from + 1 }, (_, i) => from + i), Number(given)]),
-  ].filter(Number.isInteger);
+  [...new Set([...wholeNumbers(from, to).map(Number), Number(given)])].filter(Number.isInteger);
 
 /** @param {string} key */
 const valuesOf = (key) => suffixesOf(`check-model-${key}.`);
@@ -72,7 +71,7 @@ export function modelRow(state, change) {
         /** @type {Choice} */ ([`f=${f}&faults=${faults}`, t(`check-choice.${faults}`, { f })]),
     ),
   );
-  return html`<div class="workbench-row" role="group" aria-label=${t('check-model')}>
+  return html`<div class="buttons workbench-row" role="group" aria-label=${t('check-model')}>
     ${menu('n', `n=${model.n}`, sizes)}
     ${menu('faults', `f=${faulty}&faults=${model.faults}`, faults)}
     ${['timing', 'channels', 'problem'].map(list)}</div>`;

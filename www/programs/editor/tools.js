@@ -89,7 +89,7 @@ async function nextButton(address, { shippedAssignments, openAssignment }) {
 function solved(state, programs) {
   if (!isSolved(state)) return nothing;
   const address = assignmentOf(state)?.address;
-  return html`<p class="workbench-row"><b>${t('editor-solved')}</b>
+  return html`<p class="buttons workbench-row"><b>${t('editor-solved')}</b>
     ${guard([address], () => until(nextButton(address, programs)))}</p>`;
 }
 
@@ -130,7 +130,7 @@ export function tools(store, services, programs, editor, run) {
   }
   return html`${task(store, services, programs)}<form>
     ${assignmentOf(state) ? nothing : modelRow(state, changeModel)}
-    <div class="workbench-row">
+    <div class="buttons workbench-row">
       <button type="button" data-action="run-program"
         @click=${run}>${icons.play}${t('editor-run')}</button>
       <button class="primary" data-action="check"

@@ -11,8 +11,8 @@ import { entry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { isFiltered } from '../../../store/lesson-state.js';
-import { faultOf, highlightOf, nodeOpacity } from '../../../views/stage/scene.js';
-import { COMMANDER, isOral, orderHeld, tracedGeneral } from '../orders.js';
+import { highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
+import { COMMANDER, isOral, orderHeld, roleName, tracedGeneral } from '../orders.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
 import {
   arrowsOf,
@@ -86,9 +86,8 @@ function layOutNames(scene, arranged) {
   const size = clamp(13.5 * scale, TEXT_MIN, 14);
   const texts = nodes.map(({ id }) => {
     const width = id === COMMANDER ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
-    const usual =
-      id === COMMANDER ? t('generals-node-name.label') : t('node-general', { name: String(id) });
-    const text = scene.names[id] ? fitted(scene.names[id], width, size, 600) : usual;
+
+    const text = scene.names[id] ? fitted(scene.names[id], width, size, 600) : roleName(id);
     return textWidth(text, size, 600) <= width ? text : null;
   });
   const areDistinct = new Set(texts).size === texts.length;
@@ -177,7 +176,7 @@ function drawNodes(pen, frame) {
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
     if (layout.figure === 'disc') continue;
-    const counts = camp.id !== COMMANDER && !isTraitor(frame, camp.id);
+    const counts = camp.id !== COMMANDER && !isByzantine(frame, camp.id);
     if (counts && hasTallies(frame))
       pen.group({ data: { tally: camp.id } }, () => drawTally(pen, frame, layout, camp));
     pen.group({ data: { queue: camp.id } }, () => drawQueue(pen, frame, layout, camp));
@@ -216,13 +215,6 @@ const hasTallies = (scene) =>
   scene.hasAnswers && isOral(scene) && scene.trace.header.n > 2 && scene.followedNode === null;
 
 /**
- * A traitor follows no rule, so it has neither a flag nor a tally.
- * @param {Scene} scene
- * @param {number} id
- */
-const isTraitor = (scene, id) => faultOf(scene, id) === 'byzantine';
-
-/**
  * @param {Pen} pen
  * @param {CampFrame} frame
  * @param {Camp} camp
@@ -230,7 +222,8 @@ const isTraitor = (scene, id) => faultOf(scene, id) === 'byzantine';
 function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale } = frame.layout;
-  const traitor = isTraitor(frame, id);
+  const traitor = isByzantine(frame, id);
+  // A traitor follows no rule, so it has no flag.
   const hasFlag = !traitor && (frame.hasAnswers || id === COMMANDER);
   const value = !hasFlag
     ? null
@@ -339,7 +332,7 @@ function drawNames(pen, frame) {
     if (!isShown && !highlightOf(frame, 'node', id)) return;
     // A generous box for the cached bitmap: it allows 1.5 times the font size per character.
     const box = scaled({ x, y }, size, 0, 1.5 * text.length + 1, 1.4, 0.8);
-    const style = isTraitor(frame, id) ? 'name-traitor' : 'name';
+    const style = isByzantine(frame, id) ? 'name-traitor' : 'name';
     pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
   });
 }
@@ -365,7 +358,7 @@ function legend(frame) {
       hasQueues && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
       hasQueues && entry(t('stage-returning'), returning, { width: 30, optional: true }),
       ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
-      header.faulty.some((id) => isTraitor(frame, id)) &&
+      header.faulty.some((id) => isByzantine(frame, id)) &&
         entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
       isMixed &&
         entry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),

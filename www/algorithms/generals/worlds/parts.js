@@ -9,8 +9,8 @@ import { literalOf, valueName } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodeText } from '../../../ui/names.js';
 import { decisionText, inboxSummary, valueChip } from '../inbox.js';
-import { COMMANDER, isOral, orderHeld } from '../orders.js';
-import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
+import { COMMANDER, isOral, messagesTo, orderHeld, roleName } from '../orders.js';
+import { drawTriangle, firstMessage, orderOf } from './triangle.js';
 
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { World, WorldParts } from '../../../views/worlds.js' */
@@ -65,9 +65,9 @@ function inboxOf(world, node) {
  * @param {number} node
  * @returns {Map<string, string>}
  */
-function receivedBy({ trace: { header, events, messages }, index }, node) {
-  const arrivals = node < header.n ? index.arrivals(Infinity, node) : [];
-  const ids = Array.from(arrivals, (event) => events.message[event]);
+function receivedBy({ trace, index }, node) {
+  const { header, events, messages } = trace;
+  const ids = node < header.n ? messagesTo({ trace, index }, Infinity, node) : [];
   return new Map(
     ids
       .filter((id) => id !== absent(events.message))

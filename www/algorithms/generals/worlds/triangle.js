@@ -9,7 +9,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { orderHeld } from '../orders.js';
+import { orderHeld, roleName } from '../orders.js';
 import { drawTag, drawTrail, textSize, wordOf } from '../stage/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
 
@@ -48,13 +48,6 @@ export const orderOf = ({ trace }, value) => {
   const name = trace.header.values[value ?? -1];
   return name === undefined ? null : name === 'a' ? 'a' : 'r';
 };
-
-/**
- * The name of a corner of the triangle: the commander for 0, or else a numbered general.
- * @param {number} corner
- */
-export const roleName = (corner) =>
-  corner === 0 ? t('generals-node-name.label') : t('node-general', { name: String(corner) });
 
 /**
  * @param {Moment} moment

@@ -8,7 +8,7 @@ import { valueName } from '../../../trace/votes.js';
 import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
 import { crossbar } from '../../../views/stage/route.js';
 import { reachOf } from '../../../views/stage/messages.js';
-import { faultOf } from '../../../views/stage/scene.js';
+import { isByzantine } from '../../../views/stage/scene.js';
 import { followedIn, queriesOf } from '../queries.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -48,7 +48,7 @@ export function drawSpread(pen, frame) {
     if (from === null || tick > now) continue;
     const route = layout.route(from, node);
     const name = valueName(header, value);
-    const isForgery = isSmall && name === 't' && faultOf(frame, from) === 'byzantine';
+    const isForgery = isSmall && name === 't' && isByzantine(frame, from);
     drawArrow(pen, route, isForgery ? 'lie' : `spread.${name}`, { tip: isSmall ? 'head' : null });
   }
   for (const id of rejectedCopies(frame)) {
@@ -66,7 +66,8 @@ export function rejectedCopies(scene) {
   const { header, events, messages } = scene.trace;
   const followed = followedIn(scene);
   if (!followed || followed.order.length > ARROWS_MAX) return [];
-  return Array.from(queriesOf(scene).network.undelivered(scene.now, Infinity))
+  return queriesOf(scene)
+    .network.undelivered(scene.now, Infinity)
     .filter((event) => header.kinds[events.kind[event]] === 'reject')
     .map((event) => events.message[event])
     .filter((id) => messages.about[id] === followed.id);

@@ -8,7 +8,7 @@ import { t } from '../../../i18n/index.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { drawDisc } from '../../../views/stage/dots/nodes.js';
-import { countedNodes, countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
+import { countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
 import { highlightOf, sum } from '../../../views/stage/scene.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { paymentName, versionLetter } from '../names.js';
@@ -168,7 +168,7 @@ function drawInbox(pen, r, count) {
 export function tallyOf(scene) {
   const { payments } = queriesOf(scene);
   const followed = followedIn(scene);
-  const nodes = countedNodes(scene);
+  const nodes = queriesOf(scene).network.correct;
   const count = nodes.length;
   if (followed) {
     const payment = paymentName(followed);

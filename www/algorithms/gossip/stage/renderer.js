@@ -100,42 +100,28 @@ function drawVersions(pen, { trace }, id) {
     pen.text(`+${carried.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
 }
 
-/**
- * The symbols of the legend, by the translation key of their text.
- * @satisfies {Record<string, (pen: Pen) => void>}
- */
-const SYMBOLS = {
-  'stage-forged': (pen) => glyph(pen, 'cross', 0, 0, 5).paint('dot.t'),
-  'stage-pie': (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3),
-  'stage-client': (pen) => pen.rect(-7, -7, 14, 14).paint('mark'),
-  'stage-request': (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint'),
-};
-
 /** @param {DotFrame} frame */
 function legend(frame) {
   const { trace, layout } = frame;
-  /**
-   * Which symbols occur, the most important first.
-   * @type {Record<keyof typeof SYMBOLS, unknown>}
-   */
-  const occurs = {
-    'stage-forged': forgeriesIn(trace).length > 0,
-    'stage-pie': !followedIn(frame) && trace.header.clients > 0,
-    'stage-client': trace.header.clients > 0,
-    'stage-request': hasControlMessages(trace),
-  };
-  const own = /** @type {(keyof typeof SYMBOLS)[]} */ (Object.keys(occurs))
-    .filter((id) => occurs[id])
-    .map((id) => entry(t(id), SYMBOLS[id]));
+
+  const hasClients = trace.header.clients > 0;
   const { events } = byKind(trace);
   const isLost = events('lose').length + events('refuse').length + events('miss').length > 0;
   const failure = isLost ? 'stage-undelivered' : events('reject').length > 0 && 'stage-rejected';
   const isComplete = trace.header.complete && !frame.index.faults.partitioned(frame.now);
   const mark = (/** @type {Pen} */ pen) => cross(pen, 4).paint('undelivered');
   return {
+    // The most important entries come first.
     entries: [
       ...dots.legend(frame).entries,
-      ...own,
+      forgeriesIn(trace).length > 0 &&
+        entry(t('stage-forged'), (pen) => glyph(pen, 'cross', 0, 0, 5).paint('dot.t')),
+      hasClients &&
+        !followedIn(frame) &&
+        entry(t('stage-pie'), (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3)),
+      hasClients && entry(t('stage-client'), (pen) => pen.rect(-7, -7, 14, 14).paint('mark')),
+      hasControlMessages(trace) &&
+        entry(t('stage-request'), (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint')),
       failure && entry(t(failure), mark, { width: 10, isFault: true }),
     ],
     captions: [isComplete && !layout.nodesOnly && t('stage-complete')],

@@ -6,14 +6,15 @@ import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
+import { wholeNumbers } from '../../../store/controls.js';
 import { upperBound } from '../../../trace/binary-search.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { queriesOf } from '../queries.js';
 import { namesIn, nodeName, nodeText, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
-import { choiceButtons } from '../../../ui/fields.js';
+import { choiceButtons, options } from '../../../ui/fields.js';
 import * as icons from '../../../ui/icons.js';
-import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
+import { defineView, inputValue, selectClicked, trackHover } from '../../../ui/view.js';
 import {
   balanceAt,
   COLUMNS_MAX,
@@ -61,7 +62,7 @@ function pages({ change }, { columns, nodes }) {
   ) => {
     if (all <= step) return null;
     const move = (/** @type {number} */ start) => change({ [key]: start });
-    return html`<p class="pages"><button ?disabled=${from === 0}
+    return html`<p class="buttons pages"><button ?disabled=${from === 0}
       @click=${() => move(Math.max(0, from - step))}>${t('table-earlier')}</button>
       <span>${t('table-page', { what, from: from + 1, to, all })}</span><button ?disabled=${to >= all}
       @click=${() => move(from + step)}>${t('table-later')}</button></p>`;
@@ -376,6 +377,8 @@ function shareCell(share, made) {
 function grid(state, { trace: { header } }, model) {
   const { heads, rows, record } = model;
   const { show } = state.table;
+  const titles = [tFor(header, 'table-node-head'), t('table-falses')];
+  if (show === 'balances') titles.push(t('table-balance'));
   const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
   const nodeCount = model.nodes.all;
   const recorded = record.map((cell, i) => cellOf(state, heads[i], cell, null));
@@ -388,8 +391,7 @@ function grid(state, { trace: { header } }, model) {
   const shares = heads.map(({ nones, made }) => shareCell(nones / Math.max(1, nodeCount), made));
   return html`<table class="cells">
     <caption class="unseen">${t(`table-show.${show}`)}</caption>
-    <thead><tr><th scope="col">${tFor(header, 'table-node-head')}</th><th scope="col">${t('table-falses')}</th>
-      ${show === 'balances' ? html`<th scope="col">${t('table-balance')}</th>` : null}
+    <thead><tr>${titles.map(columnTitle)}
       ${heads.map((head) => columnHead(state, head))}</tr></thead>
     <tbody>
       <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${recorded}</tr>
@@ -434,19 +436,11 @@ function entryCells(state, entry) {
  * @param {[number, number]} pair
  */
 function chooser({ names, change }, payments, side, pair) {
-  const set = (/** @type {Event} */ { target }) => {
-    /** @type {[number, number]} */
-    const stores = [...pair];
-    stores[side] = Number(/** @type {HTMLSelectElement} */ (target).value);
-    change({ stores });
-  };
-  const options = Array.from(
-    { length: payments.nodeCount },
-    (_, node) => html`<option value=${node}
-      .selected=${node === pair[side]}>${nodeName(names, node)}</option>`,
-  );
-  const label = t(side === 0 ? 'table-left' : 'table-right');
-  return html`<label>${label} <select @change=${set}>${options}</select></label>`;
+  const set = (/** @type {string} */ node) =>
+    change({ stores: side === 0 ? [+node, pair[1]] : [pair[0], +node] });
+  const nameOf = (/** @type {string} */ node) => nodeName(names, Number(node));
+  return html`<label>${t(side === 0 ? 'table-left' : 'table-right')} <select class="field" @change=${set}
+    >${options(wholeNumbers(0, payments.nodeCount - 1), String(pair[side]), nameOf)}</select></label>`;
 }
 
 /**
@@ -464,8 +458,9 @@ function twoStores(state, run) {
   const [mine, yours] = pair.map((node) =>
     balanceAt(payments, now, node, header.payments?.balance ?? 0),
   );
+  const titles = ['payment-head', 'version-head', 'since', 'marks'].map((key) => t(`table-${key}`));
   return {
-    controls: html`<p class="pair-choice">${chooser(state, payments, 0, pair)}
+    controls: html`<p class="buttons pair-choice">${chooser(state, payments, 0, pair)}
       ${chooser(state, payments, 1, pair)}</p>`,
     notes:
       lines.length === 0
@@ -475,11 +470,7 @@ function twoStores(state, run) {
     body: html`<table class="cells pair">
     <caption class="unseen">${t('table-legend.stores')}</caption>
     <thead><tr><th scope="col" rowspan="2">#</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: one })}</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: other })}</th></tr>
-      <tr>${[0, 1].map(
-        () => html`<th scope="col">${t('table-payment-head')}</th>
-        <th scope="col">${t('table-version-head')}</th><th scope="col">${t('table-since')}</th>
-        <th scope="col">${t('table-marks')}</th>`,
-      )}</tr></thead>
+      <tr>${[...titles, ...titles].map(columnTitle)}</tr></thead>
     <tbody>${lines.map(
       ([first, second], i) => html`<tr data-rank=${i + 1}>
       <th scope="row">${i + 1}</th>${entryCells(state, first)}${entryCells(state, second)}</tr>`,
@@ -487,3 +478,6 @@ function twoStores(state, run) {
     </tbody></table>`,
   };
 }
+
+/** @param {string} title */
+const columnTitle = (title) => html`<th scope="col">${title}</th>`;

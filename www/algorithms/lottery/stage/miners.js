@@ -10,7 +10,7 @@ import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { nodeText } from '../../../ui/names.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
-import { highlightOf } from '../../../views/stage/scene.js';
+import { highlightOf, isByzantine } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
 import { ledgerOf } from '../ledger.js';
 import { chipBox, drawChip, drawPayee, minerHue, stylesOf } from './blocks.js';
@@ -66,7 +66,7 @@ export function drawMiners(pen, tree) {
 function drawDisc(pen, tree, node) {
   const { scene } = tree;
   const { form, r } = scene.layout;
-  const isAttacker = tree.isAttacker(node);
+  const isAttacker = isByzantine(scene, node);
   const { plate, ink } =
     form === 'dots' && scene.hasAnswers
       ? stylesOf(tree, minersOf(scene.run).tip(scene.now, node))
@@ -86,7 +86,7 @@ function drawDisc(pen, tree, node) {
  * @param {number} node
  */
 function minerStyles(tree, node) {
-  if (tree.isAttacker(node)) return { plate: 'attacker', ink: 'title-secret' };
+  if (isByzantine(tree.scene, node)) return { plate: 'attacker', ink: 'title-secret' };
   return { plate: `node-held.${minerHue(tree, node)}`, ink: `title-miner.${minerHue(tree, node)}` };
 }
 

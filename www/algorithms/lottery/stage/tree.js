@@ -3,6 +3,7 @@
 // visible.
 
 import { groupBy, upperBound } from '../../../trace/binary-search.js';
+import { byKind } from '../../../trace/events-by-kind.js';
 import { chainOf, GENESIS } from '../chain.js';
 import { ledgerOf } from '../ledger.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
@@ -10,7 +11,7 @@ import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { chosenIn } from '../../gossip/queries.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
-import { faultOf, sum } from '../../../views/stage/scene.js';
+import { sum } from '../../../views/stage/scene.js';
 
 /** @import { Chain } from '../chain.js' */
 /** @import { Entry } from '../ledger.js' */
@@ -68,12 +69,12 @@ function freeLane(wanted, secret, isFree) {
 }
 
 /** The ticks at which a block is mined or a chain changes. */
-const changesOf = memoizeWeak((/** @type {Run} */ { trace: { header, events } }) => {
-  const kinds = /** @type {const} */ (['mine', 'head', 'reorganise']).map((kind) =>
-    header.kinds.indexOf(kind),
-  );
-  return events.time.filter((_, event) => kinds.includes(events.kind[event]));
-});
+const changesOf = memoizeWeak((/** @type {Run} */ { trace }) =>
+  Array.from(
+    byKind(trace).events('mine', 'head', 'reorganise'),
+    (event) => trace.events.time[event],
+  ),
+);
 
 /**
  * The tick at which to draw the tree. During playback it lags slightly, so that changes in quick
@@ -124,7 +125,6 @@ export function treeOf(scene) {
       scene.hasAnswers &&
       chain.heightOf(position) <= chain.heightOf(best) &&
       !tips.some((tip) => chain.isAncestorOrSelf(position, tip)),
-    isAttacker: (/** @type {number} */ node) => faultOf(scene, node) === 'byzantine',
   };
 }
 

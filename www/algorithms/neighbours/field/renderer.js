@@ -7,7 +7,7 @@ import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { entry, MARGIN, NARROW } from '../../../views/stage/legend.js';
-import { faultOf } from '../../../views/stage/scene.js';
+import { isByzantine } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawHearing, stateOf } from './hearing.js';
 import { drawShares } from './shares.js';
@@ -46,7 +46,7 @@ export const field = {
   },
   legend(frame) {
     const { n, settings, faulty } = frame.trace.header;
-    const hasLiars = faulty.some((node) => faultOf(frame, node) === 'byzantine');
+    const hasLiars = faulty.some((node) => isByzantine(frame, node));
     const liar = entry(t('neighbours-stage-byzantine'), (pen) =>
       pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'field-liar'),
     );

@@ -26,7 +26,7 @@ import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { entry } from '../../../views/stage/legend.js';
 import { straightRoute } from '../../../views/stage/route.js';
-import { faultOf } from '../../../views/stage/scene.js';
+import { isByzantine } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
 import { drawVote } from './figures.js';
 
@@ -224,7 +224,7 @@ function drawHeard(pen, frame, { node, turn }) {
 function drawClaims(pen, frame) {
   const { nodes, r } = frame.layout;
   nodes.forEach(({ x, y }, node) => {
-    const said = faultOf(frame, node) === 'byzantine' && lastSaid(frame.run, frame.now, node);
+    const said = isByzantine(frame, node) && lastSaid(frame.run, frame.now, node);
     if (!said) return;
     pen.group({ data: { node } }, () => drawVote(pen, said, x + 0.8 * r, y + 0.8 * r, r / 2));
   });

@@ -8,7 +8,7 @@ import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../../draw/values.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
-import { faultOf, highlightOf, isCrashed, nodeOpacity } from '../scene.js';
+import { faultOf, highlightOf, isByzantine, isCrashed, nodeOpacity } from '../scene.js';
 import { LABEL_RADIUS_MIN } from './arrangements.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -51,7 +51,7 @@ export const heldBy = ({ trace, index, now }, id) =>
 const HOLDING = {
   disc: (pen, frame, id) => drawDisc(pen, frame.layout.r, heldBy(frame, id)),
   marks(pen, frame, id) {
-    if (faultOf(frame, id) !== 'byzantine' && frame.index.decision(frame.now, id) !== null)
+    if (!isByzantine(frame, id) && frame.index.decision(frame.now, id) !== null)
       drawDecided(pen, frame.layout.r);
   },
   square: (scene, id) => (heldBy(scene, id) ? `cell.${heldBy(scene, id)}` : 'mark'),
@@ -212,6 +212,6 @@ function drawSquares(pen, frame, look) {
  * @param {NodeLook} look
  */
 function squareStyle(scene, id, look) {
-  if (faultOf(scene, id) === 'byzantine') return 'disc-faulty';
+  if (isByzantine(scene, id)) return 'disc-faulty';
   return isCrashed(scene, id) ? 'mark' : look.square(scene, id);
 }

@@ -5,7 +5,6 @@ import { textWidth } from '../../../draw/pen.js';
 import { countedValue, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
-import { withoutClients } from '../../../trace/clients.js';
 import { literalOf } from '../../../trace/votes.js';
 import { MARGIN } from '../legend.js';
 import { sum } from '../scene.js';
@@ -52,15 +51,6 @@ export function countValues(values) {
   const text = (/** @type {string} */ value) => literalOf(value) || value;
   const names = [...groups.keys()].sort((a, b) => NATURAL.compare(text(a), text(b)));
   return names.map((value) => [value, groups.get(value)?.length ?? 0]);
-}
-
-/**
- * @param {Pick<Scene, 'trace'>} scene
- * @returns {number[]} the nodes that the tally counts: those that are neither faulty nor clients
- */
-export function countedNodes({ trace: { header } }) {
-  const faulty = new Set(header.faulty);
-  return [...Array(withoutClients(header)).keys()].filter((id) => !faulty.has(id));
 }
 
 /**
