@@ -85,7 +85,7 @@ test('the algorithm’s page is beside the run, and its marked step follows the 
 }) => {
   await open(page, `./#${FOUR}`);
   await openView(page, 'code');
-  const lit = page.locator('.step-now');
+  const lit = page.locator('.step[aria-current=step]');
   await expect(lit).toHaveAttribute('data-step', 'order');
   await page.keyboard.press('End');
   await expect(lit).toHaveAttribute('data-step', 'fold');

@@ -159,8 +159,8 @@ test('Share writes a strict frame with the chosen options, which links to the wh
   await page.goto(`./#${FOUR}&title=%22%3E%3Cb%3E`);
   await shown(page).waitFor();
   await openShare(page, 'embed');
-  await page.locator('[data-embed-key=autoplay]').selectOption('on');
-  await page.locator('[data-embed-key=kind]').selectOption('strict');
+  await page.locator('[name=autoplay]').selectOption('on');
+  await page.locator('[name=kind]').selectOption('strict');
   const code = page.locator('#embed-code');
   await expect(code).toHaveValue(/embed.html#controls=basic&amp;autoplay=on&amp;v=2/);
   await expect(code).not.toHaveValue(/allow-same-origin/);

@@ -39,7 +39,7 @@ test('a change of language keeps run and moment, and is remembered', async ({ pa
   const fragment = new URL(page.url()).hash;
   const digest = await page.locator('[data-digest]').first().getAttribute('data-digest');
   await page.locator('[data-action=more]').click();
-  await page.locator('[data-action=language]').selectOption('de');
+  await page.locator('[name=language]').selectOption('de');
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest ?? '');
   await expect.poll(() => new URL(page.url()).hash).toBe(fragment);

@@ -77,10 +77,10 @@ test('the space-time view has time scales and zoom, and a click moves the playhe
   const ticks = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuemax');
   await expect.poll(seen).toBe(Number(ticks));
   // The rounds of OM(m) overlap, so they are no time scale.
-  await expect(page.getByRole('radio', { name: 'rounds' })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'rounds' })).toHaveCount(0);
   for (const way of ['milliseconds', 'events']) {
-    await page.getByRole('radio', { name: way }).check({ force: true });
-    await expect(page.getByRole('radio', { name: way })).toBeChecked();
+    await page.getByRole('button', { name: way, exact: true }).click();
+    await expect(page.getByRole('button', { name: way, pressed: true })).toBeVisible();
   }
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
   await canvas.click({ position: { x: width - 4, y: height * 0.5 } });

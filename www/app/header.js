@@ -8,7 +8,8 @@ import { hasAddress, isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
 import { linkTo } from '../store/address.js';
 import { groupBy } from '../trace/binary-search.js';
-import { options } from '../ui/fields.js';
+import { button } from '../ui/buttons.js';
+import { dropDown, options } from '../ui/fields.js';
 import { guideLink } from '../ui/guide-link.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
@@ -75,7 +76,7 @@ function algorithms(current, { openRun }) {
    * changes.
    * @param {Example} example
    */
-  const button = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}
+  const choice = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}
     aria-current=${algorithm === current} @click=${() => algorithm === current || openRun(text)}
     >${MAIN.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
   const others = OPENINGS.filter((example) => !isMain(example));
@@ -83,21 +84,14 @@ function algorithms(current, { openRun }) {
     <span class="narrow-only">${t('header-others.short')}</span>${icons.chevron}`;
   const groups = [...groupBy(others, groupOf)].map(
     ([name, examples]) =>
-      html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(button)}`,
+      html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(choice)}`,
   );
   const isCurrent = others.some(({ algorithm }) => algorithm === current);
-  return html`<nav aria-label=${t('header-algorithm')}>${OPENINGS.filter(isMain).map(button)}
+  return html`<nav aria-label=${t('header-algorithm')}>${OPENINGS.filter(isMain).map(choice)}
     ${menu({ id: 'algorithms', label, isCurrent }, groups)}</nav>`;
 }
 
-/**
- * @param {string} name
- * @param {unknown} choices
- * @param {(value: string) => void} choose
- */
-const select = (name, choices, choose) => html`<label>
-  <span>${t(`header-${name}`)}</span><select class="field" data-action=${name}
-    @change=${(/** @type {Event} */ event) => choose(inputValue(event))}>${choices}</select></label>`;
+
 
 /**
  * @param {Store} store
@@ -110,10 +104,10 @@ function preferences({ state, dispatch }, languageMenu) {
       html`<option value=${tag} lang=${tag} .selected=${tag === languageMenu.now}>${name}</option>`,
   );
   return [
-    select('theme', themes, (name) =>
+    dropDown('theme', t('header-theme'), themes, (name) =>
       dispatch({ type: 'theme', theme: /** @type {Theme} */ (name) }),
     ),
-    select('language', languages, languageMenu.change),
+    dropDown('language', t('header-language'), languages, languageMenu.change),
   ];
 }
 
@@ -140,18 +134,13 @@ function tools(state, store, { commands, languageMenu, href }) {
   const opener = (dialog, className = 'ghost', isCurrent = false) =>
     html`<button class=${className} data-action=${dialog} aria-current=${isCurrent}
       @click=${() => store.dispatch({ type: 'dialog', dialog })}>${t(`header-open.${dialog}`)}</button>`;
-  const rest = html`${wholePageLink(state, href(), t('header-frame-open'))}
+  const writeProgram = () => commands.programs().then(({ openProgram }) => openProgram()).then(scrollToPanel);
+const rest = html`${wholePageLink(state, href(), t('header-frame-open'))}
     ${opener('glossary')}${opener('help')}
     ${guideLink('index', t('header-open.guides'))}
     ${opener('drafts')}${fileInput(store, commands)}${preferences(store, languageMenu)}`;
   return html`<div class="header-tools">${opener('lessons', 'ghost', state.lesson !== null)}
-    <button class="ghost" data-action="own-program"
-      @click=${() =>
-        commands
-          .programs()
-          .then(({ openProgram }) => openProgram())
-          .then(scrollToPanel)}
-      >${t('header-open.ownProgram')}</button>
+    ${button('own-program', t('header-open.ownProgram'), writeProgram, 'ghost')}
     ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, rest)}
     ${opener('share', 'primary')}</div>`;
 }

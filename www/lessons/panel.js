@@ -6,13 +6,14 @@ import { classMap } from 'lit/directives/class-map.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { until } from 'lit/directives/until.js';
 import { formatNumber, t } from '../i18n/index.js';
+import { button, iconButton, linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
 import { invitesActions, nextActionTick, stepShows } from '../store/lesson-state.js';
 import { lessonTimers } from '../ui/fault-menus.js';
-import { onSubmit, defineView } from '../ui/view.js';
+import { defineView, onSubmit, onValue } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { entriesSoFar, entryIndex, storyList } from '../views/story/list.js';
 import { createLies } from './lies.js';
@@ -51,8 +52,7 @@ function programPart({ scenario, goal }, lesson, control) {
   }
   const [before, indent, after] = aroundGap(program);
   const line = settings[MISSING_LINE] ?? control.progress.of(name).lines[step] ?? '';
-  const typed = (/** @type {Event} */ { target }) =>
-    control.progress.saveLine(name, step, /** @type {HTMLInputElement} */ (target).value);
+  const typed = onValue((text) => control.progress.saveLine(name, step, text));
   const submit = onSubmit(MISSING_LINE, (text) => control.change({ [MISSING_LINE]: text }));
   return keyed(
     `${name} ${step}`,
@@ -77,13 +77,14 @@ function head({ step }, title, steps, control) {
   const marks = Array.from(
     { length: steps },
     (_, index) =>
-      html`<span class="lesson-mark ${classMap({ 'lesson-mark-on': index <= step })}"></span>`,
+      html`<span class="lesson-mark" ?data-reached=${index <= step}></span>`,
   );
   return html`<header class="lesson-head">
     <p class="kicker">${title}</p>
     <p class="lesson-position" role="img" aria-label=${position}>${marks}</p>
-    <button class="plain icon-only" aria-label=${t('lesson-close')} title=${t('lesson-close')}
-      data-action="close-lesson" @click=${control.close}>${icons.close}</button></header>`;
+    ${iconButton('close-lesson', icons.close, t('lesson-close'), control.close, {
+      look: 'plain icon-only',
+    })}</header>`;
 }
 
 /**
@@ -155,10 +156,8 @@ function verdictOn(question, { guess, answer }) {
  */
 function playButton(store, className) {
   const { playing } = store.state();
-  return html`<button class=${className} data-action="lesson-play"
-    @click=${() => store.dispatch({ type: 'play', on: !playing })}>${
-      playing ? t('lesson-pause') : t('lesson-play')
-    }</button>`;
+  const toggle = () => store.dispatch({ type: 'play', on: !playing });
+return button('lesson-play', t(playing ? 'lesson-pause' : 'lesson-play'), toggle, className);
 }
 
 const waiting = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
@@ -176,8 +175,7 @@ function watchPart(store) {
   const toEnd = () => store.dispatch({ type: 'seek', now: store.state().ticks });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
     ${playButton(store, 'plain link narrow-only')}
-    <button class="plain link" data-action="to-end"
-      @click=${toEnd}>${t('lesson-to-end')}</button></p>`;
+    ${linkButton('to-end', t('lesson-to-end'), toEnd)}</p>`;
 }
 
 /**
@@ -252,7 +250,7 @@ function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tr
   const advice = tries
     ? t('lesson-tries', { count: tries - attempts.length })
     : t('lesson-not-yet');
-  return html`<p class="outcome outcome-wrong">${problem || advice}</p>`;
+  return html`<p class="outcome" data-wrong>${problem || advice}</p>`;
 }
 
 /**
@@ -300,8 +298,8 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
         ? html`<td><b class="trial-fails">${t('lesson-trial.fails')}</b></td>`
         : html`<td>${icons.verdict.held}<span class="unseen">${t('lesson-trial.works')}</span></td>`;
     });
-    const classes = classMap({ 'answer-chosen': value === guess });
-    return html`<tr><th scope="row"><button class="answer ${classes}"
+    
+    return html`<tr><th scope="row"><button class="answer"
       data-answer=${value} aria-pressed=${value === guess}
       @click=${() => control.attempt(choice)}>${drawText(label)}</button></th>${results}</tr>`;
   };
@@ -339,13 +337,10 @@ function foot({ step, phase, guess }, steps, control, store) {
       : t('lesson-skip');
   const isDone = phase === 'done';
   const canReplay = isDone || (phase === 'trying' && invitesActions(store.state()));
-  const back = html`<button class="ghost" data-action="lesson-back"
-    @click=${() => control.go(step - 1)}>${t('lesson-back')}</button>`;
-  const again = html`<button class="ghost" data-action="lesson-again"
-    @click=${control.playAgain}>${t('lesson-again')}</button>`;
-  const replay = hasEnded(store.state()) ? again : playButton(store, 'ghost');
-  const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
-    @click=${go}>${text}</button>`;
+  const back = button('lesson-back', t('lesson-back'), () => control.go(step - 1), 'ghost');
+const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
+const replay = hasEnded(store.state()) ? again : playButton(store, 'ghost');
+const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
     ${phase === 'trying' && guess === null && !canReplay ? playButton(store, 'ghost narrow-only') : nothing}
     ${canReplay ? replay : nothing}

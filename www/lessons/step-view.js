@@ -4,6 +4,7 @@
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { t } from '../i18n/index.js';
+import { choiceButtons } from '../ui/fields.js';
 import { defineView, switchView } from '../ui/view.js';
 import { VIEWS, viewTitle } from '../views/index.js';
 import { violationIn } from '../views/worlds.js';
@@ -72,23 +73,26 @@ function mainPicture(store) {
  * The switch between a step's pictures on a narrow stage. style/step-view.css hides the pictures
  * that are not chosen.
  */
-export const choice = defineView(({ el, store }) => ({
-  reads: ['lesson', chosenView, () => mainPicture(store)],
-  // Fire `change`, so that a side-by-side run that was hidden gets painted.
-  updated: () => void el.dispatchEvent(new Event('change', { bubbles: true })),
-  render(state) {
-    const main = mainPicture(store);
-    const options = pictureNames(state).map(
-      (name, i) =>
-        html`<label><input type="radio" name="picture" value=${i} ?checked=${i === main}><span>${name}</span></label>`,
-    );
-    if (options.length === 0) return nothing;
-    const group = html`<fieldset class="segmented">
-      <legend class="unseen">${t('lesson-picture')}</legend>${options}</fieldset>`;
-    // The user's own choice stays until the step or its main picture changes.
-    return keyed(`${state.lesson?.name} ${state.lesson?.step} ${main}`, group);
-  },
-}));
+export const choice = defineView(({ el, store, update }) => {
+/** The user's own choice, which lasts until the step or its main picture changes. */
+let chosen = { key: '', picture: '' };
+return {
+reads: ['lesson', chosenView, () => mainPicture(store)],
+// Fire `change`, so that a side-by-side run that was hidden gets painted.
+updated: () => void el.dispatchEvent(new Event('change', { bubbles: true })),
+render(state) {
+const main = String(mainPicture(store));
+const key = `${state.lesson?.name} ${state.lesson?.step} ${main}`;
+if (key !== chosen.key) chosen = { key, picture: main };
+const names = pictureNames(state);
+if (names.length === 0) return nothing;
+return choiceButtons(t('lesson-picture'), Object.keys(names), chosen.picture, (i) => names[+i], (picture) => {
+chosen.picture = picture;
+update();
+});
+},
+};
+});
 
 /**
  * Mounts the step's view in an element.

@@ -12,7 +12,7 @@ import * as icons from '../ui/icons.js';
  * @param {() => void} choose
  */
 export const answerButton = (label, { value, isChosen, isRight, disabled = false }, choose) =>
-  html`<li><button class="answer ${classMap({ 'answer-chosen': isChosen })}" data-answer=${value}
+  html`<li><button class="answer" data-answer=${value}
     ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
     @click=${choose}>${label}</button></li>`;
 
@@ -23,6 +23,6 @@ export const answerButton = (label, { value, isChosen, isRight, disabled = false
  * @param {unknown} body
  */
 export const outcome = (isRight, heading, body) =>
-  html`<div class="outcome ${classMap({ 'outcome-wrong': !isRight })}">
+  html`<div class="outcome" ?data-wrong=${!isRight}>
     <p class="outcome-head">${icons.verdict[isRight ? 'held' : 'violated']}${heading}</p>
     ${body}</div>`;

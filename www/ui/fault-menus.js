@@ -25,6 +25,7 @@ import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
 import { defineView, onSubmit } from './view.js';
 import { MS, tickOf } from '../trace/time.js';
+import { linkButton } from './buttons.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Fault, FaultEdit, RunMoment } from '../store/fault-schedule.js' */
@@ -80,7 +81,7 @@ const note = (text) => html`<p class="small quiet">${text}</p>`;
  * @param {string} title
  * @param {unknown} body
  */
-const section = (name, title, body) => html`<section class="part faults" data-faults=${name}
+export const faultSection = (name, title, body) => html`<section class="part faults ${name}" data-faults=${name}
   role="group" aria-label=${title} tabindex="-1"><h3>${title}</h3>${body}</section>`;
 
 /**
@@ -165,8 +166,9 @@ function cutForm(menu, node) {
     .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
     .filter((peer) => !menu.run.index.faults.isCut(menu.now, node, peer));
   if (others.length === 0) return nothing;
+  
   const option = (/** @type {number} */ id) => html`<option value=${id}>${menu.name(id)}</option>`;
-  const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
+const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
     <select id="cut-peer" name="value" class="field">${repeat(others, String, option)}</select>`;
   return faultForm(menu, 'cut', field, (peer) => ({ kind: 'cut', node, peer: Number(peer) }));
 }
@@ -249,7 +251,7 @@ function timeoutButtons(menu) {
     @click=${() => applyFault(menu, { kind: 'timeout', node })}
     >${capitalize(menu.name(node))}</button>`;
   const buttons = [...Array(menu.valid.n).keys()].map(button);
-  return section('timeouts', t('fault-timeouts'), html`<div class="fault-row">${buttons}</div>`);
+  return faultSection('timeouts', t('fault-timeouts'), html`<div class="fault-row">${buttons}</div>`);
 }
 
 /**
@@ -277,7 +279,7 @@ export function nodeFaultMenu(store, run, node, commands) {
     ${requestForm(menu, node)}${messagesInTransit(menu, node)}
     <details class="more-faults"><summary>${t('fault-more')}</summary>
       ${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}${cutForm(menu, node)}</details>`;
-  return section('node', t('fault-title'), body);
+  return faultSection('node', t('fault-title'), body);
 }
 
 /**
@@ -359,7 +361,7 @@ export function messageFaultMenu(store, run, message, commands) {
     (kind) => html`<p class="small" data-applied=${kind}>${t(`fault-applied.${kind}`)}</p>`,
   );
   if (kinds.size === 0 && !isChangeable(run, message)) return nothing;
-  return section('message', t('fault-title'), [applied, messageActions(menu, message)]);
+  return faultSection('message', t('fault-title'), [applied, messageActions(menu, message)]);
 }
 
 /**
@@ -389,9 +391,8 @@ export function faultList(store, run, commands) {
     const { ms, missed } = entry;
     if (ms === null)
       return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
-    return html`<button class="plain link"
-      @click=${() => store.dispatch({ type: 'seek', now: tickOf({ ms }) })}
-      >${faultText(run, entry)}</button>`;
+    const seek = () => store.dispatch({ type: 'seek', now: tickOf({ ms }) });
+return linkButton('seek', faultText(run, entry), seek);
   }
   const end = run.trace.events.length;
   const byEvent = [...entries.entries()].sort(
@@ -403,5 +404,5 @@ export function faultList(store, run, commands) {
         @click=${() => menu.editRun((moment) => removeFault(moment, entry.text))}>${t('fault-remove')}</button>
     </li>`,
   );
-  return section('list', t('fault-list'), html`<ol class="fault-list">${items}</ol>`);
+  return faultSection('list', t('fault-list'), html`<ol class="fault-list">${items}</ol>`);
 }

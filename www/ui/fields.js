@@ -4,6 +4,7 @@ import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { has, t } from '../i18n/index.js';
 import { setting } from '../store/controls.js';
+import { onValue } from './view.js';
 
 /** @import { Valid } from '../pkg/types.js' */
 /** @typedef {{ family?: string }} Named the scenario or algorithm whose wording is used */
@@ -36,14 +37,27 @@ export const optionName = (named, key, option) => wordFor(named, `${key}.${optio
 
 /**
  * Renders the `<option>` elements of a `<select>`.
- * @param {readonly string[]} values
- * @param {string | undefined} selected
- * @param {(value: string) => string} nameOf
+ * @template {string | number} T
+ * @param {readonly T[]} values
+ * @param {T | undefined} selected
+ * @param {(value: T) => string} nameOf
  */
 export const options = (values, selected, nameOf) =>
   values.map(
     (one) => html`<option value=${one} .selected=${live(one === selected)}>${nameOf(one)}</option>`,
   );
+
+/**
+ * Renders a drop-down list with a visible label.
+ * @param {string} name
+ * @param {string} label
+ * @param {unknown} items the `<option>` elements
+ * @param {(value: string) => unknown} choose
+ * @param {string} [look] the class of the label
+ */
+export const dropDown = (name, label, items, choose, look = '') =>
+  html`<label class=${look}><span>${label}</span><select class="field" name=${name}
+    @change=${onValue(choose)}>${items}</select></label>`;
 
 /**
  * A drop-down control that offers the given values of a setting, with their translated labels.

@@ -8,11 +8,11 @@ import { faultyMessages, setLies } from '../store/fault-schedule.js';
 import { groupBy } from '../trace/binary-search.js';
 import { hasValues } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
-import { choiceText, valuesOf } from './fault-menus.js';
+import { choiceText, faultSection, valuesOf } from './fault-menus.js';
 import { options } from './fields.js';
 import { nodeNamer } from './names.js';
 import { coloredText, valueLabel } from './values.js';
-import { inputValue } from './view.js';
+import { inputValue, onValue } from './view.js';
 
 /** @import { FaultyMessage, MessageGroup, RunMoment } from '../store/fault-schedule.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -137,7 +137,7 @@ export function liesSection({ run, editRun }, node, picked) {
     );
   const current = parts.find(({ title }) => title === picked.title) ?? parts[0];
   const choice = html`<select class="field" aria-label=${t('fault-lies.round')}
-    @change=${(/** @type {Event} */ event) => picked.pick(inputValue(event))}
+    @change=${onValue(picked.pick)}
     >${options(
       parts.map(({ title }) => title),
       current.title,
@@ -149,6 +149,5 @@ export function liesSection({ run, editRun }, node, picked) {
         ${lines.length > 1 ? lieButton(run, t('fault-to-all'), lines, toggle) : nothing}</ul>
       ${groups.map((group) => lieToggles(run, subjectOf(run, group), group, toggle))}`,
   );
-  return html`<section class="part faults lies" data-faults="lies" role="group" tabindex="-1"
-    aria-label=${t('fault-lies')}><h3>${t('fault-lies')}</h3>${shown}</section>`;
+  return faultSection('lies', t('fault-lies'), shown);
 }

@@ -99,7 +99,7 @@ export function defineView(create) {
 
     mounted.set(el, view);
     update();
-    const unwatch = view.responsive ? watchAppearance(el, update) : null;
+    if (view.responsive) watchAppearance(el, update, signal);
     const unsubscribe = store.subscribe(() => {
       if (inputsOf(view, store.state()).some((input, i) => input !== rendered?.inputs[i])) update();
     });
@@ -107,7 +107,7 @@ export function defineView(create) {
       controller.abort();
       mounted.delete(el);
       unsubscribe();
-      unwatch?.();
+      
       view.dispose?.();
       render(null, el);
     };
@@ -287,11 +287,11 @@ export function trackHover({ el, store, signal }, hitTest = selectionAt) {
 export const isHovered = (el) => el.matches(':hover') && !matchMedia('(pointer: coarse)').matches;
 
 /**
- * The value of the `input` or `select` that fired an event.
- * @param {Event} event
- * @returns {string}
+ * Makes an event handler that passes on the value of the `input` or `select` that fired the event.
+ * @param {(value: string) => unknown} use
+ * @returns {(event: Event) => unknown}
  */
-export const inputValue = ({ target }) => /** @type {HTMLInputElement} */ (target).value;
+export const onValue = (use) => (event) => use(/** @type {HTMLInputElement} */ (event.target).value);
 
 /**
  * The number of canvas pixels per CSS px. It is higher for printing, and doubled in a slide deck,
@@ -308,46 +308,36 @@ function pixelRatio({ devicePixelRatio, document }) {
 /**
  * Calls a function when the resolution changes: the window moved to another screen, or the page was
  * zoomed.
- * @param {Pick<Window, 'devicePixelRatio' | 'matchMedia'>} view
+ * @param {Window} view
  * @param {() => void} changed
- * @returns {() => void} stops watching
+ * @param {AbortSignal} [signal] ends the watching
  */
-export function watchPixelRatio(view, changed) {
-  const watch = () => view.matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`);
-  let query = watch();
-  const follow = () => {
-    query.removeEventListener('change', follow);
-    query = watch();
-    query.addEventListener('change', follow);
-    changed();
-  };
-  query.addEventListener('change', follow);
-  return () => query.removeEventListener('change', follow);
+export function watchPixelRatio(view, changed, signal) {
+const follow = () => {
+watchPixelRatio(view, changed, signal);
+changed();
+};
+view.matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`).addEventListener('change', follow, { once: true, signal });
 }
 
 /**
+ * Calls a function when the size, the colours or the resolution of an element may have changed.
  * @param {HTMLElement} el
- * @param {() => void} changed called when the colours, or the size of the element or its canvas,
- *   may have changed
- * @returns {() => void}  stops watching
+ * @param {() => void} changed
+ * @param {AbortSignal} signal ends the watching
  */
-function watchAppearance(el, changed) {
-  const view = el.ownerDocument.defaultView;
-  const resized = new ResizeObserver(changed);
-  for (const part of [el, ...el.querySelectorAll('canvas')]) resized.observe(part);
-  const themed = new MutationObserver(changed);
-  themed.observe(el.ownerDocument.documentElement, { attributes: true });
-  const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].map((query) =>
-    view?.matchMedia(query),
-  );
-  for (const query of queries) query?.addEventListener('change', changed);
-  const forgetScreen = view ? watchPixelRatio(view, changed) : () => {};
-  return () => {
-    forgetScreen();
-    resized.disconnect();
-    themed.disconnect();
-    for (const query of queries) query?.removeEventListener('change', changed);
-  };
+function watchAppearance(el, changed, signal) {
+const resized = new ResizeObserver(changed);
+for (const part of [el, ...el.querySelectorAll('canvas')]) resized.observe(part);
+const themed = new MutationObserver(changed);
+themed.observe(document.documentElement, { attributes: true });
+for (const query of ['(prefers-color-scheme: dark)', '(forced-colors: active)'])
+matchMedia(query).addEventListener('change', changed, { signal });
+watchPixelRatio(window, changed, signal);
+signal.addEventListener('abort', () => {
+resized.disconnect();
+themed.disconnect();
+});
 }
 
 /**

@@ -11,10 +11,11 @@ import { exampleOf, EXAMPLES } from '../store/examples.js';
 import { showNotice, usableSettings } from '../store/state.js';
 import { amountOf } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
+import { button } from '../ui/buttons.js';
 import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
-import { defineView, inputValue } from '../ui/view.js';
+import { defineView, inputValue, onValue } from '../ui/view.js';
 
 /** @import { ChangesOf } from '../store/commands/controls.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -49,7 +50,7 @@ function stepper(control, move) {
    * the focus.
    * @param {'less' | 'more'} way
    */
-  const button = (way) => html`<button class="ghost" data-step=${way} tabindex="-1"
+  const step = (way) => html`<button class="ghost" data-step=${way} tabindex="-1"
     aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${!STEPS[way](control)}
     @click=${() => move(STEPS[way])}
     >${way === 'less' ? icons.minus : icons.plus}</button>`;
@@ -62,19 +63,16 @@ function stepper(control, move) {
       move(() => used, t('control-clamped', { label, got, used, least, most }));
     else if (used !== value) move(() => used);
   };
-  return html`<span class="field counter">${button('less')}
+  return html`<span class="field counter">${step('less')}
     <input id="control-${name}" type="number" min=${least} max=${most} .value=${value}
       data-digits=${value.length} title=${t('control-range', { least, most })} @change=${typed}>
-    ${button('more')}</span>`;
+    ${step('more')}</span>`;
 }
 
 /** @type {Form} */
 function select({ name, value, positions, textOf = String }, move) {
   const all = positions.includes(value) ? positions : [...positions, value];
-  function choose(/** @type {Event} */ event) {
-    const position = inputValue(event);
-    move(() => position);
-  }
+  const choose = onValue((position) => move(() => position));
   return html`<select id="control-${name}" class="field" @change=${choose}
     >${options(all, value, textOf)}</select>`;
 }
@@ -85,10 +83,7 @@ function select({ name, value, positions, textOf = String }, move) {
  */
 function slider({ name, value, positions, textOf = String }, move) {
   const index = positions.findLastIndex((position) => amountOf(position) <= amountOf(value));
-  function choose(/** @type {Event} */ event) {
-    const position = positions[Number(inputValue(event))];
-    move(() => position);
-  }
+  const choose = onValue((chosen) => move(() => positions[Number(chosen)]));
   return html`<span class="slider"><input id="control-${name}" type="range"
       max=${positions.length - 1} .value=${live(String(Math.max(index, 0)))}
       aria-valuetext=${textOf(value)} @input=${choose}>
@@ -184,8 +179,10 @@ export const mount = defineView(({ store, update }, { commands }) => {
       @click=${() => change(nextSeed)}
       >${icons.dice}${t('control-another-run')}</button></div>`;
 
-  return {
-    reads: [usableSettings, 'ui', 'scenario'],
+  const openSettings = () => store.dispatch({ type: 'dialog', dialog: 'settings' });
+
+return {
+reads: [usableSettings, 'ui', 'scenario'],
     render(state) {
       const valid = usableSettings(state);
       const controls = (valid && state.ui?.controls(valid)) || [];
@@ -194,9 +191,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
         <div class="control-row" aria-busy=${pending > 0}>
           ${repeat(controls, ({ name }) => name, labelled)}${valid && anotherRun(valid.seed)}</div>
         <div class="control-links">${examples(state, commands)}
-          <button class="ghost" data-action="settings"
-            @click=${() => store.dispatch({ type: 'dialog', dialog: 'settings' })}
-            >${t('settings-title')}</button></div>`;
+          ${button('settings', t('settings-title'), openSettings, 'ghost')}</div>`;
     },
   };
 });

@@ -7,7 +7,7 @@ import { upperBound } from '../trace/binary-search.js';
 import { plainText } from '../ui/values.js';
 import { eventButton, eventWithOutput } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
-import { defineView, textScale, inputValue, isHovered } from '../ui/view.js';
+import { defineView, inputValue, isHovered, onValue, textScale } from '../ui/view.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -100,8 +100,7 @@ function searchBar(store, search, onChange) {
   const { event: id, searched } = search;
   const isComplete = searched >= (store.run()?.trace.events.length ?? 0);
   const failure = t(isComplete ? 'events-find.none' : 'events-find.unfinished', { searched });
-  const edit = (/** @type {Event} */ event) =>
-    onChange({ query: inputValue(event), event: null, searched: 0 });
+  const edit = onValue((query) => onChange({ query, event: null, searched: 0 }));
   const find = (/** @type {1 | -1} */ step) => (/** @type {Event} */ event) => {
     event.preventDefault();
     onChange(continueSearch(store, search, step));

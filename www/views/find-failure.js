@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { usableSettings } from '../store/state.js';
+import { linkButton } from '../ui/buttons.js';
 import { defineView } from '../ui/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -28,8 +29,7 @@ export const mount = defineView(({ store }, commands) => {
       const view = state.programs?.checkView;
       return html`<div class="check-result" role="status">${view?.searchStatus(state)}</div>
         ${view?.progress(state.check)}
-        <button class="plain link" data-action="find-failure" @click=${toggle}
-          >${view?.buttonText(state, 'check-find') ?? t('check-find')}</button>`;
+        ${linkButton('find-failure', view?.buttonText(state, 'check-find') ?? t('check-find'), toggle)}`;
     },
   };
 });

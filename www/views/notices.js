@@ -5,6 +5,7 @@ import { t } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
 import { showNotice } from '../store/state.js';
 import { shortened } from '../trace/scenario.js';
+import { iconButton, linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { withKeyAsCode } from '../ui/values.js';
 import { defineView } from '../ui/view.js';
@@ -35,13 +36,7 @@ export function reportOf({ scenario, opened, description }, notice, agent) {
   ].join('\n');
 }
 
-/**
- * @param {string} name
- * @param {string} text
- * @param {() => void} act
- */
-const action = (name, text, act) =>
-  html`<button class="plain link" data-action=${name} @click=${act}>${text}</button>`;
+
 
 /**
  * What the user can do about a notice.
@@ -51,8 +46,8 @@ const action = (name, text, act) =>
  */
 function remedy(notice, store, { stopEngine, waitForEngine }) {
   if (notice.code === 'QUIET') {
-    return html`${action('halt', t('notice-stop'), stopEngine)}
-      ${action('wait', t('notice-keep-waiting'), waitForEngine)}`;
+    return html`${linkButton('halt', t('notice-stop'), stopEngine)}
+      ${linkButton('wait', t('notice-keep-waiting'), waitForEngine)}`;
   }
   if (!FAILURES.includes(notice.code)) return nothing;
   const text = reportOf(store.state(), notice, navigator.userAgent);
@@ -60,7 +55,7 @@ function remedy(notice, store, { stopEngine, waitForEngine }) {
     if (await copyText(text)) store.dispatch(showNotice('COPIED', t('notice-report-copied')));
   };
   return html`<details class="report"><summary>${t('notice-report')}</summary>
-    <pre>${text}</pre>${action('copy-report', t('notice-copy-report'), copy)}</details>`;
+    <pre>${text}</pre>${linkButton('copy-report', t('notice-copy-report'), copy)}</details>`;
 }
 
 /** @type {Mount<{ commands: Commands }>} */

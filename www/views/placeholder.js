@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
+import { button } from '../ui/buttons.js';
 import { defineView, paint, roomOf } from '../ui/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -19,7 +20,7 @@ function progressBar({ progress }, commands) {
   return html`<div class="working">
     <progress value=${expected ? sent / expected : nothing}></progress>
     <span>${t(id, { sent, all: expected || sent })}</span>
-    <button @click=${commands.stopRun}>${t('notice-stop')}</button>
+    ${button('stop', t('notice-stop'), commands.stopRun)}
   </div>`;
 }
 
@@ -52,15 +53,14 @@ export const mount = defineView(({ store, query }, { commands }) => ({
     if (phase === 'refused') {
       const result =
         knownResult(state) && html`<svg class="known-result" aria-hidden="true"></svg>`;
-      return html`${result}<button class="primary" data-action="repair"
-        @click=${() => store.dispatch({ type: 'dialog', dialog: 'settings' })}
-        >${t('settings-repair')}</button>`;
+      const repair = () => store.dispatch({ type: 'dialog', dialog: 'settings' });
+return [result, button('repair', t('settings-repair'), repair, 'primary')];
     }
     const again = () => {
       const { scenario, opened } = store.state();
       commands.openRun(scenario || (opened?.text ?? ''), { from: 'settings', confirmed: true });
     };
-    return html`<button class="primary" data-action="again"
-      @click=${again}>${t(phase === 'asking' ? 'settings-run-anyway' : 'settings-run-again')}</button>`;
+    const label = t(phase === 'asking' ? 'settings-run-anyway' : 'settings-run-again');
+return button('again', label, again, 'primary');
   },
 }));

@@ -2,7 +2,9 @@
 // buttons to play, to step and to go to the end.
 
 import { html, svg } from 'lit';
-import { defineView, inputValue } from '../ui/view.js';
+import { options } from '../ui/fields.js';
+import { iconButton } from '../ui/buttons.js';
+import { defineView, inputValue, onValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { SPEEDS } from '../store/state.js';
 import { t } from '../i18n/index.js';
@@ -83,16 +85,7 @@ function slider(state, store, move) {
     </div>`;
 }
 
-/**
- * @param {string} label
- * @param {unknown} icon
- * @param {() => void} onClick
- * @param {boolean} off
- */
-function button(label, icon, onClick, off, extra = '') {
-  return html`<button class="tool ${extra}" aria-label=${label} title=${label} ?disabled=${off}
-    @click=${onClick}>${icon}</button>`;
-}
+
 
 /**
  * @param {State} state
@@ -100,20 +93,15 @@ function button(label, icon, onClick, off, extra = '') {
  * @param {Move} move
  */
 function controls(state, store, move) {
-  const off = state.phase !== 'ready';
-  const step = (/** @type {1 | -1} */ by) => () => move(() => stepFrom(store, by));
-  const { playing } = state;
-  return html`<div class="tools">
-    ${button(t('timeline-previous'), icons.stepBack, step(-1), off)}
-    ${button(
-      playing ? t('timeline-pause') : t('timeline-play'),
-      playing ? icons.pause : icons.play,
-      () => move(() => ({ type: 'play', on: !store.state().playing })),
-      off,
-      'tool-play',
-    )}
-    ${button(t('timeline-next'), icons.stepForward, step(1), off)}
-  </div>`;
+  const disabled = state.phase !== 'ready';
+/** @type {(name: string, icon: unknown, by: 1 | -1) => unknown} */
+const step = (name, icon, by) => iconButton(name, icon, t(`timeline-${name}`), () => move(() => stepFrom(store, by)), { disabled });
+const action = state.playing ? 'pause' : 'play';
+const toggle = () => move(() => ({ type: 'play', on: !store.state().playing }));
+const look = 'tool tool-play';
+return html`<div class="tools">${step('previous', icons.stepBack, -1)}
+    ${iconButton('play', icons[action], t(`timeline-${action}`), toggle, { look, disabled })}
+    ${step('next', icons.stepForward, 1)}</div>`;
 }
 
 /** @type {import('../ui/view.js').Mount<Pick<Commands, 'afterRun'>>} */
@@ -133,14 +121,11 @@ export const mount = defineView(({ store }, { afterRun }) => {
 export const speed = defineView(({ store }, { afterRun }) => ({
   reads: ['speed', 'phase'],
   render(state) {
-    const choose = (/** @type {Event} */ event) =>
-      store.dispatch({ type: 'speed', speed: Number(inputValue(event)) });
-    const options = SPEEDS.map(
-      (speed) => html`<option value=${speed} .selected=${speed === state.speed}
-        >${t('timeline-speed.option', { speed })}</option>`,
-    );
-    const toEnd = () => afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
-    return html`${button(t('timeline-end'), icons.toEnd, toEnd, state.phase !== 'ready', 'tool-end')}
-      <select aria-label=${t('timeline-speed')} @change=${choose}>${options}</select>`;
+    const choose = onValue((speed) => store.dispatch({ type: 'speed', speed: Number(speed) }));
+const speeds = options(SPEEDS, state.speed, (speed) => t('timeline-speed.option', { speed }));
+const toEnd = () => afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
+const looks = { look: 'tool tool-end', disabled: state.phase !== 'ready' };
+return html`${iconButton('end', icons.toEnd, t('timeline-end'), toEnd, looks)}
+      <select aria-label=${t('timeline-speed')} @change=${choose}>${speeds}</select>`;
   },
 }));

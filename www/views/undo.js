@@ -3,23 +3,14 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { comparableStep, current, redoStep, undoStep } from '../store/history.js';
+import { iconButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/**
- * @param {'undo' | 'redo'} action
- * @param {boolean} enabled
- * @param {() => void} onClick
- * @param {string} keys
- */
-function button(action, enabled, onClick, keys) {
-  const label = t(`history-${action}`);
-  return html`<button class="tool" data-action=${action} aria-label=${label} title=${label}
-    aria-keyshortcuts=${keys} ?disabled=${!enabled} @click=${onClick}>${icons[action]}</button>`;
-}
+
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView((_, { commands }) => ({
@@ -30,8 +21,9 @@ export const mount = defineView((_, { commands }) => ({
     // Show the buttons only once the user has made an edit. The keyboard shortcut can also undo
     // opening a scenario.
     const hasChanges = current(history)?.madeHere || redoStep(history);
-    const steps = html`${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
-      ${button('redo', redoStep(history) !== null, commands.redo, 'Control+Shift+Z')}`;
+    /** @type {(action: 'undo' | 'redo', step: unknown, keys: string) => unknown} */
+const move = (action, step, keys) => iconButton(action, icons[action], t(`history-${action}`), commands[action], { disabled: !step, keys });
+const steps = [move('undo', undoStep(history), 'Control+Z'), move('redo', redoStep(history), 'Control+Shift+Z')];
     return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? steps : nothing}`;
   },
 }));

@@ -66,9 +66,9 @@ for (const screen of PHONES) {
       await page.goto(`./#lesson=${step}`);
       await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
       await expect(picture, step).toHaveCount(1);
-      const choices = await page.locator('[name=picture]').all();
+      const choices = await page.locator('.pictures button').all();
       for (const choice of choices.length > 0 ? choices : [null]) {
-        await choice?.check();
+        await choice?.click();
         await expect(picture, step).toHaveCount(1);
         await expect(picture, step).toBeInViewport({ ratio: 0.99 });
         const { width = 0, height = 0 } = (await picture.boundingBox()) ?? {};

@@ -97,7 +97,7 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
       await page.goto(`./${address}#lesson=${step}`);
       await page.locator(part).last().waitFor({ state: 'attached' });
       // A narrow stage shows one picture at a time.
-      await page.locator('.pictures label').last().click();
+      await page.locator('.pictures button').last().click();
       await expect(page.locator(part).last()).toBeInViewport({ ratio: 0.99 });
     }
   }

@@ -107,7 +107,7 @@ test('a program and a line of a lesson outlast every way to leave them', async (
     },
     async 'another language'() {
       await press(page, 'more');
-      await page.locator('[data-action=language]').selectOption('de');
+      await page.locator('[name=language]').selectOption('de');
       await expect(page.locator('html')).toHaveAttribute('lang', 'de');
     },
   };

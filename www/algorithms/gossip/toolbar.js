@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { defineView, inputValue } from '../../ui/view.js';
+import { defineView, inputValue, onValue } from '../../ui/view.js';
 import { paymentName } from './names.js';
 import { queriesOf } from './queries.js';
 
@@ -23,8 +23,7 @@ function paymentMenu(run, { follow }, choose) {
     (payment) => html`<option value=${payment.id} .selected=${String(payment.id) === follow}
       >${paymentName(payment)}</option>`,
   );
-  const onChange = (/** @type {Event} */ event) =>
-    choose({ follow: inputValue(event) || undefined });
+  const onChange = onValue((id) => choose({ follow: id || undefined }));
   return html`<label class="stage-tools follow">${t('stage-follow')}
     <select class="field" data-follow @change=${onChange}>
       <option value="" .selected=${!follow}>${t('stage-follow.all')}</option>${options}

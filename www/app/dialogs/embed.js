@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { escapeXml } from '../../draw/svg.js';
 import { t } from '../../i18n/index.js';
 import { isOneFile } from '../../platform/browser.js';
-import { options } from '../../ui/fields.js';
+import { dropDown, options } from '../../ui/fields.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { titleOf } from '../../ui/names.js';
 import { inputValue } from '../../ui/view.js';
@@ -53,13 +53,11 @@ export function embedPart(store, redraw, copyField) {
 
   /** @param {string} key */
   function choice(key, nameOf = (/** @type {string} */ one) => t(`embed-${key}.${one}`)) {
-    const choose = (/** @type {Event} */ event) => {
-      chosen[key] = inputValue(event);
-      redraw();
-    };
-    return html`<label class="control"><span>${t(`embed-${key}`)}</span>
-      <select class="field" data-embed-key=${key} @change=${choose}
-        >${options(CHOICES[key], chosen[key] ?? defaultOf(key), nameOf)}</select></label>`;
+    const items = options(CHOICES[key], chosen[key] ?? defaultOf(key), nameOf);
+return dropDown(key, t(`embed-${key}`), items, (value) => {
+chosen[key] = value;
+redraw();
+}, 'control');
   }
 
   return (home, text) => {

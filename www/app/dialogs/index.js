@@ -4,6 +4,7 @@
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
+import { iconButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
 import { help } from '../keyboard.js';
 import { glossary } from '../../ui/glossary.js';
@@ -97,9 +98,8 @@ export function mount(el, store, services) {
     render(
       html`<div class="dialog-parts dialog-${dialog}"><header class="dialog-head">
       <h2 id="dialog-title">${title}</h2>
-      <button class="plain icon-only" aria-label=${t('dialog-close')}
-        @click=${close}>${icons.close}
-      </button></header>${body()}</div>`,
+      ${iconButton('close-dialog', icons.close, t('dialog-close'), close, { look: 'plain icon-only' })}
+        </header>${body()}</div>`,
       el,
     );
   }

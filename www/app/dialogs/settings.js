@@ -14,7 +14,7 @@ import { decodeValue, isEditable, paramsOf, sameRun, withParams } from '../../tr
 import { costCard } from '../../ui/cost.js';
 import { labelOf, optionName, options } from '../../ui/fields.js';
 import { withKeyAsCode } from '../../ui/values.js';
-import { inputValue } from '../../ui/view.js';
+import { inputValue, onValue } from '../../ui/view.js';
 
 /** @import { Description, InputError, Param, Preview, Valid } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -83,7 +83,7 @@ const errorLine = (error) => html`<b>${withKeyAsCode(errorText(error), error.key
 function field({ given, valid, errors, change }, { key, kind }) {
   const error = errors.find((one) => one.key === key);
   const usual = decodeValue(valid.values[key] ?? '');
-  const edit = (/** @type {Event} */ event) => change({ [key]: inputValue(event) || null });
+  const edit = onValue((text) => change({ [key]: text || null }));
   const value = given[key] ?? usual;
   const input =
     kind.type === 'choice'
@@ -229,7 +229,7 @@ export function settingsDialog(store, { commands }, redraw) {
       <div class="setting"><label for="draft-text">${t('settings-text')}</label>
         <textarea id="draft-text" class="field code" rows="3" spellcheck="false"
           maxlength=${LINK_MAX} .value=${live(text)}
-          @input=${(/** @type {Event} */ event) => edit(inputValue(event))}></textarea></div>
+          @input=${onValue(edit)}></textarea></div>
       <footer><div class="cost" aria-live="polite">
           ${preview && objections(preview).map((line) => html`<p class="setting-note">${line}</p>`)}
           ${preview?.valid && costCard(preview.valid, change)}</div>

@@ -5,7 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { suffixesOf, t } from '../../i18n/index.js';
 import { modelOf } from '../checker/fault-model.js';
 import { paramsOf } from '../../trace/scenario.js';
-import { inputValue } from '../../ui/view.js';
+import { inputValue, onValue } from '../../ui/view.js';
 
 /** @import { State } from '../../store/state.js' */
 /**
@@ -46,7 +46,7 @@ export function modelRow(state, change) {
    */
   const menu = (key, current, choices) => html`<select class="field" name="check-${key}" required
     aria-label=${t(`check-model-${key}`)}
-    @change=${(/** @type {Event} */ event) => change(paramsOf(inputValue(event)))}>
+    @change=${onValue((text) => change(paramsOf(text)))}>
     ${
       choices.some(([pairs]) => pairs === current)
         ? nothing

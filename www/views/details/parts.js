@@ -4,6 +4,7 @@ import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { followedNode } from '../../store/lesson-state.js';
 import { listenerOf } from '../../trace/run.js';
+import { linkButton } from '../../ui/buttons.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
@@ -67,13 +68,7 @@ export const section = (title, ...content) =>
  */
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
 
-/**
- * Renders a button that looks like a link.
- * @param {string} text
- * @param {() => void} onClick
- */
-export const link = (text, onClick) =>
-  html`<button class="plain link" @click=${onClick}>${text}</button>`;
+
 
 /**
  * A message's round as the subtitle of its card; empty if the run has no rounds.

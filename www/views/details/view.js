@@ -20,13 +20,14 @@ import { neighboursOf } from '../../trace/run.js';
 import { valueName } from '../../trace/votes.js';
 import { MS } from '../../trace/time.js';
 import { clamp } from '../../trace/clamp.js';
+import { linkButton } from '../../ui/buttons.js';
 import { messageName, namesIn, nodeName, nodeNamer, nodeText, timeText } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { sentences, signersText } from '../../ui/events.js';
 import { faultList, menuOf, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
 import { liesSection } from '../../ui/lies.js';
-import { defineView, inputValue, switchView } from '../../ui/view.js';
-import { fact, facts, link, note, section, shownNode } from './parts.js';
+import { defineView, inputValue, onValue, switchView } from '../../ui/view.js';
+import { fact, facts, note, section, shownNode } from './parts.js';
 import { NAME_MAX } from './reason.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -58,11 +59,10 @@ const LISTED_NODES_MAX = 1000;
 function nodeChoice({ store, run }, node) {
   const { header } = run.trace;
   const name = nodeNamer(header);
-  /** @param {Event} event */
-  const choose = (event) => {
-    const id = clamp(Math.round(Number(inputValue(event))), 0, header.n - 1);
-    store.dispatch({ type: 'select', target: { kind: 'node', id } });
-  };
+  const choose = onValue((value) => {
+const id = clamp(Math.round(Number(value)), 0, header.n - 1);
+store.dispatch({ type: 'select', target: { kind: 'node', id } });
+});
   if (header.n > LISTED_NODES_MAX) {
     return html`<label class="node-choice">${t('details-choice.number')}
       <input class="field" type="number" min="0" max=${header.n - 1} .value=${String(node)}
@@ -242,7 +242,7 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
       tick !== false &&
       fact(
         t(`details-times.${step}`),
-        link(timeText(tick), () => store.dispatch({ type: 'seek', now: tick })),
+        linkButton('seek', timeText(tick), () => store.dispatch({ type: 'seek', now: tick })),
       ),
   );
   /** @type {string} */

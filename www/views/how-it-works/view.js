@@ -5,6 +5,7 @@ import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { suffixesOf, t } from '../../i18n/index.js';
 import { EXAMPLES } from '../../store/examples.js';
+import { button } from '../../ui/buttons.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
 import { defineView } from '../../ui/view.js';
@@ -41,7 +42,7 @@ function steps(algorithm, current, store) {
   const mark = html`<span class="unseen">${t('algorithm-page.now')}</span>`;
   const items = sentencesOf(`about-${builtInName(algorithm)}.step-`).map(([step, text]) => {
     const isCurrent = step === current;
-    return html`<li class="step ${classMap({ 'step-now': isCurrent })}" data-step=${step}
+    return html`<li class="step" data-step=${step}
       aria-current=${isCurrent ? 'step' : nothing}
       >${withGlossaryLinks(text, store)}${isCurrent ? mark : nothing}</li>`;
   });
@@ -78,7 +79,8 @@ export function algorithmPage(state, store, services, sources = state.ui?.source
   const step = run ? algorithmStepAt(run, state.now, state.description?.algorithms ?? []) : null;
   const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}`;
   const answers = valid.has_program ? [] : questions(state, services);
-  return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
+  const openGlossary = () => store.dispatch({ type: 'dialog', dialog: 'glossary' });
+return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
     <p class="algorithm-lead">${withGlossaryLinks(t(`about-${algorithm}.summary`), store)}</p>
     ${steps(algorithm, step, store)}
     <h3>${t(algorithm === 'program' ? 'algorithm-page.aims' : 'algorithm-page.guarantees')}</h3>
@@ -94,9 +96,7 @@ export function algorithmPage(state, store, services, sources = state.ui?.source
     }
     <h3>${t('algorithm-page.sources')}</h3>
     <ul class="sources" lang="en">${sources.map((text) => html`<li>${text}</li>`)}</ul>
-    <button class="algorithm-terms" data-action="glossary" @click=${() =>
-      store.dispatch({ type: 'dialog', dialog: 'glossary' })}>
-      ${t('algorithm-page.glossary')}</button></article>`;
+    ${button('glossary', t('algorithm-page.glossary'), openGlossary, 'algorithm-terms')}</article>`;
 }
 
 /** @type {import('../../store/algorithm-ui.js').View} */

@@ -8,6 +8,7 @@ import { formatNumber, formatPercent, t } from '../../i18n/index.js';
 import { withParams } from '../../trace/scenario.js';
 import { figure, radio, steps } from './figure.js';
 import { expectedText, factName, letterOf, resultText, summaryOf } from './texts.js';
+import { linkButton } from '../../ui/buttons.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */
 
@@ -94,8 +95,7 @@ export function barsOf(values) {
  * @param {Watching} watching
  */
 const sameRuns = (runs, { open }) =>
-  html`<p><button class="plain link" data-action="watch-run"
-    @click=${() => open(scenarioOf(runs, 0))}>${t('runs-watch')}</button></p>`;
+  html`<p>${linkButton('watch-run', t('runs-watch'), () => open(scenarioOf(runs, 0)))}</p>`;
 
 /**
  * @param {RunSet} runs

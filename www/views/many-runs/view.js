@@ -4,7 +4,8 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { usableSettings } from '../../store/state.js';
-import { options } from '../../ui/fields.js';
+import { button } from '../../ui/buttons.js';
+import { dropDown, options } from '../../ui/fields.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
 import { choiceOf, currentCell, factsOf, planOf, positionsOf } from './plan.js';
@@ -71,8 +72,7 @@ function selects(offer, valid, { show, keys }, choose) {
    * @param {(value: string) => ManyRunsChoice} next
    */
   const select = (name, list, next) =>
-    html`<label><span>${t(`runs-choose.${name}`)}</span><select class="field" name=${name}
-      @change=${(/** @type {Event} */ event) => choose(next(inputValue(event)))}>${list}</select></label>`;
+    dropDown(name, t(`runs-choose.${name}`), list, (value) => choose(next(value)));
   const untied = offer.axes.filter(({ tied }) => !tied).map(({ key }) => key);
   const others = ['', ...untied.filter((key) => key !== first)];
   const secondAxis = select('and', options(others, second, axisName), (key) => against(first, key));
@@ -90,10 +90,10 @@ function selects(offer, valid, { show, keys }, choose) {
 function status({ question, note }, { phase, progress, failure }, toggle) {
   const isRunning = phase === 'running';
   const text = phase === 'done' ? question || note : t(`runs-status.${phase}`, { failure });
-  const button = html`<button @click=${toggle}>${t(isRunning ? 'runs-stop' : 'runs-again')}</button>`;
+  const stop = button('toggle-sweep', t(isRunning ? 'runs-stop' : 'runs-again'), toggle);
   return html`<div class="runs-status" data-sweep=${phase}><p role="status">${text}</p>
     ${isRunning ? html`<progress value=${progress} aria-label=${text}></progress>` : nothing}
-    ${phase === 'done' ? nothing : button}</div>`;
+    ${phase === 'done' ? nothing : stop}</div>`;
 }
 
 /**

@@ -6,6 +6,8 @@ import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
+import { choiceButtons } from '../../ui/fields.js';
+import { iconButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, isHovered, paint, pointIn, roomOf, trackHover } from '../../ui/view.js';
 import { drawSpacetime, hitTest } from './draw.js';
@@ -64,24 +66,15 @@ export function sceneOf(store, run) {
  * @param {(change: Partial<Scale>) => void} set
  */
 function tools({ by, zoom }, least, hasRounds, set) {
-  /**
-   * @param {string} label
-   * @param {unknown} icon
-   * @param {number} to
-   */
-  const button = (label, icon, to) => html`<button class="icon-only" aria-label=${label}
-    title=${label} ?disabled=${to === zoom || to < least || to > ZOOM_MAX}
-    @click=${() => set({ zoom: to })}>${icon}</button>`;
-  return html`<div class="canvas-tools">
-    <fieldset class="segmented"><legend class="unseen">${t('spacetime-by')}</legend>
-    ${TIME_SCALES.filter((scale) => hasRounds || scale !== 'rounds').map(
-      (scale) => html`<label><input type="radio" name="spacetime-by" value=${scale}
-        .checked=${scale === by} @change=${() => set({ by: scale, zoom: 0 })}>
-        <span>${t(`spacetime-scale.${scale}`)}</span></label>`,
-    )}</fieldset>
-    <span class="zooms">${button(t('spacetime-zoom-out'), icons.minus, zoom - 1)}
-      ${button(t('spacetime-zoom-in'), icons.plus, zoom + 1)}
-      ${button(t('spacetime-whole'), icons.fit, least)}</span></div>`;
+  /** @type {(name: string, icon: unknown, to: number) => unknown} */
+const zoomButton = (name, icon, to) =>
+iconButton(name, icon, t(`spacetime-${name}`), () => set({ zoom: to }), { disabled: to === zoom || to < least || to > ZOOM_MAX });
+const scales = choiceButtons(t('spacetime-by'), TIME_SCALES.filter((scale) => hasRounds || scale !== 'rounds'), by,
+(scale) => t(`spacetime-scale.${scale}`), (scale) => scale === by || set({ by: scale, zoom: 0 }));
+return html`<div class="canvas-tools">${scales}
+    <span class="zooms">${zoomButton('zoom-out', icons.minus, zoom - 1)}
+      ${zoomButton('zoom-in', icons.plus, zoom + 1)}
+      ${zoomButton('whole', icons.fit, least)}</span></div>`;
 }
 
 /**

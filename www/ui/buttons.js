@@ -1,0 +1,33 @@
+// The buttons that most views use. Each button has a name in `data-action`, by which style sheets
+// and tests find it.
+
+import { html, nothing } from 'lit';
+
+/**
+ * Renders a button with a visible label.
+ * @param {string} action the button's name
+ * @param {unknown} label
+ * @param {() => unknown} onClick
+ * @param {string} [look] classes of style/components.css, such as `primary` or `ghost`
+ */
+export const button = (action, label, onClick, look = '') =>
+  html`<button class=${look} data-action=${action} @click=${onClick}>${label}</button>`;
+
+/**
+ * Renders a button that looks like a link.
+ * @type {(action: string, label: unknown, onClick: () => unknown) => unknown}
+ */
+export const linkButton = (action, label, onClick) => button(action, label, onClick, 'plain link');
+
+/**
+ * Renders a button that shows only an icon. The label is the tooltip and the accessible name.
+ * @param {string} action the button's name
+ * @param {unknown} icon
+ * @param {string} label
+ * @param {() => unknown} onClick
+ * @param {{ look?: string, disabled?: boolean, keys?: string }} [options] `keys` is the keyboard
+ *   shortcut to announce to screen readers
+ */
+export const iconButton = (action, icon, label, onClick, { look = 'tool', disabled, keys } = {}) =>
+  html`<button class=${look} data-action=${action} aria-label=${label} title=${label}
+    aria-keyshortcuts=${keys ?? nothing} ?disabled=${disabled} @click=${onClick}>${icon}</button>`;
