@@ -133,7 +133,7 @@ const STATES = {
   },
   'in a network, an item followed': async (page) => {
     await open(page, `${GOSSIP}&at=2.3s`);
-    await page.locator('[data-follow]').selectOption({ index: 3 });
+    await page.locator('[name=follow]').selectOption({ index: 3 });
     await openView(page, 'diagram');
   },
   'in a network, a node selected': async (page) => {

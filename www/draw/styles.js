@@ -31,7 +31,7 @@ const TABLE = {
   hairline: { stroke: 'ink-2' },
   'ink-line': { stroke: 'ink', width: 1.5 },
   'value-text': { fill: 'value', weight: 700, anchor: 'middle' },
-  'end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
+
   'disc-count': { fill: 'ink', weight: 700, anchor: 'middle' },
   // Styles for the marks and labels on nodes.
   pole: { stroke: 'ink', width: 1.6 },
@@ -135,6 +135,7 @@ const TABLE = {
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
   // Styles for the space-time diagram.
   'band-even': { fill: 'sunken', opacity: 0.7 },
+  'band-text': { fill: 'ink', weight: 600, anchor: 'middle' },
   'lane-near': { fill: 'accent', opacity: 0.1 },
   lifeline: { stroke: 'line-2', width: 1.4 },
   'ground-plain': { fill: 'surface' },

@@ -13,6 +13,7 @@ addStyles({
   event: { fill: 'accent' },
   'tally-chip': { fill: 'held' },
   'tally-missing': { stroke: 'ink-2', width: 0.8, dash: [2, 2] },
+  'tally-open': { fill: 'ink', weight: 700, anchor: 'end' },
   'tally-reached': { fill: 'held', weight: 700, anchor: 'end' },
   timer: { stroke: 'ink-2' },
   'timer-track': { stroke: 'line' },

@@ -42,7 +42,7 @@ test('a network plays, and an item and a node can be chosen', async ({ page }) =
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);
   expect(await playhead(page)).toBe(tick);
 
-  await page.locator('[data-follow]').selectOption({ label: '3' });
+  await page.locator('[name=follow]').selectOption({ label: '3' });
 
   const canvas = page.locator('canvas.stage-canvas');
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};

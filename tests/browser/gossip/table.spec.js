@@ -154,10 +154,10 @@ test('one click lets an algorithm decide a contested payment, and there is a way
   await expect(offer.getByRole('button')).toHaveCount(5);
   const { report } = run(experiment);
   const { subject, decide = {} } = report.payments?.filter((one) => one.decide.om)[2] ?? {};
-  const number = await page.locator(`[data-follow] [value="${subject}"]`).textContent();
+  const number = await page.locator(`[name=follow] [value="${subject}"]`).textContent();
   const digest = page.locator('[data-digest]').first();
   for (const name of ['om', 'majority', 'neighbours', 'ben-or', 'program']) {
-    await page.locator('[data-follow]').selectOption(String(subject));
+    await page.locator('[name=follow]').selectOption(String(subject));
     await expect(offer).toContainText(`(no. ${number})`);
     await offer.locator(`[data-decide=${name}]`).click();
     await expect(digest).toHaveAttribute('data-digest', run(decide[name]).report.digest);

@@ -18,6 +18,7 @@ addStyles({
   shelf: { stroke: 'line-2' },
   army: { fill: 'value', stroke: 'paper', width: 0.8 },
   spear: { stroke: 'ink', width: 1.1 },
+  march: { fill: 'value', opacity: 0.2 },
   trail: { stroke: 'value', width: 1.8 },
   tag: { fill: 'surface', stroke: 'value', width: 1.3 },
   'tag-text': { fill: 'value', size: 13, weight: 700, anchor: 'middle' },
@@ -51,6 +52,7 @@ addStyles({
   'letter-r': { fill: 'surface', weight: 700, anchor: 'middle' },
   'letter-lost': { fill: 'violated', size: 14, weight: 700, anchor: 'middle' },
   'lie-corner': { fill: 'violated', stroke: 'surface' },
+  'graph-name': { fill: 'ink', weight: 600, anchor: 'middle' },
   'graph-traitor': { fill: 'violated', weight: 700, anchor: 'middle' },
   'graph-count': { fill: 'ink', anchor: 'middle' },
 });

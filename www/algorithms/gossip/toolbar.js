@@ -1,9 +1,9 @@
 // The toolbar of the stage, with a menu for choosing the payment to follow.
 
-import { html, nothing } from 'lit';
+import { nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { options } from '../../ui/fields.js';
-import { defineView, inputValue } from '../../ui/view.js';
+import { dropDown, options } from '../../ui/fields.js';
+import { defineView } from '../../ui/view.js';
 import { paymentName } from './names.js';
 import { queriesOf } from './queries.js';
 
@@ -16,13 +16,12 @@ export const mount = defineView(({ store }) => ({
     if (payments.length <= 1) return nothing;
     const names = new Map(payments.map((payment) => [String(payment.id), paymentName(payment)]));
     const nameOf = (/** @type {string} */ id) => names.get(id) ?? t('stage-follow.all');
-    const choose = (/** @type {Event} */ event) =>
+    const choose = (/** @type {string} */ id) =>
       store.dispatch({
         type: 'stage',
-        options: { ...stage, follow: inputValue(event) || undefined },
+        options: { ...stage, follow: id || undefined },
       });
-    return html`<label class="stage-tools follow">${t('stage-follow')}
-      <select class="field" data-follow @change=${choose}>
-        ${options(['', ...names.keys()], stage.follow ?? '', nameOf)}</select></label>`;
+    const items = options(['', ...names.keys()], stage.follow ?? '', nameOf);
+    return dropDown('follow', t('stage-follow'), items, choose, 'stage-tools follow');
   },
 }));

@@ -5,6 +5,9 @@ import { addStyles } from '../../draw/styles.js';
 addStyles({
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
+  'axis-end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
+  'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
+  'cell-faulty': { stroke: 'ink-2' },
   'share-text': { fill: 'value', weight: 700 },
   // The style that fades the nodes which the selected node has not heard.
   veil: { fill: 'paper', opacity: 0.6 },

@@ -9,6 +9,7 @@ import { drawText, problemList } from '../../markdown/draw.js';
 import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
 import { readSource } from '../../markdown/source.js';
 import { copyText } from '../../platform/browser.js';
+import { linkButton } from '../../ui/buttons.js';
 import { translated } from './address.js';
 import { isChecked } from '../checker/fault-model.js';
 import { showNotice } from '../../store/state.js';
@@ -67,8 +68,8 @@ export function assignmentTask(assignment, store, { restartAssignment }) {
    * @param {string} name
    * @param {() => void} onClick
    */
-  const button = (name, onClick) => html`<button class="plain link" data-action="assignment-${name}"
-    @click=${onClick}>${t(`assignment-${name}`)}</button>`;
+  const button = (name, onClick) =>
+    linkButton(`assignment-${name}`, t(`assignment-${name}`), onClick);
   return html`<details class="task" open><summary><bdi>${title}</bdi></summary>
     <div class="assignment-text">${guard([task], () => taskText(task))}</div>
     <p class="buttons workbench-row">${button('restart', () => restartAssignment(assignment))}
@@ -117,7 +118,7 @@ export function assignmentCases({ content }, { state, dispatch }, { showCountere
       showCounterexample();
     }
     const text = resultText(grade, one);
-    return grade.report ? html`<button class="plain link" @click=${show}>${text}</button>` : text;
+    return grade.report ? linkButton('show-case', text, show) : text;
   }
   /**
    * @param {AssignmentCase} one

@@ -2,7 +2,7 @@
 // the most. Ids increase clockwise. Routes curve around the cards between their ends.
 
 import { distanceBetween, onCircle, pointBetween } from '../../draw/points.js';
-import { boxAround, centerOf } from '../../draw/text-layout.js';
+import { boxAround, centerOf, overlap } from '../../draw/text-layout.js';
 import { normalize } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
 import { formatOf, TALLIES_MAX } from './content.js';
@@ -52,13 +52,6 @@ export const TAG = 15;
 const BOWS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
 const SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 const FIGURES_MAX = 150;
-
-/**
- * @param {Box} box
- * @param {Point} point
- */
-const contains = (box, { x, y }) =>
-  box.x <= x && x <= box.x + box.width && box.y <= y && y <= box.y + box.height;
 
 /**
  * The boxes of the cards, enlarged by the space for tags on their upper and lower edges.
@@ -170,8 +163,10 @@ function routeBetween(from, to, nodes, card, size) {
   const others = nodes
     .filter((one) => one !== from && one !== to)
     .map((one) => boxAround(one, rx, ry));
-  const isFree = (/** @type {Point} */ point) =>
-    contains({ x: 0, y: 0, ...size }, point) && !others.some((box) => contains(box, point));
+  const isFree = (/** @type {Point} */ point) => {
+    const spot = boxAround(point, 0);
+    return overlap({ x: 0, y: 0, ...size }, spot) && !others.some((box) => overlap(box, spot));
+  };
   return routes.find(({ at }) => SHARES.every((share) => isFree(at(share)))) ?? routes[0];
 }
 

@@ -6,6 +6,7 @@ import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { programOf } from '../../store/state.js';
+import { linkButton } from '../../ui/buttons.js';
 import { nodeNamer, nodeText, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
@@ -33,9 +34,9 @@ export function refusal(error, editor) {
   const at = locationOf(error);
   return html`<div class="program-error" role="status"><p>${errorText(error)}</p>${
     at
-      ? html`<button class="plain link" data-action="error-line"
-        @click=${() => editor?.goTo(at.line, at.column)}
-        >${t('editor-error.line', { line: at.line })}</button>`
+      ? linkButton('error-line', t('editor-error.line', { line: at.line }), () =>
+          editor?.goTo(at.line, at.column),
+        )
       : nothing
   }</div>`;
 }
@@ -63,17 +64,15 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
     store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
     editor?.reveal(at.line);
   };
+  /** @param {(typeof at.traceback)[number]} call */
+  const callItem = (call) => html`<li
+    >${linkButton('error-call', t('core-traceback.call', { ...call }), () => editor?.goTo(call.line))}
+    <code>${source[call.line - 1]?.trim()}</code></li>`;
   return html`<div class="program-error" role=${role}>
     <p><b>${t('editor-error.stopped', where)}</b>
-      <button class="plain link" data-action="error-moment"
-        @click=${goToMoment}>${t('editor-error.moment')}</button></p>
-    <ol class="program-traceback" aria-label=${t('editor-error.traceback')}>${at.traceback.map(
-      (call) =>
-        html`<li><button class="plain link" @click=${() => editor?.goTo(call.line)}>${t(
-          'core-traceback.call',
-          { ...call },
-        )}</button> <code>${source[call.line - 1]?.trim()}</code></li>`,
-    )}</ol>
+      ${linkButton('error-moment', t('editor-error.moment'), goToMoment)}</p>
+    <ol class="program-traceback" aria-label=${t('editor-error.traceback')}
+      >${at.traceback.map(callItem)}</ol>
     <p>${errorText({ ...error, allowed: { ...at, traceback: [] } })}</p></div>`;
 }
 

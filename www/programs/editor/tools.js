@@ -6,6 +6,7 @@ import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
 import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
+import { button } from '../../ui/buttons.js';
 import { assignmentOf, translated } from '../assignments/address.js';
 import { EXERCISE, isExercise } from './commands.js';
 import { firstLineEdit, isChecked } from '../checker/fault-model.js';
@@ -78,8 +79,9 @@ async function nextButton(address, { shippedAssignments, openAssignment }) {
   const next = (!address || position >= 0) && all.at(position + 1);
   if (!next) return nothing;
   const [name, { title }] = next;
-  return html`<button data-action="next-exercise" @click=${() => openAssignment(name)}
-    >${t('editor-solved.next', { title: translated(title) })}</button>`;
+  return button('next-exercise', t('editor-solved.next', { title: translated(title) }), () =>
+    openAssignment(name),
+  );
 }
 
 /**

@@ -5,6 +5,7 @@ import { html, nothing } from 'lit';
 import { violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
+import { linkButton } from '../../ui/buttons.js';
 import { assignmentOf } from '../assignments/address.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { programOf } from '../../store/state.js';
@@ -44,9 +45,8 @@ function problems(store, { closeProgramDraft }, editor) {
       html`<p class="program-error"
         data-property-error=${ofProperty.property}>${violationText(ofProperty)}</p>`,
     (isRestored || error) && text !== program
-      ? html`<p class="small">${t('drafts-restored')} <button class="plain link"
-        data-action="close-draft" @click=${closeProgramDraft}
-        >${t('drafts-restored.original')}</button></p>`
+      ? html`<p class="small">${t('drafts-restored')}
+        ${linkButton('close-draft', t('drafts-restored.original'), closeProgramDraft)}</p>`
       : nothing,
     (store.state().preview?.valid?.uncalled ?? []).map(
       (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
@@ -133,6 +133,8 @@ export const mount = defineView(({ store, update, signal }, services) => {
     call = ask({ program_call: { tick: Math.max(now, failed), node } });
   }
 
+  const showDrafts = () => store.dispatch({ type: 'dialog', dialog: 'drafts' });
+
   loadEditor();
   return {
     render(state) {
@@ -149,9 +151,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
         <div class="workbench-more">
           ${assignment && assignmentCases(assignment, store, programs)}
           ${result && [printed(state, result), call && variables(call, result)]}${reference}
-          <p><button class="plain link" data-action="show-drafts"
-            @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}
-            >${t('drafts-title')}</button></p>
+          <p>${linkButton('show-drafts', t('drafts-title'), showDrafts)}</p>
         </div>`;
     },
     updated(state) {

@@ -15,6 +15,7 @@ import {
 import { invitesActions, stepShows } from '../../store/lesson-state.js';
 import { isClient } from '../../trace/clients.js';
 import { valueName } from '../../trace/votes.js';
+import { button, iconButton } from '../../ui/buttons.js';
 import {
   actionButton,
   applyFault,
@@ -133,7 +134,7 @@ function selectionRow(menu, { kind, id }, isInLesson) {
   const buttons = isNode ? nodeButtons(menu, id, isInLesson) : messageButtons(menu, id);
   if (!buttons.some(Boolean) || (isInLesson && !isNode)) return null;
   const name = isNode ? capitalize(menu.name(id)) : messageName(menu.run.trace, id);
-  return html`<b>${name}</b>${buttons.map((button) => button || nothing)}`;
+  return html`<b>${name}</b>${buttons.map((one) => one || nothing)}`;
 }
 
 /**
@@ -174,8 +175,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
       store.dispatch({ type: 'pick', node });
       focusStage();
     }
-    return html`<button data-action=${action.name} @click=${begin}
-      >${t(`pick-${action.name}`)}</button>`;
+    return button(action.name, t(`pick-${action.name}`), begin);
   }
 
   function close() {
@@ -198,8 +198,9 @@ export const mount = defineView(({ el, store }, { commands }) => {
         ${canHeal ? actionButton('heal', () => menu.editRun(heal)) : nothing}
         ${
           row &&
-          html`<button class="ghost icon-only" data-action="deselect"
-          aria-label=${t('fault-deselect')} @click=${close}>${icons.close}</button>`
+          iconButton('deselect', icons.close, t('fault-deselect'), close, {
+            look: 'ghost icon-only',
+          })
         }`;
     },
   };

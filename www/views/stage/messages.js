@@ -85,7 +85,7 @@ export function locateMessages(scene, layout, renderer) {
 
 /**
  * How much of its transit time a message has used at the playhead.
- * @param {Scene} scene
+ * @param {Pick<Scene, 'trace' | 'now'>} scene
  * @param {number} id
  * @returns {number} 0 at departure, 1 at arrival
  */

@@ -115,7 +115,7 @@ export function drawMarch(pen, { from, at, scale, value }) {
     .line(at.x + dx, at.y + dy)
     .line(at.x - dx, at.y - dy)
     .close()
-    .paint(`tint.${value}`);
+    .paint(`march.${value}`);
 }
 
 /**

@@ -4,6 +4,7 @@
 
 import { crown, flag, glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
+import { progress } from '../../../views/stage/messages.js';
 import { banner, rider, tents } from '../stage/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
@@ -227,8 +228,8 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
  */
 function drawMessage(pen, triangle, id) {
   const { run, tick, nodes, groupSize, scale, merged } = triangle;
-  const { from, to, departed, arrived, value } = run.trace.messages;
-  const share = (tick - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+  const { from, to, value } = run.trace.messages;
+  const share = progress({ trace: run.trace, now: tick }, id);
   const order = orderOf(run, value[id]) ?? 'u';
   const [start, end] = [from[id], to[id]].map((node) => Math.floor(node / groupSize));
   if (start === end && merged === 1) return;

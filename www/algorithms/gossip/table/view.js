@@ -12,9 +12,9 @@ import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup }
 import { queriesOf } from '../queries.js';
 import { namesIn, nodeName, nodeText, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
-import { choiceButtons, options } from '../../../ui/fields.js';
+import { choiceButtons, dropDown, options } from '../../../ui/fields.js';
 import * as icons from '../../../ui/icons.js';
-import { defineView, inputValue, selectClicked, trackHover } from '../../../ui/view.js';
+import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
 import {
   balanceAt,
   COLUMNS_MAX,
@@ -439,8 +439,8 @@ function chooser({ names, change }, payments, side, pair) {
   const set = (/** @type {string} */ node) =>
     change({ stores: side === 0 ? [+node, pair[1]] : [pair[0], +node] });
   const nameOf = (/** @type {string} */ node) => nodeName(names, Number(node));
-  return html`<label>${t(side === 0 ? 'table-left' : 'table-right')} <select class="field" @change=${set}
-    >${options(wholeNumbers(0, payments.nodeCount - 1), String(pair[side]), nameOf)}</select></label>`;
+  const items = options(wholeNumbers(0, payments.nodeCount - 1), String(pair[side]), nameOf);
+  return dropDown('store', t(side === 0 ? 'table-left' : 'table-right'), items, set);
 }
 
 /**

@@ -6,6 +6,7 @@ import { roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
+import { edgesOf } from '../../../trace/run.js';
 import { entry } from '../../../views/stage/legend.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
@@ -73,9 +74,7 @@ function targetAt(frame, x, y) {
  */
 function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
   const { ids } = minersOf(run);
-  const links = header.complete
-    ? ids.flatMap((one) => ids.slice(one + 1).map((other) => [one, other]))
-    : header.edges.filter((ends) => ends.every((end) => end < ids.length));
+  const links = edgesOf(header).filter((ends) => ends.every((end) => end < ids.length));
   if (links.length > LINKS_MAX) return;
   for (const [one, other] of links)
     if (!index.faults.isCut(now, one, other)) along(pen, layout.route(one, other));
