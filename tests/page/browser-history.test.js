@@ -166,7 +166,7 @@ test('a link keeps its moment while its run is computed', () => {
   const link = `${PAGE}#v=2&alg=om&n=5&at=0.04ms`;
   browser.address = link;
   open(store, 'v=2&alg=om&n=5', 'link');
-  store.dispatch({ type: 'running' });
+  store.dispatch({ type: 'phase', phase: 'running' });
   ring();
   assert.equal(browser.address, link);
 });

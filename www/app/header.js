@@ -15,7 +15,7 @@ import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
 import { titleOf } from '../ui/names.js';
 import { fileInput } from '../ui/open-file.js';
-import { defineView, inputValue } from '../ui/view.js';
+import { defineView } from '../ui/view.js';
 import { scrollToPanel } from './panel.js';
 import { THEMES } from './theme.js';
 
@@ -91,8 +91,6 @@ function algorithms(current, { openRun }) {
     ${menu({ id: 'algorithms', label, isCurrent }, groups)}</nav>`;
 }
 
-
-
 /**
  * @param {Store} store
  * @param {LanguageMenu} languageMenu
@@ -134,8 +132,12 @@ function tools(state, store, { commands, languageMenu, href }) {
   const opener = (dialog, className = 'ghost', isCurrent = false) =>
     html`<button class=${className} data-action=${dialog} aria-current=${isCurrent}
       @click=${() => store.dispatch({ type: 'dialog', dialog })}>${t(`header-open.${dialog}`)}</button>`;
-  const writeProgram = () => commands.programs().then(({ openProgram }) => openProgram()).then(scrollToPanel);
-const rest = html`${wholePageLink(state, href(), t('header-frame-open'))}
+  const writeProgram = () =>
+    commands
+      .programs()
+      .then(({ openProgram }) => openProgram())
+      .then(scrollToPanel);
+  const rest = html`${wholePageLink(state, href(), t('header-frame-open'))}
     ${opener('glossary')}${opener('help')}
     ${guideLink('index', t('header-open.guides'))}
     ${opener('drafts')}${fileInput(store, commands)}${preferences(store, languageMenu)}`;

@@ -20,6 +20,8 @@ import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from '.
  * @property {(question: string, text: string) => QuestionAnswer | Promise<QuestionAnswer>} ask
  */
 
+/** @typedef {(line: number, ...problems: string[]) => void} Report records the problems of a line */
+
 /** The cost bands of runs that the page computes without asking for confirmation. */
 const QUICK = ['draw', 'run'];
 
@@ -40,6 +42,15 @@ const mistakenKeys = ({ notices }) =>
 const mistakesIn = (preview) => [...preview.errors.map(errorText), ...mistakenKeys(preview)];
 
 /**
+ * The problem of an attribute that names a node that a run with `n` nodes does not have.
+ * @param {string} name
+ * @param {number} node
+ * @param {number} n
+ */
+const unknownNode = (name, node, n) =>
+  t('lesson-problem-value', { name, got: String(node), allowed: `0 … ${n - 1}` });
+
+/**
  * Checks that each scenario of a lesson is valid and small enough, and that the nodes and settings
  * that its steps name exist.
  * @param {Lesson} lesson
@@ -51,45 +62,39 @@ export async function problemsOfRuns({ steps }, { preview }) {
   const runs = new Map(steps.map(({ runLine, scenario }) => [runLine, scenario]));
   /** @type {Problem[]} */
   const problems = [];
+  /** @type {Report} */
+  const report = (line, ...found) => problems.push(...found.map((problem) => ({ line, problem })));
   for (const [line, scenario] of runs) {
     const found = await preview(withoutMoment(scenario).plain);
     const { errors, valid } = found;
-    for (const problem of mistakesIn(found)) problems.push({ line, problem });
+    report(line, ...mistakesIn(found));
     // A step in which the user chooses lies needs an even smaller run, because each message of a
     // traitor becomes a button.
     const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
     const isLarge = valid !== null && !(hasLies ? ['draw'] : QUICK).includes(valid.cost.band);
-    if (errors.length === 0 && isLarge)
-      problems.push({ line, problem: t('lesson-problem-large-run') });
+    if (errors.length === 0 && isLarge) report(line, t('lesson-problem-large-run'));
   }
   for (const step of steps) {
-    if (problems.length === 0) problems.push(...(await problemsOfShow(step, preview)));
-    if (problems.length === 0) problems.push(...(await problemsOfRemarks(step, preview)));
-    if (problems.length === 0) problems.push(...(await problemsOfSettings(step, preview)));
+    for (const check of [checkShow, checkRemarks, checkSettings])
+      if (problems.length === 0) await check(step, preview, report);
   }
   return problems;
 }
 
 /**
- * Whether the settings and the nodes that a remark names exist in its run.
+ * Checks that the settings and the nodes that a remark names exist in its run.
  * @param {Step} step
  * @param {Core['preview']} preview
- * @returns {Promise<Problem[]>}
+ * @param {Report} report
  */
-async function problemsOfRemarks({ scenario, remarks }, preview) {
-  /** @type {Problem[]} */
-  const problems = [];
+async function checkRemarks({ scenario, remarks }, preview, report) {
   for (const { node, changes, line } of remarks) {
     const plain = await unpacked(scenario, { preview });
     const found = await preview(worldScenario(plain, { changes }));
-    for (const problem of mistakesIn(found)) problems.push({ line, problem });
+    report(line, ...mistakesIn(found));
     const n = found.valid ? found.valid.n + found.valid.clients : Infinity;
-    if (node !== null && node >= n) {
-      const wrong = { name: 'node', got: String(node), allowed: `0 … ${n - 1}` };
-      problems.push({ line, problem: t('lesson-problem-value', wrong) });
-    }
+    if (node !== null && node >= n) report(line, unknownNode('node', node, n));
   }
-  return problems;
 }
 
 /**
@@ -97,20 +102,15 @@ async function problemsOfRemarks({ scenario, remarks }, preview) {
  * and small enough.
  * @param {Step} step
  * @param {Core['preview']} preview
- * @returns {Promise<Problem[]>}
+ * @param {Report} report
  */
-async function problemsOfShow({ scenario, show, trial }, preview) {
+async function checkShow({ scenario, show, trial }, preview, report) {
   const { follow, worlds, line } = show;
-  if (line === 0) return [];
+  if (line === 0) return;
   const plain = await unpacked(scenario, { preview });
   const { valid } = await preview(withoutMoment(plain).plain);
-  if (!valid) return [];
-  /** @type {Problem[]} */
-  const problems = [];
-  if (follow !== null && follow >= valid.n) {
-    const wrong = { name: 'follow', got: String(follow), allowed: `0 … ${valid.n - 1}` };
-    problems.push({ line, problem: t('lesson-problem-value', wrong) });
-  }
+  if (!valid) return;
+  if (follow !== null && follow >= valid.n) report(line, unknownNode('follow', follow, valid.n));
   const choices = [{}, ...(trial?.choices.map(({ value }) => paramsOf(value)) ?? [])];
   for (const world of worlds) {
     const texts = choices.map((settings) => worldScenario(plain, world, settings));
@@ -121,19 +121,18 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
       const fits = world.groupSize === 1 || one.valid.n === 3 * world.groupSize;
       return fits ? [] : t('lesson-problem-groups', { size: world.groupSize });
     });
-    for (const problem of new Set(found)) problems.push({ line: world.line, problem });
+    report(world.line, ...new Set(found));
   }
-  return problems;
 }
 
 /**
- * Whether the keys that a goal lets the student change, and those of its solution, exist.
+ * Checks that the keys that a goal lets the student change, and those of its solution, exist.
  * @param {Step} step
  * @param {Core['preview']} preview
- * @returns {Promise<Problem[]>}
+ * @param {Report} report
  */
-async function problemsOfSettings({ scenario, goal }, preview) {
-  if (!goal) return [];
+async function checkSettings({ scenario, goal }, preview, report) {
+  if (!goal) return;
   const keys = [...goal.settings.map(({ key }) => key), ...Object.keys(paramsOf(goal.solution))];
   // Any value will do here, because the core reports an unknown key regardless of its value.
   const changes = Object.fromEntries(
@@ -141,7 +140,7 @@ async function problemsOfSettings({ scenario, goal }, preview) {
   );
   const { plain } = withoutMoment(await unpacked(scenario, { preview }));
   const found = await preview(withParams(plain, changes));
-  return mistakenKeys(found).map((problem) => ({ line: goal.line, problem }));
+  report(goal.line, ...mistakenKeys(found));
 }
 
 /** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} Reading */

@@ -196,41 +196,6 @@ const isShown = ({ lesson, phase, now, ticks }) =>
 const hasSkipped = ({ now, ticks }, from) => now !== from && now >= ticks;
 
 /**
- * @param {Store} store
- * @param {Opener} opener
- * @param {Progress} progress
- */
-function finishStep(store, opener, progress) {
-  store.dispatch({ type: 'lesson', change: { phase: 'done' } });
-  const lesson = /** @type {LessonState} */ (store.state().lesson);
-  progress.save(lesson, opener.lesson()?.steps.length ?? 0);
-}
-
-/**
- * Plays the side-by-side runs with one choice of a trial (a task that compares several choices).
- * The step is done once all choices have been tried.
- * @param {Store} store
- * @param {Commands} commands
- * @param {Step} step
- * @param {Choice} choice
- */
-async function attempt(store, commands, step, { value }) {
-  const settings = paramsOf(value);
-  const others = store.state().lesson?.attempts.filter((one) => one.value !== value) ?? [];
-  store.dispatch({ type: 'lesson', change: { settings, guess: value, attempts: others } });
-  if (store.state().lesson?.phase === 'asking')
-    store.dispatch({ type: 'lesson', change: { phase: 'trying' } });
-  const isOpen = await openStepRun(store, commands, step, step.scenario, true);
-  const { lesson } = store.state();
-  if (!isOpen || lesson?.settings !== settings) return;
-  const fails = lesson.runs.map((run) => violationIn(run, Infinity) !== null);
-  const attempts = [...others, { value, fails }];
-  const isLast = lesson.phase === 'trying' && attempts.length === step.trial?.choices.length;
-  const end = /** @type {const} */ ({ phase: 'playing', answer: 'yes' });
-  store.dispatch({ type: 'lesson', change: { attempts, ...(isLast ? end : {}) } });
-}
-
-/**
  * Records an attempt at a goal, unless the user has already tried the same lies.
  * @param {LessonState['attempts']} attempts
  * @param {Record<string, string>} settings
@@ -239,28 +204,6 @@ function withAttempt(attempts, { schedule }) {
   const value = listOf(schedule).sort().join();
   const isNew = value !== '' && attempts.every((one) => one.value !== value);
   return isNew ? [...attempts, { value, fails: [] }] : attempts;
-}
-
-/**
- * @param {State} state
- * @param {readonly string[]} names
- * @returns {string | null}
- */
-function nextLesson(state, names) {
-  const index = names.indexOf(state.lesson?.name ?? '');
-  return index >= 0 ? (names[index + 1] ?? null) : null;
-}
-
-/**
- * Closes the lesson. Its run stays on the page.
- * @param {Store} store
- * @param {Commands} commands
- * @param {string} firstRun
- */
-function close(store, commands, firstRun) {
-  const { scenario, lesson } = store.state();
-  store.dispatch({ type: 'lesson', change: null });
-  if (!scenario && lesson?.problems.length) commands.openRun(firstRun);
 }
 
 /**
@@ -291,7 +234,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
    */
   async function showAnswer(scenario, runSets) {
     const isOpen = await showRun(scenario, runSets.length === 0);
-    if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', now: store.state().ticks });
+    if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', now: Infinity });
   }
   /**
    * Whether the step or its settings have changed since `before`. Every such change creates a new
@@ -332,7 +275,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     else if (isOpen && !hasSkipped(store.state(), now)) replay(store, step());
     if (hasMovedOn(asked)) return;
     update({ answer: found.answer, runSets: found.runs });
-    if (found.scenario === null) finishStep(store, opener, progress);
+    if (found.scenario === null) finishStep();
   }
 
   /**
@@ -375,16 +318,39 @@ export function createControl(store, { commands, progress, opener, names, firstR
   }
 
   /**
+   * Plays the side-by-side runs with one choice of a trial (a task that compares several choices).
+   * The step is done once all choices have been tried.
+   * @param {Choice} choice
+   */
+  async function attempt({ value }) {
+    const { scenario, trial } = step();
+    const others = state().attempts.filter((one) => one.value !== value);
+    update({ settings: paramsOf(value), guess: value, attempts: others });
+    if (state().phase === 'asking') update({ phase: 'trying' });
+    const tried = state();
+    if (!(await showRun(scenario, true)) || hasMovedOn(tried)) return;
+    const fails = state().runs.map((run) => violationIn(run, Infinity) !== null);
+    const attempts = [...others, { value, fails }];
+    const isLast = state().phase === 'trying' && attempts.length === trial?.choices.length;
+    update(isLast ? { attempts, phase: 'playing', answer: 'yes' } : { attempts });
+  }
+
+  function finishStep() {
+    update({ phase: 'done' });
+    progress.save(state(), opener.lesson()?.steps.length ?? 0);
+  }
+
+  /**
    * Reveals the solution: tries the next choice of a trial, applies a goal's solution, or ends a
    * goal that has none.
    */
   function showSolution() {
     const tried = state().attempts.map(({ value }) => value);
     const next = step().trial?.choices.find(({ value }) => !tried.includes(value));
-    if (next) return attempt(store, commands, step(), next);
+    if (next) return attempt(next);
     if (!step().goal?.tries) return change(paramsOf(step().goal?.solution ?? ''));
     update({ answer: 'no' });
-    return finishStep(store, opener, progress);
+    return finishStep();
   }
 
   store.subscribe((after, before) => {
@@ -392,7 +358,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const hasActed =
       after.lesson && after.opened?.from === 'faults' && after.preview !== before.preview;
     if (hasActed) judgeActions(after.scenario);
-    if (isShown(store.state())) finishStep(store, opener, progress);
+    if (isShown(store.state())) finishStep();
   });
 
   return {
@@ -407,10 +373,19 @@ export function createControl(store, { commands, progress, opener, names, firstR
     watch: (scenario) => showRun(scenario, true),
     /** Plays the step's run again, without the faults that the user has added. */
     playAgain: () => (store.state().edit ? showRun(step().scenario, true) : replay(store, step())),
-    attempt: (/** @type {Choice} */ choice) => attempt(store, commands, step(), choice),
+    attempt,
     showSolution,
     editRun: commands.editRun,
-    next: () => nextLesson(store.state(), names),
-    close: () => close(store, commands, firstRun),
+    /** The name of the lesson after the open one, or null. */
+    next() {
+      const index = names.indexOf(store.state().lesson?.name ?? '');
+      return index >= 0 ? (names[index + 1] ?? null) : null;
+    },
+    /** Closes the lesson. Its run stays on the page. */
+    close() {
+      const { scenario, lesson } = store.state();
+      store.dispatch({ type: 'lesson', change: null });
+      if (!scenario && lesson?.problems.length) commands.openRun(firstRun);
+    },
   };
 }

@@ -2,7 +2,6 @@
 // question or goal.
 
 import { html, nothing } from 'lit';
-import { classMap } from 'lit/directives/class-map.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { until } from 'lit/directives/until.js';
 import { formatNumber, t } from '../i18n/index.js';
@@ -76,8 +75,7 @@ function head({ step }, title, steps, control) {
   const position = t('lesson-step', { step: step + 1, steps });
   const marks = Array.from(
     { length: steps },
-    (_, index) =>
-      html`<span class="lesson-mark" ?data-reached=${index <= step}></span>`,
+    (_, index) => html`<span class="lesson-mark" ?data-reached=${index <= step}></span>`,
   );
   return html`<header class="lesson-head">
     <p class="kicker">${title}</p>
@@ -157,7 +155,7 @@ function verdictOn(question, { guess, answer }) {
 function playButton(store, className) {
   const { playing } = store.state();
   const toggle = () => store.dispatch({ type: 'play', on: !playing });
-return button('lesson-play', t(playing ? 'lesson-pause' : 'lesson-play'), toggle, className);
+  return button('lesson-play', t(playing ? 'lesson-pause' : 'lesson-play'), toggle, className);
 }
 
 const waiting = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
@@ -172,7 +170,7 @@ const working = () =>
  */
 function watchPart(store) {
   if (hasEnded(store.state())) return working();
-  const toEnd = () => store.dispatch({ type: 'seek', now: store.state().ticks });
+  const toEnd = () => store.dispatch({ type: 'seek', now: Infinity });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
     ${playButton(store, 'plain link narrow-only')}
     ${linkButton('to-end', t('lesson-to-end'), toEnd)}</p>`;
@@ -212,15 +210,15 @@ function stepper({ key, range, label }, current, control) {
   const less = steps.findLast((step) => amountOf(step) < amount);
   const more = steps.find((step) => !(amountOf(step) <= amount));
   const value = steps.find((step) => amountOf(step) === amount) ?? current;
-  const set = (/** @type {string | undefined} */ step) => () =>
-    step && control.change({ [key]: step });
+  /** @type {(way: string, icon: unknown, to?: string) => unknown} */
+  const stepButton = (way, icon, to) => html`<button class="tool" data-step="${key}-${way}"
+    aria-label=${t(`lesson-${way}`)} ?disabled=${!to}
+    @click=${() => to && control.change({ [key]: to })}>${icon}</button>`;
   return html`<div class="stepper" role="group" aria-labelledby="setting-${key}">
     <span id="setting-${key}">${drawText(label)}</span>
-    <button class="tool" data-step="${key}-less" aria-label=${t('lesson-less')}
-      ?disabled=${!less} @click=${set(less)}>${icons.minus}</button>
+    ${stepButton('less', icons.minus, less)}
     <output class="stepper-value">${value}</output>
-    <button class="tool" data-step="${key}-more" aria-label=${t('lesson-more')}
-      ?disabled=${!more} @click=${set(more)}>${icons.plus}</button></div>`;
+    ${stepButton('more', icons.plus, more)}</div>`;
 }
 
 /**
@@ -298,7 +296,7 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
         ? html`<td><b class="trial-fails">${t('lesson-trial.fails')}</b></td>`
         : html`<td>${icons.verdict.held}<span class="unseen">${t('lesson-trial.works')}</span></td>`;
     });
-    
+
     return html`<tr><th scope="row"><button class="answer"
       data-answer=${value} aria-pressed=${value === guess}
       @click=${() => control.attempt(choice)}>${drawText(label)}</button></th>${results}</tr>`;
@@ -338,9 +336,9 @@ function foot({ step, phase, guess }, steps, control, store) {
   const isDone = phase === 'done';
   const canReplay = isDone || (phase === 'trying' && invitesActions(store.state()));
   const back = button('lesson-back', t('lesson-back'), () => control.go(step - 1), 'ghost');
-const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
-const replay = hasEnded(store.state()) ? again : playButton(store, 'ghost');
-const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
+  const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
+  const replay = hasEnded(store.state()) ? again : playButton(store, 'ghost');
+  const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
     ${phase === 'trying' && guess === null && !canReplay ? playButton(store, 'ghost narrow-only') : nothing}
     ${canReplay ? replay : nothing}

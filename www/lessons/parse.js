@@ -6,8 +6,7 @@ import { t } from '../i18n/index.js';
 import { lineOf, readMarkdown } from '../markdown/parse.js';
 import { readSource, shortened } from '../markdown/source.js';
 import { ACTING_PARTS, SHOW_ALL } from '../store/lesson-state.js';
-import { parseTime } from '../trace/time.js';
-import { remarkOf, withDirective } from './show.js';
+import { remarkOf, timeAttribute, withDirective } from './show.js';
 import { numberIn, stepsOf } from './tasks.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
@@ -165,9 +164,9 @@ function addToStep(step, node, report) {
     step.runLine = lineOf(node);
     if (step.show.line < step.line) step.show = SHOW_ALL;
   } else if (['show', 'world'].includes(node.name) && node.type === 'leafDirective') {
-    step.show = withDirective(step, node, (problem) => report(node, problem));
+    step.show = withDirective(step, node, report);
   } else if (node.name === 'remark' && node.type === 'leafDirective') {
-    step.remarks.push(remarkOf(node, (problem) => report(node, problem)));
+    step.remarks.push(remarkOf(node, report));
   } else if (node.name === 'try' && node.type === 'containerDirective') {
     step.trial = { ...textsOf(node), text: beforeList(node), choices: choicesIn(node, report) };
     if (step.trial.choices.length === 0) report(node, t('lesson-problem-settings'));
@@ -300,10 +299,7 @@ function goalOf(node, show, report) {
 function liesOf(node, report) {
   const against = attribute(node, 'against', report);
   const tries = numberAttribute(node, 'tries', report);
-  const got = node.attributes?.until;
-  const until = got ? parseTime(got) : Infinity;
-  if (until === null)
-    report(node, t('lesson-problem-value', { name: 'until', got, allowed: '0ms, 1.5s, …' }));
+  const until = timeAttribute(node, 'until', report) ?? Infinity;
   return {
     ...textsOf(node),
     against,
@@ -311,7 +307,7 @@ function liesOf(node, report) {
     solution: tries > 0 ? '' : attribute(node, 'solution', report),
     settings: [],
     line: lineOf(node),
-    until: until ?? Infinity,
+    until,
     tries,
   };
 }

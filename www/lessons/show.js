@@ -10,7 +10,8 @@ import { VIEW_NAMES } from '../views/index.js';
 import { withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
 
-/** @import { LeafDirective } from 'mdast-util-directive' */
+/** @import { Directives, LeafDirective } from 'mdast-util-directive' */
+/** @import { Report } from '../markdown/parse.js' */
 /** @import { Remark, Show, World } from '../store/lesson-state.js' */
 /** @import { Step } from './parse.js' */
 
@@ -30,7 +31,7 @@ const ATTRIBUTES = {
 /**
  * The attributes of a directive, and functions that check their values.
  * @param {LeafDirective} node
- * @param {(problem: string) => void} report
+ * @param {Report} report
  */
 function attributesOf(node, report) {
   /**
@@ -40,7 +41,7 @@ function attributesOf(node, report) {
    */
   const oneOf = (name, got, allowed) => {
     if (!allowed.includes(got)) {
-      report(t('lesson-problem-value', { name, got, allowed: allowed.join(', ') }));
+      report(node, t('lesson-problem-value', { name, got, allowed: allowed.join(', ') }));
     }
     return got;
   };
@@ -50,40 +51,48 @@ function attributesOf(node, report) {
    */
   const number = (name, got) => {
     if (!/^\d{1,10}$/.test(got))
-      report(t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
+      report(node, t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
     return Number(got);
   };
-  /**
-   * @param {string} name
-   * @param {string} got
-   */
-  const time = (name, got) => {
-    const ticks = parseTime(got);
-    if (ticks === null) report(t('lesson-problem-value', { name, got, allowed: '0ms, 1.5s, …' }));
-    return ticks;
-  };
+
   const given = node.attributes ?? {};
   for (const name of Object.keys(given)) oneOf(`::${node.name}`, name, ATTRIBUTES[node.name]);
-  return { given, oneOf, number, time };
+  return { given, oneOf, number };
+}
+
+/**
+ * Parses an attribute that holds a time.
+ * @param {Directives} node
+ * @param {string} name
+ * @param {Report} report
+ * @returns {number | null} a tick; null if the attribute is missing or invalid
+ */
+export function timeAttribute(node, name, report) {
+  const got = node.attributes?.[name];
+  if (!got) return null;
+  const ticks = parseTime(got);
+  if (ticks === null)
+    report(node, t('lesson-problem-value', { name, got, allowed: '0ms, 1.5s, …' }));
+  return ticks;
 }
 
 /**
  * Parses a `::remark` directive.
  * @param {LeafDirective} node
- * @param {(problem: string) => void} report
+ * @param {Report} report
  * @returns {Remark}
  */
 export function remarkOf(node, report) {
-  const { given, number, time } = attributesOf(node, report);
+  const { given, number } = attributesOf(node, report);
   const text = toString(node).trim();
   if (!text || text.length > REMARK_MAX)
-    report(t('lesson-problem-remark', { got: text.length, most: REMARK_MAX }));
+    report(node, t('lesson-problem-remark', { got: text.length, most: REMARK_MAX }));
   return {
     text,
     node: given.node ? number('node', given.node) : null,
     changes: given.with ?? '',
-    from: given.from ? time('from', given.from) : null,
-    until: given.until ? time('until', given.until) : null,
+    from: timeAttribute(node, 'from', report),
+    until: timeAttribute(node, 'until', report),
     line: lineOf(node),
   };
 }
@@ -93,7 +102,7 @@ export function remarkOf(node, report) {
  * display options inherited from the previous step.
  * @param {Step} step
  * @param {LeafDirective} node
- * @param {(problem: string) => void} report
+ * @param {Report} report
  * @returns {Show}
  */
 export function withDirective(step, node, report) {
@@ -110,7 +119,8 @@ export function withDirective(step, node, report) {
       parts: parts.map((part) => oneOf('parts', part, STEP_PARTS)),
     };
   }
-  if (show.worlds.length === WORLDS_MAX) report(t('lesson-problem-worlds', { most: WORLDS_MAX }));
+  if (show.worlds.length === WORLDS_MAX)
+    report(node, t('lesson-problem-worlds', { most: WORLDS_MAX }));
   const groupSize = number('groups-of', given['groups-of'] ?? '1');
   const world = { label: toString(node), changes: given.with ?? '', groupSize, line };
   return { ...show, worlds: [...show.worlds, world] };

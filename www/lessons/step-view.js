@@ -1,8 +1,7 @@
 // Shows the view that a lesson step asks for: either instead of the stage, or next to it if the
 // algorithm's UI supplies one. Side-by-side runs are drawn by views/worlds.js.
 
-import { html, nothing } from 'lit';
-import { keyed } from 'lit/directives/keyed.js';
+import { nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { choiceButtons } from '../ui/fields.js';
 import { defineView, switchView } from '../ui/view.js';
@@ -74,24 +73,30 @@ function mainPicture(store) {
  * that are not chosen.
  */
 export const choice = defineView(({ el, store, update }) => {
-/** The user's own choice, which lasts until the step or its main picture changes. */
-let chosen = { key: '', picture: '' };
-return {
-reads: ['lesson', chosenView, () => mainPicture(store)],
-// Fire `change`, so that a side-by-side run that was hidden gets painted.
-updated: () => void el.dispatchEvent(new Event('change', { bubbles: true })),
-render(state) {
-const main = String(mainPicture(store));
-const key = `${state.lesson?.name} ${state.lesson?.step} ${main}`;
-if (key !== chosen.key) chosen = { key, picture: main };
-const names = pictureNames(state);
-if (names.length === 0) return nothing;
-return choiceButtons(t('lesson-picture'), Object.keys(names), chosen.picture, (i) => names[+i], (picture) => {
-chosen.picture = picture;
-update();
-});
-},
-};
+  /** The user's own choice, which lasts until the step or its main picture changes. */
+  let chosen = { key: '', picture: '' };
+  return {
+    reads: ['lesson', chosenView, () => mainPicture(store)],
+    // Fire `change`, so that a side-by-side run that was hidden gets painted.
+    updated: () => void el.dispatchEvent(new Event('change', { bubbles: true })),
+    render(state) {
+      const main = String(mainPicture(store));
+      const key = `${state.lesson?.name} ${state.lesson?.step} ${main}`;
+      if (key !== chosen.key) chosen = { key, picture: main };
+      const names = pictureNames(state);
+      if (names.length === 0) return nothing;
+      return choiceButtons(
+        t('lesson-picture'),
+        Object.keys(names),
+        chosen.picture,
+        (i) => names[+i],
+        (picture) => {
+          chosen.picture = picture;
+          update();
+        },
+      );
+    },
+  };
 });
 
 /**
@@ -99,7 +104,6 @@ update();
  * @param {HTMLElement} el
  * @param {Store} store
  * @param {Commands} commands
- * @returns {() => void} unmounts the view
  */
 export function mount(el, store, commands) {
   const body = Object.assign(el.ownerDocument.createElement('div'), { tabIndex: 0, role: 'group' });
@@ -115,11 +119,6 @@ export function mount(el, store, commands) {
     body.ariaLabel = VIEWS[name] ? viewTitle(store.state(), name) : name && t('lesson-beside');
   }
   label();
-  const unsubscribe = store.subscribe(label);
-  const unmount = content(body, store, { commands });
-  return () => {
-    unsubscribe();
-    unmount();
-    body.remove();
-  };
+  store.subscribe(label);
+  content(body, store, { commands });
 }

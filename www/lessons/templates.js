@@ -1,7 +1,6 @@
 // The templates that the tasks of lessons share.
 
 import { html } from 'lit';
-import { classMap } from 'lit/directives/class-map.js';
 import * as icons from '../ui/icons.js';
 
 /**

@@ -80,6 +80,12 @@ function problemsOfParagraphs(lines) {
   });
 }
 
+/** @param {{ line: number, fence: string }} open the start of a `:::` directive that never ends */
+const notClosed = ({ line, fence }) => ({
+  line,
+  problem: t('lesson-problem-not-closed', { fence }),
+});
+
 /**
  * Checks that lists are not nested too deeply, and that `:::` directives are closed and not inside
  * a list or each other.
@@ -103,22 +109,13 @@ function problemsOfNesting(lines) {
     } else if (open && closes(content, open.fence)) {
       open = null;
     } else if (fence && !closes(content, fence)) {
-      if (open)
-        problems.push({
-          line: open.line,
-          problem: t('lesson-problem-not-closed', { fence: open.fence }),
-        });
+      if (open) problems.push(notClosed(open));
       open = { line, fence };
     } else if (!fence && /^\s*:::/.test(content.slice(markers.length))) {
       problems.push({ line, problem: t('lesson-problem-indented') });
     }
   }
-  return open
-    ? [
-        ...problems,
-        { line: open.line, problem: t('lesson-problem-not-closed', { fence: open.fence }) },
-      ]
-    : problems;
+  return open ? [...problems, notClosed(open)] : problems;
 }
 
 /**

@@ -82,11 +82,7 @@ const CHANGES = {
     // comes from the URL.
     stage: state.preview ? { layout: state.stage.layout } : state.stage,
   }),
-  starting: () => ({ phase: 'starting' }),
-  running: () => ({ phase: 'running', progress: null }),
-  asking: () => ({ phase: 'asking' }),
-  refused: () => ({ phase: 'refused' }),
-  invalid: () => ({ phase: 'invalid' }),
+  phase: (_, { phase }) => ({ phase, progress: null }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
   ready: (state, { ticks, n, at, messages = 0, comparison = null }) => {

@@ -140,8 +140,8 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'record', scenario: string, at: number }
  *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
  *       ui?: State['ui'], comparison?: State['comparison'] }
- *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
- *   | { type: 'starting' } | { type: 'invalid' }
+ *   | { type: 'phase', phase: 'starting' | 'running' | 'asking' | 'refused' | 'invalid' }
+ *   | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number,
  *       comparison?: State['comparison'] }

@@ -41,3 +41,9 @@ export function edgesOf({ n, complete, edges }) {
   const ids = [...Array(n).keys()];
   return ids.flatMap((a) => ids.slice(a + 1).map((b) => [a, b]));
 }
+
+/**
+ * The last tick of the longest of several runs.
+ * @param {readonly Run[]} runs
+ */
+export const lastTickOf = (runs) => Math.max(...runs.map(({ trace }) => trace.header.ticks));

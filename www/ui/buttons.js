@@ -24,10 +24,10 @@ export const linkButton = (action, label, onClick) => button(action, label, onCl
  * @param {string} action the button's name
  * @param {unknown} icon
  * @param {string} label
- * @param {() => unknown} onClick
+ * @param {(event: Event) => unknown} onClick
  * @param {{ look?: string, disabled?: boolean, keys?: string }} [options] `keys` is the keyboard
  *   shortcut to announce to screen readers
  */
 export const iconButton = (action, icon, label, onClick, { look = 'tool', disabled, keys } = {}) =>
-  html`<button class=${look} data-action=${action} aria-label=${label} title=${label}
+  html`<button type="button" class=${look} data-action=${action} aria-label=${label} title=${label}
     aria-keyshortcuts=${keys ?? nothing} ?disabled=${disabled} @click=${onClick}>${icon}</button>`;

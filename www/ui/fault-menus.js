@@ -81,7 +81,11 @@ const note = (text) => html`<p class="small quiet">${text}</p>`;
  * @param {string} title
  * @param {unknown} body
  */
-export const faultSection = (name, title, body) => html`<section class="part faults ${name}" data-faults=${name}
+export const faultSection = (
+  name,
+  title,
+  body,
+) => html`<section class="part faults ${name}" data-faults=${name}
   role="group" aria-label=${title} tabindex="-1"><h3>${title}</h3>${body}</section>`;
 
 /**
@@ -166,9 +170,9 @@ function cutForm(menu, node) {
     .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
     .filter((peer) => !menu.run.index.faults.isCut(menu.now, node, peer));
   if (others.length === 0) return nothing;
-  
+
   const option = (/** @type {number} */ id) => html`<option value=${id}>${menu.name(id)}</option>`;
-const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
+  const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
     <select id="cut-peer" name="value" class="field">${repeat(others, String, option)}</select>`;
   return faultForm(menu, 'cut', field, (peer) => ({ kind: 'cut', node, peer: Number(peer) }));
 }
@@ -251,7 +255,11 @@ function timeoutButtons(menu) {
     @click=${() => applyFault(menu, { kind: 'timeout', node })}
     >${capitalize(menu.name(node))}</button>`;
   const buttons = [...Array(menu.valid.n).keys()].map(button);
-  return faultSection('timeouts', t('fault-timeouts'), html`<div class="fault-row">${buttons}</div>`);
+  return faultSection(
+    'timeouts',
+    t('fault-timeouts'),
+    html`<div class="fault-row">${buttons}</div>`,
+  );
 }
 
 /**
@@ -392,7 +400,7 @@ export function faultList(store, run, commands) {
     if (ms === null)
       return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
     const seek = () => store.dispatch({ type: 'seek', now: tickOf({ ms }) });
-return linkButton('seek', faultText(run, entry), seek);
+    return linkButton('seek', faultText(run, entry), seek);
   }
   const end = run.trace.events.length;
   const byEvent = [...entries.entries()].sort(

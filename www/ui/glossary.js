@@ -3,6 +3,7 @@
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { suffixesOf, t } from '../i18n/index.js';
+import { replaceMarkup } from './values.js';
 
 /** @import { Store } from '../store/store.js' */
 
@@ -14,20 +15,14 @@ export const TERM = /\[(\w+)(?::([^\]]+))?\]/;
  * @param {string} sentence
  * @param {Store} store
  */
-export function withGlossaryLinks(sentence, store) {
-  const found = [];
-  let rest = sentence;
-  for (let hit = TERM.exec(rest); hit; hit = TERM.exec(rest)) {
-    const [whole, term, shown = term] = hit;
-    found.push(
-      rest.slice(0, hit.index),
+export const withGlossaryLinks = (sentence, store) =>
+  replaceMarkup(
+    sentence,
+    TERM,
+    ([, term, shown = term]) =>
       html`<button class="term" title=${t('glossary-link', { term: shown })}
-      @click=${() => store.dispatch({ type: 'dialog', dialog: `term-${term}` })}>${shown}</button>`,
-    );
-    rest = rest.slice(hit.index + whole.length);
-  }
-  return [...found, rest];
-}
+        @click=${() => store.dispatch({ type: 'dialog', dialog: `term-${term}` })}>${shown}</button>`,
+  );
 
 /**
  * The content of the glossary dialog. It marks the term that the user asked about.

@@ -12,7 +12,7 @@ import { choiceText, faultSection, valuesOf } from './fault-menus.js';
 import { options } from './fields.js';
 import { nodeNamer } from './names.js';
 import { coloredText, valueLabel } from './values.js';
-import { inputValue, onValue } from './view.js';
+import { onValue } from './view.js';
 
 /** @import { FaultyMessage, MessageGroup, RunMoment } from '../store/fault-schedule.js' */
 /** @import { Run } from '../trace/run.js' */

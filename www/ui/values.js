@@ -122,18 +122,29 @@ export function countsText(header, values) {
  */
 const MARK = /\{([a-hrtu])(?::([^{}]*))?\}/;
 
-/** @param {string} sentence */
-function segments(sentence) {
-  const found = [];
-  let rest = sentence;
-  for (let hit = MARK.exec(rest); hit; hit = MARK.exec(rest)) {
-    const letter = hit[1];
-    found.push({ text: rest.slice(0, hit.index), letter: null });
-    const own = hit[2]?.replaceAll('\ufffe', '{').replaceAll('\uffff', '}');
-    found.push({ text: own ?? ('ar'.includes(letter) ? t(`value-${letter}`) : hit[0]), letter });
-    rest = rest.slice(hit.index + hit[0].length);
+/**
+ * The text that a match of `MARK` stands for.
+ * @param {RegExpExecArray} match
+ */
+const markedText = ([whole, letter, own]) =>
+  own?.replaceAll('\ufffe', '{').replaceAll('\uffff', '}') ??
+  ('ar'.includes(letter) ? t(`value-${letter}`) : whole);
+
+/**
+ * Like `String.replaceAll`, but returns the pieces as a list, so that they can be templates.
+ * @param {string} text
+ * @param {RegExp} pattern without the flag `g`
+ * @param {(match: RegExpExecArray) => unknown} replace
+ * @returns {unknown[]}
+ */
+export function replaceMarkup(text, pattern, replace) {
+  const pieces = [];
+  let rest = text;
+  for (let match = pattern.exec(rest); match; match = pattern.exec(rest)) {
+    pieces.push(rest.slice(0, match.index), replace(match));
+    rest = rest.slice(match.index + match[0].length);
   }
-  return [...found, { text: rest, letter: null }].filter((piece) => piece.text);
+  return [...pieces, rest].filter(Boolean);
 }
 
 /**
@@ -141,11 +152,12 @@ function segments(sentence) {
  * colour.
  * @param {string} sentence
  */
-export function coloredText(sentence) {
-  return segments(sentence).map(({ text, letter }) =>
-    letter ? html`<b class="value value-${letter}">${text}</b>` : text,
+export const coloredText = (sentence) =>
+  replaceMarkup(
+    sentence,
+    MARK,
+    (match) => html`<b class="value value-${match[1]}">${markedText(match)}</b>`,
   );
-}
 
 /**
  * Renders a sentence about a scenario key. If the sentence begins with the key, the key is shown as
@@ -163,8 +175,4 @@ export function withKeyAsCode(sentence, key) {
  * @param {string} sentence
  * @returns {string}
  */
-export function plainText(sentence) {
-  return segments(sentence)
-    .map((piece) => piece.text)
-    .join('');
-}
+export const plainText = (sentence) => replaceMarkup(sentence, MARK, markedText).join('');

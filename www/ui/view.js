@@ -107,7 +107,7 @@ export function defineView(create) {
       controller.abort();
       mounted.delete(el);
       unsubscribe();
-      
+
       view.dispose?.();
       render(null, el);
     };
@@ -291,7 +291,8 @@ export const isHovered = (el) => el.matches(':hover') && !matchMedia('(pointer: 
  * @param {(value: string) => unknown} use
  * @returns {(event: Event) => unknown}
  */
-export const onValue = (use) => (event) => use(/** @type {HTMLInputElement} */ (event.target).value);
+export const onValue = (use) => (event) =>
+  use(/** @type {HTMLInputElement} */ (event.target).value);
 
 /**
  * The number of canvas pixels per CSS px. It is higher for printing, and doubled in a slide deck,
@@ -313,11 +314,13 @@ function pixelRatio({ devicePixelRatio, document }) {
  * @param {AbortSignal} [signal] ends the watching
  */
 export function watchPixelRatio(view, changed, signal) {
-const follow = () => {
-watchPixelRatio(view, changed, signal);
-changed();
-};
-view.matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`).addEventListener('change', follow, { once: true, signal });
+  const follow = () => {
+    watchPixelRatio(view, changed, signal);
+    changed();
+  };
+  view
+    .matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`)
+    .addEventListener('change', follow, { once: true, signal });
 }
 
 /**
@@ -327,17 +330,17 @@ view.matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`).addEventListener('
  * @param {AbortSignal} signal ends the watching
  */
 function watchAppearance(el, changed, signal) {
-const resized = new ResizeObserver(changed);
-for (const part of [el, ...el.querySelectorAll('canvas')]) resized.observe(part);
-const themed = new MutationObserver(changed);
-themed.observe(document.documentElement, { attributes: true });
-for (const query of ['(prefers-color-scheme: dark)', '(forced-colors: active)'])
-matchMedia(query).addEventListener('change', changed, { signal });
-watchPixelRatio(window, changed, signal);
-signal.addEventListener('abort', () => {
-resized.disconnect();
-themed.disconnect();
-});
+  const resized = new ResizeObserver(changed);
+  for (const part of [el, ...el.querySelectorAll('canvas')]) resized.observe(part);
+  const themed = new MutationObserver(changed);
+  themed.observe(document.documentElement, { attributes: true });
+  for (const query of ['(prefers-color-scheme: dark)', '(forced-colors: active)'])
+    matchMedia(query).addEventListener('change', changed, { signal });
+  watchPixelRatio(window, changed, signal);
+  signal.addEventListener('abort', () => {
+    resized.disconnect();
+    themed.disconnect();
+  });
 }
 
 /**

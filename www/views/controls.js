@@ -15,7 +15,7 @@ import { button } from '../ui/buttons.js';
 import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
-import { defineView, inputValue, onValue } from '../ui/view.js';
+import { defineView, onValue } from '../ui/view.js';
 
 /** @import { ChangesOf } from '../store/commands/controls.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -181,8 +181,8 @@ export const mount = defineView(({ store, update }, { commands }) => {
 
   const openSettings = () => store.dispatch({ type: 'dialog', dialog: 'settings' });
 
-return {
-reads: [usableSettings, 'ui', 'scenario'],
+  return {
+    reads: [usableSettings, 'ui', 'scenario'],
     render(state) {
       const valid = usableSettings(state);
       const controls = (valid && state.ui?.controls(valid)) || [];

@@ -4,10 +4,12 @@
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
+import { iconButton } from '../ui/buttons.js';
 import { plainText } from '../ui/values.js';
 import { eventButton, eventWithOutput } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
-import { defineView, inputValue, isHovered, onValue, textScale } from '../ui/view.js';
+import { defineView, isHovered, onValue, textScale } from '../ui/view.js';
+import { noRunNote } from './placeholder.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -108,9 +110,8 @@ function searchBar(store, search, onChange) {
   return html`<form class="log-find" role="search" @submit=${find(1)}>
     <input class="field" type="search" maxlength="80" .value=${search.query}
       aria-label=${t('events-find')} placeholder=${t('events-find')} @input=${edit}>
-    <button class="tool" type="button" data-find="back" aria-label=${t('events-find.previous')}
-      title=${t('events-find.previous')} @click=${find(-1)}>${icons.stepBack}</button>
-    <button class="tool" data-find="on" aria-label=${t('events-find.next')}
+    ${iconButton('find-previous', icons.stepBack, t('events-find.previous'), find(-1))}
+    <button class="tool" data-action="find-next" aria-label=${t('events-find.next')}
       title=${t('events-find.next')}>${icons.stepForward}</button>
     <span class="small quiet" role="status">${id === null && searched > 0 ? failure : ''}</span>
   </form>`;
@@ -170,7 +171,7 @@ export const mount = defineView(({ el, store, query, update }) => {
         );
       return html`${searchBar(store, search, setSearch)}
         <div class="log-list" @scroll=${update}>
-          ${run ? null : html`<p class="quiet pad">${t('panel-no-run')}</p>`}
+          ${run ? null : noRunNote()}
           <div class="log-spacer"><ol class="events log-window">${rows}</ol></div>
         </div>`;
     },

@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
 import { showNotice } from '../store/state.js';
 import { shortened } from '../trace/scenario.js';
-import { iconButton, linkButton } from '../ui/buttons.js';
+import { linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { withKeyAsCode } from '../ui/values.js';
 import { defineView } from '../ui/view.js';
@@ -35,8 +35,6 @@ export function reportOf({ scenario, opened, description }, notice, agent) {
     agent,
   ].join('\n');
 }
-
-
 
 /**
  * What the user can do about a notice.

@@ -10,6 +10,9 @@ import { defineView, paint, roomOf } from '../ui/view.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
+/** The note that a tab shows instead of its content while there is no run. */
+export const noRunNote = () => html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+
 /**
  * @param {State} state
  * @param {Commands} commands
@@ -54,13 +57,13 @@ export const mount = defineView(({ store, query }, { commands }) => ({
       const result =
         knownResult(state) && html`<svg class="known-result" aria-hidden="true"></svg>`;
       const repair = () => store.dispatch({ type: 'dialog', dialog: 'settings' });
-return [result, button('repair', t('settings-repair'), repair, 'primary')];
+      return [result, button('repair', t('settings-repair'), repair, 'primary')];
     }
     const again = () => {
       const { scenario, opened } = store.state();
       commands.openRun(scenario || (opened?.text ?? ''), { from: 'settings', confirmed: true });
     };
     const label = t(phase === 'asking' ? 'settings-run-anyway' : 'settings-run-again');
-return button('again', label, again, 'primary');
+    return button('again', label, again, 'primary');
   },
 }));

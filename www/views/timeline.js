@@ -4,7 +4,7 @@
 import { html, svg } from 'lit';
 import { options } from '../ui/fields.js';
 import { iconButton } from '../ui/buttons.js';
-import { defineView, inputValue, onValue } from '../ui/view.js';
+import { defineView, onValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { SPEEDS } from '../store/state.js';
 import { t } from '../i18n/index.js';
@@ -85,8 +85,6 @@ function slider(state, store, move) {
     </div>`;
 }
 
-
-
 /**
  * @param {State} state
  * @param {Store} store
@@ -94,12 +92,15 @@ function slider(state, store, move) {
  */
 function controls(state, store, move) {
   const disabled = state.phase !== 'ready';
-/** @type {(name: string, icon: unknown, by: 1 | -1) => unknown} */
-const step = (name, icon, by) => iconButton(name, icon, t(`timeline-${name}`), () => move(() => stepFrom(store, by)), { disabled });
-const action = state.playing ? 'pause' : 'play';
-const toggle = () => move(() => ({ type: 'play', on: !store.state().playing }));
-const look = 'tool tool-play';
-return html`<div class="tools">${step('previous', icons.stepBack, -1)}
+  /** @type {(name: string, icon: unknown, by: 1 | -1) => unknown} */
+  const step = (name, icon, by) =>
+    iconButton(name, icon, t(`timeline-${name}`), () => move(() => stepFrom(store, by)), {
+      disabled,
+    });
+  const action = state.playing ? 'pause' : 'play';
+  const toggle = () => move(() => ({ type: 'play', on: !store.state().playing }));
+  const look = 'tool tool-play';
+  return html`<div class="tools">${step('previous', icons.stepBack, -1)}
     ${iconButton('play', icons[action], t(`timeline-${action}`), toggle, { look, disabled })}
     ${step('next', icons.stepForward, 1)}</div>`;
 }
@@ -122,10 +123,10 @@ export const speed = defineView(({ store }, { afterRun }) => ({
   reads: ['speed', 'phase'],
   render(state) {
     const choose = onValue((speed) => store.dispatch({ type: 'speed', speed: Number(speed) }));
-const speeds = options(SPEEDS, state.speed, (speed) => t('timeline-speed.option', { speed }));
-const toEnd = () => afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
-const looks = { look: 'tool tool-end', disabled: state.phase !== 'ready' };
-return html`${iconButton('end', icons.toEnd, t('timeline-end'), toEnd, looks)}
+    const speeds = options(SPEEDS, state.speed, (speed) => t('timeline-speed.option', { speed }));
+    const toEnd = () => afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
+    const looks = { look: 'tool tool-end', disabled: state.phase !== 'ready' };
+    return html`${iconButton('end', icons.toEnd, t('timeline-end'), toEnd, looks)}
       <select aria-label=${t('timeline-speed')} @change=${choose}>${speeds}</select>`;
   },
 }));

@@ -10,8 +10,6 @@ import { defineView } from '../ui/view.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-
-
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView((_, { commands }) => ({
   reads: ['history', 'comparison'],
@@ -22,8 +20,15 @@ export const mount = defineView((_, { commands }) => ({
     // opening a scenario.
     const hasChanges = current(history)?.madeHere || redoStep(history);
     /** @type {(action: 'undo' | 'redo', step: unknown, keys: string) => unknown} */
-const move = (action, step, keys) => iconButton(action, icons[action], t(`history-${action}`), commands[action], { disabled: !step, keys });
-const steps = [move('undo', undoStep(history), 'Control+Z'), move('redo', redoStep(history), 'Control+Shift+Z')];
+    const move = (action, step, keys) =>
+      iconButton(action, icons[action], t(`history-${action}`), commands[action], {
+        disabled: !step,
+        keys,
+      });
+    const steps = [
+      move('undo', undoStep(history), 'Control+Z'),
+      move('redo', redoStep(history), 'Control+Shift+Z'),
+    ];
     return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? steps : nothing}`;
   },
 }));

@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { defineView, inputValue, onValue } from '../../ui/view.js';
+import { defineView, onValue } from '../../ui/view.js';
 import { paymentName } from './names.js';
 import { queriesOf } from './queries.js';
 

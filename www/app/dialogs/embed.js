@@ -7,7 +7,6 @@ import { isOneFile } from '../../platform/browser.js';
 import { dropDown, options } from '../../ui/fields.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { titleOf } from '../../ui/names.js';
-import { inputValue } from '../../ui/view.js';
 import { viewTitle } from '../../views/index.js';
 import { FRAME_CHOICES } from '../frame.js';
 
@@ -54,10 +53,16 @@ export function embedPart(store, redraw, copyField) {
   /** @param {string} key */
   function choice(key, nameOf = (/** @type {string} */ one) => t(`embed-${key}.${one}`)) {
     const items = options(CHOICES[key], chosen[key] ?? defaultOf(key), nameOf);
-return dropDown(key, t(`embed-${key}`), items, (value) => {
-chosen[key] = value;
-redraw();
-}, 'control');
+    return dropDown(
+      key,
+      t(`embed-${key}`),
+      items,
+      (value) => {
+        chosen[key] = value;
+        redraw();
+      },
+      'control',
+    );
   }
 
   return (home, text) => {

@@ -10,7 +10,7 @@ import { atTick } from '../../trace/scenario.js';
 import { options } from '../../ui/fields.js';
 import { titleOf } from '../../ui/names.js';
 import { asPng, asSvg } from '../../ui/picture.js';
-import { figureIn, inputValue, onValue } from '../../ui/view.js';
+import { figureIn, onValue } from '../../ui/view.js';
 import { figuresOf } from '../../views/figures.js';
 import { viewTitle } from '../../views/index.js';
 
@@ -148,9 +148,9 @@ export function exportPart(store, commands, redraw) {
     const view = [chosen, state.view, 'comparison', ...names].find((one) => names.includes(one));
     if (!view) return nothing;
     const choose = onValue((name) => {
-chosen = name;
-redraw();
-});
+      chosen = name;
+      redraw();
+    });
     // A figure without answers omits the link from its metadata, because the link would reveal
     // them.
     const offers = formatsOf(view, () => figures[view](hasAnswers), hasAnswers ? link : '');

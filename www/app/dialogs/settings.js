@@ -14,7 +14,7 @@ import { decodeValue, isEditable, paramsOf, sameRun, withParams } from '../../tr
 import { costCard } from '../../ui/cost.js';
 import { labelOf, optionName, options } from '../../ui/fields.js';
 import { withKeyAsCode } from '../../ui/values.js';
-import { inputValue, onValue } from '../../ui/view.js';
+import { onValue } from '../../ui/view.js';
 
 /** @import { Description, InputError, Param, Preview, Valid } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */

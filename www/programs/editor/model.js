@@ -5,7 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { suffixesOf, t } from '../../i18n/index.js';
 import { modelOf } from '../checker/fault-model.js';
 import { paramsOf } from '../../trace/scenario.js';
-import { inputValue, onValue } from '../../ui/view.js';
+import { onValue } from '../../ui/view.js';
 
 /** @import { State } from '../../store/state.js' */
 /**

@@ -9,6 +9,7 @@
 // store/sources.js defines how these steps depend on where the scenario came from.
 
 import { EngineError } from '../../worker/supervised-worker.js';
+import { lastTickOf } from '../../trace/run.js';
 import { decodeValue, paramsOf, withoutMoment, withParams } from '../../trace/scenario.js';
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
@@ -18,7 +19,6 @@ import { readComparison, withFirstRun } from './comparison.js';
 import { EXAMPLES } from '../examples.js';
 import { splitComparison } from '../address.js';
 import { SOURCES } from '../sources.js';
-import { showNotice } from '../state.js';
 import { unlessAborted } from './task.js';
 import { has, loadTranslations, t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
@@ -164,26 +164,24 @@ function failureOf(cause) {
  * @param {Request} request
  * @param {Preview} preview
  * @param {RunAnswer['report']} report
- * @returns {Action[]}
+ * @returns {Notice[]}
  */
 function noticesAfterRun(request, { valid }, report) {
   const { digest, schedule = [] } = report;
-  /** @type {Action[]} */
+  /** @type {Notice[]} */
   const found = [];
   const expected = isEdited(request) ? '' : (valid?.digest ?? '');
   if (!digest.startsWith(expected)) {
     const message = t('notice-other-digest', { expected, digest });
-    found.push({ type: 'notice', notice: mismatch() }, showNotice('E_DIGEST', message));
+    found.push(mismatch(), { code: 'E_DIGEST', message });
   }
   const isOld = valid && !isEdited(request) && mayBeOld(request.text, valid);
   if (isOld && mayHaveChanged(valid, report))
-    found.push(showNotice('CHANGED', t('notice-changed-run')));
+    found.push({ code: 'CHANGED', message: t('notice-changed-run') });
   const noOp = schedule.find(({ missed }) => missed !== null);
   // After changing a control, users do not expect every earlier fault to apply, so do not warn.
-  if (noOp?.missed && request.from !== 'controls') {
-    const notice = { code: 'E_MISSED', key: 'schedule', message: missedText(noOp) };
-    found.push({ type: 'notice', notice });
-  }
+  if (noOp?.missed && request.from !== 'controls')
+    found.push({ code: 'E_MISSED', key: 'schedule', message: missedText(noOp) });
   return found;
 }
 
@@ -293,7 +291,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       replaces = false;
       store.setRun(null);
       dispatch(parsed);
-      dispatch({ type: phase });
+      dispatch({ type: 'phase', phase });
     };
     if (waits || !SOURCES[request.from].isSeamless || store.state().phase !== 'ready') begin();
     if (waits) return;
@@ -318,11 +316,11 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     const { trace, report } = result;
     store.setRun(result);
     if (replaces) dispatch(parsed);
-    for (const action of noticesAfterRun(request, preview, report)) dispatch(action);
-    for (const notice of notices) dispatch({ type: 'notice', notice });
+    for (const notice of [...noticesAfterRun(request, preview, report), ...notices])
+      dispatch({ type: 'notice', notice });
     const { n } = trace.header;
     const runs = [...(comparison?.runs ?? []), result];
-    const ticks = Math.max(...runs.map((one) => one.trace.header.ticks));
+    const ticks = lastTickOf(runs);
     const epilogue = store.state().lesson?.show.worlds.length === 0 ? (ui?.epilogue ?? 0) : 0;
     const end = Math.round(ticks * (1 + epilogue));
     const isAtEnd = epilogue > 0 && request.moment === 'last-decision';
@@ -409,7 +407,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   function closeRun() {
     newest.controller.abort();
     store.setRun(null);
-    dispatch({ type: 'starting' });
+    dispatch({ type: 'phase', phase: 'starting' });
   }
   return { openRun, stopRun, closeRun, describe, whenRecorded, whenShown };
 }

@@ -4,7 +4,6 @@ import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { followedNode } from '../../store/lesson-state.js';
 import { listenerOf } from '../../trace/run.js';
-import { linkButton } from '../../ui/buttons.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
@@ -67,8 +66,6 @@ export const section = (title, ...content) =>
  * @param {string | false} text
  */
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
-
-
 
 /**
  * A message's round as the subtitle of its card; empty if the run has no rounds.

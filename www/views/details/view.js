@@ -26,7 +26,7 @@ import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { sentences, signersText } from '../../ui/events.js';
 import { faultList, menuOf, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
 import { liesSection } from '../../ui/lies.js';
-import { defineView, inputValue, onValue, switchView } from '../../ui/view.js';
+import { defineView, onValue, switchView } from '../../ui/view.js';
 import { fact, facts, note, section, shownNode } from './parts.js';
 import { NAME_MAX } from './reason.js';
 
@@ -60,9 +60,9 @@ function nodeChoice({ store, run }, node) {
   const { header } = run.trace;
   const name = nodeNamer(header);
   const choose = onValue((value) => {
-const id = clamp(Math.round(Number(value)), 0, header.n - 1);
-store.dispatch({ type: 'select', target: { kind: 'node', id } });
-});
+    const id = clamp(Math.round(Number(value)), 0, header.n - 1);
+    store.dispatch({ type: 'select', target: { kind: 'node', id } });
+  });
   if (header.n > LISTED_NODES_MAX) {
     return html`<label class="node-choice">${t('details-choice.number')}
       <input class="field" type="number" min="0" max=${header.n - 1} .value=${String(node)}

@@ -2,7 +2,6 @@
 // sources. It highlights the step that the run is at.
 
 import { html, nothing } from 'lit';
-import { classMap } from 'lit/directives/class-map.js';
 import { suffixesOf, t } from '../../i18n/index.js';
 import { EXAMPLES } from '../../store/examples.js';
 import { button } from '../../ui/buttons.js';
@@ -80,7 +79,7 @@ export function algorithmPage(state, store, services, sources = state.ui?.source
   const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}`;
   const answers = valid.has_program ? [] : questions(state, services);
   const openGlossary = () => store.dispatch({ type: 'dialog', dialog: 'glossary' });
-return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
+  return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
     <p class="algorithm-lead">${withGlossaryLinks(t(`about-${algorithm}.summary`), store)}</p>
     ${steps(algorithm, step, store)}
     <h3>${t(algorithm === 'program' ? 'algorithm-page.aims' : 'algorithm-page.guarantees')}</h3>

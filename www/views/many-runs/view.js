@@ -2,11 +2,12 @@
 // of the selected cell. The sweep starts automatically, and restarts when the scenario changes.
 
 import { html, nothing } from 'lit';
+import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
 import { usableSettings } from '../../store/state.js';
 import { button } from '../../ui/buttons.js';
 import { dropDown, options } from '../../ui/fields.js';
-import { defineView, inputValue } from '../../ui/view.js';
+import { defineView } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
 import { choiceOf, currentCell, factsOf, planOf, positionsOf } from './plan.js';
 import { runsPart } from './runs.js';
@@ -171,7 +172,7 @@ export const mount = defineView(({ update }, { commands }) => {
     render(state) {
       const valid = usableSettings(state);
       const offer = valid && state.ui?.manyRuns(valid);
-      if (!valid || !offer) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+      if (!valid || !offer) return noRunNote();
       if (kept.algorithm !== valid.algorithm)
         Object.assign(kept, { algorithm: valid.algorithm, choice: null });
       const choice = choiceOf(offer, valid, kept.choice);

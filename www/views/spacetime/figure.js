@@ -15,6 +15,7 @@ import { entry, legendOf, lineSymbol, withLegend } from '../stage/legend.js';
 import { pointAt } from './layout.js';
 import { drawBlockName } from './marks.js';
 import { layOutWhole, spacetime } from './renderer.js';
+import { segment } from './arrows.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
@@ -46,11 +47,11 @@ function drawAxis(pen, { index, now }, layout) {
     const at = pointAt(layout, along, across + 8 + (isSideways ? TEXT_MIN / 2 : half));
     if (!placeLabel([boxAround(at, half + LABEL_GAP, LABEL_GAP)], taken)) return;
     const [from, to] = [across, across + 5].map((side) => pointAt(layout, along, side));
-    pen.move(from.x, from.y).line(to.x, to.y).paint('route-strong');
+    segment(pen, from, to).paint('route-strong');
     pen.text(text, at.x, at.y + 4, 'axis-text');
   }
   const [from, to] = [0, now].map((tick) => pointAt(layout, layout.along(tick), across));
-  pen.move(from.x, from.y).line(to.x, to.y).paint('route-strong');
+  segment(pen, from, to).paint('route-strong');
   drawTick(0);
   drawTick(now);
   for (let along = layout.along(0); along < layout.along(now); along += LABEL_GAP)

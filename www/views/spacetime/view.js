@@ -67,11 +67,18 @@ export function sceneOf(store, run) {
  */
 function tools({ by, zoom }, least, hasRounds, set) {
   /** @type {(name: string, icon: unknown, to: number) => unknown} */
-const zoomButton = (name, icon, to) =>
-iconButton(name, icon, t(`spacetime-${name}`), () => set({ zoom: to }), { disabled: to === zoom || to < least || to > ZOOM_MAX });
-const scales = choiceButtons(t('spacetime-by'), TIME_SCALES.filter((scale) => hasRounds || scale !== 'rounds'), by,
-(scale) => t(`spacetime-scale.${scale}`), (scale) => scale === by || set({ by: scale, zoom: 0 }));
-return html`<div class="canvas-tools">${scales}
+  const zoomButton = (name, icon, to) =>
+    iconButton(name, icon, t(`spacetime-${name}`), () => set({ zoom: to }), {
+      disabled: to === zoom || to < least || to > ZOOM_MAX,
+    });
+  const scales = choiceButtons(
+    t('spacetime-by'),
+    TIME_SCALES.filter((scale) => hasRounds || scale !== 'rounds'),
+    by,
+    (scale) => t(`spacetime-scale.${scale}`),
+    (scale) => scale === by || set({ by: scale, zoom: 0 }),
+  );
+  return html`<div class="canvas-tools">${scales}
     <span class="zooms">${zoomButton('zoom-out', icons.minus, zoom - 1)}
       ${zoomButton('zoom-in', icons.plus, zoom + 1)}
       ${zoomButton('whole', icons.fit, least)}</span></div>`;

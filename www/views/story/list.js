@@ -1,6 +1,7 @@
 // The tab Story: the story as a numbered list, in which clicking an entry seeks to its moment.
 
 import { html, nothing } from 'lit';
+import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
@@ -94,7 +95,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
     reads: ['stage', (state) => storyOf(state, store.run()), () => entryIndex(store)],
     render(state) {
       const run = store.run();
-      if (!run) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+      if (!run) return noRunNote();
       return html`${storyList(store, soFar(store))}
         ${state.now >= state.ticks ? run.ui.next?.(run, state, commands) : nothing}
         <button class="plain link story-events" id="view-events"

@@ -7,6 +7,7 @@ import { exampleOf } from '../../store/examples.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { followedNode, isFiltered } from '../../store/lesson-state.js';
 import { worldRuns } from '../../store/state.js';
+import { lastTickOf } from '../../trace/run.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { nodeText } from '../../ui/names.js';
@@ -104,7 +105,7 @@ function ofCounterexample({ trace: { header, events } }, { story, violation }) {
  * @returns {Entry[]}
  */
 function ofWorlds(worlds) {
-  const end = Math.max(...worlds.map(({ trace }) => trace.header.ticks));
+  const end = lastTickOf(worlds);
   const violations = worlds.flatMap(({ trace: { header }, report }, i) =>
     report.violations.slice(0, 1).map((violation) => ({
       tick: Math.min(tickOf(violation), header.ticks),
@@ -131,7 +132,7 @@ const ofComparison = memoizeLast(
    */
   (runs) => [
     { tick: 0, text: t('comparison-moment') },
-    { tick: Math.max(...runs.map(({ trace }) => trace.header.ticks)), text: t('worlds-end') },
+    { tick: lastTickOf(runs), text: t('worlds-end') },
   ],
 );
 
@@ -145,7 +146,7 @@ const ofComparison = memoizeLast(
  * @returns {Entry[]}
  */
 function withRemarks(entries, remarks, runs, lastTick) {
-  const end = Math.max(...runs.map(({ trace }) => trace.header.ticks));
+  const end = lastTickOf(runs);
   const timed = remarks.map(({ text, node, from, until }) => {
     const tick = Math.min(from ?? end, lastTick);
     return { tick, text, node, isRemark: true, until: until ?? Infinity };
