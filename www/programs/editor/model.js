@@ -6,7 +6,7 @@ import { suffixesOf, t } from '../../i18n/index.js';
 import { wholeNumbers } from '../../store/controls.js';
 import { modelOf } from '../checker/fault-model.js';
 import { paramsOf } from '../../trace/scenario.js';
-import { inputValue, onValue } from '../../ui/view.js';
+import { onValue } from '../../ui/view.js';
 
 /** @import { State } from '../../store/state.js' */
 /**
