@@ -335,7 +335,7 @@ story-vote =
             [one] 1 fehlender Bericht zählt
            *[other] { $count } fehlende Berichte zählen
         } als Rückzug.
-    .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $r }.
+    .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $retreat }.
 
 ## The names of settings and of their values
 

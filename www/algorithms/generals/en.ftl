@@ -344,7 +344,7 @@ story-vote =
             [one] 1 missing report counts
            *[other] { $count } missing reports count
         } as retreat.
-    .no-order = No order arrived, so { $node } counts it as { $r }.
+    .no-order = No order arrived, so { $node } counts it as { $retreat }.
 
 ## The names of settings and of their values
 
