@@ -6,6 +6,7 @@ import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
 import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
+import { button } from '../../ui/buttons.js';
 import { assignmentOf, translated } from '../assignments/address.js';
 import { EXERCISE, isExercise } from './commands.js';
 import { firstLineEdit, isChecked } from '../checker/fault-model.js';
@@ -78,8 +79,9 @@ async function nextButton(address, { shippedAssignments, openAssignment }) {
   const next = (!address || position >= 0) && all.at(position + 1);
   if (!next) return nothing;
   const [name, { title }] = next;
-  return html`<button data-action="next-exercise" @click=${() => openAssignment(name)}
-    >${t('editor-solved.next', { title: translated(title) })}</button>`;
+  return button('next-exercise', t('editor-solved.next', { title: translated(title) }), () =>
+    openAssignment(name),
+  );
 }
 
 /**
@@ -89,7 +91,7 @@ async function nextButton(address, { shippedAssignments, openAssignment }) {
 function solved(state, programs) {
   if (!isSolved(state)) return nothing;
   const address = assignmentOf(state)?.address;
-  return html`<p class="workbench-row"><b>${t('editor-solved')}</b>
+  return html`<p class="buttons workbench-row"><b>${t('editor-solved')}</b>
     ${guard([address], () => until(nextButton(address, programs)))}</p>`;
 }
 
@@ -130,7 +132,7 @@ export function tools(store, services, programs, editor, run) {
   }
   return html`${task(store, services, programs)}<form>
     ${assignmentOf(state) ? nothing : modelRow(state, changeModel)}
-    <div class="workbench-row">
+    <div class="buttons workbench-row">
       <button type="button" data-action="run-program"
         @click=${run}>${icons.play}${t('editor-run')}</button>
       <button class="primary" data-action="check"
