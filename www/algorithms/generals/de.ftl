@@ -5,7 +5,7 @@ runs-question-generals = Wie viele Generäle halten wie viele Verräter aus?
 runs-question-loss = Wie oft einigen sich die Generäle, wenn Boten verloren gehen?
 runs-setting-generals = Generäle
 runs-setting-traitors = Verräter
-runs-setting-depth = m, mit m Verrätern unter 3m + 1
+runs-setting-m = m, mit m Verrätern unter 3m + 1
 runs-fact-heard_attack = Nachrichten „Angriff“
 runs-fact-heard_retreat = Nachrichten „Rückzug“
 runs-bound-n-3m-1 = mehr als drei Generäle je Verräter, der vertragen werden soll
@@ -326,7 +326,7 @@ story-relay =
        *[other] Die Generäle geben die Berichte der Runde davor weiter.
     }
 story-vote =
-    { CAPITALIZE($node) } zählte die Stimmen: { $attack } für { $a }, { $retreat } für { $r }. { $isTie ->
+    { CAPITALIZE($node) } zählte die Stimmen: { $a } für { $attack }, { $r } für { $retreat }. { $isTie ->
         [true] Das war ein Gleichstand, also
        *[false] Also
     } entschied er sich für { $value }.
@@ -335,7 +335,7 @@ story-vote =
             [one] 1 fehlender Bericht zählt
            *[other] { $count } fehlende Berichte zählen
         } als Rückzug.
-    .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $r }.
+    .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $retreat }.
 
 ## The names of settings and of their values
 

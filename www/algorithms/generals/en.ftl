@@ -5,7 +5,7 @@ runs-question-generals = How many generals tolerate how many traitors?
 runs-question-loss = How often do the generals agree if messengers get lost?
 runs-setting-generals = generals
 runs-setting-traitors = traitors
-runs-setting-depth = m, with m traitors among 3m + 1
+runs-setting-m = m, with m traitors among 3m + 1
 runs-fact-heard_attack = messages “attack”
 runs-fact-heard_retreat = messages “retreat”
 runs-bound-n-3m-1 = more than three generals for each traitor to tolerate
@@ -335,7 +335,7 @@ story-relay =
        *[other] the generals pass on the reports of the round before.
     }
 story-vote =
-    { CAPITALIZE($node) } counted the votes: { $attack } for { $a }, { $retreat } for { $r }. { $isTie ->
+    { CAPITALIZE($node) } counted the votes: { $a } for { $attack }, { $r } for { $retreat }. { $isTie ->
         [true] That was a tie, so it
        *[false] So it
     } decided to { $value }.
@@ -344,7 +344,7 @@ story-vote =
             [one] 1 missing report counts
            *[other] { $count } missing reports count
         } as retreat.
-    .no-order = No order arrived, so { $node } counts it as { $r }.
+    .no-order = No order arrived, so { $node } counts it as { $retreat }.
 
 ## The names of settings and of their values
 

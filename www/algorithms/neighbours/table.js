@@ -4,7 +4,7 @@
 
 import { cross, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { centerOf, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
@@ -221,8 +221,7 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
 function drawCells(pen, scene, cells) {
   for (const { value, said, hasDecided, isTossed, isCrashed, isHonest, box } of cells) {
     const name = isHonest ? valueName(scene.trace.header, value) : said;
-    const x = box.x + box.width / 2;
-    const y = box.y + box.height / 2;
+    const { x, y } = centerOf(box);
     const r = Math.min(box.width, box.height) / 2;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
     else rect(pen, box);

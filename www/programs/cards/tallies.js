@@ -80,10 +80,10 @@ function drawChip(pen, node, answer, width, entry) {
   const hue = isValue ? answer : answer === false ? 't' : entry?.hue;
   const [plate, ink] =
     answer === undefined
-      ? ['tally-missing', 'card-note']
+      ? ['tally-missing', 'axis-text']
       : entry?.isCommitted === false
-        ? [`plate-outline.${hue}`, `card-strong.${hue}`]
-        : [hue ? `plate.${hue}` : 'tally-chip', 'entry-text'];
+        ? [`plate-outline.${hue}`, `value-text.${hue}`]
+        : [hue ? `plate.${hue}` : 'tally-chip', 'cell-text'];
   roundedRect(pen, { x: 0, y: 0, width, height: 16 }).paint(plate);
   pen.text(text, width / 2, 12, ink);
 }

@@ -68,14 +68,6 @@ export const section = (title, ...content) =>
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
 
 /**
- * Renders a button that looks like a link.
- * @param {string} text
- * @param {() => void} onClick
- */
-export const link = (text, onClick) =>
-  html`<button class="plain link" @click=${onClick}>${text}</button>`;
-
-/**
  * A message's round as the subtitle of its card; empty if the run has no rounds.
  * @param {Context} context
  * @param {number} id

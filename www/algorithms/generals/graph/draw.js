@@ -3,7 +3,7 @@
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
 import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatNumber, t, tFor } from '../../../i18n/index.js';
 import {
@@ -234,7 +234,7 @@ function drawMatrix(pen, graph, round) {
   for (const { box, bundle, byOutcome } of squares) {
     const [only] = bundle.ids.length === 1 && !isStaggered ? byOutcome.keys() : [];
     const outcome = byOutcome.has('lost') ? 'lost' : only;
-    const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    const center = centerOf(box);
     if (outcome) pen.text(letterOf(outcome), center.x, center.y + 5, `letter-${outcome}`);
     if (bundle === chosen) rect(pen, boxAround(center, side / 2 + 1)).paint('selected');
   }

@@ -4,12 +4,13 @@
 
 import { crown, flag, glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
+import { progress } from '../../../views/stage/messages.js';
 import { banner, rider, tents } from '../stage/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { orderHeld } from '../orders.js';
+import { orderHeld, roleName } from '../orders.js';
 import { drawTag, drawTrail, textSize, wordOf } from '../stage/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
 
@@ -48,13 +49,6 @@ export const orderOf = ({ trace }, value) => {
   const name = trace.header.values[value ?? -1];
   return name === undefined ? null : name === 'a' ? 'a' : 'r';
 };
-
-/**
- * The name of a corner of the triangle: the commander for 0, or else a numbered general.
- * @param {number} corner
- */
-export const roleName = (corner) =>
-  corner === 0 ? t('generals-node-name.label') : t('node-general', { name: String(corner) });
 
 /**
  * @param {Moment} moment
@@ -234,8 +228,8 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
  */
 function drawMessage(pen, triangle, id) {
   const { run, tick, nodes, groupSize, scale, merged } = triangle;
-  const { from, to, departed, arrived, value } = run.trace.messages;
-  const share = (tick - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+  const { from, to, value } = run.trace.messages;
+  const share = progress({ trace: run.trace, now: tick }, id);
   const order = orderOf(run, value[id]) ?? 'u';
   const [start, end] = [from[id], to[id]].map((node) => Math.floor(node / groupSize));
   if (start === end && merged === 1) return;
@@ -247,7 +241,7 @@ function drawMessage(pen, triangle, id) {
   const { x, y, angle } = routeOf(triangle, start, end).at(0.15 + 0.75 * share);
   const size = Math.max(0.3, 0.42 * scale);
   pen.group({ x, y: y + 24 * size, scale: size, data: { message: id } }, () => {
-    pen.move(0, -34).line(0, -100).paint('lance', { width: 3 });
+    pen.move(0, -34).line(0, -100).paint('ink-line', { width: 3 });
     const style = run.index.isLie(id) ? 'rider-lie' : 'rider';
     pen.group({ flip: Math.cos(angle) < 0 }, () => rider(pen, style));
     pen.group({ y: -100, scale: 1.7 }, () => flag(pen, order, 1.7 * size));

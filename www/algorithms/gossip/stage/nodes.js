@@ -1,12 +1,14 @@
 // How gossip's nodes are drawn: each shows its version of the followed payment, or else how many
 // payments it holds. The tally bar summarizes the same data.
 
+import { textAt } from '../../../draw/figures.js';
+import { ORIGIN } from '../../../draw/points.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { drawDisc } from '../../../views/stage/dots/nodes.js';
-import { countedNodes, countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
+import { countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
 import { highlightOf, sum } from '../../../views/stage/scene.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { paymentName, versionLetter } from '../names.js';
@@ -139,8 +141,8 @@ export function drawPie(pen, r, parts, total) {
   }
   const size = Math.max(TEXT_MIN, r * 0.68);
   if (r < size) return;
-  pen.ellipse(0, 0, 0.75 * size).paint('pie-middle');
-  pen.text(String(drawn), 0, 0.36 * size, 'disc-count', { size });
+  pen.ellipse(0, 0, 0.75 * size).paint('ground-plain');
+  textAt(pen, String(drawn), ORIGIN, 'disc-count', size);
 }
 
 /**
@@ -153,7 +155,7 @@ function drawInbox(pen, r, count) {
   const y = -r * 1.05;
   pen.group({ x, y, data: { inbox: count } }, () => {
     pen.rect(0, -5, 14, 10).paint('scroll');
-    pen.move(0, -5).line(7, 1).line(14, -5).paint('scroll-line');
+    pen.move(0, -5).line(7, 1).line(14, -5).paint('hairline');
     pen.text(String(count), 17, 4, 'inbox-text');
   });
 }
@@ -166,7 +168,7 @@ function drawInbox(pen, r, count) {
 export function tallyOf(scene) {
   const { payments } = queriesOf(scene);
   const followed = followedIn(scene);
-  const nodes = countedNodes(scene);
+  const nodes = queriesOf(scene).network.correct;
   const count = nodes.length;
   if (followed) {
     const payment = paymentName(followed);
