@@ -32,8 +32,8 @@ pub struct Algorithm {
     pub strategies: &'static [(&'static str, Strategy)],
     /// A rough class of how much computing time one run takes.
     pub speed: Speed,
-    /// The steps of the algorithm as the page presents them. An event belongs to the first step
-    /// that matches it.
+    /// The steps of the algorithm as the page presents them, such as "relay the order". Each event
+    /// of a run is assigned to the first step whose filter matches it.
     pub steps: &'static [AlgorithmStep],
     /// The English title, for an algorithm from the library of Python programs.
     #[serde(skip)]
@@ -41,8 +41,8 @@ pub struct Algorithm {
     /// The protocol-specific event kinds that the nodes report, with their names.
     #[serde(skip)]
     pub event_kinds: &'static [(EventKind, &'static str)],
-    /// The measures that reports may contain in addition to rounds and messages, as a list of
-    /// groups.
+    /// The numbers that this algorithm's reports may contain in addition to rounds and messages.
+    /// They are given as several slices, so that algorithms can share some.
     #[serde(skip)]
     pub measures: &'static [&'static [Measure]],
 }
@@ -80,15 +80,16 @@ pub enum Speed {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct AlgorithmStep {
-    /// The name of the step, from which the page derives its translation key.
+    /// The name of the step, from which the page derives the key of the UI text that describes it.
     pub name: &'static str,
-    /// The names of the event kinds that match. Empty matches every kind.
+    /// The kinds of event that belong to this step, by name. If empty, events of every kind do.
     pub kinds: &'static [&'static str],
-    /// The message kinds that match. Empty matches every event, including those without a message.
+    /// The kinds of message whose events belong to this step. If empty, the step does not filter by
+    /// message, and also includes events without one.
     pub messages: &'static [&'static str],
-    /// The first and the last round whose events match.
+    /// The first and the last round whose events belong to this step.
     pub rounds: (Round, Round),
-    /// The phase whose messages match, or 0 for every phase.
+    /// The phase whose messages belong to this step, or 0 if those of every phase do.
     pub phase: u8,
     /// An optional `(key, value)` pair. The step only applies to scenarios with that setting.
     pub only_with: Option<(&'static str, &'static str)>,

@@ -1,5 +1,6 @@
-//! The assumptions of an algorithm that a run does not meet. They explain why no theorem applies to a
-//! run with a violation. They do not say what has caused the violation.
+//! Finds the assumptions of an algorithm that a run does not meet, such as "no message is lost".
+//! When a property is violated, they explain why the algorithm's theorem did not apply. They do not
+//! necessarily name the cause of the violation.
 
 use crate::Scenario;
 use bivouac_scenario::Extension;
@@ -37,7 +38,8 @@ pub struct RunFaults {
     pub byzantine: Vec<bool>,
     /// For each node, whether it is crashed at the end of the run.
     pub crashed: Vec<bool>,
-    /// The broken assumptions about the network, the earliest first.
+    /// The assumptions about the network that this run has broken, such as "no message is lost", in
+    /// the order in which they were first broken.
     network: Vec<Assumption>,
 }
 

@@ -26,8 +26,8 @@ impl Condition {
     }
 }
 
-/// The conditions of a scenario's protocol. Nodes that the schedule
-/// makes faulty count as faulty.
+/// The conditions of the algorithm's correctness theorem, such as `n >= 3m + 1`, evaluated for
+/// `scenario`. Nodes that the schedule crashes or corrupts count as faulty.
 pub fn conditions(scenario: &Scenario) -> Vec<Condition> {
     let scenario = &scenario.with_faulty(&scenario.made_faulty());
     scenario.protocol.conditions(scenario)

@@ -25,8 +25,8 @@ const DRAW_MAX: u128 = 5_000;
 const RUN_MAX: u128 = 200_000;
 /// The largest number of messages that a traced run may have.
 pub const MESSAGES_MAX: u128 = 1_000_000;
-/// The largest estimated number of messages for which a run is still allowed. The run may well send
-/// fewer; if it does not, it ends at the message limit.
+/// A run whose number of messages can only be estimated is allowed up to this estimate. It may well
+/// send fewer than `MESSAGES_MAX`, and otherwise it is stopped at that limit.
 const ESTIMATE_MAX: u128 = 10 * MESSAGES_MAX;
 
 impl Band {
@@ -47,7 +47,7 @@ pub fn count_text(count: Option<u128>) -> String {
     count.map_or_else(|| "> 3.4e38".into(), |count| count.to_string())
 }
 
-/// What a scenario costs in messages.
+/// The size of a scenario's run, measured in messages and computed without running it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cost {
     /// The number of messages, or `None` if it overflows 128 bits.
@@ -76,8 +76,8 @@ impl Cost {
         Self { messages, exact: false }
     }
 
-    /// Estimates the cost of a round-based run from `a_round`, the messages per round, and the
-    /// limit of `rounds`.
+    /// Estimates the size of a run that sends `a_round` messages per round. It assumes
+    /// `USUAL_ROUNDS` rounds, or the scenario's limit `rounds` if that is lower.
     pub fn rounds(a_round: u128, rounds: u128) -> Self {
         Self::about(Some(a_round * rounds.min(USUAL_ROUNDS)))
     }
@@ -106,7 +106,8 @@ impl Cost {
 fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
     let cost = |key, value| Some(Cost::of(&scenario.with_number(key, value)?));
     let smaller = |key: &'static str| {
-        // Binary search: `fits` runs, and `most` is refused. A smaller value never costs more.
+        // Binary search for the largest value of `key` that is allowed to run. `most` is always
+        // refused as too large, and a smaller value never needs more messages.
         let given = scenario.settings.int(key).or_else(|| scenario.derived(key)?.parse().ok());
         let mut fits = 0;
         let mut most = given?;

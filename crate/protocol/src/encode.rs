@@ -10,8 +10,8 @@
 //! such as the votes that each general counted. The page only looks these up, so it never has to
 //! reimplement an algorithm.
 //!
-//! The page's build learns the names of all columns by running each algorithm with its default
-//! settings. That run must write every column of the algorithm, even one that is empty.
+//! The page's build finds out which columns exist by running each algorithm with its default
+//! settings. An algorithm must therefore write all its columns in that run, even empty ones.
 
 use crate::assumptions::RunFaults;
 use crate::monitor::{PropertyInfo, VerdictEvent};
@@ -40,12 +40,15 @@ const ALIGNMENT: usize = 8;
 pub struct Header {
     /// The version of the format.
     pub version: u32,
-    /// The canonical text of the scenario.
+    /// The text of the scenario in its standard form, with keys in a fixed order and defaults
+    /// omitted.
     pub scenario: String,
-    /// The value of every key that has one, as in the text, with the defaults filled in.
+    /// The value of each setting as text, including the settings that the scenario leaves at their
+    /// defaults.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
     pub settings: BTreeMap<&'static str, String>,
-    /// The names that the scenario gives to the first nodes.
+    /// The display names that the scenario gives to nodes, indexed by node id. The list may be
+    /// shorter than the number of nodes.
     pub names: Vec<String>,
     /// The digest of the run, sixteen hexadecimal digits.
     pub digest: String,
@@ -57,8 +60,8 @@ pub struct Header {
     pub family: Family,
     /// Whether the graph is complete, so that every node is linked to every other.
     pub complete: bool,
-    /// Whether individual messages are recorded. A large vote among neighbours records only its
-    /// values.
+    /// True if the trace has a row for each message. It is false for a very large vote among
+    /// neighbours, whose trace records only how the nodes' values change.
     pub has_messages: bool,
     /// How many of the nodes are clients. They have the last ids.
     pub clients: u32,
@@ -67,7 +70,8 @@ pub struct Header {
     pub faulty: Vec<NodeId>,
     /// The Byzantine nodes at the start.
     pub byzantine: Vec<NodeId>,
-    /// Details of the events of the fault schedule.
+    /// Extra data for events that the fault schedule caused, such as the nodes on one side of a
+    /// partition.
     pub schedule: Vec<bivouac_sim::trace::FaultDetail>,
     /// The input of each node, as an index into `values`. Empty if the algorithm has no inputs.
     pub inputs: Vec<u8>,
@@ -81,11 +85,12 @@ pub struct Header {
     pub rounds: u32,
     /// The time span of each round. Empty if the run has no rounds.
     pub round_spans: Vec<RoundSpan>,
-    /// The properties of the run.
+    /// The properties, such as agreement, by which the run is judged.
     pub properties: Vec<PropertyInfo>,
     /// Each change of a verdict, by time.
     pub verdicts: Vec<VerdictEvent>,
-    /// The assumptions of the algorithm that the run does not meet; empty without a violation.
+    /// The assumptions of the algorithm that the run does not meet, such as "no message is lost".
+    /// Empty unless a property is violated.
     #[cfg_attr(feature = "types", ts(type = "Assumption[]"))]
     pub broken_assumptions: Vec<Extension>,
     /// The name of each value, indexed by its number: a letter, or a Python literal.
@@ -102,7 +107,8 @@ pub struct Header {
     pub message_kinds: Vec<MessageKind>,
     /// If the memory budget for message fields ran out, the first message without recorded fields.
     pub fields_truncated: Option<u32>,
-    /// The names of the kinds of change, by number.
+    /// The names of the ways in which a node's state or timers can change, such as `timer_set`,
+    /// indexed by the number in the table `changes`.
     #[cfg_attr(feature = "types", ts(type = "ChangeName[]"))]
     pub change_kinds: &'static [&'static str],
     /// If the memory budget for node states and timers ran out, the tick at which their recording

@@ -114,11 +114,11 @@ pub trait Protocol: Sync {
     /// Creates the nodes and the engine for `scenario`, and runs the nodes' start handlers.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>;
 
-    // The other methods have defaults.
+    // The remaining methods of this trait have default implementations.
 
-    /// Rewrites the settings into their canonical form before they are validated, and may change
-    /// the algorithm. For example, a library algorithm whose program was edited becomes the user's
-    /// own program, and an unchanged copy of the program is dropped.
+    /// Rewrites the settings before they are validated, so that equivalent scenarios get the same
+    /// text. This may change the algorithm: for example, a library algorithm whose Python code was
+    /// edited becomes the user's own program, while an unedited copy of that code is dropped.
     fn normalize(&self, _reader: &mut ParamReader) {}
 
     /// The clients of a run; by default none.
@@ -143,8 +143,8 @@ pub trait Protocol: Sync {
         Vec::new()
     }
 
-    /// Algorithm-specific warnings about a valid scenario, such as an attack that cannot work. The
-    /// preview shows them after the general notices.
+    /// Algorithm-specific warnings about a valid scenario, such as an attack that cannot work. They
+    /// are shown before the run starts, after the warnings that all algorithms share.
     fn notices(&self, _scenario: &Scenario) -> Vec<Notice> {
         Vec::new()
     }
@@ -185,7 +185,8 @@ pub trait Protocol: Sync {
         None
     }
 
-    /// Protocol-specific fields to add to the preview of a scenario.
+    /// Protocol-specific fields to add to the `Preview`, which describes a scenario before it is
+    /// run.
     fn preview_extension(&self, _scenario: &Scenario) -> Extension {
         Extension::default()
     }

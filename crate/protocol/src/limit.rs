@@ -7,19 +7,20 @@ use bivouac_sim::engine::Engine;
 use bivouac_sim::{Round, Tick};
 use serde::Serialize;
 
-/// The limit that ended a run. Each `code` has a translation.
+/// The limit that ended a run before its algorithm finished. In JSON the variant is named by the
+/// field `code`, which selects the UI text that explains it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Limit {
-    /// The scenario's limit of `rounds`. This is a deadline: a liveness property that is not met by
-    /// then is violated.
+    /// The run reached the scenario's maximum number of `rounds`. A liveness property, such as
+    /// termination, that is not met by then counts as violated rather than as still open.
     Rounds {
         /// The maximum number of rounds.
         rounds: Round,
     },
-    /// The scenario's time limit `until`, or its default. In OM(m) and in gossip this is a deadline
-    /// for liveness properties.
+    /// The run reached its time limit `until`. In OM(m) and in gossip, a liveness property that is
+    /// not met by then counts as violated rather than as still open.
     Until {
         /// The time limit in ticks, serialized in milliseconds.
         #[serde(rename = "ms", serialize_with = "as_milliseconds")]
@@ -60,8 +61,8 @@ impl Limit {
         if engine.faults().omissions.is_exhausted() {
             return Some(Self::Churn);
         }
-        // A run with no events left has reached `until` if the next scheduled entry is not before
-        // it.
+        // A run may run out of events before `until`. It still counts as ended by the time limit if
+        // it is waiting for a schedule entry at or after that tick.
         let awaited = engine.faults().next_tick().filter(|_| engine.is_open());
         let next = awaited.unwrap_or(engine.now());
         scenario.until.filter(|&until| next >= until).map(|tick| Self::Until { tick })

@@ -29,8 +29,8 @@ pub enum Verdict {
     Violated,
     /// The property demands nothing of this run, for example because its premise is false.
     Vacuous,
-    /// The verdict is not known yet. It stays open if the run ends with an error, or at a limit
-    /// that is not a deadline.
+    /// The verdict is not known yet. It stays open if the run ends with an error, or is stopped by
+    /// a technical limit such as the maximum number of messages.
     Open,
 }
 
@@ -63,8 +63,9 @@ pub struct PropertyInfo {
     pub name: Name,
     /// Whether this is a safety or a liveness property.
     pub kind: PropertyKind,
-    /// Selects the translation that defines the property, because one name such as `validity` means
-    /// different things in different problems. It is `python` for a property written in Python.
+    /// Selects the UI text that defines the property. The name is not enough, because `validity`,
+    /// for example, means different things in different problems. It is `python` for a property
+    /// written in Python.
     pub definition: &'static str,
 }
 
@@ -76,7 +77,8 @@ pub enum Finding {
     Vacuous,
     /// The result depends on later states.
     Open,
-    /// The property does not hold. The monitor fills in the property, the tick and the end.
+    /// The property does not hold. The predicate describes the violation, and the monitor then adds
+    /// the property's name, the tick, and how the run ended.
     Fails(Box<Violation>),
 }
 
@@ -118,12 +120,13 @@ impl<S> Property<S> {
     }
 }
 
-/// Strips the predicates from `properties`, leaving their names and kinds.
+/// Returns the name, kind and definition of each property, without the function that evaluates it.
 pub fn listed<S>(properties: Vec<Property<S>>) -> Vec<PropertyInfo> {
     properties.into_iter().map(|property| property.info).collect()
 }
 
-/// A change of a property's verdict. Before its first such event, a property is open.
+/// A change of a property's verdict during a run. Until its first change, a property has the
+/// verdict `open`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct VerdictEvent {
@@ -174,14 +177,16 @@ impl Serialize for Verdicts {
 pub struct Judgement {
     /// The latest verdict on each property.
     pub verdicts: Verdicts,
-    /// Each change of a verdict, by time. A property has at most one for each subject and tick.
+    /// Each change of a verdict, in chronological order. At one tick, a property changes at most
+    /// once for the whole run and once for each item, such as a payment, that is judged separately.
     pub events: Vec<VerdictEvent>,
-    /// The latest verdicts on each subject, such as a payment.
+    /// The latest verdicts on each item that is judged separately, such as a payment, keyed by its
+    /// id.
     pub subjects: BTreeMap<SubjectId, Verdicts>,
     /// Whether all liveness properties are met.
     pub terminated: bool,
-    /// The error of the Python program or, if it has none, the error of a property written in
-    /// Python.
+    /// The error that the nodes' Python program raised or, if it raised none, the error that a
+    /// property written in Python raised.
     pub error: Option<Violation>,
     /// The limit that ended the run, for protocols that only find this out while judging the run.
     pub limit: Option<Limit>,
@@ -224,8 +229,8 @@ impl Judgement {
         self
     }
 
-    /// The judgement on a run whose properties must hold for each subject. A property gets its
-    /// worst verdict among the subjects in `parts`. From worst to best: violated, open, held,
+    /// Combines the judgements on individual items (`parts`), such as payments, into one on the
+    /// whole run. Each property gets its worst verdict among the items: violated, then open, held,
     /// vacuous.
     pub fn of_all(properties: Vec<PropertyInfo>, parts: Vec<(SubjectId, Self)>) -> Self {
         let open = properties.into_iter().map(|property| (property.name, Verdict::Open));
@@ -237,7 +242,8 @@ impl Judgement {
         all.with_subjects(parts)
     }
 
-    /// Notes, for the property at `index`, each change of the worst verdict among `parts`.
+    /// Records how the verdict on the property at `index` changes over time for the whole run. At
+    /// each moment it is the worst verdict among the individual items in `parts`, such as payments.
     fn note_worst(&mut self, index: usize, parts: &[(SubjectId, Self)]) {
         const WORST_FIRST: [Verdict; 3] = [Verdict::Violated, Verdict::Open, Verdict::Held];
         if parts.is_empty() {
@@ -251,7 +257,8 @@ impl Judgement {
         }
         events.sort_by_key(|(_, event)| event.tick);
 
-        // The verdict of each part, and how many parts have each verdict.
+        // Track the current verdict on each item, such as a payment, and how many items have each
+        // verdict.
         let mut current = vec![Verdict::Open; parts.len()];
         let mut counts = [0; Verdict::ALL.len()];
         counts[Verdict::Open as usize] = parts.len();

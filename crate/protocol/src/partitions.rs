@@ -8,8 +8,8 @@ use bivouac_sim::trace::{EventKind, NONE};
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
 
-/// The group to which all nodes belong while there is no partition. A node that has no row yet is
-/// in this group.
+/// The id of the group that contains all nodes while the network is not partitioned. A node is in
+/// this group until a row of the table `groups` moves it.
 const UNDIVIDED: u32 = 0;
 
 struct Row {
@@ -27,8 +27,8 @@ pub(crate) fn columns(run: &Run) -> [NamedColumn<'static>; 3] {
     ]
 }
 
-/// Computes the rows from the trace. Each partition splits every existing group into the nodes on
-/// its side and the rest, and a heal merges all groups again.
+/// Computes which group of mutually reachable nodes each node is in over time. Each partition
+/// splits every existing group in two, and a heal merges all groups again.
 fn rows(run: &Run) -> Vec<Row> {
     let trace = run.trace();
     let exempt = (0..run.scenario().nodes()).filter(|&node| run.faults().is_exempt(node));

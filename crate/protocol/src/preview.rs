@@ -20,7 +20,7 @@ pub struct Preview {
     pub ok: bool,
     /// Everything that is wrong with the text. Empty if `ok` is set.
     pub errors: Vec<InputError>,
-    /// Notices about a scenario that can run.
+    /// Warnings that do not prevent the run, such as a setting that has no effect.
     pub notices: Vec<Notice>,
     /// The scenario that remains after invalid keys are dropped, or `None` if not even the
     /// algorithm is known.
@@ -32,9 +32,10 @@ pub struct Preview {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedValid"))]
 pub struct Valid {
-    /// The canonical text of the scenario.
+    /// The text of the scenario in its standard form, with keys in a fixed order and defaults
+    /// omitted.
     pub scenario: String,
-    /// The value of every key that has one, as text.
+    /// The value of each setting as text, including the settings that are left at their defaults.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
     pub values: BTreeMap<&'static str, String>,
     /// The keys that the text sets explicitly.
@@ -57,7 +58,7 @@ pub struct Valid {
     pub faulty: Vec<NodeId>,
     /// The seed as a string, because it may exceed JavaScript's integers.
     pub seed: String,
-    /// The tick at which to open the run.
+    /// The tick at which the page should position the playback when it opens the run, if any.
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub at: Option<Tick>,
     /// The title of the run.
@@ -76,7 +77,7 @@ pub struct Valid {
     pub extension: Extension,
 }
 
-/// The size of a run in messages, as the preview reports it.
+/// How many messages a scenario's run would send, and whether such a run is allowed.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CostPreview {
@@ -92,7 +93,8 @@ pub struct CostPreview {
     pub nearest: Vec<Nearest>,
 }
 
-/// The nearest value of a key with which the scenario would run.
+/// A suggestion for a run that is too large: one setting, and its largest value that would be
+/// allowed.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Nearest {
@@ -122,7 +124,8 @@ pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Previ
         reading.scenario.as_ref().and_then(|scenario| refusal(scenario, Record::Everything)),
     );
     let mut notices = reading.notices;
-    // Skip these notices after an error, because the remaining scenario is not what the user meant.
+    // Skip the warnings about the run if the text had an error, because the scenario that remains
+    // without the invalid keys is not what the user meant.
     notices.extend(reading.scenario.iter().filter(|_| valid_text).flat_map(about_run));
     Preview {
         ok: valid_text && errors.is_empty(),
@@ -168,8 +171,8 @@ fn cost(scenario: &Scenario) -> CostPreview {
     }
 }
 
-/// The notices about a valid scenario: a disconnected graph, settings without effect, and the
-/// protocol's own.
+/// The warnings about a valid scenario: a disconnected network graph, settings that have no effect,
+/// and any warnings that the algorithm adds.
 fn about_run(scenario: &Scenario) -> Vec<Notice> {
     let shared = separate(scenario).into_iter().chain(unused(scenario)).chain(overridden(scenario));
     shared.chain(scenario.protocol.notices(scenario)).collect()
@@ -210,8 +213,8 @@ fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let has_jitter = settings.has("latency") || scenario.network.regions.is_none();
     settings.params().filter(|param| settings.has(param.key)).filter_map(move |param| {
         let by = match param.key {
-            // A client's links are always drawn from `graph_seed`, so with a client the key has an
-            // effect.
+            // `graph_seed` has no effect on a graph that is not random, unless there is a client,
+            // whose links are always drawn from that seed.
             "graph_seed" if !is_random && scenario.client_links == 0 => "graph",
             "jitter" if !has_jitter => "network",
             "values" if scenario.literals.is_some() && settings.int("values").is_some() => "inputs",
