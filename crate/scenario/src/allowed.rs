@@ -5,8 +5,8 @@ use crate::Extension;
 use crate::param_types::ParamType;
 use serde::Serialize;
 
-/// What the user could write in place of a rejected value. Each variant describes the valid input:
-/// either everything that the parameter's type allows, or less if other settings restrict it.
+/// Describes what the user could have written in place of a rejected value, for the hint in an
+/// error message. Each variant stands for the valid input, not for the mistake.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -52,14 +52,15 @@ pub enum Allowed {
         /// The largest valid node id.
         max: u32,
     },
-    /// A path from the commander to the sender that fits the number of generals and the depth.
+    /// The valid input is an OM(m) relay path, from the commander to the sender, that is possible
+    /// with the scenario's number of generals and depth `m`.
     PathsUpTo {
         /// The largest valid node id.
         max: u32,
         /// The maximum number of nodes on the path, not counting the receiver.
         hops: u32,
     },
-    /// A square table of times, row by row.
+    /// The valid input is a square matrix of latencies between regions, written row by row.
     Square {
         /// The maximum number of rows.
         max: u32,
@@ -73,9 +74,9 @@ pub enum Allowed {
     OneEach {
         /// The number of nodes, and so the required length of the list.
         count: u32,
-        /// The smallest allowed entry.
+        /// The smallest value that an entry of the list may have.
         first: String,
-        /// The largest allowed entry.
+        /// The largest value that an entry of the list may have.
         last: String,
     },
     /// A list with two coordinates for each node.
@@ -100,13 +101,14 @@ pub enum Allowed {
         /// Examples of valid entries with the same verb as the rejected one.
         form: &'static str,
     },
-    /// A Python dictionary that maps node ids to literals, giving the initial contents of their
-    /// disks.
+    /// The valid input is a Python dictionary that maps node ids to literals. Each literal is what
+    /// that node's persistent storage (its disk) holds at the start.
     Disks {
         /// The largest valid node id.
         max: u32,
     },
-    /// Pairs such as `TIMEOUT:200` that name constants of the program.
+    /// The valid input is a list of pairs such as `TIMEOUT:200`, each of which overrides a constant
+    /// that the Python program defines.
     Constants {
         /// The names of the constants that the program defines.
         names: Vec<String>,
@@ -114,8 +116,8 @@ pub enum Allowed {
     /// No value is valid: the key overrides constants, as in `TIMEOUT:200`, but the program has
     /// none.
     NoConstants,
-    /// The scenario may only have clients if a function `operation` is defined next to its
-    /// properties.
+    /// The scenario may have clients only if the Python code that defines its properties also
+    /// defines a function `operation`.
     OperationFunction,
     /// A well-formed `key=value` pair.
     Pair,
@@ -127,7 +129,7 @@ pub enum Allowed {
     Either {
         /// The key that is rejected.
         one: &'static str,
-        /// The key that is kept.
+        /// The conflicting key that stays in effect, while `one` is rejected.
         other: &'static str,
     },
     /// The key is only valid together with one of the settings in `needs`.
@@ -135,7 +137,7 @@ pub enum Allowed {
         /// The settings that would make the key valid, such as `problem=generals`.
         needs: Vec<String>,
     },
-    /// Only the complete graph, because the algorithm needs all links.
+    /// The algorithm needs a link between every two nodes, so only the complete graph is valid.
     AllLinks,
     /// The key belongs to version 1 of the format, and has a new name.
     Renamed {
@@ -154,7 +156,7 @@ pub enum Allowed {
         /// The maximum length in bytes.
         max: usize,
     },
-    /// A complete link. The compressed part (`z=…`) of this one is cut off or corrupt.
+    /// The link must be complete, but its compressed part (`z=…`) is cut off or corrupt.
     WholeLink,
     /// In a compressed link, the version and the checksum must be outside the compressed part
     /// (`z=…`), and all other keys inside it.
@@ -187,19 +189,23 @@ pub enum Allowed {
         /// The closest `key=value` changes with which the run would be small enough.
         nearest: Vec<String>,
     },
-    /// A complete fault model. Some of the keys that the checker needs are missing.
+    /// The checker needs a complete fault model, which says which faults it may choose, and the
+    /// scenario lacks some of the model's keys.
     Model,
-    /// Synchronous timing, because the ends of rounds detect failures.
+    /// The fault model must have `timing=sync`, because the algorithm relies on the ends of rounds
+    /// to detect missing messages.
     Synchronous,
     /// The scenario must not set this fault itself, because the checker chooses the faults.
     Unchosen,
-    /// A schedule that contains only faults that the fault model allows.
+    /// The schedule may contain only faults that the scenario's fault model (`faults`, `t_max`,
+    /// `timing` and so on) allows.
     WithinModel,
     /// A message selector without a relay path, because this algorithm's messages have no paths.
     NoPath,
     /// No value is valid, so the key must be removed.
     Nothing,
-    /// Functions that are properties, or that are called.
+    /// Each Python function in the code of the properties must either be a property itself or be
+    /// called from somewhere.
     Properties,
     /// A syntactically valid TOML file.
     Toml {

@@ -12,8 +12,8 @@ macro_rules! choice {
             /// The names of all variants, in the order in which they are offered to the user.
             pub const NAMES: &'static [&'static str] = &[$($text),+];
 
-            /// Looks up a variant by name. Panics on an unknown name, so pass only a name that the
-            /// parameter table has validated.
+            /// Looks up a variant by its name in a scenario. Panics on an unknown name, so pass
+            /// only a value that the scenario parser has already accepted.
             pub fn named(name: &str) -> Self {
                 match name {
                     $($text => Self::$variant,)+

@@ -1,12 +1,12 @@
-//! Errors and notices about a scenario's text, as codes with parameters. Their translations are in
-//! `crate/cli/translations`.
+//! Errors and warnings (notices) about a scenario's text, as codes with parameters. The UI texts
+//! that explain them to users are in `crate/cli/translations`.
 
 use crate::allowed::Allowed;
 use crate::{labels, unescape};
 use serde::Serialize;
 
-/// One error in a scenario. `Display` is for developers; users see a translation that is built from
-/// the fields.
+/// One error in a scenario. The `Display` output is for developers; the CLI and the page build the
+/// message for users from these fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[error("{code}: {key} is {got:?}, allowed is {allowed:?}")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -118,7 +118,7 @@ pub enum Notice {
     },
     /// A key is unknown, and a known key was probably meant.
     Misspelt {
-        /// The unknown key.
+        /// The key as the user wrote it, which no parameter has.
         key: String,
         /// The known key that was probably meant.
         nearest: &'static str,
@@ -154,8 +154,8 @@ pub enum Notice {
         /// The key that takes precedence.
         by: &'static str,
     },
-    /// The settings make it impossible for the faulty nodes' attack to work. This notice names no
-    /// key, because it results from several settings, none of which is wrong by itself.
+    /// A warning that the faulty nodes' attack cannot succeed with these settings. It names no key,
+    /// because it results from several settings, none of which is wrong by itself.
     AttackObstacle {
         /// The reason, which selects the explanation: `no_power`, `no_honest_power`, `merchant`,
         /// `one_miner` or `late_fork`.

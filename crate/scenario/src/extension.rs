@@ -1,13 +1,15 @@
-//! Data that an algorithm adds to a report, a preview, an error or the header of a trace. The
-//! shared types serialize it without knowing its type, so they need not depend on any algorithm.
+//! Lets an algorithm add its own fields to shared JSON outputs, such as a report, an error or the
+//! header of a trace. The shared types serialize these fields without knowing their Rust type, so
+//! they need not depend on any algorithm.
 
 use serde::{Serialize, Serializer};
 use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
 
-/// A type-erased serializable value, empty by default. Reports, previews and headers flatten their
-/// extension, so in JSON its fields appear next to their own.
+/// Extra data of any serializable type, which an algorithm adds to a shared struct such as a
+/// report. Empty by default. Where the struct flattens it, its JSON fields appear next to the
+/// struct's own.
 #[derive(Clone, Default)]
 pub struct Extension(Option<Arc<dyn AnyExtension>>);
 

@@ -6,7 +6,8 @@
 //! parameter table, and a [`ParamReader`] then checks the values against each other. The caller
 //! supplies the algorithms and their parameters, so this crate depends on none of them.
 //!
-//! This example parses a text with one invalid value, and writes the rest in canonical form:
+//! This example parses a text with one invalid value. It then prints the remaining settings in
+//! canonical form, which has a fixed order of keys and omits defaults:
 //!
 //! ```
 //! use bivouac_scenario::params::{ParamTable, groups};

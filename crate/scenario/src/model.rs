@@ -12,7 +12,8 @@ use std::collections::BTreeSet;
 /// The value of `channels` for links that are reliable and keep their messages in order.
 pub const FIFO: &str = "fifo";
 
-/// The parameters that describe the fault model. Every algorithm has them.
+/// The parameters of the fault model, which says which faults the checker may choose. Every
+/// algorithm has these parameters.
 pub(crate) const PARAMS: &[Param] = &[
     param("faults", Role::Model, choice(FaultKind::NAMES), Nothing),
     param("t_max", Role::Model, NODES_OR_NONE, Nothing).unit("faulty"),
@@ -58,7 +59,8 @@ crate::choice! {
         Log = "log",
         /// Replicated store: nodes answer client commands as a single key-value store would.
         Store = "store",
-        /// Only the program's own properties count.
+        /// No standard problem applies, and the run is judged only by the properties written in
+        /// Python.
         Custom = "custom",
     }
 }
@@ -72,9 +74,9 @@ pub struct Model {
     pub t: u32,
     /// The nodes that are never faulty.
     pub trusted: Vec<NodeId>,
-    /// Whether messages may take any time until the network stabilises.
+    /// If true, the checker may delay messages arbitrarily until the network stabilises.
     pub asynchronous: bool,
-    /// Whether messages may be lost and duplicated until the network stabilises.
+    /// If true, the checker may drop and duplicate messages until the network stabilises.
     pub lossy: bool,
 }
 

@@ -8,7 +8,8 @@ use bivouac_sim::network::{Churn, Latency, Messengers, NetworkConfig, Normal, Re
 use bivouac_sim::rng::{Purpose, below, draw};
 use bivouac_sim::{MILLION, Tick};
 
-/// The value of `network` that selects the network of the conflicts notebook (`docs/origins.md`).
+/// The value of the key `network` that selects the three regions and measured latencies of the
+/// simulator p2psimpy (see `docs/origins.md`).
 pub const P2PSIMPY: &str = "p2psimpy";
 
 /// How many neighbours a node of a regular graph has by default, if there are enough nodes.
@@ -41,11 +42,12 @@ const P2PSIMPY_LATENCIES: [Latency; 9] = {
     ]
 };
 
-/// In the p2psimpy network, churn starts after this warm-up time. Each cycle of going offline and
-/// coming back then takes about `P2PSIMPY_CYCLE` ticks, which is one second.
+/// With `network=p2psimpy`, nodes start going offline (churn) only after this warm-up time. Each
+/// cycle of going offline and coming back then takes about `P2PSIMPY_CYCLE` ticks, or one second.
 const P2PSIMPY_WARM_UP: Normal = Normal { mean: 1_500_000, sd: 200_000 };
 const P2PSIMPY_CYCLE: Tick = 1_000_000;
-/// In other networks, one churn cycle (online, then offline) takes this many message delays.
+/// Unless `network=p2psimpy`, one cycle in which a node is online and then offline lasts about this
+/// many times the message delay.
 const CYCLE_DELAYS: Tick = 10;
 
 choice! {

@@ -18,7 +18,8 @@ const KEY: &str = "z";
 const BASE64URL: GeneralPurpose =
     GeneralPurpose::new(&alphabet::URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
-/// Whether `key` stays outside the compressed part, as the version and the checksum do.
+/// Whether `key` must stay outside the compressed part (`z=…`) of a link, as the version and the
+/// checksum do.
 fn is_beside(table: &ParamTable, key: &str) -> bool {
     table.role(key) == Some(Role::Text)
 }
@@ -61,8 +62,8 @@ fn damaged(got: &str, allowed: Allowed) -> InputError {
     InputError::new(Reason::Damaged, KEY, got, allowed)
 }
 
-/// Whether decompression failed and no setting is left outside the compressed part. Further errors,
-/// such as a missing algorithm, would then only mislead.
+/// Whether the compressed part of a link could not be decompressed, and the link has no other
+/// settings. Further errors, such as a missing algorithm, would then only mislead the user.
 pub(super) fn hides_all(table: &ParamTable, pairs: &[Pair], errors: &[InputError]) -> bool {
     let broken = errors.iter().any(|error| error.reason == Reason::Damaged);
     broken && pairs.iter().all(|(key, _)| is_beside(table, key))

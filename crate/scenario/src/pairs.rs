@@ -8,8 +8,9 @@
 //! 3. the program's first line (`# bivouac: …`), unless the scenario has `properties`;
 //! 4. the algorithm's default.
 //!
-//! A check uses the whole first line, and so does the CLI when it reads a program from a file. Any
-//! other run takes only `problem`, `channels=fifo` and the keys about clients from that line.
+//! A program's first line may hold settings, as in `# bivouac: n=3 f=1`. The checker uses all of
+//! them, and so does the CLI when it reads a program from a file. Any other run takes only
+//! `problem`, `channels=fifo` and the keys about clients from that line.
 
 use crate::text::escape;
 use std::fmt;
@@ -18,8 +19,8 @@ use std::fmt;
 /// the teacher of an assignment.
 pub const PROPERTIES_KEY: &str = "properties";
 
-/// A list of `key=value`, still escaped. A malformed or repeated pair stays in the list, so that
-/// [`Settings::parse`](crate::Settings::parse) can report it.
+/// A list of `key=value` pairs, still percent-encoded and not validated. A malformed or repeated
+/// pair stays in the list, so that [`Settings::parse`](crate::Settings::parse) can report it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pairs(Vec<String>);
 
@@ -46,8 +47,9 @@ impl Pairs {
         Self(pieces(text).map(String::from).collect())
     }
 
-    /// Parses a fault model written with spaces, such as `n=3 f=1`. In this notation, `t` means
-    /// `t_max`.
+    /// Parses settings that are separated by spaces, such as `n=3 f=1`, as in a program's first
+    /// line. In this notation `t` stands for `t_max`, the most faulty nodes that the checker may
+    /// choose.
     pub fn of_model(model: &str) -> Self {
         let pair = |word: &str| {
             let Some((key, value)) = word.split_once('=') else { return escape(word) };
@@ -58,7 +60,7 @@ impl Pairs {
         Self(model.split_whitespace().map(pair).collect())
     }
 
-    /// The model in a program's first line, such as `# bivouac: n=3 f=1`.
+    /// Parses the settings in a Python program's first line, such as `# bivouac: n=3 f=1`.
     pub fn of_first_line(program: &str) -> Self {
         Self::of_model(first_line(program))
     }
@@ -68,7 +70,7 @@ impl Pairs {
         self.0.iter().map(|pair| key_and_value(pair))
     }
 
-    /// The first escaped value of `key`.
+    /// The value of the first pair with `key`, still percent-encoded.
     pub fn get(&self, key: &str) -> Option<&str> {
         self.0.iter().find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
     }
@@ -88,7 +90,7 @@ impl Pairs {
         self
     }
 
-    /// Appends `changes`, which replace the pairs with their keys.
+    /// Appends the pairs of `changes`, and removes any existing pairs that have the same keys.
     #[must_use]
     pub fn with(self, changes: Self) -> Self {
         let mut all = self.without(|key, _| changes.has(key));
@@ -104,7 +106,8 @@ impl Pairs {
         self
     }
 
-    /// Takes the first line of `program` as defaults, unless there is a [`PROPERTIES_KEY`].
+    /// Fills in missing keys from the `# bivouac:` line at the top of `program`. That line is
+    /// ignored if these pairs have the key `properties`, through which someone else sets the task.
     #[must_use]
     pub fn or_first_line(self, program: &str) -> Self {
         if self.has(PROPERTIES_KEY) { self } else { self.or(Self::of_first_line(program)) }

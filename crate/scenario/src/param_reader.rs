@@ -77,8 +77,9 @@ impl ParamReader<'_> {
         let Some(ParamValue::Weights(weights)) = self.settings.get(key) else { return equal };
         if weights.len() != count as usize || weights.iter().all(|&weight| weight == 0) {
             self.refuse(key, Allowed::Shares { count });
-            // If the algorithm has a default, override it with equal weights. Otherwise parsing the
-            // valid part again would give different weights.
+            // Removing the invalid weights made the key fall back to the algorithm's default, if
+            // there is one. Set equal weights explicitly, so that the scenario's text matches the
+            // weights returned here.
             if self.settings.get(key).is_some() {
                 self.settings.put(key, ParamValue::Weights(vec![MILLION; count as usize]));
             }

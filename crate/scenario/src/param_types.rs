@@ -1,4 +1,5 @@
-//! The types that parameters can have, and how values of each type are parsed and written.
+//! The types that the parameters of a scenario can have, and how values of each type are parsed and
+//! written.
 
 use crate::allowed::Allowed;
 use crate::error::GOT_MAX;
@@ -70,7 +71,8 @@ pub enum ParamType {
     Ids,
     /// Node ids, or `random`.
     IdsOrRandom,
-    /// A fault schedule. Its entries are read when the nodes and values are known.
+    /// The type of a fault schedule. Its entries are parsed in a later step, once the scenario's
+    /// nodes and values are known.
     Schedule,
     /// A list of graph edges, each a pair of node ids such as `0-1`.
     Edges,
@@ -82,7 +84,8 @@ pub enum ParamType {
     Values,
     /// Values for a Python program: letters, integers, a Python list literal, or `shuffled`.
     Literals,
-    /// Like `Literals`, but a single number `k` means the first `k` letters.
+    /// A list of values for a Python program, as for `Literals`. In addition, a single number `k`
+    /// stands for the first `k` letters.
     CountOrLiterals,
     /// A comma-separated list of integers from 0 to `max`.
     Numbers {
@@ -244,8 +247,9 @@ impl ParamType {
                 list(whole, weight).map(ParamValue::Weights)
             }
             Self::Values => list(whole, value).map(ParamValue::Values),
-            // Spaces are removed before the test, because the canonical text removes them too:
-            // `1 2` must not be accepted as a list now and read back as the count 12.
+            // Ignore spaces when testing for a number, because they are dropped when the scenario
+            // is written out. Otherwise `1 2` could be accepted as a list now, and be read back as
+            // the count 12.
             Self::CountOrLiterals if whole.replace(' ', "").parse::<i64>().is_ok() => {
                 number(whole.trim(), 2, VALUES_MAX.into()).map(ParamValue::Int)
             }
@@ -258,8 +262,8 @@ impl ParamType {
                 list(whole, small).map(ParamValue::Numbers)
             }
             Self::Text { max } => labels::checked(whole, max).map(ParamValue::Text),
-            // `read` handles programs when a Python parser is available. Without one they are
-            // rejected.
+            // A Python program is handled by `read` if a Python parser is available. Reaching this
+            // arm means that there is none, so the program is rejected.
             Self::Program { .. } => None,
             Self::Labels { max } => labels(pieces, max).map(ParamValue::Texts),
             Self::Checksum => hexadecimal(whole, 4..=4),

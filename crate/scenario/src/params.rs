@@ -20,20 +20,21 @@ pub struct Param {
     pub kind: ParamType,
     /// The value if the key is missing.
     pub default: Fallback,
-    /// Conditional defaults as `(other key, its value, default)`. The first entry whose other key
-    /// has that value replaces `default`.
+    /// Defaults that depend on another setting, as `(other key, its value, default)`. The first
+    /// entry that matches the scenario is used in place of the field `default`.
     pub defaults_with: &'static [(&'static str, &'static str, &'static str)],
-    /// The category of the parameter, which determines its place in the canonical text.
+    /// The category of the parameter, such as network or seed. When a scenario is written out, its
+    /// keys are ordered by category.
     pub role: Role,
     /// Whether the settings editor shows this parameter among the main settings.
     pub prominent: bool,
     /// What an integer parameter counts, such as `rounds`. Empty for other types.
     pub unit: &'static str,
-    /// Another key that overrides this one. If that key is set, this parameter has no effect and no
-    /// default.
+    /// Another key that takes precedence, as `edges` does over `graph`. If a scenario sets that
+    /// key, this parameter has no effect and no default.
     pub overridden_by: Option<&'static str>,
-    /// Words that users may try instead of the key, such as `nodes` for `n`. The notice about such
-    /// an unknown key suggests this parameter.
+    /// Wrong names that users may try for this parameter, such as `nodes` for `n`. The warning
+    /// about such an unknown key suggests the right one.
     #[serde(skip)]
     pub guesses: &'static [&'static str],
     /// The values that other keys must have for this parameter to have an effect.
@@ -51,7 +52,7 @@ pub type Needs = &'static [(&'static str, &'static [&'static str])];
 #[serde(tag = "type", content = "text", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Fallback {
-    /// A fixed default. The canonical text omits a key that has this value.
+    /// A fixed default. When a scenario is written out, a key that has this value is omitted.
     Value(&'static str),
     /// A default that is computed from other keys. The text documents the formula, such as
     /// `min(t, n - 2)`.
@@ -62,7 +63,8 @@ pub enum Fallback {
     Nothing,
 }
 
-/// The category of a parameter. The canonical text orders its keys by category, in this order.
+/// The category of a parameter. When a scenario is written out, its keys are grouped by category in
+/// the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ParamRole"))]
@@ -70,7 +72,8 @@ pub enum Role {
     /// Metadata of the text itself: version and checksum. These keys are never compressed, and do
     /// not affect the run.
     Text,
-    /// A whole number on which the cost of a run depends.
+    /// An integer on which the number of messages in a run depends, such as `n`. If a run is too
+    /// large, smaller values are suggested for these parameters.
     Size,
     /// Which nodes are faulty, and what they do.
     Faulty,
@@ -82,8 +85,8 @@ pub enum Role {
     Network,
     /// The fault model for the checker, and the problem that a program must solve.
     Model,
-    /// Faults other than those of the faulty nodes, such as message loss. The checker chooses these
-    /// itself.
+    /// Faults of the network rather than of faulty nodes, such as message loss. A scenario for the
+    /// checker must not set them, because the checker chooses the faults.
     Fault,
     /// The random seed.
     Seed,
@@ -185,7 +188,8 @@ impl Param {
         Self { overridden_by: Some(key), ..self }
     }
 
-    /// Sets the wrong keys, such as `nodes` for `n`, for which a notice suggests this parameter.
+    /// Sets wrong names that users may try, such as `nodes` for `n`. The warning about such an
+    /// unknown key then suggests this parameter.
     #[must_use]
     pub const fn guesses(self, guesses: &'static [&'static str]) -> Self {
         Self { guesses, ..self }
@@ -210,7 +214,7 @@ fn sort_key(key: &str) -> (usize, &str) {
 
 /// The parameters of all algorithms.
 pub struct ParamTable {
-    /// All parameters, in the order of the canonical text.
+    /// All parameters, in the order in which their keys appear when a scenario is written out.
     params: Vec<Param>,
     /// The same parameters ordered by [`sort_key`] for lookup, each with its parsed default.
     /// Defaults are parsed once, because a sweep looks them up millions of times.
@@ -248,7 +252,7 @@ impl ParamTable {
         Self { params, sorted, suggested, python }
     }
 
-    /// Every parameter, in the order of the canonical text.
+    /// Every parameter, in the order in which their keys appear when a scenario is written out.
     pub fn all(&self) -> &[Param] {
         &self.params
     }
@@ -258,14 +262,16 @@ impl ParamTable {
         self.entry(key, algorithm).map(|(param, _)| param)
     }
 
-    /// Finds an algorithm's parameter by its key, together with its parsed unconditional default.
+    /// Finds the parameter `key` of `algorithm`, together with its parsed default. Defaults that
+    /// depend on other settings are not considered.
     pub(crate) fn entry(&self, key: &str, algorithm: &str) -> Option<&(Param, Option<ParamValue>)> {
         let start = self.sorted.partition_point(|(param, _)| sort_key(param.key) < sort_key(key));
         let mut same = self.sorted[start..].iter().take_while(|(param, _)| param.key == key);
         same.find(|(param, _)| param.belongs_to(algorithm))
     }
 
-    /// The role of `key` in the first algorithm that has it, or `None` if the key is unknown.
+    /// The category of the parameter `key`, or `None` if no algorithm has it. If several algorithms
+    /// declare the key, the first declaration is used.
     pub fn role(&self, key: &str) -> Option<Role> {
         self.params.iter().find(|param| param.key == key).map(|param| param.role)
     }

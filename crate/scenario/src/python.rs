@@ -36,7 +36,7 @@ pub trait PythonParser: Sync {
 /// The arguments of a schedule entry, such as `kind='vote'`.
 #[derive(Debug, Default)]
 pub struct Arguments {
-    /// The arguments in canonical form, without the parentheses.
+    /// The arguments as normalised Python text, without the surrounding parentheses.
     pub text: String,
     /// The number of positional arguments.
     pub positional: usize,

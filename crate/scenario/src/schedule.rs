@@ -44,16 +44,17 @@ const FORMS: [(&str, &str); 14] = [
 pub struct Limits<'a> {
     /// How values are written: as orders (`r`, `a`) or as letters.
     pub alphabet: Alphabet,
-    /// Whether a message may carry no proposal.
+    /// True if a message may carry the value `u` ("no proposal"), as in Ben-Or's algorithm.
     pub proposals: bool,
-    /// Checks a message key and receiver against the protocol. If the protocol has no such message,
-    /// it returns what would be valid.
+    /// Checks whether the protocol has a message with the given key and receiver. Returns `None` if
+    /// it does, and otherwise a description of what would be valid.
     pub message_error: &'a dyn Fn(&MessageKey, NodeId) -> Option<Allowed>,
     /// How many nodes there are, without clients.
     pub n: u32,
     /// How many nodes there are, with clients.
     pub nodes: u32,
-    /// How many nodes can crash or be cut off: `n`, or `nodes` if clients can, too.
+    /// Nodes with an id below this number may be crashed or cut off by the schedule. It is `n`, or
+    /// `nodes` if clients may fail too.
     pub fallible: u32,
     /// The number of different values in the scenario.
     pub values: u8,
@@ -145,7 +146,7 @@ impl Words<'_> {
         std::iter::successors(first, |_| self.take(id)).collect()
     }
 
-    /// As [`Self::ids`], ascending and each once.
+    /// Like [`Self::ids`], but returns the ids in ascending order and without duplicates.
     fn set(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
         let mut ids = self.ids(first);
         ids.sort_unstable();
@@ -253,13 +254,14 @@ fn on_link(
     Some(ScheduleEntry::On(selector, fault))
 }
 
-/// Builds the key of an injected message from its selector. Round and phase default to 1.
+/// Builds the `MessageKey` of a message that the schedule injects, from the sender and the round or
+/// relay path that the entry gives. Round and phase default to 1.
 fn key_of(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> Option<MessageKey> {
     let which = if which == Which::ALL { Which::Round(1, None) } else { which };
     match (which, alphabet) {
         (Which::Path(path), _) => Some(MessageKey::Path(path)),
-        // In OM(m), only rounds 1 and 2 have a single path per sender, so only they identify a
-        // message.
+        // A message of OM(m) is identified by its relay path. The sender and the round determine
+        // that path only in rounds 1 and 2, so later rounds need an explicit path.
         (Which::Round(1, None), Alphabet::Orders) => path(&[from]).map(MessageKey::Path),
         (Which::Round(2, None), Alphabet::Orders) => path(&[0, from]).map(MessageKey::Path),
         (Which::Round(round, phase), Alphabet::Letters) => {

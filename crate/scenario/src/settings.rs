@@ -1,5 +1,5 @@
-//! The first stage of validation: parses each value of a scenario's text on its own, and writes the
-//! canonical text.
+//! The first stage of validating a scenario: parses each value on its own, without comparing it
+//! with other keys. This module also writes settings back as text, in a fixed (canonical) form.
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, Notice, Reason};
@@ -18,7 +18,8 @@ pub struct Settings {
     algorithm: &'static str,
     given: BTreeMap<&'static str, ParamValue>,
     unknown: Vec<(String, String)>,
-    /// The keys that the canonical text includes even if they have their default value.
+    /// The keys that are written to the scenario's text even if they have their default value,
+    /// which would normally be omitted.
     pinned: Vec<&'static str>,
 }
 
@@ -138,7 +139,8 @@ impl Settings {
         Ok(None)
     }
 
-    /// Keeps an unknown key. A key of another algorithm or of version 1 is an error.
+    /// Handles a key that the scenario's algorithm does not have. It is an error if the key belongs
+    /// to another algorithm or to version 1 of the format; any other key is kept without effect.
     fn take_unknown(&mut self, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
         let renamed = version_1::successor(key);
         let refusal = match self.table.algorithms_for(key) {
@@ -191,8 +193,7 @@ impl Settings {
         self.given.insert(key, setting);
     }
 
-    /// Makes the canonical text include `key` if it was given, even if its value equals the
-    /// default.
+    /// Makes [`Self::canonical`] write `key` if it was given, even if its value equals the default.
     pub fn pin(&mut self, key: &'static str) {
         if !self.pinned.contains(&key) {
             self.pinned.push(key);
@@ -209,7 +210,7 @@ impl Settings {
         self.given.contains_key(key)
     }
 
-    /// The known keys that were given, in the table's order.
+    /// The known keys that the scenario sets explicitly, in the order of the parameter table.
     pub fn keys(&self) -> Vec<&'static str> {
         self.params().map(|param| param.key).filter(|key| self.has(key)).collect()
     }
@@ -291,8 +292,9 @@ impl Settings {
         }
     }
 
-    /// The canonical text: `v=2`, then the table's order, defaults and checksum omitted, unknown
-    /// keys last.
+    /// Writes the settings as a scenario's text in its one standard (canonical) form: `v=2`, the
+    /// known keys in the order of the parameter table, then unknown keys. Defaults and the checksum
+    /// are omitted.
     pub fn canonical(&self) -> String {
         let known = self.params().filter(|param| param.role != Role::Text).filter_map(|param| {
             let value = self.given.get(param.key)?;
@@ -337,8 +339,8 @@ fn algorithm(
     }
 }
 
-/// Whether `raw` is a positive integer. An unsupported version of this form is reported as coming
-/// from a newer Bivouac, not as a typo.
+/// Whether `raw` is a positive integer. If an unsupported `v` is such a number, the error says that
+/// the scenario comes from a newer Bivouac, instead of treating the value as a typo.
 fn is_number(raw: &str) -> bool {
     !raw.starts_with('0') && !raw.is_empty() && raw.bytes().all(|byte| byte.is_ascii_digit())
 }

@@ -120,7 +120,8 @@ pub(crate) fn with_safe_end(mut value: String) -> String {
     value
 }
 
-/// The value of an unknown key, escaped as in a canonical text. `None` if it is badly escaped.
+/// Decodes and re-encodes the value of an unknown key, so that equal values always have the same
+/// percent-encoding. Returns `None` if `raw` is badly encoded.
 pub(crate) fn escaped_again(raw: &str) -> Option<String> {
     let items = raw.split(',').map(|item| Some(escape_item(&unescape(item)?)));
     Some(with_safe_end(items.collect::<Option<Vec<_>>>()?.join(",")))

@@ -18,7 +18,8 @@ pub const RETREAT: Value = Value(0);
 /// The generals' order to attack.
 pub const ATTACK: Value = Value(1);
 
-/// The naming scheme for values in a scenario's text.
+/// How a scenario's text names the values that nodes send and decide: as the generals' orders, or
+/// as letters.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Alphabet {
     /// `r` and `a`: retreat and attack.

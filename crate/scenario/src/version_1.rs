@@ -85,7 +85,8 @@ pub(crate) fn convert(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
     if ["gossip", "lottery"].contains(&&*algorithm) {
         old.payments(algorithm == "lottery");
     }
-    // With random tie-breaking, version 1 did not end a vote whose state had stopped changing.
+    // With `tie=random`, version 1 kept a vote running after its state had stopped changing, so the
+    // converted run may differ. List the setting in the warning about differences.
     if old.get("tie") == Some("random") && algorithm != "om" {
         old.differences.push("tie=random".into());
     }
@@ -172,9 +173,9 @@ impl<'a> Old<'a> {
         value
     }
 
-    /// Removes `key`, and records a difference unless its value (or else `default`) is in `same`.
-    /// If the link did not set the key, the difference comes from a default, so the algorithm is
-    /// named instead.
+    /// Removes a key that version 2 lacks. Unless its value (or else `default`) is one of `same`,
+    /// the run may change, so the setting is listed in the warning to the user. If the link did not
+    /// set the key, the warning names the algorithm instead.
     fn drop_unless(&mut self, key: &str, default: &str, same: &[&str]) {
         let is_given = self.get(key).is_some();
         let value = self.take(key, default);
@@ -195,15 +196,15 @@ impl<'a> Old<'a> {
         }
     }
 
-    /// Replaces the value of `key` with the `nearest` one in version 2, and records that as a
-    /// difference.
+    /// Sets `key` to `nearest`, the closest value that version 2 supports, and lists the old value
+    /// in the warning that the converted run may differ.
     fn replace(&mut self, key: &'a str, nearest: &str) {
         self.drop_unless(key, "", &[""]);
         self.set(key, nearest);
     }
 
-    /// Converts the algorithm and merges keys that became one in version 2. Returns the algorithm's
-    /// old name.
+    /// Converts the settings that select the algorithm, and resolves pairs of old keys that became
+    /// one key in version 2. Returns the algorithm's name in version 1.
     fn algorithm(&mut self) -> String {
         let name = self.get("alg").unwrap_or_default().to_owned();
         if let Ok(receipts @ 1..) = self.take("receipts", "0").parse::<u64>() {
@@ -364,8 +365,8 @@ impl<'a> Old<'a> {
     }
 
     fn lottery(&mut self, service: &str, has_client: bool) {
-        // Every lottery differs: in version 1, miners stopped at `blocks` and caught up in another
-        // way.
+        // No converted lottery gives the same run as before: in version 1, miners stopped at the
+        // height `blocks`, and fetched missing blocks in another way. So always warn.
         self.differ("alg=lottery".into());
         self.keep("mine_mean", "1500000");
         if self.get("mine") == Some("normal") {
@@ -485,8 +486,8 @@ impl<'a> Old<'a> {
     }
 }
 
-/// Converts one entry of the version 1 key `do`. `faulty` lists the currently Byzantine nodes, and
-/// is updated if the entry turns one.
+/// Converts one entry of `do`, the fault schedule of version 1. `faulty` lists the nodes that are
+/// Byzantine so far, and is updated if the entry switches a node between honest and Byzantine.
 fn entry(old: &str, algorithm: &str, faulty: &mut Vec<NodeId>) -> String {
     let (head, payload) = old.split_at(old.find('(').unwrap_or(old.len()));
     let words: Vec<&str> = head.split('-').collect();
