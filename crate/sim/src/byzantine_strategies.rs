@@ -19,24 +19,26 @@ pub enum Strategy {
     Honest,
     /// Always sends the given value.
     Constant(Value),
-    /// Sends the value that follows the true one in the list of values; with two values, the
-    /// opposite.
+    /// Sends the value that follows the true one in the scenario's list of values. In a run with
+    /// two values, that is the opposite of the true value.
     Flip,
     /// Sends the true value to receivers with an even id, and the next value in the list to the
     /// others.
     Alternate,
     /// Sends the first value to receivers with an even id, and the second value to the others.
     Split(Value, Value),
-    /// Draws a random value for each message key, and sends that value to all receivers.
+    /// Draws one random value for each broadcast (identified by its `MessageKey`), and sends that
+    /// same value to all receivers.
     Random,
-    /// Draws a separate random value for each message key and receiver.
+    /// Draws a separate random value for each message, so that the receivers of one broadcast may
+    /// get different values.
     Equivocate,
     /// Each Byzantine node draws one random value and sends it for the whole run.
     Same,
     /// Always sends the sender's own input value. Requires [`Adversary::with_inputs`].
     Stubborn,
-    /// Acts like `Same` in phase 1 and like `Random` in later phases, as in the conflicts notebook
-    /// (see `docs/origins.md`).
+    /// Lies like the `Same` strategy in phase 1 of a round, and like `Random` in later phases. This
+    /// reproduces a course notebook from which Bivouac originates (see `docs/origins.md`).
     Course,
     /// Sends the true value until the node crashes, at a random point in the middle of a broadcast.
     Crash,
@@ -59,7 +61,8 @@ pub struct Adversary {
     strategy: Strategy,
     values: u8,
     seed: u64,
-    /// The starting value of each node. Only [`Strategy::Stubborn`] reads it.
+    /// The input value of each node, indexed by node id. Only [`Strategy::Stubborn`] needs the
+    /// inputs, because it makes each liar repeat its own.
     inputs: Vec<Value>,
 }
 
@@ -93,8 +96,8 @@ impl Adversary {
         }
     }
 
-    /// Whether the lie depends only on the receiver and the true value, and not on the message's
-    /// key.
+    /// Whether the strategy chooses its lie from the receiver and the true value alone. If true,
+    /// the lie is the same in every round and for every relay path.
     pub fn ignores_path(&self) -> bool {
         use Strategy::{Alternate, Constant, Flip, Honest, Silent, Split};
         matches!(self.strategy, Honest | Constant(_) | Flip | Alternate | Split(..) | Silent)
@@ -164,7 +167,8 @@ impl Adversary {
         self.value_of_draw(self.lie_draw().by(counters))
     }
 
-    /// The RNG stream of lies, before the counters of a message are mixed in.
+    /// The partly computed hash from which random lies are drawn. The caller finishes the draw by
+    /// mixing in the numbers that identify a message.
     pub fn lie_draw(&self) -> DrawState {
         start_draw(self.seed, Purpose::LIE)
     }

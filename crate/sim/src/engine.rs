@@ -49,17 +49,21 @@ pub struct Setup {
     pub adversary: Adversary,
     /// The seed for the random numbers that nodes draw.
     pub seed: u64,
-    /// The maximum number of messages in the run. Once it is reached, nothing more is sent.
+    /// The maximum number of messages in the run. Once that many have been sent, the engine blocks
+    /// all further sends.
     pub limit: u32,
     /// An optional time limit. Events at this tick or later are not handled.
     pub until: Option<Tick>,
     /// The number of synchronous rounds whose end the engine announces to the nodes; 0 for none.
     pub rounds: Round,
-    /// The observer, if the protocol needs one to end the run.
+    /// An optional observer, which looks at the values of all correct nodes after each round and
+    /// ends the run when they agree. Protocols whose nodes never stop need one.
     pub observer: Option<Observer>,
-    /// Adds faults while the run is in progress. The checker's random search uses this.
+    /// An optional callback that adds faults to the schedule while the run is in progress. The
+    /// checker's random search chooses its faults this way.
     pub source: Option<Box<dyn FaultSource>>,
-    /// The supervisor, which is called after each step and may end the run.
+    /// An optional callback that runs after each handler and each scheduled action. It may add
+    /// client requests to the schedule or end the run.
     pub supervisor: Option<Box<dyn Supervisor>>,
 }
 
@@ -79,19 +83,21 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     hooks: Option<Box<Hooks>>,
     /// The tick of the current event.
     now: Tick,
-    /// Whether the remaining rounds are skipped when the run is cut off. If `false`, they all end
-    /// at that moment, so that nodes stop waiting for messages and can decide.
+    /// If true, no further round ends once the run is stopped early, for example at its time limit.
+    /// If false, all remaining rounds end at that moment, so that nodes stop waiting and can
+    /// decide.
     no_rounds_after_cut: bool,
     queue: Queue<Queued>,
     /// A buffer for the effects that a handler requests, reused between events to avoid
     /// allocations.
     effects: Vec<Effect>,
-    /// Whether nodes may still send messages. Becomes `false` at a limit or when the run is cut
-    /// off.
+    /// True while nodes may still send messages. Becomes false when the message limit is reached or
+    /// the run is stopped early.
     open: bool,
     /// Set to the message limit once that limit has prevented a message from being sent.
     reached_limit: Option<u32>,
-    /// Whether reaching `limit` ends the run at once. If `false`, messages in transit still arrive.
+    /// If true, the run ends as soon as the message limit blocks a message. If false, the messages
+    /// that are already in transit still arrive.
     ends_when_full: bool,
     /// The number of the last round that has ended. `last_round_end` is the tick at which it ended.
     ended: Round,
@@ -100,7 +106,8 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     /// the nodes that it lists have decided.
     decided: u32,
     awaited: Option<Vec<NodeId>>,
-    /// For each crashed node, the inputs and effects that are postponed until it restarts.
+    /// For each crashed node, the work that is postponed until it restarts: timers and ends of
+    /// rounds that it missed, and what was left of the handler in which it crashed.
     deferred: BTreeMap<NodeId, Vec<Deferred>>,
     /// The number of messages that each node has sent, indexed by node id.
     sent_by: Vec<u32>,
@@ -242,7 +249,8 @@ impl Engine {
         self.nodes.held()
     }
 
-    /// What the observer has seen, if there is one.
+    /// What the observer, which watches the nodes' values after each round, has found out about
+    /// convergence. `None` if the run has no observer.
     pub fn observation(&self) -> Option<&Observation> {
         self.observer.as_ref().map(|observer| &observer.observation)
     }
@@ -263,8 +271,9 @@ impl Engine {
         self.end_what_is_over();
     }
 
-    /// Runs after each event: cuts the run off if the message limit requires it or all awaited
-    /// nodes have decided, and announces the end of rounds while the queue is empty.
+    /// Runs after each event. Stops the run if it must end at the message limit, or if all nodes
+    /// whose decision it waits for have decided. Then, while no event is queued, ends the next
+    /// round.
     #[inline]
     fn end_what_is_over(&mut self) {
         self.end_if_full();
@@ -294,8 +303,9 @@ impl Engine {
         true
     }
 
-    /// Lets the observer look at the values of all nodes. If no message may be sent any more, the
-    /// run ends instead: the observer would take the unchanged values for a fixed point.
+    /// Shows the current values of all nodes to the observer, which checks for convergence. If
+    /// sending is already blocked, this ends the run instead, because the observer would wrongly
+    /// conclude that the values have stopped changing by themselves.
     fn observe(&mut self) {
         if !self.open {
             return self.cut();
@@ -315,15 +325,18 @@ impl Engine {
         }
     }
 
-    /// Resets the cycle detection of the observer. After a fault, a repeated state is no cycle.
+    /// Makes the observer forget the nodes' values of earlier rounds. It compares with those to
+    /// detect a run that is stuck in a cycle, but after a fault a repeated state no longer proves a
+    /// cycle.
     fn forget_history(&mut self) {
         if let Some(observer) = &mut self.observer {
             observer.forget_history();
         }
     }
 
-    /// Notes that `node` chose its value at random, so a repeated state does not prove a cycle.
-    /// Byzantine nodes are ignored, because the observer does not look at their values.
+    /// Notes that `node` chose its value at random, so the observer must not conclude from a
+    /// repeated state that the run is stuck. Byzantine nodes are ignored, because their values are
+    /// not observed.
     fn note_chance(&mut self, node: NodeId) {
         if !self.is_byzantine(node) {
             self.forget_history();
@@ -342,7 +355,8 @@ impl Engine {
             self.limit_rounds(0);
         }
         let mut left = self.queue.drain();
-        // Messages are cut off in the order in which they were sent.
+        // Record the undelivered messages in the order in which they were sent, not in the order in
+        // which they would have arrived.
         left.sort_by_key(|(_, event)| event.delivery().map_or(0, |delivery| delivery.sequence));
         for (_, event) in left {
             let Queued::Message(delivery) = event else { continue };

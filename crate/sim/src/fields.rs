@@ -1,6 +1,6 @@
-//! Generic descriptions of messages and node states, as a kind and named JSON fields. Protocols
-//! keep their own Rust types and produce these descriptions only for a fully recorded run, so that
-//! the page can display any protocol. Sweeps skip them.
+//! Generic descriptions of messages and node states, as a kind and named JSON fields, so that the
+//! page can display any protocol. They are produced only for runs that are recorded in full, and
+//! not for sweeps.
 
 use serde::Serialize;
 use std::borrow::Cow;

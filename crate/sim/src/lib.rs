@@ -128,7 +128,8 @@ pub const TAMPERED: Value = Value(253);
 /// protocol assigns these ids, and the engine only records them.
 pub type SubjectId = u32;
 
-/// Values below this number are counted in fixed arrays, for speed. Most runs have no others.
+/// The trace counts the values with an index below this limit in fixed-size arrays, for speed, and
+/// higher ones in a map. Most runs have no higher values.
 pub const VALUES_MAX: u8 = 8;
 
 /// Converts ticks (microseconds) to milliseconds.

@@ -79,8 +79,8 @@ impl MessageKey {
         }
     }
 
-    /// Encodes the key as two counters for [`crate::rng::draw`], so that a random draw about a
-    /// message depends only on its key.
+    /// Encodes this message key as two numbers to pass to [`crate::rng::draw`]. A random choice
+    /// about a message then depends on its key, and not on the order in which messages are sent.
     pub fn counters(&self) -> [u64; 2] {
         match self {
             Self::Path(path) => path.counters(),

@@ -32,7 +32,8 @@ pub struct Route {
     pub lost: bool,
 }
 
-/// The RNG counters that identify the message with `key` to the receiver `to`.
+/// The numbers that identify the message with `key` to the receiver `to`, for deriving random
+/// choices about that message, such as its jitter or loss.
 #[inline]
 pub(crate) fn counters(key: &MessageKey, to: NodeId) -> [u64; 3] {
     let [one, two] = key.counters();
@@ -43,7 +44,8 @@ pub(crate) fn counters(key: &MessageKey, to: NodeId) -> [u64; 3] {
 #[derive(Debug)]
 pub struct Network {
     seed: u64,
-    /// The RNG stream of the jitter, before the counters of a message are mixed in.
+    /// The partly computed hash from which random variations in travel time (jitter) are drawn.
+    /// Each draw finishes it with the numbers that identify a message.
     travel: DrawState,
     jitter_pm: u64,
     /// The delay between two nodes in ticks, before jitter, indexed by the difference of their ids.
@@ -51,7 +53,8 @@ pub struct Network {
     regions: Option<Regions>,
     messengers: MessengerPool,
     inboxes: Option<Inboxes>,
-    /// Only with FIFO links: the tick at which the latest message arrives, by sender and receiver.
+    /// For each sender and receiver, the tick at which their latest message arrives, so that later
+    /// messages cannot overtake it. `None` unless links are FIFO.
     last_arrivals: Option<BTreeMap<(NodeId, NodeId), Tick>>,
 }
 
@@ -100,8 +103,8 @@ impl Network {
         self.inboxes.as_mut().map_or(now, |it| it.enqueue(now, to, meta, counters(key, to)))
     }
 
-    /// Whether a validating receiver rejects the message with `meta` and the value `says`, because
-    /// it is invalid or tampered with.
+    /// Whether the receiver rejects a message as invalid or tampered with. `says` is the value that
+    /// the message carries. Always false in a network without message validation.
     pub fn rejects(&self, meta: &MessageMeta, says: Value) -> bool {
         self.inboxes.as_ref().is_some_and(|inboxes| inboxes.rejects(meta, says))
     }
@@ -144,7 +147,8 @@ fn chords(n: u32, across: Tick) -> Vec<Tick> {
 /// The messengers that carry messages, which limit how many messages a node can send at once.
 #[derive(Debug)]
 pub(crate) enum MessengerPool {
-    /// Each node has one messenger. The vector holds the tick at which each messenger is back.
+    /// Each node has one messenger, who carries one message at a time. The vector holds, for each
+    /// node, the tick at which its messenger is back.
     Own(Vec<Tick>),
     /// Every message has its own messenger, so it departs at once.
     Each,

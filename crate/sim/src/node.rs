@@ -37,7 +37,8 @@ pub trait Message: Clone {
         MessageMeta::default()
     }
 
-    /// For a message that bundles several subjects, such as payments: the id and value of each.
+    /// For a message that bundles several items, such as payments, returns the id and value of
+    /// each.
     fn contents(&self) -> Vec<(SubjectId, Value)> {
         Vec::new()
     }
@@ -84,8 +85,8 @@ pub struct MessageMeta {
     /// Whether the adversary is unable to change the message's value. It can still withhold the
     /// message.
     pub fixed_value: bool,
-    /// Whether the value also appears in the message's [fields](Message::fields), which must then
-    /// be recorded again after a lie.
+    /// True if the message's value also appears among its displayed [fields](Message::fields). The
+    /// engine must then record the fields again after a lie has changed the value.
     pub value_in_fields: bool,
 }
 
@@ -106,8 +107,8 @@ pub trait Node {
     /// The type of the messages that these nodes exchange.
     type Message: Message;
 
-    /// The kind under which the trace lists `message`. This belongs to the node rather than the
-    /// message, because protocols that share a message type name its kinds differently.
+    /// The kind, such as `vote`, under which the trace lists `message`. This is a method of the
+    /// node because protocols that share a message type use different names for its kinds.
     fn kind_of(message: &Self::Message) -> MessageKind;
 
     /// Called once when the run begins.
@@ -170,7 +171,7 @@ pub trait Node {
     /// Called when the node restarts after a crash.
     fn recover(&mut self, _cx: &mut Context<Self::Message>) {}
 
-    /// Called when the node comes back online after churn took it offline.
+    /// Called when the node comes back online after a random period of being offline (churn).
     fn reconnect(&mut self, _cx: &mut Context<Self::Message>) {}
 
     /// Called when no message of `round` or an earlier round can arrive any more. The node can now
@@ -189,7 +190,8 @@ pub trait Node {
         None
     }
 
-    /// The node's current value, which the observer reads to detect convergence.
+    /// The value that the node currently holds, if any. The engine reads it after each round to
+    /// detect whether all correct nodes agree.
     fn held(&self) -> Option<Value> {
         None
     }
@@ -219,7 +221,7 @@ impl NodeEvent {
         Self { kind, subject_id: None, value: None, round: 0, peer: None }
     }
 
-    /// Sets the subject of the event.
+    /// Sets the id of the payment, block or other item that the event is about.
     #[must_use]
     pub fn about(self, subject_id: SubjectId) -> Self {
         Self { subject_id: Some(subject_id), ..self }
@@ -260,7 +262,8 @@ pub enum Effect {
     Hold(Value, Round),
     /// Record the result of a coin toss in this round.
     Toss(Value, Round),
-    /// Tell the observer that the node's value was chosen at random. The trace does not record it.
+    /// Tell the engine that the node chose its value at random, so a repeated state does not mean
+    /// that the run is stuck. The trace does not record this effect.
     Chance,
     /// Decide on a value in this round.
     Decide(Value, Round),
@@ -363,8 +366,8 @@ impl<M> Context<M> {
         self.effects.push(Effect::Hold(value, round));
     }
 
-    /// Tells the observer that the node's value is chosen at random, so the same state may have
-    /// another successor next time.
+    /// Tells the engine that this node chose its value at random, so a repeated state of the nodes
+    /// must not be taken as proof that the run is stuck in a cycle.
     pub fn note_chance(&mut self) {
         self.effects.push(Effect::Chance);
     }

@@ -21,7 +21,8 @@ pub struct Omissions {
     loss: u64,
     miss: u32,
     churn: Option<Churn>,
-    /// When each node next goes offline or comes back, with the RNG stream of its churn.
+    /// The tick at which each node next goes offline or comes back, mapped to the random sequence
+    /// from which that node's online and offline periods are drawn.
     changes: BTreeMap<(Tick, NodeId), Draws>,
     offline: BTreeSet<NodeId>,
     changed: u32,
@@ -59,8 +60,8 @@ impl Omissions {
         self.loss == MILLION
     }
 
-    /// Whether the message is one of the `miss` messages that never reach `to` in its phase. Their
-    /// senders are drawn for each receiver, round and phase (Floyd's sampling).
+    /// Whether `to` misses the message with `key`. In every phase, each receiver misses the
+    /// messages of `self.miss` senders, which are drawn at random with Floyd's sampling algorithm.
     pub fn misses(&self, key: &MessageKey, to: NodeId) -> bool {
         if self.miss == 0 {
             return false;

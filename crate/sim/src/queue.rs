@@ -20,10 +20,11 @@ pub(crate) struct Queue<E> {
     now: Tick,
     /// The events at the tick `now`, in insertion order.
     due: VecDeque<E>,
-    /// The events after `now`, in one list for each timing wheel and each value of that wheel's
-    /// digit.
+    /// The events after the tick `now`, in buckets. An event's bucket is given by the highest
+    /// six-bit digit in which its tick differs from `now` (its timing wheel), and by that digit's
+    /// value.
     later: Vec<Vec<(Tick, E)>>,
-    /// One bit mask for each wheel. A bit is set if its list has events.
+    /// For each timing wheel, a bit mask that says which of its 64 lists in `later` contain events.
     filled: [u64; DIGITS],
 }
 
@@ -58,7 +59,8 @@ impl<E> Queue<E> {
     }
 
     /// Advances `now` to the next tick that has events, and moves those events to `due`. Later
-    /// events from the same list move to finer wheels and keep their order.
+    /// events from the same list are redistributed to lists that cover shorter time spans, in their
+    /// order.
     fn turn(&mut self) -> Option<()> {
         let Some(index) = self.filled.iter().position(|&lists| lists != 0) else {
             self.now = 0;

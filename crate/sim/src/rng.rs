@@ -9,8 +9,8 @@ use rand::rngs::ChaCha8Rng;
 use rand::{Rng, SeedableRng, TryRng};
 use std::convert::Infallible;
 
-/// The id of an RNG stream. Draws with different purposes are independent. A protocol declares its
-/// own purposes, with numbers that differ from each other and from those below.
+/// What a random number is used for, such as jitter or a coin toss. Draws with different purposes
+/// are independent. A protocol may declare more, with numbers that no other purpose uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Purpose(pub u64);
 
@@ -57,7 +57,8 @@ pub fn draw(seed: u64, purpose: Purpose, counters: &[u64]) -> u64 {
     start_draw(seed, purpose).by(counters).bits()
 }
 
-/// The RNG stream of `seed` and `purpose`, before any counter is mixed in.
+/// Begins a random draw by hashing `seed` and `purpose`. The caller then mixes in the counters that
+/// identify the occasion, such as a round and a node id.
 pub(crate) fn start_draw(seed: u64, purpose: Purpose) -> DrawState {
     DrawState::new(seed, purpose.0)
 }

@@ -14,7 +14,8 @@ pub enum ScheduleEntry {
     /// An action that is applied after all other events of its tick. At tick 0, entries are applied
     /// before the nodes start, until one of them needs a running node.
     At(Tick, Action),
-    /// A fault that is applied whenever a selected message is sent.
+    /// A fault that is applied to each message that the `Selector` matches, at the moment it is
+    /// sent.
     On(Selector, MessageFault),
 }
 
@@ -131,8 +132,9 @@ impl Action {
 }
 
 impl ScheduleEntry {
-    /// The key by which a schedule is sorted: first the entries with a tick, then those on
-    /// messages. Entries with equal keys are applied in the order in which they were given.
+    /// The key by which a schedule is sorted: first the timed entries by tick, then the entries
+    /// that select messages. Entries with equal keys are applied in the order in which they were
+    /// given.
     pub fn order(&self) -> (Option<Selector>, Tick) {
         match self {
             Self::At(tick, _) => (None, *tick),
@@ -175,7 +177,8 @@ impl ScheduleEntry {
         }
     }
 
-    /// Whether this entry selects messages in a period that never ends.
+    /// Whether this entry applies to all messages on a link from some tick on, without an end, as
+    /// `drop-0-to-1` does.
     pub(crate) fn is_endless(&self) -> bool {
         matches!(self, Self::On(Selector { which: Which::Period(_, Tick::MAX), .. }, _))
     }

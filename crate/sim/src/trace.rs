@@ -52,8 +52,8 @@ pub enum Record {
     Everything,
     /// Every event and every message, but no message fields or node states.
     Events,
-    /// The digest, the totals ([`Tally`]), and the events that do not concern a message, such as
-    /// decisions. That is enough to evaluate properties.
+    /// Keeps only the digest, the totals such as message counts ([`Tally`]), and the events that do
+    /// not concern a message, such as decisions. That is enough to evaluate properties.
     Sums,
     /// Like `Sums`, but without the digest. This is the fastest mode, used for sweeps.
     SumsOnly,
@@ -85,7 +85,8 @@ pub struct Trace {
     /// The subjects (such as payments) and values of all messages that bundle several,
     /// concatenated.
     contents: Vec<(SubjectId, Value)>,
-    /// Two columns with one row for each signature, in the order of signing: message and signer.
+    /// The signatures on all messages, as two parallel vectors: the index of the message, and the
+    /// node that signed it. A message's signatures are in the order of signing.
     signatures: (Vec<u32>, Vec<NodeId>),
     descriptions: Descriptions,
     changes: Changes,
@@ -133,7 +134,8 @@ impl Trace {
         self.has_messages
     }
 
-    /// Adds the columns for subjects and for [`MessageDetails`].
+    /// Turns on the optional columns that say which payment or block an event or message is about,
+    /// and the other columns of [`MessageDetails`].
     pub(crate) fn with_network_columns(mut self) -> Self {
         self.network_columns = true;
         self
@@ -199,7 +201,8 @@ impl Trace {
         &self.contents
     }
 
-    /// Two columns with one row for each signature, in the order of signing: message and signer.
+    /// The signatures on all messages, as two parallel slices: the index of the message, and the
+    /// node that signed it. A message's signatures are in the order of signing.
     pub fn signatures(&self) -> (&[u32], &[NodeId]) {
         (&self.signatures.0, &self.signatures.1)
     }
@@ -265,7 +268,8 @@ pub struct Tally {
     /// How many messages with each value reached each node. Messages without a proposal do not
     /// count.
     pub heard: Vec<[u32; VALUES_MAX as usize]>,
-    /// Like `heard`, but a sparse map for the rare values from `VALUES_MAX` on.
+    /// For each node and value, how many messages with that value reached the node. This map covers
+    /// only the rare values from `VALUES_MAX` on, which do not fit into the arrays of `heard`.
     heard_further: BTreeMap<(NodeId, Value), u32>,
     /// The value that each node last reported with `Context::hold`.
     pub held: Vec<Option<Value>>,

@@ -174,7 +174,8 @@ impl Engine {
         cause
     }
 
-    /// Sends the message in `slot`, or frees the slot if the message is blocked or withheld.
+    /// Sends the message that is stored at index `slot` of the messages in transit. If the message
+    /// is blocked or withheld, it is removed from that storage instead.
     fn send(&mut self, from: NodeId, to: NodeId, slot: u32, cause: u32) {
         if !(self.may_send(from) && self.dispatch(from, to, slot, cause)) {
             self.nodes.discard(slot);
@@ -192,8 +193,8 @@ impl Engine {
     }
 
     /// Applies the adversary's lies, the network's losses and the scheduled faults to a message,
-    /// then records and queues it. Returns `false` if nothing was queued, so the caller must free
-    /// the slot.
+    /// then records and queues it. Returns `false` if nothing was queued, in which case the caller
+    /// must discard the stored message in `slot`.
     fn dispatch(&mut self, from: NodeId, to: NodeId, slot: u32, cause: u32) -> bool {
         let view = self.nodes.view(slot);
         if to == from {
@@ -293,9 +294,10 @@ impl Engine {
         self.trace.delay(number, ticks);
     }
 
-    /// The value that `from` really sends (`None` for silence), and the index of the lie in the
-    /// schedule that chose it. If `from` is Byzantine, all lies are removed from `entries`, and the
-    /// last one replaces its strategy.
+    /// Returns the value that `from` really sends (`None` if it stays silent), and the index of the
+    /// schedule entry that dictated this lie, if any. `entries` lists the schedule entries that
+    /// select the message. For a Byzantine sender, the scripted lies among them are removed from
+    /// the list, and the last of them overrides the sender's strategy.
     #[inline]
     fn value_sent(
         &self,

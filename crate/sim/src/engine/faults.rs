@@ -21,7 +21,8 @@ pub(super) type EntryOutcome = Result<(u32, Tick), Missed>;
 /// The fault schedule of a run and its effects so far.
 #[derive(Debug, Default)]
 pub struct Faults {
-    /// The faults that are not in the schedule: random loss, missed messages and churn.
+    /// The random faults, which are not listed in the schedule: message loss, missed messages, and
+    /// nodes that go offline for a while (churn).
     pub omissions: Omissions,
     /// All entries of the schedule, sorted by [`ScheduleEntry::order`]. `outcomes` has the same
     /// order.
@@ -29,8 +30,8 @@ pub struct Faults {
     outcomes: Vec<EntryOutcome>,
     /// The index in `all` of the next timed entry (`ScheduleEntry::At`) that has not been applied.
     next: usize,
-    /// The number of messages so far, by sender and receiver. Only links that an entry names, or
-    /// that `next_message` was called for, are counted.
+    /// The number of messages sent so far on each link, keyed by sender and receiver. Only links
+    /// that a schedule entry names, or for which `next_message` was called, are counted.
     counts: BTreeMap<(NodeId, NodeId), u32>,
     /// The numbers of the messages that a fault has delayed and that have not arrived yet.
     delayed: Vec<u32>,
@@ -45,9 +46,11 @@ pub struct Faults {
     cut_links: Vec<(NodeId, NodeId)>,
     /// The active partitions, each given as the sorted ids of the nodes on one side.
     partitions: Vec<Vec<NodeId>>,
-    /// Nodes from this id on can reach both sides of every partition.
+    /// If set, nodes with this id or a higher one are exempt from partitions: they can reach both
+    /// sides.
     first_exempt: Option<NodeId>,
-    /// The global stabilisation time so far; see [`Self::stable`].
+    /// The tick at which the last fault so far stops disturbing the network, known as the global
+    /// stabilisation time; see [`Self::stable`].
     stable: Tick,
     /// The latest tick that any entry of the schedule mentions.
     last_tick: Tick,
@@ -116,9 +119,9 @@ impl Faults {
         self.first_exempt.is_some_and(|first| node >= first)
     }
 
-    /// Adds entries while the run is in progress. Client requests are kept last within their tick,
-    /// so that a replay, which has the other entries from the start, applies all entries in the
-    /// same order.
+    /// Adds entries to the schedule while the run is in progress. Client requests are sorted last
+    /// within their tick. A replay of the run knows all other entries from the start, and this rule
+    /// makes it apply everything in the same order.
     pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {
         let order = |entry: &ScheduleEntry| (entry.order(), entry.is_request());
         self.last_tick = self.last_tick.max(schedule::last_tick(&entries));
@@ -148,14 +151,15 @@ impl Faults {
         self.stable
     }
 
-    /// The tick after which the schedule has nothing left to do, as far as is known now. An entry
-    /// that selects a message by number only counts once that message has been sent.
+    /// The tick after which the fault schedule has nothing left to do, as far as is known now. An
+    /// entry such as "drop the third message" has no tick, so it counts only once that message has
+    /// been sent.
     pub fn quiet_from(&self) -> Tick {
         self.last_tick.max(self.stable)
     }
 
-    /// The number of times that an entry has had an effect so far. An entry that applies to a link
-    /// forever counts only once.
+    /// How many times schedule entries have had an effect so far. An entry that affects a link
+    /// forever, such as `drop-0-to-1`, counts once rather than once per message.
     pub fn applied(&self) -> u32 {
         self.applied
     }
@@ -183,7 +187,8 @@ impl Faults {
         self.has_turned(node) || self.initially_byzantine.binary_search(&node).is_ok()
     }
 
-    /// Whether any node was Byzantine at the start, or any entry has had an effect.
+    /// Whether the run has had a fault so far: a node was Byzantine at the start, or an entry of
+    /// the schedule has had an effect.
     pub fn any_so_far(&self) -> bool {
         !self.initially_byzantine.is_empty() || self.outcomes.iter().any(Result::is_ok)
     }
@@ -213,7 +218,8 @@ impl Faults {
         Some((*tick, action))
     }
 
-    /// The indices of the entries that would apply to the next message from `from` to `to`.
+    /// The indices of the schedule entries that would apply to the next message from `from` to
+    /// `to`.
     #[inline]
     fn on_next(&self, from: NodeId, to: NodeId, key: &MessageKey, now: Tick) -> Vec<usize> {
         let Some(sent) = self.counts.get(&(from, to)) else { return Vec::new() };
@@ -261,8 +267,8 @@ impl Faults {
         self.crashed.contains_key(&node)
     }
 
-    /// Whether messages still queued at `sender` are lost because it has crashed. After a crash in
-    /// the middle of a broadcast, the messages sent before the crash still depart.
+    /// Whether `sender` has crashed in a way that loses the messages that it has sent but that have
+    /// not departed yet. A crash in the middle of a broadcast does not lose them.
     #[inline]
     pub(super) fn loses_waiting(&self, sender: NodeId) -> bool {
         self.crashed.get(&sender).is_some_and(|crash| !crash.while_sending)
@@ -295,8 +301,8 @@ impl Faults {
         self.toggled.get(&node).copied()
     }
 
-    /// The nodes that count as faulty if the run ends now: the schedule has corrupted or restored
-    /// them, or they are crashed.
+    /// The nodes that the schedule has made faulty, if the run ends now: those that it has switched
+    /// between honest and Byzantine at any time, and those that are currently crashed.
     pub fn made_faulty(&self) -> Vec<NodeId> {
         let nodes: BTreeSet<_> = self.toggled.keys().chain(self.crashed.keys()).copied().collect();
         nodes.into_iter().collect()
@@ -317,7 +323,8 @@ impl Faults {
 
 /// Applies the timed entries of the schedule (`ScheduleEntry::At`), such as crashes and partitions.
 impl Engine {
-    /// Applies the entries at tick 0 that take effect before the nodes start.
+    /// Applies the schedule entries at tick 0 that take effect before the nodes start, such as an
+    /// initial crash or partition.
     pub(super) fn apply_before_start(&mut self) {
         let early = |(tick, action): (Tick, &Action)| tick == 0 && !action.needs_running_node();
         while self.faults.next_action().is_some_and(early) {
@@ -362,8 +369,9 @@ impl Engine {
         }
     }
 
-    /// Records the outcome of the entry at `index` and, if it had an effect, updates the global
-    /// stabilisation time. An entry that applies to a link forever counts only the first time.
+    /// Records whether the schedule entry at `index` had an effect. If it did, this also moves the
+    /// tick from which the network counts as stable. An entry that affects a link forever moves
+    /// that tick only the first time.
     fn record_outcome(&mut self, index: usize, event: Result<u32, Missed>) {
         let faults = &mut self.faults;
         let is_first = faults.note_outcome(index, event.map(|event| (event, self.now)));
@@ -378,7 +386,8 @@ impl Engine {
         self.trace.fault_on_node(self.now, kind, node, NONE)
     }
 
-    /// Crashes `node`. If it crashes in a handler, `unfinished` has the effects that are left.
+    /// Crashes `node`. If the crash interrupts a handler, `unfinished` holds the effects that the
+    /// handler requested but that have not been carried out.
     fn crash(&mut self, node: NodeId, unfinished: Option<Vec<Effect>>) -> Result<u32, Missed> {
         let schedule = &mut self.faults;
         require(!schedule.crashed(node), Missed::Already)?;
@@ -578,8 +587,8 @@ impl Engine {
             return None;
         }
         let key = self.nodes.view(slot).key;
-        // The message at which a node crashes is not counted, so the entry could select another one
-        // after a restart. Each entry therefore crashes the node only once.
+        // The message at which a node crashes is not counted as sent, so after a restart the same
+        // schedule entry could match the next message. Let each entry crash the node only once.
         let crashes = |&index: &usize| {
             matches!(schedule.all[index], ScheduleEntry::On(_, MessageFault::Crash(_)))
                 && schedule.outcomes[index].is_err()
@@ -706,8 +715,8 @@ impl Engine {
         event
     }
 
-    /// Called when a message arrives. If a fault had delayed the message, this resets the
-    /// observer's cycle detection, because the delay may have changed the course of the run.
+    /// Called when a message arrives. If a fault had delayed the message, it may change the course
+    /// of the run, so the observer must not conclude from earlier rounds that the run is stuck.
     pub(super) fn settle_delay(&mut self, message: u32) {
         if self.forget_delay(message) {
             self.forget_history();

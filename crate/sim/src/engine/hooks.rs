@@ -12,8 +12,8 @@ use std::any::Any;
 use std::collections::VecDeque;
 use std::fmt;
 
-/// The maximum number of handlers that a twin runs in a row. Without a limit, a twin that keeps
-/// sending messages to itself would never stop.
+/// The maximum number of handlers that a twin (a second copy of a Byzantine node, which generates
+/// lies) runs in a row. Without a limit, a twin that messages itself would never stop.
 const TWIN_HANDLERS_MAX: usize = 100;
 
 /// A message that a node is about to send.
@@ -45,15 +45,16 @@ pub struct Twin {
 /// entry must have a tick in the future, or select the message that is being sent. A restart must
 /// be returned together with its crash.
 pub trait FaultSource: fmt::Debug {
-    /// The twins to create at the start of the run. By default there are none.
+    /// The twins to create at the start of the run: extra copies of Byzantine nodes, whose messages
+    /// serve as plausible lies. By default there are none.
     fn twins(&mut self) -> Vec<Twin> {
         Vec::new()
     }
     /// Called before a node sends a message to another node. Returns the entries to add to the
     /// schedule.
     fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry>;
-    /// Called when a twin wants to send a message. The message is not sent unless one of the
-    /// returned entries injects it.
+    /// Called when a twin (an extra copy of a Byzantine node) wants to send a message. Returns
+    /// entries to add to the schedule; the message is sent only if one of them injects it.
     fn on_twin_send(&mut self, _message: &Outgoing) -> Vec<ScheduleEntry> {
         Vec::new()
     }
@@ -70,7 +71,8 @@ pub trait Supervisor: fmt::Debug {
     fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>);
 }
 
-/// The fault source and the supervisor of a run, with the state that only they need.
+/// The callbacks through which outside code takes part in a run, by choosing faults (`source`) or
+/// by watching and ending the run (`supervisor`), and the state that only they need.
 #[derive(Debug, Default)]
 pub(super) struct Hooks {
     source: Option<Box<dyn FaultSource>>,
@@ -82,7 +84,8 @@ pub(super) struct Hooks {
 #[derive(Debug)]
 struct RunningTwin {
     node: NodeId,
-    /// The twin's index in the engine's list of nodes, where twins follow the real nodes.
+    /// The index of this extra copy of a Byzantine node in the engine's list of nodes, where such
+    /// copies come after the real nodes.
     index: NodeId,
     /// The twin's pending timers, each with its due tick. They are kept out of the event queue,
     /// where they would delay the end of rounds.
@@ -102,8 +105,8 @@ impl Hooks {
 
 /// The methods with which a [`Supervisor`] inspects and controls the run.
 impl Engine {
-    /// The longest duration, in ticks, for which any node has set a timer. Only tracked in a run
-    /// with hooks, and 0 otherwise.
+    /// The longest duration, in ticks, for which any node has set a timer. It is tracked only in a
+    /// run with a `FaultSource` or a `Supervisor`, and is 0 otherwise.
     pub fn longest_timer(&self) -> Tick {
         self.hooks.as_ref().map_or(0, |hooks| hooks.longest_timer)
     }
@@ -130,8 +133,8 @@ impl Engine {
         self.cut();
     }
 
-    /// Ends the run before `tick`, which replaces any previous time limit. No round ends after the
-    /// run is cut off.
+    /// Sets the time limit to `tick`, replacing any previous one. When the run stops at this limit,
+    /// the nodes are not told that the remaining rounds have ended.
     pub fn end_before(&mut self, tick: Tick) {
         self.until = Some(tick);
         self.no_rounds_after_cut = true;
@@ -158,8 +161,8 @@ impl Engine {
         }
     }
 
-    /// Runs before a handler of node `id`: fires all twins' timers that are due, and gives the
-    /// twins of `id` a copy of `input`.
+    /// Keeps the twins (extra copies of Byzantine nodes) up to date before node `id` runs a
+    /// handler: fires their timers that are due, and gives the twins of `id` a copy of `input`.
     #[cold]
     pub(super) fn before_handler(&mut self, id: NodeId, input: &Input) {
         let Some(mut hooks) = self.hooks.take() else { return };
@@ -232,8 +235,8 @@ impl Engine {
         }
     }
 
-    /// Calls the hooks after a handler of `node`, or after an entry of the schedule if it is
-    /// `None`.
+    /// Calls the run's `FaultSource` and `Supervisor` after `node` has run a handler. If `node` is
+    /// `None`, a schedule entry was applied instead, and only the supervisor is called.
     #[cold]
     pub(super) fn after_step(&mut self, node: Option<NodeId>) {
         let Some(mut hooks) = self.hooks.take() else { return };
@@ -246,9 +249,9 @@ impl Engine {
         self.hooks = Some(hooks);
     }
 
-    /// Whether the end of the next round waits for a scheduled restart, heal or request. Rounds
-    /// without messages take no time, so all of them would otherwise end before that entry. Only a
-    /// run with a supervisor waits.
+    /// Whether the next round must not end yet, because a restart, a heal or a client request is
+    /// still scheduled. Rounds without messages take no time, so all remaining rounds would
+    /// otherwise end before that entry is applied. Always false in a run without a `Supervisor`.
     pub(super) fn rounds_wait(&self) -> bool {
         self.hooks.as_ref().is_some_and(|hooks| hooks.supervisor.is_some())
             && self.last_round_end == Some(self.now)

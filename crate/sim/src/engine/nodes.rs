@@ -16,13 +16,13 @@ use std::fmt;
 pub enum Input {
     /// The run begins.
     Start,
-    /// The message in this slot has arrived.
+    /// A message has arrived. The number is its index (slot) in the storage of messages in transit.
     Receive(u32),
     /// One of the node's timers has expired.
     Wake(Timer),
     /// The node has restarted after a crash.
     Recover,
-    /// The node is back online after churn took it offline.
+    /// The node is back online after a random period of being offline (churn).
     Reconnect,
     /// A client gives the node this command.
     Request(Box<str>),
@@ -55,7 +55,8 @@ pub trait AnyNodes: Any {
     fn timer_name(&self, id: NodeId, timer: Timer) -> Option<String>;
     /// What the engine and the adversary may see of a message.
     fn view(&self, slot: u32) -> MessageView;
-    /// The subjects (such as payments) in the message in `slot`, each with its value.
+    /// The ids of the items, such as payments, that the message in `slot` bundles, each with its
+    /// value.
     fn contents(&self, slot: u32) -> Vec<(SubjectId, Value)>;
     /// The nodes that signed a message, in the order of signing.
     fn signers(&self, slot: u32) -> Vec<NodeId>;
@@ -80,7 +81,8 @@ pub trait AnyNodes: Any {
     fn takes_requests(&self, id: NodeId) -> bool;
     /// The message in `slot`, for downcasting to the protocol's message type.
     fn message(&self, slot: u32) -> &dyn Any;
-    /// Adds a twin, and returns its index; see [`Node::twin`].
+    /// Adds a twin, which is an extra copy of a Byzantine node that generates plausible lies, and
+    /// returns its index in the list of nodes; see [`Node::twin`].
     fn add_twin(&mut self, twin: Twin) -> Option<NodeId>;
     /// Frees the slot of a message that will never be delivered.
     fn discard(&mut self, slot: u32);

@@ -19,15 +19,17 @@ pub struct Observer {
     pub every: Tick,
     /// The maximum number of rounds.
     pub rounds: Round,
-    /// Whether the run ends when all correct nodes have decided, rather than when all hold one value.
+    /// If true, the run ends when all correct nodes have decided. If false, it ends when they all
+    /// hold the same value.
     pub until_decided: bool,
     /// How many more rounds the run has after the nodes have converged or decided.
     pub after: Round,
-    /// Whether to detect cycles. Set this if rounds are deterministic, apart from those in which a
-    /// node reports `Effect::Chance`, because then a repeated state will repeat forever.
+    /// If true, the observer treats a repeated state of the nodes as a cycle that will never end.
+    /// That is valid if rounds are deterministic, except those in which a node reports
+    /// `Effect::Chance`.
     pub repeats: bool,
-    /// Whether Byzantine nodes send the same values in every round. If so, cycle detection
-    /// (`repeats`) stays on when more nodes become Byzantine.
+    /// True if Byzantine nodes send the same values in every round. A repeated state then still
+    /// proves a cycle, so `repeats` stays on when more nodes become Byzantine.
     pub constant_lies: bool,
     /// The results so far.
     pub observation: Observation,
@@ -40,13 +42,15 @@ pub struct Observation {
     pub rounds: Round,
     /// The first round after which all correct nodes held one value, and that value.
     pub unanimous: Option<(Round, Value)>,
-    /// The round in which the goal was reached: all correct nodes held one value or, with
-    /// `Observer::until_decided`, had decided.
+    /// The round in which the run reached its goal: all correct nodes held the same value or, if
+    /// `Observer::until_decided` is set, all had decided.
     pub reached: Option<Round>,
-    /// The number of rounds after `unanimous` in which some correct node held a different value.
+    /// The number of rounds in which the correct nodes had lost their agreement again, after first
+    /// agreeing in the round given by `unanimous`.
     pub lost: Round,
-    /// Set if the state repeats without unanimity, as `(period, first round)`. A period of 1 is a
-    /// fixed point, and 2 is an oscillation. The round is 0 if the initial state already repeats.
+    /// Set if the nodes' values repeat without agreement, as `(period, first round of the cycle)`.
+    /// With period 1 they no longer change, and with period 2 they alternate. Round 0 is the
+    /// initial state.
     pub stuck: Option<(Round, Round)>,
     /// Whether the limit of rounds has ended the run.
     pub is_out_of_rounds: bool,
@@ -80,13 +84,15 @@ impl Observer {
         }
     }
 
-    /// Resets the cycle detection, because a repeated state would not mean a cycle any more.
+    /// Forgets the nodes' values of earlier rounds, so that they are not used to detect a cycle.
+    /// Call this after a fault or a random choice, when a repeated state may have a different
+    /// successor.
     pub fn forget_history(&mut self) {
         self.observation.past.clear();
     }
 
-    /// Ends a round. `held` has the value of each node by id, and `decided` counts the correct
-    /// nodes that have decided.
+    /// Examines the nodes at the end of a round, and decides whether the run continues. `held` has
+    /// the value of each node by id, and `decided` counts the correct nodes that have decided.
     pub fn look(&mut self, held: &[Value], decided: u32) -> Look {
         // If all nodes are correct, copy the values without indexing. This speeds up sweeps of
         // large votes.
@@ -136,7 +142,8 @@ impl Observation {
         for (back, earlier) in self.past.iter().rev().enumerate() {
             if earlier == state && self.stuck.is_none() {
                 let period = back as Round + 1;
-                // If the round before this one led back to the start, the start repeats already.
+                // If the previous round led back to the input values, the cycle includes the
+                // initial state, so report round 0 as its beginning.
                 let first =
                     self.rounds == period + 1 && self.past.last().is_some_and(|it| it == start);
                 self.stuck = Some((period, if first { 0 } else { self.rounds - period }));

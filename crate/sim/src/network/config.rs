@@ -53,14 +53,15 @@ impl Regions {
 pub enum Latency {
     /// A fixed number of ticks, to which the network adds jitter.
     Fixed(Tick),
-    /// Half of a round trip that is normally distributed, in milliseconds.
+    /// The round-trip time is normally distributed, and a message takes half of it.
     Normal {
         /// The mean round-trip time in milliseconds.
         mean: f64,
         /// The standard deviation of the round-trip time in milliseconds.
         sd: f64,
     },
-    /// Half of a round trip of `least + scale / Gamma(shape, 1)` milliseconds.
+    /// The round-trip time is `least + scale / Gamma(shape, 1)` milliseconds, and a message takes
+    /// half of that.
     InverseGamma {
         /// The shape parameter of the gamma distribution.
         shape: f64,

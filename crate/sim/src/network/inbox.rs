@@ -1,8 +1,8 @@
 //! Inboxes: a node handles one message at a time, in the order of their arrival.
 //!
-//! Checking a message may take time: N(1, 0.2) ms for a signature and a shifted lognormal time for
-//! data, about 5.9 ms in all (the values of the conflicts notebook, see `docs/origins.md`).
-//! Duplicates are checked like other messages.
+//! Validating a message may take simulated time: N(1, 0.2) ms for a signature and a shifted
+//! lognormal time for data, about 5.9 ms in all. These numbers come from a course notebook (see
+//! `docs/origins.md`). A duplicate message takes as long as any other.
 
 use super::Validation;
 use super::latency::{normal, ticks};

@@ -1,7 +1,7 @@
 //! Graphs: which nodes can reach each other.
 //!
-//! Random graphs have a seed of their own, so that a graph can stay the same while the rest
-//! changes. Neighbours are in ascending order.
+//! A random graph is drawn from its own seed (`graph_seed`), so a user can keep the graph while
+//! changing the other random choices of a run. Each node's neighbours are in ascending order.
 
 use crate::rng::{Draws, Purpose, Stream, below, draw};
 use crate::{MILLION, NodeId};

@@ -11,8 +11,9 @@ use std::collections::BTreeMap;
 /// strings.
 const BYTES_MAX: usize = 8_000_000;
 const CHANGE_BYTES: usize = 40;
-/// The limit on the total `Fields::cost` of all states, changed or not, and the fixed cost that
-/// each state adds.
+/// Limits the work spent on describing node states: recording stops when the total of
+/// `Fields::cost` exceeds `COST_MAX`. Every description adds `STATE_COST`, even if the state is
+/// unchanged.
 const COST_MAX: usize = 30_000_000;
 const STATE_COST: usize = 200;
 

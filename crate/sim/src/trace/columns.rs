@@ -58,7 +58,8 @@ pub struct Messages {
     /// The offset of the message's relay path in [`super::Trace::hops`]. If the key is a path, its
     /// length is `round`.
     pub path: Vec<u32>,
-    /// Optional columns, which are empty unless the network has inboxes.
+    /// Further columns, such as each message's size. They are filled only if receivers validate
+    /// messages, so that arriving messages wait in an inbox.
     pub details: MessageDetails,
 }
 

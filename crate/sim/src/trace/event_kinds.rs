@@ -20,7 +20,8 @@ macro_rules! event_kinds {
 
 impl EventKind {
     event_kinds! {
-        /// A node sends a message. The message may still have to wait for a messenger.
+        /// A node sends a message. The message may depart later, if the node has a single messenger
+        /// who is still delivering an earlier one.
         SEND = 0, "send";
         /// A message leaves its sender.
         DEPART = 1, "depart";
@@ -40,7 +41,7 @@ impl EventKind {
         HOLD = 8, "hold";
         /// A node tosses a coin.
         TOSS = 9, "toss";
-        /// The observer sees all honest nodes hold one value.
+        /// At the end of a round, all correct nodes hold the same value for the first time.
         UNANIMOUS = 10, "unanimous";
         /// A receiver handles a message that waited in its inbox.
         HANDLE = 11, "handle";

@@ -51,9 +51,10 @@ impl Trace {
         self.spans(&ends[1..])
     }
 
-    /// Computes the rounds for protocols whose nodes step from round to round. A round ends when
-    /// the engine announces its end, or when the last node sends its first message of the next
-    /// round. Set `sends_ahead` if the final messages belong to a round that never takes place.
+    /// Computes the time span of each round, for protocols whose nodes advance round by round. A
+    /// round ends when the engine announces its end, or when the last node sends its first message
+    /// of the next round. Set `sends_ahead` if the run's final messages belong to a round that
+    /// never takes place.
     pub fn rounds_of_nodes(&self, sends_ahead: bool) -> Vec<RoundSpan> {
         let messages = &self.messages;
         let kinds = [EventKind::HOLD, EventKind::DECIDE, EventKind::TOSS, EventKind::UNANIMOUS];
