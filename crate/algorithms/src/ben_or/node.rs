@@ -23,8 +23,9 @@ struct PhaseMessages {
     senders: Vec<bool>,
 }
 
-/// The fixed phase 2 thresholds of the conflicts notebook's variant. A node adopts a value with
-/// more than `COURSE_ADOPT` proposals, and decides it with more than `COURSE_DECIDE`.
+/// The fixed thresholds for phase 2 with `variant=course`, which reproduces a course notebook
+/// (`docs/origins.md`). A node adopts a value that has more than `COURSE_ADOPT` proposals, and
+/// decides one that has more than `COURSE_DECIDE`.
 const COURSE_ADOPT: u32 = 5;
 const COURSE_DECIDE: u32 = 15;
 
@@ -151,8 +152,9 @@ impl BenOrNode {
         }
     }
 
-    /// Phase 1: returns the value to propose, which needs more than n/2 messages in protocol A and
-    /// more than (n + f)/2 otherwise. Returns `NO_PROPOSAL` if no value has that many.
+    /// Evaluates phase 1 and returns the value to propose. A value needs more than n/2 messages in
+    /// the crash-tolerant variant, and more than (n + f)/2 in the others. Returns `NO_PROPOSAL` if
+    /// no value has that many.
     fn proposal(&self, heard: &[Value]) -> Value {
         let counts = votes(heard);
         let enough = match self.config.variant {
@@ -163,8 +165,9 @@ impl BenOrNode {
         leader.filter(|&value| 2 * counts.count(value) > enough).unwrap_or(NO_PROPOSAL)
     }
 
-    /// Phase 2: adopts the most proposed value if it has enough proposals, and decides it if it has
-    /// many. Otherwise tosses a coin for the next value.
+    /// Evaluates phase 2. The node adopts the most proposed value if its count reaches a first
+    /// threshold, and decides it at a higher one. Below the first threshold, it tosses a coin for
+    /// its next value.
     fn conclude(&mut self, heard: &[Value], cx: &mut Context<Vote>) {
         let counts = votes(heard);
         let unsure = heard.len() as u32 - counts.total();
@@ -202,8 +205,9 @@ fn votes(heard: &[Value]) -> VoteCounts {
     VoteCounts::of(heard.iter().copied().filter(|&value| value != NO_PROPOSAL))
 }
 
-/// Whether "no proposal" is the most common message, as the conflicts notebook's variant counts it.
-/// Of equally common ones, the first that arrived counts.
+/// Whether "no proposal" (`unsure` messages) is more common in `heard` than the value `leader`
+/// (`votes` messages). On a tie, whichever arrived first wins. Only `variant=course` uses this
+/// rule.
 fn no_proposal_leads(heard: &[Value], unsure: u32, votes: u32, leader: Value) -> bool {
     let first = heard.iter().find(|&&value| value == NO_PROPOSAL || value == leader);
     unsure > votes || (unsure == votes && first == Some(&NO_PROPOSAL))

@@ -25,7 +25,8 @@ pub struct BenOrConfig {
 choice! {
     /// The values of the key `variant`: which version of Ben-Or's algorithm the nodes run.
     Variant {
-        /// The conflicts notebook's version, with fixed thresholds.
+        /// The version from a course notebook (see `docs/origins.md`), whose thresholds in phase 2
+        /// are fixed numbers that do not depend on n or f.
         Course = "course",
         /// Ben-Or's protocol B, against Byzantine nodes: n > 5f.
         Byzantine = "byzantine",

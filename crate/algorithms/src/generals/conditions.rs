@@ -16,10 +16,11 @@ use serde::Serialize;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[expect(missing_docs, reason = "the description of each variant explains its fields")]
 pub enum GeneralsAssumption {
-    /// The generals decide by the recursive majorities of OM(m).
+    /// The generals decide by the recursive majorities of OM(m), and not by one flat count of all
+    /// messages (`rule=flat`).
     RecursiveRule,
-    /// OM(m) tolerates at most `m` traitors, but the run has `traitors`. `has_crash` says that this
-    /// count includes crashed generals.
+    /// OM(m) tolerates at most `m` traitors, but the run has `traitors` of them. `has_crash` is
+    /// true if that count includes generals that only crashed.
     FewTraitors { m: u32, traitors: u32, has_crash: bool },
     /// With `traitors` traitors, any algorithm with oral messages needs at least `needed` generals.
     GeneralsForTraitors { traitors: u32, needed: u32, has_crash: bool },

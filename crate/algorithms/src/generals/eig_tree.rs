@@ -2,8 +2,9 @@
 //! ("reports") that it has received, indexed by relay path. The recursive and the flat decision
 //! rule both read this tree.
 //!
-//! Level k has one report for each path of k + 1 generals that does not contain this lieutenant.
-//! The paths that continue one path have consecutive numbers, so a majority is taken over a slice.
+//! Level k of the tree has one entry for each relay path of k + 1 generals that does not contain
+//! this lieutenant. The children of a path have consecutive indices, so their majority is taken
+//! over a slice.
 
 use super::ties::{RECURSIVE_TIE, Tie, majority};
 use bivouac_scenario::{ATTACK, RETREAT};
@@ -22,7 +23,8 @@ pub(crate) enum Received {
 }
 
 impl Received {
-    /// The value to relay and count for this report. A missing message counts as RETREAT.
+    /// The value that the lieutenant relays and counts for this relay path. A missing message
+    /// counts as RETREAT.
     pub(crate) fn counts_as(self) -> Value {
         match self {
             Self::Value(value) => value,
@@ -30,7 +32,8 @@ impl Received {
         }
     }
 
-    /// The vote that this report contributes, or `None` while the message may still arrive.
+    /// The vote that this relay path contributes to a majority, or `None` while its message may
+    /// still arrive.
     fn vote(self) -> Option<Value> {
         (self != Self::Nothing).then(|| self.counts_as())
     }
@@ -47,7 +50,8 @@ pub(crate) struct Votes {
     pub answer: Option<Value>,
 }
 
-/// The reports that one lieutenant has received, indexed by relay path.
+/// The values that one lieutenant has received in OM(m), indexed by the relay path along which each
+/// came. This is the exponential information gathering (EIG) tree.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct EigTree {
     n: u32,
@@ -72,12 +76,14 @@ impl EigTree {
         Self { n, me, levels, missing }
     }
 
-    /// Whether no report is missing.
+    /// Whether every relay path has either delivered a value or been noticed as silent, so that the
+    /// lieutenant can decide.
     pub(crate) fn complete(&self) -> bool {
         self.missing == 0
     }
 
-    /// Stores `report` for `path`, unless that path already has one. Returns whether it was stored.
+    /// Stores what was received along the relay path `path`, unless something is already stored for
+    /// that path. Returns whether it was stored.
     pub(crate) fn record(&mut self, path: &[u16], report: Received) -> bool {
         let index = self.index(path);
         let slot = &mut self.levels[path.len() - 1][index];
@@ -89,7 +95,7 @@ impl EigTree {
         new
     }
 
-    /// The paths of a round whose reports are missing.
+    /// The relay paths of `round` for which neither a value nor silence has been recorded yet.
     pub(crate) fn missing(&self, round: Round) -> Vec<Path> {
         let Some(level) = self.levels.get(usize::from(round) - 1) else { return Vec::new() };
         let indices = level.iter().enumerate().filter(|(_, heard)| **heard == Received::Nothing);
@@ -101,9 +107,9 @@ impl EigTree {
         if self.levels.is_empty() { Votes::default() } else { self.resolve_path(0, 0) }
     }
 
-    /// Step 3 of OM(m) for the path at `index` in level `depth`. The votes are the path's own
-    /// report and the majority of each path that extends it. A tie gives RETREAT, and reports that
-    /// may still arrive are not counted.
+    /// Takes the recursive majority (step 3 of OM(m)) for the relay path at `index` in level
+    /// `depth`. The votes are the value received along that path and the majority of each child
+    /// path. A tie gives RETREAT, and messages that may still arrive are not counted.
     pub(crate) fn resolve_path(&self, depth: usize, index: usize) -> Votes {
         let relays = if depth + 1 < self.levels.len() { self.relays(depth) } else { 0 };
         let continuations = index * relays..(index + 1) * relays;
@@ -111,7 +117,7 @@ impl EigTree {
         Votes::of(majorities.chain([self.levels[depth][index].vote()]), RECURSIVE_TIE)
     }
 
-    /// The votes of every path, level by level.
+    /// The result of the recursive majority at every relay path of the tree, level by level.
     pub(crate) fn resolved_levels(&self) -> Vec<Vec<Votes>> {
         let resolve_level = |(depth, level): (usize, &Vec<Received>)| {
             (0..level.len()).map(|index| self.resolve_path(depth, index)).collect()
@@ -119,13 +125,15 @@ impl EigTree {
         self.levels.iter().enumerate().map(resolve_level).collect()
     }
 
-    /// How many paths begin with the commander and one given lieutenant.
+    /// The number of relay paths in one top-level branch of the tree, which are those that begin
+    /// with the commander and one particular lieutenant.
     pub(crate) fn branch_size(&self) -> u32 {
         let relayed: usize = self.levels[1..].iter().map(Vec::len).sum();
         (relayed / self.relays(0)) as u32
     }
 
-    /// The reports by level.
+    /// What has been received along each relay path, level by level. Level 0 holds the commander's
+    /// order.
     pub(crate) fn levels(&self) -> &[Vec<Received>] {
         &self.levels
     }
@@ -135,7 +143,8 @@ impl EigTree {
         self.n as usize - 2 - depth
     }
 
-    /// Applies the flat rule: one majority over all received reports, with `tie` as the tie-break.
+    /// Counts for `rule=flat`: a single majority over all received values, whatever their relay
+    /// path, with `tie` as the tie-break.
     pub(crate) fn count(&self, tie: Tie) -> Votes {
         let reports = self.levels.iter().flatten().map(|heard| match heard {
             Received::Value(value) => Some(*value),

@@ -1,5 +1,5 @@
-//! Predicts the outcome of OM(m) without running it, for the preview: how many reports each general
-//! receives, and what it decides. This also works for runs that are too large to simulate.
+//! Predicts the outcome of OM(m) without running it: how many messages with each order every
+//! general receives, and what it decides. This also works for runs that are too large to simulate.
 
 use super::COMMANDER;
 use super::fast_evaluation::{self, Evaluator};
@@ -17,11 +17,11 @@ use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Value};
 use serde::Serialize;
 
-/// The maximum number of paths that a preview evaluates, so that it stays fast while the user
-/// types.
+/// The maximum number of relay paths that are evaluated to predict the decisions before a run, so
+/// that validating a scenario stays fast while the user types.
 const PATHS_MAX: u128 = 1 << 18;
 
-/// What OM(m) adds to the preview of a scenario.
+/// The fields that OM(m) adds to the description of a scenario that is computed before it is run.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct GeneralsPreview {
@@ -34,8 +34,8 @@ pub struct GeneralsPreview {
     /// The decisions of the loyal lieutenants under OM(m). Only computed if the run is too large to
     /// simulate.
     pub loyal_decisions: Option<LoyalDecisions>,
-    /// The decisions and verdicts under the scenario's rule. Only computed if the run is too large
-    /// to simulate.
+    /// The decisions and verdicts under the decision rule that the scenario selects (recursive or
+    /// flat). Only computed if the run is too large to simulate.
     pub result: Option<ResultWithoutRun>,
 }
 
@@ -92,23 +92,23 @@ impl GeneralsPreview {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Forecast {
-    /// The reports that reach each node.
+    /// For each general, how many messages with each order reach it.
     pub heard: Vec<HeardCounts>,
-    /// The decisions if every report counts as a vote.
+    /// The decisions and verdicts under `rule=flat`, where every received message is one vote.
     pub flat: RuleOutcome,
-    /// The decisions of OM(m).
+    /// The decisions and verdicts under the recursive majorities of OM(m).
     pub recursive: RuleOutcome,
 }
 
-/// How many reports of each order one general receives.
+/// How many messages with each order one general receives.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct HeardCounts {
-    /// The number of reports that say attack, as a string because it may be huge.
+    /// The number of received messages that say attack, as a string because it may be huge.
     pub a: String,
-    /// The number of reports that say retreat, as a string because it may be huge.
+    /// The number of received messages that say retreat, as a string because it may be huge.
     pub r: String,
-    /// The decision if every report counts as a vote.
+    /// The general's decision under `rule=flat`, where every received message is one vote.
     pub decision: Named,
 }
 
@@ -122,7 +122,7 @@ pub struct LoyalDecisions {
     pub agreement: Verdict,
     /// The verdict on validity (IC2): the loyal lieutenants obey a loyal commander.
     pub validity: Verdict,
-    /// How many paths had to be evaluated.
+    /// The number of relay paths that had to be evaluated to compute these decisions.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub paths: u64,
 }
@@ -130,11 +130,12 @@ pub struct LoyalDecisions {
 /// What one general receives and decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct GeneralForecast {
-    /// Reports of ATTACK.
+    /// The number of messages that the general receives with the order ATTACK.
     attack: u128,
-    /// Reports of RETREAT.
+    /// The number of messages that the general receives with the order RETREAT.
     retreat: u128,
-    /// The decision if every report counts as a vote; `None` for the commander.
+    /// The decision under `rule=flat`, where every received message is one vote. `None` for the
+    /// commander.
     flat: Option<Value>,
     /// The decision of OM(m); `None` for the commander.
     recursive: Option<Value>,
@@ -169,7 +170,8 @@ fn forecast(scenario: &Scenario) -> Option<Forecast> {
     })
 }
 
-/// The sum of P(from, j) over j = 0..=m: how many paths through `from` generals reach one receiver.
+/// The number of relay paths to one receiver that pass through at most `m` of `from` possible
+/// relays, in any order. Returns `None` on overflow.
 fn arrangements(from: u128, m: u32) -> Option<u128> {
     let mut term = 1_u128;
     let mut sum = 1_u128;
@@ -180,8 +182,8 @@ fn arrangements(from: u128, m: u32) -> Option<u128> {
     Some(sum)
 }
 
-/// Predicts the reports and decisions of one general if all traitors send `lie`. A report carries
-/// the true order if all its relays are loyal, and otherwise the lie.
+/// Predicts what one general receives and decides if all traitors always send `lie`. A message
+/// carries the true order if all generals on its relay path are loyal, and otherwise the lie.
 fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<GeneralForecast> {
     if node == COMMANDER {
         return Some(GeneralForecast { attack: 0, retreat: 0, flat: None, recursive: None });
@@ -195,15 +197,17 @@ fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<
     let truthful = arrangements(relays - liars, om.m)?;
     let (attack, retreat) = by_value(truthful, arrangements(relays, om.m)? - truthful);
     let flat = majority(attack, retreat, om.tie.decision(order));
-    // On a path of loyal relays, the deepest majority has the fewest votes for the order. Each
-    // majority above has the same result, so only the deepest is computed.
+    // Along a path of loyal relays, the majority at the deepest level has the fewest votes for the
+    // true order. All majorities above it have the same result, so computing the deepest one is
+    // enough.
     let loyal_left = (relays - liars).saturating_sub(om.m.saturating_sub(1).into());
     let votes = by_value(1 + loyal_left, liars);
     let recursive = majority(votes.0, votes.1, RECURSIVE_TIE);
     Some(GeneralForecast { attack, retreat, flat: Some(flat), recursive: Some(recursive) })
 }
 
-/// What the loyal decide; `None` if too many paths would have to be evaluated.
+/// Computes the decisions of the loyal lieutenants without simulating messages. Returns `None` if
+/// the scenario needs the engine, or if too many relay paths would have to be evaluated.
 fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
     let paths = Evaluator::new(scenario)?.cost() as u64;
     let RuleOutcome { decisions, agreement, validity } =

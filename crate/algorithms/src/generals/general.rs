@@ -19,7 +19,7 @@ pub struct OralMessage {
 }
 
 impl OralMessage {
-    /// A report along `path`.
+    /// Creates the message that carries `value` along the relay path `path`.
     pub fn new(path: Path, value: Value) -> Self {
         Self { path, value }
     }
@@ -46,7 +46,8 @@ impl Message for OralMessage {
     }
 }
 
-/// A general: the commander, or a lieutenant with the tree of the reports that it received.
+/// A node of OM(m): either the commander, or a lieutenant with the tree of all values that it has
+/// received.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct General {
     me: NodeId,
@@ -117,8 +118,8 @@ impl Node for General {
 }
 
 impl General {
-    /// Stores the report of a path, relays it (step 2), and decides when no report is missing (step
-    /// 3).
+    /// Stores the value (or silence) received along `path`, and relays it (step 2 of OM(m)). Once
+    /// nothing is missing for any path, the lieutenant decides (step 3).
     fn record(&mut self, path: Path, report: Received, cx: &mut Context<OralMessage>) {
         if !self.tree.record(path.hops(), report) {
             return;

@@ -110,8 +110,8 @@ impl Protocol for OralMessages {
         Cost::exact(messages(scenario.n.into(), om.m.into()))
     }
 
-    /// Always records every event, whatever `record` says, because the report computes the
-    /// decisions under both rules from the events.
+    /// Starts the run. Every event is recorded even if `record` asks for less, because the run's
+    /// report needs the events to compute the decisions under both the recursive and the flat rule.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
         let record = if record == Record::Everything { record } else { Record::Events };
         let setup = Setup { rounds: rounds(scenario), ..scenario.setup(record) };

@@ -1,4 +1,4 @@
-//! The parameters of oral messages, and which paths its messages have.
+//! The parameters of OM(m), and the validation of relay paths that a schedule refers to.
 
 use super::ties::Tie;
 use bivouac_protocol::{Config, Members};
@@ -36,9 +36,10 @@ pub struct OmConfig {
     pub m: u32,
     /// The commander's order, before any lie.
     pub order: bivouac_sim::Value,
-    /// How a lieutenant decides from its reports: by recursive majorities or by one flat count.
+    /// How a lieutenant decides from the values that it received: by recursive majorities, or by
+    /// one flat count of all of them.
     pub rule: Rule,
-    /// The decision if the flat count is a tie.
+    /// What a lieutenant decides if `rule=flat` gives both orders the same number of votes.
     pub tie: Tie,
 }
 
@@ -55,14 +56,14 @@ choice! {
 }
 
 choice! {
-    /// The values of the key `rule`: how a lieutenant decides from the reports that it has
+    /// The values of the key `rule`: how a lieutenant decides from the messages that it has
     /// received.
     Rule {
         /// The rule of OM(m): take majorities recursively, from the longest relay paths up to the
         /// order.
         Recursive = "recursive",
-        /// Take a single majority in which every report is one vote. Lamport's theorem does not
-        /// cover this rule.
+        /// Take a single majority in which every received message is one vote. Lamport's theorem
+        /// does not cover this rule.
         Flat = "flat",
     }
 }
@@ -80,7 +81,8 @@ pub(super) const PARAMS: &[Param] = &[
     param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
     param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")).needs(&[("rule", &["flat"])]),
     param("messengers", Network, choice(&["own", "each"]), Value("own")).prominent(),
-    // Here the time limit counts as a fault: the generals stop waiting, so late messages are lost.
+    // In OM(m), `until` is classed as a fault rather than an algorithm setting: the generals stop
+    // waiting at that time, so later messages are in effect lost.
     Param { role: Fault, ..UNTIL },
 ];
 

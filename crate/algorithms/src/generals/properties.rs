@@ -51,7 +51,8 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     replay.judge(properties(scenario), generals(scenario), decisions)
 }
 
-/// The judgement on decisions that were computed without an engine.
+/// Evaluates the properties of OM(m) on final `decisions` that were computed without simulating
+/// messages.
 pub(super) fn judge_decisions(scenario: &Scenario, decisions: &[Option<Value>]) -> Judgement {
     let generals = generals(scenario).with(decisions.iter().copied());
     judge_last(properties(scenario), &generals, Some(RunEnd::Rest))

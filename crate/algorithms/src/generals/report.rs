@@ -1,4 +1,5 @@
-//! The report on a run of generals: the decisions by both rules, and how many reports there were.
+//! The report on a run of OM(m): the decisions under both the recursive and the flat rule, and how
+//! many messages with each order the generals received.
 
 use super::COMMANDER;
 use super::fast_evaluation::OmEvaluation;
@@ -15,7 +16,8 @@ use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
 use serde::Serialize;
 
-/// What OM(m) adds to a report: the decisions by both rules.
+/// The fields that OM(m) adds to a run's report, including the decisions under both the recursive
+/// and the flat rule.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct OmReport {
@@ -25,7 +27,7 @@ pub struct OmReport {
     pub order: &'static str,
     /// The common decision of the loyal lieutenants, or `None` if they disagree.
     pub plan: Named,
-    /// The outcome under the flat rule, where every report is one vote.
+    /// The decisions and verdicts under `rule=flat`, where every received message is one vote.
     pub flat: RuleOutcome,
     /// The outcome under the recursive majorities of OM(m).
     pub recursive: RuleOutcome,
@@ -70,7 +72,7 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
     let om: &OmConfig = scenario.config();
     let answers = answers(scenario, trace, trace.ticks());
     let name = |value| scenario.alphabet().name(value);
-    // A lieutenant without any report retreats.
+    // A lieutenant that has received no message at all decides the default order, retreat.
     let answer = |rule: fn(&VotesByRule) -> Option<Value>| {
         let mut values: Vec<_> =
             answers.iter().map(|answers| rule(answers).or(Some(RETREAT))).collect();
@@ -93,7 +95,8 @@ fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
     values.all(|value| value == first).then_some(first)
 }
 
-/// The result of a run that was evaluated without an engine.
+/// Converts an `evaluation` of OM(m), computed without simulating messages, into the summary of a
+/// run that sweeps use.
 pub(super) fn result(scenario: &Scenario, evaluation: &OmEvaluation) -> RunResult {
     let judgement = judge_decisions(scenario, evaluation.by(scenario.config::<OmConfig>().rule));
     let heard = |value: Value| evaluation.heard.iter().map(|of| of[usize::from(value.0)]).sum();

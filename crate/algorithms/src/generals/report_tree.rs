@@ -1,5 +1,5 @@
-//! Rebuilds a lieutenant's tree of reports at any tick from the trace, with the majorities that
-//! lead to its decision, so that the page can draw it.
+//! Rebuilds from the trace, for any tick, the tree of values that a lieutenant has received along
+//! each relay path. The page draws this tree with the majorities that lead to the decision.
 
 use super::eig_tree::{EigTree, Received, Votes};
 use super::params::OmConfig;
@@ -9,8 +9,8 @@ use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 use serde::Serialize;
 
-/// The reports that a lieutenant has at a moment, and their majorities. Each level is a set of
-/// columns with one entry for each path.
+/// The values that one lieutenant has received up to some tick, arranged as a tree of relay paths,
+/// with the majority at each path.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ReportTree {
@@ -33,32 +33,35 @@ pub struct Level {
     pub relays: u32,
     /// The sender: the last node of the path.
     pub from: Vec<NodeId>,
-    /// The report of each path: `a` (attack), `r` (retreat), `s` (noticed as missing) or `-`
-    /// (nothing yet).
+    /// One character for what was received along each path: `a` (attack), `r` (retreat), `s`
+    /// (noticed as missing) or `-` (nothing yet).
     pub heard: String,
-    /// For each path, the index in the trace of the message that brought its report, if any.
+    /// For each path, the index in the trace of the message that arrived along it, if any.
     pub message: Vec<Option<u32>>,
-    /// For each path, the votes for attack among its own report and the majorities of its children.
+    /// For each path, the number of votes for attack. The votes are the value received along the
+    /// path and the majority of each of its children.
     pub attack: Vec<u32>,
-    /// For each path, the votes for retreat, counted in the same way.
+    /// For each path, the number of votes for retreat, among the value received along the path and
+    /// the majorities of its children.
     pub retreat: Vec<u32>,
     /// The majority for each path: `a`, `r`, or `-` if there is no vote yet.
     pub answer: String,
-    /// For each path, `1` if its report and those of all its descendants are known, and otherwise
-    /// `0`.
+    /// One character for each path: `1` if no message is still awaited for the path or its
+    /// descendants, and otherwise `0`.
     pub complete: String,
 }
 
-/// One general's vote counts under both decision rules.
+/// One general's vote counts under both decision rules, flat and recursive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct VotesByRule {
-    /// The count under the flat rule, where every report is one vote.
+    /// The count under `rule=flat`, where every received message is one vote.
     pub(super) flat: Votes,
     /// The top-level count under the recursive rule of OM(m).
     pub(super) recursive: Votes,
 }
 
-/// The decisions of all generals at `tick`.
+/// The vote counts of every general under both decision rules, based on the messages that have
+/// arrived by `tick`.
 pub(super) fn answers(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<VotesByRule> {
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<EigTree> =
@@ -72,7 +75,7 @@ pub(super) fn answers(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<Vot
     answers.collect()
 }
 
-/// The reports that one general has at `tick`.
+/// Rebuilds the tree of the values that the general `node` has received by `tick`.
 fn tree_at(scenario: &Scenario, trace: &Trace, tick: Tick, node: NodeId) -> EigTree {
     let om: &OmConfig = scenario.config();
     let mut tree = EigTree::new(scenario.n, om.m, node);
@@ -84,8 +87,9 @@ fn tree_at(scenario: &Scenario, trace: &Trace, tick: Tick, node: NodeId) -> EigT
     tree
 }
 
-/// Calls `record` for each report that reached a general up to `tick`, and for each silence that
-/// one noticed, in the order of the run. Its first argument is the index of the event.
+/// Calls `record` for each message that reached a general by `tick`, and for each missing message
+/// that a general noticed, in the order of the run. The arguments are the index of the event, the
+/// general, the relay path and what was received.
 pub(super) fn for_each_report(
     trace: &Trace,
     tick: Tick,
@@ -104,7 +108,8 @@ pub(super) fn for_each_report(
     }
 }
 
-/// The tree of one general at `tick`. `None` if the run has no such general.
+/// Builds the tree of the values that the general `node` has received by `tick`, for the page to
+/// draw. Returns `None` if the run is not OM(m) or has no such general.
 pub fn report_tree(
     scenario: &Scenario,
     trace: &Trace,
@@ -150,7 +155,8 @@ fn flags(flags: impl Iterator<Item = bool>) -> String {
     flags.map(|flag| if flag { '1' } else { '0' }).collect()
 }
 
-/// The message that came along each path up to `tick`.
+/// For each level and relay path of `tree`, the index of the message that reached `node` along that
+/// path by `tick`, if any.
 fn messages(tree: &EigTree, trace: &Trace, tick: Tick, node: NodeId) -> Vec<Vec<Option<u32>>> {
     let mut found: Vec<_> = tree.levels().iter().map(|level| vec![None; level.len()]).collect();
     let events = trace.events();
@@ -165,7 +171,8 @@ fn messages(tree: &EigTree, trace: &Trace, tick: Tick, node: NodeId) -> Vec<Vec<
     found
 }
 
-/// For each level and path, whether the reports of the path and of all its descendants are known.
+/// For each level and relay path of `tree`, whether no message is still awaited for the path or any
+/// of its descendants.
 fn complete(tree: &EigTree) -> Vec<Vec<bool>> {
     let mut levels: Vec<Vec<bool>> = Vec::new();
     for (depth, level) in tree.levels().iter().enumerate().rev() {

@@ -1,5 +1,6 @@
-//! The majority of the generals' votes, and what a tie means. The engine and the forecast use this
-//! file. [`super::fast_evaluation`] repeats the rule with bit masks, so change it there as well.
+//! Takes the majority of the generals' votes, and defines the result of a tie.
+//! [`super::fast_evaluation`] repeats this rule with bit masks, so any change must be made there as
+//! well.
 
 use bivouac_scenario::{ATTACK, RETREAT, choice};
 use bivouac_sim::Value;

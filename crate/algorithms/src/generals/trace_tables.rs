@@ -1,9 +1,10 @@
-//! The table `votes` of an encoded trace: each vote by which a lieutenant decides, at the event from
-//! which it is certain. `www/algorithms/generals/votes.js` reads it.
+//! Builds the table `votes` of an encoded trace. It lists the votes on which each lieutenant bases
+//! its decision, each at the event that makes it final. `www/algorithms/generals/votes.js` reads
+//! it.
 //!
-//! In OM(m), the commander's order is one vote. Each other lieutenant has one, too: the majority of
-//! its branch of the tree (step 3), once that branch is complete. With `rule=flat`, each report is a
-//! vote.
+//! In OM(m), a lieutenant counts one vote for the commander's order, and one for each other
+//! lieutenant: the recursive majority of all that came through that lieutenant, once nothing of it
+//! is missing. With `rule=flat`, each received message is a vote.
 
 use super::eig_tree::{EigTree, Received};
 use super::params::{OmConfig, Rule};
@@ -21,7 +22,8 @@ struct Vote {
     /// The general whose vote this is.
     from: u16,
     value: Value,
-    /// Whether the vote is the default for a single message that never came.
+    /// True if this vote is the default order, counted in place of a single message that never
+    /// arrived.
     is_missing: bool,
 }
 
@@ -44,7 +46,8 @@ fn votes(scenario: &Scenario, trace: &Trace) -> Vec<Vote> {
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<_> = (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
     let mut votes = Vec::new();
-    // The number of reports recorded so far, by lieutenant and by branch of its tree.
+    // For each lieutenant, and each first relay after the commander, the number of relay paths
+    // recorded so far. That relay's vote is final when all of its paths are recorded.
     let mut recorded = vec![vec![0_u32; trees.len()]; trees.len()];
     for_each_report(trace, trace.ticks(), |event, node, path, report| {
         let tree = &mut trees[node as usize];

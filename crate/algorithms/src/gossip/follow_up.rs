@@ -1,6 +1,6 @@
-//! Builds follow-up scenarios for a conflict. Gossip may leave honest nodes with different versions
-//! of a payment, and an ordinary run of a consensus algorithm can then decide between them, with
-//! the versions that the nodes hold as its inputs.
+//! Builds follow-up scenarios that resolve a conflict. Gossip may leave honest nodes with different
+//! versions of a payment. A follow-up scenario runs a consensus algorithm with those versions as
+//! the nodes' inputs.
 
 use super::ledger::{A, B};
 use bivouac_protocol::Scenario;
@@ -9,9 +9,9 @@ use bivouac_scenario::params::Role;
 use bivouac_sim::{TAMPERED, Value};
 use std::collections::BTreeMap;
 
-/// Derives the inputs of a follow-up run from the versions in `held`. Returns `None` unless correct
-/// nodes hold both versions. A node with no version, or a tampered one, starts with the version
-/// that more correct nodes hold, or with `a` on a tie.
+/// Derives the inputs for a consensus run from `held`, the version of a payment that each node has
+/// after gossip. Returns `None` unless both versions occur among correct nodes. A node with no
+/// version, or a tampered one, gets the version that more correct nodes hold, or `a` on a tie.
 pub(super) fn inputs(scenario: &Scenario, held: &[Option<Value>]) -> Option<Vec<Value>> {
     let holders =
         |version| scenario.correct_nodes().filter(|&it| held[it as usize] == Some(version)).count();
@@ -23,10 +23,10 @@ pub(super) fn inputs(scenario: &Scenario, held: &[Option<Value>]) -> Option<Vec<
     (a > 0 && b > 0).then(|| held.iter().map(input).collect())
 }
 
-/// Builds the text of a follow-up scenario with these `inputs` for each suitable algorithm. It
-/// keeps the nodes of the gossip run, and also its graph if the algorithm supports incomplete
-/// graphs. In OM(m), node 0 orders its own version: `a` is attack and `b` retreat. Algorithms that
-/// reject the scenario are left out.
+/// For each suitable consensus algorithm, builds the text of a scenario that decides between the
+/// versions of a payment in `inputs`. It keeps the nodes of the `gossip` run, and also the network
+/// graph if the algorithm supports one. In OM(m), node 0 orders its own version: `a` is attack and
+/// `b` retreat. Algorithms that reject the scenario are left out.
 pub(super) fn scenarios(gossip: &Scenario, inputs: &[Value]) -> BTreeMap<&'static str, String> {
     let pair = |key: &str, value: ParamValue| format!("&{key}={}", value.text());
     let names = gossip.names.iter().take(gossip.n as usize).cloned().collect();

@@ -26,7 +26,8 @@ pub(crate) const NTH_MAX: u32 = (1 << NTH_BITS) - 1;
 /// The first version of a payment. An honest client sends only this one, and a cheating client
 /// sends it to half of its neighbours.
 pub(crate) const A: Value = Value(0);
-/// The version of a payment that a cheating client records, and sends to its other neighbours.
+/// The second, conflicting version of a payment. A cheating client sends it to the neighbours that
+/// do not get version `A`, and deducts this version from its own balance.
 pub(crate) const B: Value = Value(1);
 
 /// Builds the id of a payment or block from its creator and its serial number.
@@ -54,7 +55,8 @@ pub fn name_of(subject_id: SubjectId) -> String {
 pub struct Payment {
     /// The payment's id, which all its versions share.
     pub id: PaymentId,
-    /// Which version: a, b, or changed by a faulty node.
+    /// Which version of the payment this is: `A`, the conflicting `B`, or `TAMPERED` if a faulty
+    /// node changed it.
     pub version: Value,
     /// The amount in coins.
     pub amount: u32,
@@ -82,7 +84,8 @@ pub struct PaymentVersions {
 }
 
 impl PaymentVersions {
-    /// The version that the client itself records: `b` if there is one, and otherwise `a`.
+    /// The version that the client deducts from its own balance: `b` if there is one, and otherwise
+    /// `a`.
     pub fn recorded(&self) -> Payment {
         self.b.unwrap_or(self.a)
     }
@@ -102,9 +105,9 @@ pub struct Block {
 }
 
 bivouac_sim::event_kinds! {
-    /// A node makes a link to a node.
+    /// A node adds a neighbour to its table of active links.
     LINK = 17, "link";
-    /// A node removes the link to a node.
+    /// A node removes a neighbour from its table of active links.
     UNLINK = 18, "unlink";
     /// A client makes a payment.
     PRODUCE = 19, "produce";
@@ -128,12 +131,13 @@ bivouac_sim::event_kinds! {
     SHIP = 27, "ship";
 }
 
-/// The payments that clients made.
+/// All payments that clients made during the run, each with its versions, read from the trace.
 pub fn payments(trace: &Trace) -> Vec<PaymentVersions> {
     trace.attachments().map(|(_, payment)| *payment).collect()
 }
 
-/// The blocks that were made, and when.
+/// All blocks that were mined during the run, each with the tick of its creation, read from the
+/// trace.
 pub fn blocks(trace: &Trace) -> Vec<(Tick, &Block)> {
     trace.attachments().collect()
 }

@@ -1,5 +1,5 @@
-//! A gossip node's table of links: the neighbours that have sent it a hello, in that order, and
-//! when each was last heard from.
+//! A gossip node's table of active links: which neighbours it currently exchanges messages with,
+//! and when it last heard from each.
 
 use bivouac_sim::{NodeId, Tick};
 
@@ -10,7 +10,8 @@ pub(crate) struct Links {
     /// The tick of each neighbour's last message, sorted by node id. A node has few links, so a
     /// sorted list is faster than a map.
     last_message: Vec<(NodeId, Tick)>,
-    /// Whether the links are fixed from the start, so that no hellos or pings are needed.
+    /// True if the links are fixed for the whole run. If false, they are created by hello messages
+    /// and kept alive by pings.
     given: bool,
 }
 
@@ -60,7 +61,8 @@ impl Links {
         }
     }
 
-    /// The nodes that have sent nothing for more than this many ticks, in the order of the links.
+    /// The linked neighbours from which no message has arrived for more than `ticks`, in the order
+    /// in which their links were made.
     pub(crate) fn silent_for(&self, ticks: Tick, now: Tick) -> Vec<NodeId> {
         let silent = |neighbour: &NodeId| {
             self.index(*neighbour).is_ok_and(|index| now - self.last_message[index].1 > ticks)

@@ -64,8 +64,9 @@ fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
     measures.insert("bytes".into(), handled().map(|(_, bytes)| bytes).sum());
 }
 
-/// Adds the shares of honest nodes that hold the version that the client recorded (`true_pm`),
-/// another version (`false_pm`), or none (`none_pm`), averaged over all payments.
+/// Adds three shares of the honest nodes, averaged over all payments: those that hold the version
+/// that the client deducted from its balance (`true_pm`), another version (`false_pm`), or none
+/// (`none_pm`).
 fn shares(measures: &mut Measures, nodes: &[&GossipNode], payments: &[PaymentVersions]) {
     let cells = nodes.len() * payments.len();
     let mut same = 0;

@@ -53,8 +53,9 @@ pub(crate) enum Content {
 pub(crate) enum KnownIds {
     /// A snapshot of the list at the time when the message was sent.
     AsSent(Rc<[PaymentId]>),
-    /// A live view of the sender's list, which may grow while the message is in transit. This
-    /// reproduces p2psimpy, which passes the list by reference.
+    /// A reference to the sender's own list of payment ids, which may therefore grow while the
+    /// message is in transit. This reproduces the behaviour of the simulator p2psimpy
+    /// (`docs/origins.md`).
     Live(SharedIds),
 }
 
@@ -77,7 +78,8 @@ const BLOCK_ID: u32 = 8;
 /// The size of a payment's data as text, without the digits of its balance: a hash of twenty
 /// letters, the names of the fields, and one digit of the amount.
 const DATA: u32 = 68;
-/// The size of a plain payment's data as text: twenty letters, each quoted.
+/// The size in bytes of the data of an honest client's payment, written as text: twenty letters,
+/// each in quotes.
 const PLAIN_DATA: u32 = 60;
 
 impl GossipMessage {
@@ -147,8 +149,8 @@ impl Message for GossipMessage {
         MessageMeta {
             subject_id,
             bytes: match self.content {
-                // A live list of ids may have grown since the message was sent, so compute its size
-                // again.
+                // This list of ids is shared with the sender and may have grown since the message
+                // was sent, so compute the size again.
                 Content::KnownIds(KnownIds::Live(_)) => self.content.bytes(),
                 _ => self.bytes,
             },
@@ -228,7 +230,7 @@ fn digits(number: u32) -> u32 {
     number.checked_ilog10().unwrap_or(0) + 1
 }
 
-/// The size of a payment's id as text: client and number, joined and quoted.
+/// The size in bytes of a payment's id when written as text such as `"12_1"`, including the quotes.
 fn id_bytes(id: PaymentId) -> u32 {
     digits(creator(id)) + digits(sequence_of(id)) + 3
 }

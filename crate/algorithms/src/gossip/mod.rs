@@ -6,8 +6,8 @@
 //! flooding and those of p2psimpy (`docs/origins.md`).
 //!
 //! A node keeps the first version of a payment that it receives. Clients make payments and receive
-//! nothing. Where nodes hold different versions in the end, another run may decide on one
-//! (`follow_up.rs`). The lottery uses these nodes to carry its payments and blocks.
+//! nothing. If nodes end up with different versions, `follow_up.rs` builds a consensus scenario
+//! that decides between them. The lottery reuses these nodes to carry its payments and blocks.
 
 pub(crate) mod cost;
 mod follow_up;
@@ -152,7 +152,8 @@ pub struct PaymentsHeader {
 pub struct PaymentTerms {
     /// The client's starting balance in coins.
     pub balance: u32,
-    /// The node that acts as the merchant. Only a lottery has one.
+    /// The miner that acts as the merchant, who ships goods once a payment is confirmed. `None` in
+    /// plain gossip.
     pub merchant: Option<NodeId>,
     /// How many confirmations a payment needs before the merchant ships; 0 without a lottery.
     pub confirmations: u32,

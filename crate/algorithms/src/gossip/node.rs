@@ -62,12 +62,13 @@ pub(crate) struct GossipNode {
     miner: Option<Box<dyn BlockProducer>>,
     /// The number of messages sent so far, which serves as the serial number of the next one.
     sent: u32,
-    /// If the run ends once all payments are delivered: the number of payments after which this
-    /// node is done.
+    /// The number of payments that this node must store before it counts as finished. `None` unless
+    /// the run ends once all payments are delivered.
     expected: Option<usize>,
 }
 
-/// The nodes and the client of a scenario, by id. `miner` makes the block producer of a node.
+/// Creates the nodes and the client of a scenario, indexed by id. `miner` returns the mining part
+/// for a given node, or `None` if that node does not mine.
 pub(crate) fn nodes(
     scenario: &Scenario,
     gossip: &GossipConfig,
@@ -232,7 +233,8 @@ impl GossipNode {
         matches!(self.gossip.service, Service::Pull | Service::Ranged | Service::PushPull)
     }
 
-    /// Pings the nodes that were silent, and gives up links to those that were silent for too long.
+    /// Pings the neighbours that have been silent for a while, and drops the links to those that
+    /// have been silent for longer than `SILENCE`.
     fn check_links(&mut self, cx: &mut Context<GossipMessage>) {
         let given_up = self.links.silent_for(SILENCE, cx.now);
         self.send(&given_up, 1, &Content::Bye, cx);
@@ -353,8 +355,9 @@ impl GossipNode {
         }
     }
 
-    /// Compares this node's payments with `theirs`, the list of node `from`. Tells `from` which ids
-    /// it lacks, and requests those that this node lacks.
+    /// Compares this node's payments with `theirs`, the ids that node `from` has. This node then
+    /// tells `from` about the payments that `from` lacks, and requests the ones that it lacks
+    /// itself.
     fn compare(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
         let ranged = self.gossip.service == Service::Ranged;
         let lacks = |id: &PaymentId| {
@@ -445,13 +448,13 @@ impl GossipNode {
         &self.neighbours
     }
 
-    /// The node's block producer, if it has one of the type `M`.
+    /// The mining part of this node, if it has one and its type is `M`.
     pub(crate) fn miner<M: BlockProducer>(&self) -> Option<&M> {
         (self.miner.as_deref()? as &dyn Any).downcast_ref()
     }
 
-    /// Calls `act` with the block producer and this node, if there is a block producer. It is taken
-    /// out of the node meanwhile, so that both can be borrowed mutably.
+    /// Calls `act` with this node's mining part and the node itself, unless the node does not mine.
+    /// The mining part is moved out for the call, so that both can be borrowed mutably.
     fn with_miner(&mut self, act: impl FnOnce(&mut dyn BlockProducer, &mut Self)) {
         if let Some(mut miner) = self.miner.take() {
             act(&mut *miner, self);
@@ -464,7 +467,7 @@ impl GossipNode {
         &self.gossip
     }
 
-    /// The payments that this node has stored.
+    /// The payments that this node has received, with the first version of each.
     pub(crate) fn store(&self) -> &Store {
         &self.store
     }
@@ -473,8 +476,8 @@ impl GossipNode {
 /// Uniform gossip, in which every node contacts one random node per round (Karp et al., "Randomized
 /// rumor spreading", FOCS 2000).
 impl GossipNode {
-    /// Performs one round with a random node: pushes this node's payments to it, pulls from it, or
-    /// both.
+    /// Performs one round of uniform gossip with a random neighbour: sends it this node's payments,
+    /// asks it for missing ones, or both.
     fn gossip_with_one(&mut self, cx: &mut Context<GossipMessage>) {
         let one = self.some_links(1, None, cx);
         if self.gossip.service != Service::UniformPull {

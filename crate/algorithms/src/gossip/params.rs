@@ -21,8 +21,8 @@ pub(crate) const PAY_EVERY: Tick = 200_000;
 pub(crate) const BALANCE: u32 = 100;
 /// To how many of its neighbours an honest client sends a payment.
 pub(crate) const CLIENT_FANOUT: u32 = 5;
-/// The message limit for runs with payments. It is higher than usual, because a run may exceed its
-/// estimate.
+/// The message limit for gossip and the lottery. It is higher than for other algorithms, because
+/// their number of messages can only be estimated in advance, and a run may exceed the estimate.
 const MESSAGES_MAX: u128 = 4_000_000;
 /// If `until` is not set, periodic gossip continues for at most this many intervals after the last
 /// payment.
@@ -40,12 +40,12 @@ pub(crate) struct GossipConfig {
     pub ttl: u32,
     /// The time between two pulls, or the length of a round of uniform gossip, in ticks.
     pub interval: Tick,
-    /// Whether nodes behave as in p2psimpy (`docs/origins.md`). They then create links with a hello
-    /// and check them with pings, and a list of payments in a message keeps growing while it is in
-    /// transit.
+    /// If true, nodes behave as in the simulator p2psimpy (`docs/origins.md`). They create links
+    /// with a hello and check them with pings, and a list of payment ids in a message keeps growing
+    /// while the message is in transit.
     pub is_p2psimpy: bool,
-    /// Whether nodes keep pinging a neighbour whose link they have dropped, and link to it again.
-    /// Miners do this. In p2psimpy's gossip, a dropped link is lost for good.
+    /// If true, nodes keep pinging a neighbour whose link they have dropped, and link to it again
+    /// when it answers. Miners do this. If false, a dropped link is lost for good.
     pub restores_links: bool,
     /// Whether receivers reject invalid messages, and whether validation takes time.
     pub validation: Validation,
@@ -66,11 +66,11 @@ pub(crate) struct ClientConfig {
     pub from: Tick,
     /// The maximum number of payments.
     pub count: u32,
-    /// Whether an attempt that the balance does not cover counts towards `count`. If not, the
-    /// client keeps trying until the run ends.
+    /// If true, an attempt to pay that the client's balance does not cover still counts towards
+    /// `count`. If false, the client keeps trying until the run ends.
     pub counts_skips: bool,
-    /// Whether the balance only has to cover the first version of a payment, as in the conflicts
-    /// notebook.
+    /// If true, the client's balance only has to cover the first version of a payment, so paying
+    /// the second version can overdraw the account.
     pub may_overdraw: bool,
 }
 
@@ -93,13 +93,14 @@ impl GossipConfig {
         tick / self.interval
     }
 
-    /// The client as a part of the graph, if there is one.
+    /// Describes the client for building the network graph: whether there is one, and to how many
+    /// nodes it is linked.
     pub(crate) fn clients(&self) -> Clients {
         Clients { count: u32::from(self.client.links > 0), links: self.client.links }
     }
 
-    /// The default of `until`, in ticks. Non-periodic gossip comes to rest by itself, so it gets
-    /// the maximum.
+    /// The default time limit (`until`) in ticks. Variants of gossip without a repeating timer run
+    /// out of events by themselves, so they get the largest possible limit.
     pub(super) fn time_limit(&self) -> Tick {
         let last_payment = self.client.from + Tick::from(self.client.count) * PAY_EVERY;
         if self.service.is_periodic() {
@@ -126,11 +127,14 @@ choice! {
         Flood = "flood",
         /// No forwarding. A payment or block reaches only the nodes to which its creator sends it.
         Direct = "direct",
-        /// The textbook's push: in each round every node sends what it has to a random node.
+        /// Uniform push, as in textbooks: in each round, every node sends its payments to one
+        /// random neighbour.
         UniformPush = "uniform_push",
-        /// The textbook's pull: in each round every node asks a random node for what it lacks.
+        /// Uniform pull, as in textbooks: in each round, every node asks one random neighbour for
+        /// the payments that it lacks.
         UniformPull = "uniform_pull",
-        /// The textbook's push-pull: in each round every node does both with a random node.
+        /// Uniform push-pull, as in textbooks: in each round, every node sends its payments to one
+        /// random neighbour and asks it for missing ones.
         UniformPushPull = "uniform_push_pull",
     }
 }
@@ -148,21 +152,22 @@ choice! {
     }
 }
 
-/// Sets the limits of a run with payments, and what its receivers check. `time_limit` applies
-/// unless the scenario has the key `until`.
+/// Completes a gossip or lottery `scenario` with its message limit and the way in which receivers
+/// validate messages. `time_limit` becomes its time limit unless the scenario sets `until`.
 pub(crate) fn adjust(scenario: &mut Scenario, validation: Validation, time_limit: Tick) {
     scenario.until.get_or_insert(time_limit.min(TICKS_MAX));
     scenario.network.validation = Some(validation);
     scenario.message_limit = MESSAGES_MAX;
 }
 
-/// The time limit of a run with payments, in ticks. `adjust` ensures that there is one.
+/// The time limit of a gossip or lottery run, in ticks. Such a scenario always has one, because
+/// `adjust` fills in a default.
 pub(crate) fn until(scenario: &Scenario) -> Tick {
     scenario.until.expect("`adjust` has set a limit")
 }
 
-/// Builds a [`GossipConfig`] from the settings. In the ideal network the client starts paying at
-/// once, and each version of a payment enters at a single node.
+/// Builds a [`GossipConfig`] from the settings. With `network=ideal`, the client starts paying at
+/// once, and sends each version of a payment to a single node.
 pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
     let is_p2psimpy = reader.word("network") == P2PSIMPY;
     let kind = Client::named(reader.word("client"));

@@ -13,7 +13,7 @@ use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, Trace};
 use std::collections::BTreeMap;
 
-/// The version of one payment at each node.
+/// A snapshot of which version of one particular payment each node holds.
 pub(crate) type Versions = Nodes<Value>;
 
 pub(crate) fn name(version: Value) -> String {
@@ -37,7 +37,8 @@ pub(super) fn list() -> Vec<PropertyInfo> {
     listed(of_gossip())
 }
 
-/// The judgement on a finished run. In gossip, `until` is a deadline.
+/// Evaluates the properties of a finished gossip run. A payment that has not reached every correct
+/// node by the time limit `until` violates delivery, whereas other limits leave the verdict open.
 pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
     let is_judged = matches!(Limit::of(scenario, engine), None | Some(Limit::Until { .. }));
@@ -46,7 +47,8 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     Judgement::of_all(list(), each)
 }
 
-/// For each payment, the changes of its version at each node that events of the given `kinds` make.
+/// For each payment, lists when each node's version of it changed. Only events of the given `kinds`
+/// are considered, and a `REVERSE` event leaves the node without a version.
 pub(crate) fn changes(
     trace: &Trace,
     kinds: &[EventKind],
@@ -63,7 +65,8 @@ pub(crate) fn changes(
     found
 }
 
-/// Judges each payment by `properties`, as its versions change.
+/// Evaluates `properties` separately for each payment, by replaying the `changes` of its version at
+/// each node.
 pub(crate) fn each_payment(
     scenario: &Scenario,
     replay: &Replay,

@@ -42,12 +42,13 @@ pub struct PaymentReport {
     /// The number of gossip rounds that the payment took to spread or, in a lottery, the height of
     /// the chain.
     pub rounds: u16,
-    /// Follow-up scenarios by algorithm name, which decide between the versions of this payment.
-    /// Only filled if honest gossip nodes hold different versions and the trace is kept.
+    /// For each suitable consensus algorithm, by name, the text of a scenario that decides between
+    /// the conflicting versions of this payment. Empty unless honest gossip nodes hold different
+    /// versions and the full trace is kept.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
     pub decide: BTreeMap<&'static str, String>,
-    /// In a lottery, if all correct miners have confirmed the same version: when their chains
-    /// settled on it.
+    /// In a lottery where all correct miners have confirmed the same version of this payment, the
+    /// moment from which all their chains contained that version.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub settled: Option<Settlement>,
@@ -80,7 +81,7 @@ impl PaymentReport {
 pub(crate) struct Outcome {
     /// For each node, the version of the payment that it ends with.
     pub(crate) decided: Vec<Option<Value>>,
-    // The other fields become those of `PaymentReport`.
+    // This field and the following two are copied to the `PaymentReport` fields of the same names.
     pub(crate) rounds: Round,
     pub(crate) decide: BTreeMap<&'static str, String>,
     pub(crate) settled: Option<Settlement>,
@@ -95,7 +96,8 @@ pub(super) fn report(
     let gossip: &GossipConfig = scenario.config();
     report_with(scenario, engine, judgement, &|nodes, payment| {
         let decided = first_versions(nodes, payment.a.id);
-        // The rounds of gossip count from the first node that has the payment.
+        // Count the rounds that the payment took to spread from the round in which the first node
+        // stored it, not from the start of the run.
         let stored = nodes.iter().filter_map(|node| node.store().get(payment.a.id));
         let rounds = stored.map(|stored| gossip.round_at(stored.tick));
         let taken = rounds.clone().max().zip(rounds.min()).filter(|_| gossip.service.has_rounds());

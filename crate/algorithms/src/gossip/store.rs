@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A payment in a node's store, with statistics about its arrival.
+/// A payment that a node has received, with statistics about its arrival.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct StoredPayment {
     /// The version that arrived first.
@@ -33,7 +33,7 @@ impl SharedIds {
 pub(crate) struct Store {
     payments: BTreeMap<PaymentId, StoredPayment>,
     order: Vec<PaymentId>,
-    /// The ids of `order`, shared with the messages that list them.
+    /// The same ids as in `order`, in a list that messages can reference instead of copying it.
     shared_ids: SharedIds,
     /// For each client, the highest payment number that this node has heard of.
     highest: BTreeMap<NodeId, u32>,
@@ -58,7 +58,7 @@ impl Store {
         true
     }
 
-    /// A payment, if it is kept.
+    /// The stored version of the payment `id`, or `None` if this node has not received it.
     pub(crate) fn get(&self, id: PaymentId) -> Option<&StoredPayment> {
         self.payments.get(&id)
     }
@@ -68,7 +68,8 @@ impl Store {
         &self.order
     }
 
-    /// The ids as a live list for messages. It is not a copy, so it grows with the store.
+    /// A shared reference to the list of stored payment ids, for use in a message. It is not a
+    /// copy, so it also shows payments that are stored later.
     pub(crate) fn shared_ids(&self) -> SharedIds {
         self.shared_ids.clone()
     }

@@ -1,9 +1,9 @@
 //! The tables that gossip and lotteries add to an encoded trace: payments, blocks, and the versions
 //! of payments in messages.
 //!
-//! A message refers to `count` consecutive rows of `contents`, and a block to rows of
-//! `block_payments`. A payment has one or two `versions`, of which the client records the last.
-//! `hashes` holds the letters of two display hashes per payment.
+//! A message refers to `count` consecutive rows of the table `contents`, and a block to rows of
+//! `block_payments`. A payment has one or two rows in `versions`, and the client pays the last of
+//! them. `hashes` holds the letters of the two hashes that the page displays for each payment.
 
 use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
 use bivouac_protocol::Scenario;
@@ -71,7 +71,8 @@ fn blocks(trace: &Trace) -> Vec<NamedColumn<'static>> {
     ]
 }
 
-/// The hash of a version as the page shows it, in capital letters.
+/// The string of capital letters that the page shows as the hash of one version of a payment. It is
+/// drawn from the seed, and is not a real hash.
 fn hash(seed: u64, payment: &Payment) -> [u8; HASH_LENGTH] {
     std::array::from_fn(|index| {
         let counters = [u64::from(payment.id), u64::from(payment.version.0), index as u64, 1];

@@ -1,5 +1,5 @@
-//! The account of a client and the payments that it makes. A cheating client makes two versions of
-//! each payment (as in the conflicts notebook).
+//! The account of a client and the payments that it makes. A cheating client makes two conflicting
+//! versions of each payment.
 
 use super::ledger::{A, B, NTH_MAX, PAYMENT_DRAWS, Payment, PaymentVersions, number};
 use super::params::{BALANCE, Client, ClientConfig};
@@ -37,14 +37,15 @@ impl Wallet {
         done < self.config.count.min(NTH_MAX)
     }
 
-    /// Whether there are ids for an extra payment and for the next periodic one.
+    /// Whether the client has enough unused payment ids left for one extra payment and for its next
+    /// periodic one.
     pub(crate) fn has_ids_left(&self) -> bool {
         self.paid + 1 < NTH_MAX
     }
 
-    /// Makes the next payment, unless the account does not cover it. The payments of an honest
-    /// client cost nothing. The two versions of a cheating client start from the same balance; the
-    /// second one is recorded and paid.
+    /// Makes the next payment, or returns `None` if the balance does not cover it. An honest
+    /// client's payments have the amount 0. A cheating client makes two versions from the same
+    /// balance, and only the second is deducted.
     pub(crate) fn pay(
         &mut self,
         now: Tick,

@@ -104,7 +104,8 @@ impl Chain {
         self.included_payments.iter().map(|(&id, &(version, height))| (id, version, height))
     }
 
-    /// The version of payment `id` in the main chain, if it has at least `deep` confirmations.
+    /// The version of payment `id` in the main chain, if it has at least `deep` confirmations. The
+    /// block that contains the payment counts as the first.
     pub(crate) fn version(&self, id: PaymentId, deep: u32) -> Option<Value> {
         let &(version, height) = self.included_payments.get(&id)?;
         (self.height() + 1 >= height + deep).then_some(version)

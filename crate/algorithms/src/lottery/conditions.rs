@@ -24,8 +24,8 @@ pub enum LotteryAssumption {
     RareForks,
 }
 
-/// The conditions for a safe lottery: an honest majority of the power, and blocks that are rare
-/// enough.
+/// The conditions under which Nakamoto consensus is safe: honest miners have most of the mining
+/// power, and the time between blocks is long compared with the message delay.
 pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
     let lottery: &LotteryConfig = scenario.config();
     let attackers = lottery.attackers(&scenario.schedule);

@@ -22,8 +22,9 @@ pub(super) fn messages(scenario: &Scenario) -> u128 {
     payment_messages(scenario, &lottery.gossip, duration).saturating_add(copies)
 }
 
-/// About how long a lottery takes: until the slowest side of a partition that does not heal has
-/// mined its blocks, and at least until `confirmations` blocks after the last fault.
+/// Estimates the duration of a lottery in ticks. If a partition never heals, the side with less
+/// mining power sets the pace. The run also lasts at least `confirmations` blocks beyond the last
+/// fault.
 fn usual_duration(scenario: &Scenario, lottery: &LotteryConfig) -> Tick {
     let publishes =
         |&node: &NodeId| scenario.is_honest(node) || lottery.strategy == Policy::Publish;

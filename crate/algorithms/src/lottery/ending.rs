@@ -1,9 +1,9 @@
 //! Decides when a lottery ends, and what is still undecided then. Miners never stop by themselves,
 //! so a supervisor outside the nodes ends the run.
 //!
-//! The supervisor waits until every correct node that can receive blocks has a chain of `blocks`
-//! blocks. If there were faults, each chain must also be `confirmations` blocks longer than the
-//! longest one that the node could reach at the last fault, so that the nodes have time to recover.
+//! The run ends when every correct node that can receive blocks has a chain of the height `blocks`.
+//! If there were faults, each chain must also be `confirmations` blocks longer than the longest
+//! chain that its node could reach at the last fault. That gives the nodes time to recover.
 
 use super::attacks::Policy;
 use super::chain::Chain;
@@ -15,18 +15,20 @@ use bivouac_sim::NodeId;
 use bivouac_sim::engine::{Engine, Supervisor};
 use std::collections::BTreeMap;
 
-/// A race counts as undecided while the attacker's probability of catching up exceeds this value.
+/// An attacker's race against the public chain counts as undecided while the attacker's probability
+/// of catching up exceeds this value.
 const CATCH_UP_CHANCE_MAX: f64 = 0.001;
 /// A hop limit that allows a block to be forwarded any number of times.
 const ANY_HOPS: u32 = u32::MAX;
 
-/// The supervisor that ends a lottery.
+/// Watches a lottery from outside the nodes, and ends the run when the miners' chains are long
+/// enough. Miners never stop by themselves.
 #[derive(Debug)]
 pub(crate) struct Ending {
     blocks: u32,
     confirmations: u32,
-    /// The number of applied faults at the time when `awaited` was computed, or `None` while the
-    /// schedule has more to come.
+    /// How many faults had taken effect when `awaited` was computed, so that a further fault can be
+    /// noticed. `None` while the schedule still has faults to come.
     faults: Option<u32>,
     /// The nodes that the run waits for, each with the height that it has to reach.
     awaited: BTreeMap<NodeId, u32>,
@@ -42,7 +44,8 @@ impl Ending {
         }
     }
 
-    /// The heights that the nodes have to reach if no further fault comes.
+    /// The chain height that each correct miner must reach before the run ends, assuming that no
+    /// further fault occurs.
     fn heights(&self, miners: Miners) -> BTreeMap<NodeId, u32> {
         let faults = miners.engine.faults();
         let has_faults = faults.quiet_from() > 0 || faults.applied() > 0;
@@ -187,8 +190,8 @@ impl<'a> Miners<'a> {
         seen
     }
 
-    /// Whether the correct nodes would come to one chain if the run went on: they are connected,
-    /// and each can get blocks.
+    /// Whether the correct nodes would converge on one chain if the run continued. That requires
+    /// that they are all connected, and that each can receive blocks.
     pub(super) fn can_agree(self) -> bool {
         let gets_blocks = self.gets_blocks();
         let mut groups = self.groups();
@@ -199,8 +202,8 @@ impl<'a> Miners<'a> {
         }
     }
 
-    /// The ongoing races: one for each attacker whose chain is secret or not yet accepted by all,
-    /// against the correct nodes that it is connected to.
+    /// Lists the attacks that are still undecided. Each attacker whose chain is secret, or not yet
+    /// accepted by all, races against the correct nodes that it is connected to.
     pub(super) fn races(self) -> Vec<Race<'a>> {
         let mut races = Vec::new();
         if self
@@ -246,13 +249,15 @@ impl<'a> Miners<'a> {
 pub(super) struct Race<'a> {
     attacker: &'a Miner,
     public: &'a Chain,
-    /// The power that extends the public chain; see [`Miners::effective_power`].
+    /// The honest mining power that effectively extends the public chain; see
+    /// [`Miners::effective_power`].
     public_power: f64,
 }
 
 impl Race<'_> {
-    /// Whether the attacker may still replace the payment. Its chance to get ahead is that of the
-    /// gambler's ruin (Nakamoto 2008, section 11).
+    /// Whether the attacker still has a realistic chance to replace the payment with its
+    /// conflicting version. The chance of overtaking the public chain is computed as a gambler's
+    /// ruin (Nakamoto 2008, section 11).
     pub(super) fn may_spend_twice(&self) -> bool {
         if self.attacker.policy != Policy::Private {
             return self.attacker.attack.double_spend.is_some();

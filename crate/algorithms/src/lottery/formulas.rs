@@ -8,11 +8,11 @@ use bivouac_protocol::Scenario;
 use bivouac_sim::MILLION;
 use serde::Serialize;
 
-/// The papers assume that blocks arrive instantly. A scenario qualifies if its block time is at
-/// least this many message delays.
+/// The published formulas assume that blocks arrive instantly. They are applied only to a scenario
+/// whose block time is at least this many message delays.
 const IDEAL_DELAYS_PER_BLOCK: u64 = 100;
-/// The papers assume an endless race, but a run stops at its last block. This is the largest
-/// tolerated probability that the attacker would have won only after that.
+/// The double-spend formula assumes an endless race, but a run stops at its last block. The formula
+/// is offered only if the probability that the attacker would have won later is at most this value.
 const CUT_OFF_MAX: f64 = 0.005;
 /// The minimum number of blocks for the selfish mining formula. The attacker's last blocks are
 /// still secret when a run ends, which distorts shorter runs.
@@ -26,11 +26,13 @@ const RISK_MAX: f64 = 0.01;
 /// The largest number of confirmations that [`safe_confirmations`] tries.
 const CONFIRMATIONS_MAX: u32 = 96;
 
-/// The mean of a measure according to a formula.
+/// The mean that a published formula predicts for one of a lottery's measures, such as the
+/// attacker's share of blocks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Formula {
-    /// `rosenfeld`, `eyal-sirer`, or `power` for the share of an honest miner.
+    /// Which formula was used: `rosenfeld` (double spending), `eyal-sirer` (selfish mining), or
+    /// `power` (a miner that publishes honestly gets blocks in proportion to its power).
     pub name: &'static str,
     /// The mean, in thousandths of the measure's unit.
     pub mean_pm: u32,
@@ -80,9 +82,9 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     Some(Formula { name, mean_pm: libm::round(1e3 * mean) as u32 })
 }
 
-/// The fewest confirmations with which Rosenfeld's formula puts the chance of a double spend below
-/// 1 %, for the computing power of the faulty miners. The formula assumes an ideal network,
-/// whatever the scenario has. `None` if 96 are not enough.
+/// The fewest confirmations for which Rosenfeld's formula puts the chance of a double spend below 1
+/// %, given the faulty miners' share of the power. The formula assumes an ideal network, whatever
+/// the scenario has. Returns `None` if `CONFIRMATIONS_MAX` are not enough.
 pub(super) fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
     let lottery = scenario.config();
     let q = attacker_share(scenario, lottery);
@@ -95,8 +97,8 @@ fn attacker_share(scenario: &Scenario, lottery: &LotteryConfig) -> f64 {
     attacker as f64 / lottery.power.iter().sum::<u64>() as f64
 }
 
-/// A bound on the chance that an attacker with share `q` would win only after the last block
-/// (Chernoff).
+/// A Chernoff bound on the probability that an attacker with the share `q` of the mining power
+/// would win its race only after the run's last block.
 fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
     if lottery.confirmations > lottery.blocks {
         return 1.0;

@@ -13,8 +13,8 @@ use std::collections::BTreeMap;
 /// One node's record of which payments are confirmed and, if the node is the merchant, shipped.
 #[derive(Clone, Debug)]
 pub(crate) struct Merchant {
-    /// The number of confirmations that make a payment final. `ships` says whether this node is the
-    /// merchant.
+    /// `confirmations` is the number of blocks that make a payment final. `ships` is true if this
+    /// node is the merchant, who ships goods for final payments.
     confirmations: u32,
     ships: bool,
     /// The payments in the node's main chain, each with its version and the tick since which it has
@@ -57,8 +57,9 @@ impl Merchant {
         self.kept.get(&id).map(|&(_, tick)| tick)
     }
 
-    /// Updates the record after the head of `chain` has moved on from `old_head`, and reports the
-    /// payments that are confirmed, reversed or shipped as a result.
+    /// Updates which payments are confirmed, after the head of `chain` has moved on from
+    /// `old_head`. Adds an event to the trace for each payment that is confirmed, reversed or
+    /// shipped as a result.
     pub(super) fn check(
         &mut self,
         chain: &Chain,

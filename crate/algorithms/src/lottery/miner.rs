@@ -20,13 +20,15 @@ use bivouac_sim::{NOTHING, NodeId, Round, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The mining part of a gossip node: its chain, its lottery ticket and, if Byzantine, its attack.
+/// The mining part of a gossip node: its blockchain, the time of its next block and, if it is
+/// Byzantine, the state of its attack.
 #[derive(Debug)]
 pub(super) struct Miner {
     pub(super) me: NodeId,
     pub(super) lottery: Rc<SharedLottery>,
     pub(super) chain: Chain,
-    /// Which payments are final in the chain, and for which the miner has shipped.
+    /// Tracks which payments are final in this miner's chain and, if the miner is the merchant, for
+    /// which it has shipped goods.
     pub(super) merchant: Merchant,
     /// When the miner wins next.
     pub(super) ticket: Ticket,
@@ -35,8 +37,8 @@ pub(super) struct Miner {
     /// What the miner does with the blocks that it wins. An honest miner publishes them.
     pub(super) policy: Policy,
     pub(super) attack: Attack,
-    /// The history of the miner's head and mining tip. Like `secret_blocks`, it is only kept in a
-    /// recorded run.
+    /// The history of the miner's head and of the block that it mines on, for the page. Like
+    /// `secret_blocks`, it is filled only if the full trace is recorded.
     pub(super) tips: Vec<Tip>,
     pub(super) secret_blocks: Vec<BlockId>,
 }
@@ -49,8 +51,8 @@ impl BlockProducer for Miner {
 
     fn wake(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
         if self.policy == Policy::Relay {
-            // Check the policy again, because the pool member that mined for this one may have left
-            // the pool.
+            // This attacker has only been forwarding blocks while another one mined with its power.
+            // That other attacker may have become honest, so choose this miner's behaviour again.
             self.choose_policy(cx.now, true);
         } else if self.wins(cx) {
             if !self.mine_in_secret(node.store(), cx) {
@@ -113,8 +115,9 @@ impl Miner {
         miner
     }
 
-    /// The parent of the miner's next block. With `draw=normal`, the parent is fixed before the
-    /// miner starts waiting, as in the lottery of Blockchain Engineering (`docs/origins.md`).
+    /// The block on which the miner's next block will build. With `draw=normal`, that block is
+    /// fixed when the miner starts waiting, as in the course notebook that this mode reproduces
+    /// (`docs/origins.md`).
     pub(super) fn tip(&self) -> BlockId {
         match self.policy {
             Policy::Private => self.attack.tip(),
@@ -255,7 +258,8 @@ pub(super) struct SharedLottery {
     pub(super) pool: RefCell<Pool>,
     /// The total mining power of all miners.
     pub(super) total: u64,
-    /// Whether miners record their history for the tables in [`super::trace_tables`].
+    /// If true, miners record their history, from which [`super::trace_tables`] builds the tables
+    /// for the page.
     pub(super) is_recorded: bool,
 }
 

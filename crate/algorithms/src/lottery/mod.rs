@@ -52,7 +52,8 @@ pub struct Lottery;
 
 static ALGORITHM: Algorithm = Algorithm {
     name: "lottery",
-    // Miners carry out all other strategies themselves: see `attacks::STRATEGIES`.
+    // The engine only has to withhold the messages of `silent` miners. The miners' own code carries
+    // out all other strategies; see `attacks::STRATEGIES`.
     strategies: &[("silent", Strategy::Silent)],
     steps: STEPS,
     measures: &[gossip::measures::OF_PAYMENTS, report::OF_CHAINS],
@@ -158,7 +159,8 @@ impl Protocol for Lottery {
     }
 }
 
-/// What the lottery adds to the preview of a scenario.
+/// The fields that the lottery adds to the description of a scenario that is computed before it is
+/// run.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct LotteryPreview {

@@ -20,15 +20,17 @@ pub(super) fn notices(scenario: &Scenario) -> Vec<Notice> {
 }
 
 fn unused_keys(scenario: &Scenario) -> impl Iterator<Item = Notice> {
-    // With `t=random`, other seeds may have faulty miners, so the keys are not unused.
+    // With `t=random`, another seed may give faulty miners, so do not warn that the keys about
+    // faulty miners have no effect.
     let has_no_faulty = scenario.faulty.is_empty() && scenario.settings.word("t").is_none();
     let is_unused = move |key: &&str| has_no_faulty && scenario.settings.has(key);
     let notice = |key| Notice::Unused { key, needs: vec!["t>0".into(), "faulty".into()] };
     KEYS_ABOUT_FAULTY.into_iter().filter(is_unused).map(notice)
 }
 
-/// What keeps the attack of `strategy=private` or `selfish` from working, as a value for
-/// [`Notice::AttackObstacle`]. `None` does not promise that the attack can work.
+/// Finds a reason why the attack of `strategy=private` or `selfish` cannot work with these
+/// settings, and returns its code for [`Notice::AttackObstacle`]. `None` does not guarantee that it
+/// can work.
 ///
 /// A double spend needs the payment in two places: an honest miner must put it into the public
 /// chain, and the attacker must put its other version into a chain that forks before that block.
@@ -52,17 +54,20 @@ fn attack_obstacle(scenario: &Scenario) -> Option<&'static str> {
         return Some("merchant");
     }
     let corruptions = || ticks_of(scenario, |action| matches!(action, Action::Corrupt(_)));
-    // A miner that is corrupted during the run could first mine the payment and then replace it.
+    // If only one miner ever sees the payment, a double spend is impossible, unless that miner is
+    // corrupted during the run: it could then mine the payment honestly first, and replace it
+    // later.
     if payments_reach_one_miner(gossip) && corruptions().all(|tick| tick == 0) {
         return Some("one_miner");
     }
-    // One block time after the last payment, that payment is more likely than not in a block.
+    // One block time after the last payment, that payment is probably already in a block. An
+    // attacker that starts only then would fork too late to replace it.
     let mined = last_payment(scenario, gossip) + lottery.block_time;
     (scenario.faulty.is_empty() && corruptions().all(|tick| tick >= mined)).then_some("late_fork")
 }
 
-/// Whether an entry makes an attacker honest again or forges a message. The reasoning of
-/// [`attack_obstacle`] assumes that neither happens.
+/// Whether a schedule entry makes an attacker honest again or forges a message. If so,
+/// [`attack_obstacle`] cannot conclude that an attack is impossible.
 fn may_bypass_obstacles(entry: &ScheduleEntry) -> bool {
     matches!(
         entry,

@@ -42,7 +42,8 @@ pub(super) struct LotteryConfig {
     /// How many confirmations a payment needs before the merchant ships. The block with the
     /// payment is the first.
     pub confirmations: u32,
-    /// The merchant: the first honest node.
+    /// The miner that acts as the merchant and ships goods for confirmed payments. It is the first
+    /// honest node.
     pub merchant: NodeId,
     /// The probability, in millionths, that an honest miner switches to an attacker's block when
     /// two chains are equally long (Eyal and Sirer's gamma).
@@ -76,9 +77,9 @@ impl LotteryConfig {
 choice! {
     /// The values of the key `draw`: how the winners of the lottery are drawn.
     Mining {
-        /// Each node wins after a normally distributed time, whatever the others do, as in the
-        /// lottery of Blockchain Engineering (docs/origins.md). Its standard deviation is a fifth
-        /// of its mean.
+        /// Each node wins after a normally distributed time, independently of the others. The
+        /// standard deviation is a fifth of the mean. This reproduces a course notebook
+        /// (`docs/origins.md`).
         Normal = "normal",
         /// Each node may win at any moment, with a probability proportional to its power.
         Exponential = "exponential",
@@ -146,7 +147,8 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
     let blocks = match reader.settings.int("blocks") {
         Some(blocks) => blocks,
         None if reader.settings.has("until") => BLOCKS_MAX,
-        // The attacks need longer runs for the formulas of their papers to hold.
+        // Attacks get more blocks by default, because the published formulas for their success hold
+        // only for long runs.
         None if strategy == Policy::Selfish => 100,
         None => confirmations + if is_private { 34 } else { 14 },
     };

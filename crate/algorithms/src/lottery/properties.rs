@@ -23,18 +23,20 @@ const NO_DOUBLE_SPEND: &str = "no_double_spend";
 /// The state of one node's main chain, as the lottery's properties see it.
 #[derive(Clone, Copy, PartialEq)]
 struct Head {
-    /// The index of the chain's last block in the `Tree`.
+    /// The index of the chain's last block in the list of all blocks of the run (`Tree`).
     block: usize,
     /// Whether the node replaced a confirmed block when it switched to this chain.
     reverses: bool,
-    /// An honest miner that has confirmed another block at a height that this chain confirms.
+    /// If this chain has confirmed a block where an honest miner confirmed a different one at the
+    /// same height, the id of that miner.
     conflicts_with: Option<NodeId>,
     /// Whether this chain contains the conflicting version of a payment for which the node has
     /// shipped.
     double_spend: bool,
 }
 
-/// The height of each block and the index of its parent, in the order in which they were made.
+/// All blocks of a run in the order in which they were mined, each as its height and the index of
+/// its parent.
 #[derive(Default)]
 struct Tree(Vec<(u32, Option<usize>)>);
 
@@ -84,8 +86,9 @@ fn no_double_spend(node: NodeId, head: Head) -> Option<Violation> {
     head.double_spend.then(|| Violation::new(ViolationReason::Merchant, vec![node], Vec::new()))
 }
 
-/// The lottery's properties, where a block is confirmed once it is `confirm` blocks deep. If the
-/// nodes `can_agree` later, differing chains leave `same_chain` open instead of violating it.
+/// The lottery's properties, where a block is confirmed once it is `confirm` blocks deep. If
+/// `can_agree` is true, the nodes would converge in a longer run, so differing chains leave the
+/// verdict on `same_chain` open instead of violating it.
 fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
     let none_has = |fault: fn(NodeId, Head) -> Option<Violation>| {
         move |nodes: &Nodes<Head>, _| {
@@ -143,7 +146,8 @@ pub(super) fn list() -> Vec<PropertyInfo> {
     listed(properties(Tree::default(), 0, false))
 }
 
-/// The limit that has ended a run before its last block, if there is one.
+/// The limit that stopped the lottery before its chains reached their final height, such as the
+/// time limit. `None` if the run ended normally.
 fn early_limit(scenario: &Scenario, engine: &Engine) -> Option<Limit> {
     let is_exhausted = Miners { engine }.all().any(Miner::is_exhausted);
     Limit::of(scenario, engine).or(is_exhausted.then_some(Limit::Draws))
@@ -169,8 +173,8 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let is_cut_off = is_too_long || judgement.verdicts[SAME_CHAIN] == Verdict::Open;
     judgement.limit =
         early_limit.or(may_reverse.then_some(Limit::Race)).or(is_cut_off.then_some(Limit::Blocks));
-    // Judge single payments only in a recorded run, for the page. In a sweep this would take a
-    // sixth of the time.
+    // Evaluate each payment separately only if the full trace is kept, since only the page needs
+    // these verdicts. In a sweep they would take a sixth of the time.
     let confirmed = trace.keeps_all().then(|| changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
     judgement.with_subjects(each_payment(
         scenario,
@@ -227,7 +231,8 @@ fn judge_chains(
         }
         let reverses = replaced >= lottery.confirmations;
         let confirmed = tree.ancestors(Some(block)).nth(lottery.confirmations as usize - 1);
-        // One conflict decides the verdict. Finding each later one would take quadratic time.
+        // Stop looking after the first conflict between confirmed blocks. One is enough to violate
+        // finality, and finding all later ones would take quadratic time.
         let confirmed = confirmed.filter(|_| is_honest[node as usize] && !has_conflict);
         let conflicts_with = prefix.confirm(&tree, confirmed, node);
         has_conflict |= conflicts_with.is_some();

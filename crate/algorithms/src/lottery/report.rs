@@ -79,7 +79,8 @@ fn outcome(
     Outcome { decided, rounds, settled, ..Outcome::default() }
 }
 
-/// Counts blocks and forks. The longest chain of an honest node is the main chain.
+/// Adds the measures about blocks and forks. The longest chain that any honest node has is taken as
+/// the main chain.
 fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], engine: &Engine) {
     let honest = scenario.correct_nodes().filter_map(|id| nodes[id as usize].miner::<Miner>());
     let chains: Vec<_> = honest.map(|miner| &miner.chain).collect();
@@ -100,8 +101,8 @@ fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], en
     measures.insert("stale".into(), (made - settled as usize) as u64);
     let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
     measures.insert("heads".into(), heads.len() as u64);
-    // Count a selfish miner's leading secret chain as the winner. Otherwise the end of the run
-    // would cost it all blocks of its last race.
+    // If a selfish miner's secret chain is ahead at the end, count it as the main chain. Otherwise
+    // stopping the run would cost that miner blocks that it was about to publish successfully.
     let winner = leading_secret_chain(engine).unwrap_or(best);
     let main = winner.ancestors(winner.head()).filter(|block| block.height <= best.height());
     let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));

@@ -1,6 +1,6 @@
-//! The tables that a lottery adds to an encoded trace: each miner's power and tip, the secret
-//! blocks, and the merchant's sales. Each row is valid from its tick on. The row of a secret block
-//! refers to the message that published it.
+//! The tables that a lottery adds to an encoded trace: each miner's power, the block that it mines
+//! on, the secret blocks, and the merchant's sales. Each row is valid from its tick on. The row of
+//! a secret block refers to the message that published it.
 
 use super::attacks::Policy;
 use super::ending::Miners;
@@ -12,7 +12,8 @@ use bivouac_sim::trace::{NONE, Outcome, Trace};
 use bivouac_sim::{MILLION, NodeId, Tick, Value};
 use std::collections::BTreeMap;
 
-/// The state of a miner from a tick on.
+/// A record of which chain a miner follows and which block it mines on, valid from `tick` until the
+/// miner's next record.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Tip {
     pub(super) tick: Tick,
@@ -22,14 +23,16 @@ pub(super) struct Tip {
     /// The block on which the miner is mining. It can differ from `head` during a double spend, and
     /// with `draw=normal`.
     pub(super) mines_on: BlockId,
-    /// Whether another member of the miner's pool mines on its behalf.
+    /// True if this attacker does not mine, because another attacker mines with their combined
+    /// power.
     pub(super) is_relay: bool,
     /// The number of blocks of its previous chain that the miner abandoned with this change.
     pub(super) replaced: u32,
 }
 
 impl Miner {
-    /// Adds an entry to `tips` if the miner's chain, its tip or its role in a pool has changed.
+    /// Appends a record to `tips` if the miner's head, the block that it mines on, or its role
+    /// among the attackers has changed. Does nothing unless the full trace is recorded.
     pub(super) fn record_tip(&mut self, tick: Tick) {
         if !self.lottery.is_recorded {
             return;
@@ -67,7 +70,8 @@ pub(super) struct Sale {
     pub(super) version: Value,
     /// Whether that version is in the merchant's chain.
     pub(super) is_paid: bool,
-    /// The merchant's last head up to `tick` whose chain has that version.
+    /// The most recent head of the merchant's chain, up to `tick`, at which that chain contained
+    /// the shipped version of the payment.
     pub(super) head: BlockId,
 }
 

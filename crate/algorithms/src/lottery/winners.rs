@@ -28,8 +28,9 @@ pub(super) fn normal(lottery: &LotteryConfig, miners: u64, draws: &mut Draws) ->
     normal_ticks(Normal { mean, sd: mean / 5 }, draws).max(1)
 }
 
-/// The winners of a slot: different nodes, drawn by their shares of the power that is left. Every
-/// node can compute them from the seed.
+/// Draws the `count` distinct miners that win time slot number `slot`, each with a probability
+/// proportional to its power among those not yet drawn. Every node computes the same winners from
+/// the seed.
 pub(super) fn winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<NodeId> {
     let mut left = power.to_vec();
     let mut winners = Vec::new();
@@ -51,8 +52,8 @@ pub(super) fn winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<No
     winners
 }
 
-/// The limit on lottery draws for all miners together. The run ends when one miner has used up its
-/// equal share.
+/// The limit on how often all miners together may draw the time of their next block. Each miner
+/// gets an equal share, and the run ends when one has used up its share.
 const DRAWS_MAX: u64 = 4_000_000;
 
 /// A miner's current lottery ticket: when it wins next, and on which block.
@@ -63,8 +64,9 @@ pub(super) struct Ticket {
     pub(super) parent: BlockId,
     /// How many times the miner has drawn.
     pub(super) drawn: u64,
-    /// The tick at which the miner wins, or at which its next slot begins. `None` if its timer only
-    /// triggers a new draw.
+    /// The tick at which the miner wins or, with `draw=slots`, at which the next slot begins.
+    /// `None` if no win is pending, for example because the miner must draw again when its power
+    /// changes.
     pub(super) due: Option<Tick>,
 }
 
@@ -74,8 +76,8 @@ impl Miner {
         self.lottery.pool.borrow().power[self.me as usize]
     }
 
-    /// Draws a new ticket, and sets the miner's timer for its next win or for an earlier change of
-    /// the pool.
+    /// Draws when the miner wins next, and sets its timer for that tick. If the attackers' pool
+    /// changes earlier, the timer is set for that change instead, so that the miner draws again.
     pub(super) fn wait(&mut self, cx: &mut Context<GossipMessage>) {
         let redraw = self.lottery.pool.borrow().next_redraw(cx.now, self.me);
         self.ticket.due = self.draw(cx).filter(|&due| redraw.is_none_or(|redraw| due <= redraw));

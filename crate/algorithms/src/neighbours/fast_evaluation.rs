@@ -21,11 +21,11 @@ use bivouac_sim::trace::{EventKind, NONE, Trace};
 use bivouac_sim::{NOTHING, NodeId, Round, Tick, Value};
 use std::ops::Range;
 
-/// The limit on value changes. The run ends after the round in which it is reached, because a
-/// longer trace would not fit into the page's memory.
+/// The maximum number of times that nodes change their value in one run. The run ends after the
+/// round that reaches it, because a longer trace would not fit into the page's memory.
 const CHANGES_MAX: u32 = 1_000_000;
-/// The limit on messages, which bounds the computing time. The run ends after the round in which it
-/// is reached. The largest grid stays below it, even with the maximum of `rounds`.
+/// The maximum number of messages, which bounds the computing time. The run ends after the round
+/// that reaches it. Even the largest grid network with the most `rounds` stays below this limit.
 const MESSAGES_MAX: u32 = 500_000_000;
 
 /// The state of a majority vote that is being computed without the engine.
@@ -33,14 +33,16 @@ pub(super) struct VoteEvaluation {
     voting: VotingConfig,
     adversary: Adversary,
     observer: Observer,
-    /// The ticks between the turns of two nodes or, in a synchronous vote, the length of a round.
+    /// If nodes vote one after another, the ticks between two consecutive nodes. If they all vote
+    /// at once, the length of a round.
     slot: Tick,
     until: Tick,
     links: Adjacency,
     /// The nodes in the order in which they vote.
     order: Vec<NodeId>,
     voters: Vec<VoterState>,
-    /// The worklist: the nodes that must vote again, as indices into `order`.
+    /// The nodes that must count their votes again because the result may have changed, as indices
+    /// into `order`.
     due: BitSet,
     /// The current round. `now` is the tick of the latest event.
     round: Round,
@@ -55,8 +57,8 @@ pub(super) struct VoteEvaluation {
     pub(super) decided: Vec<Option<(Value, Round)>>,
     /// The number of messages sent, not counting withheld ones.
     pub(super) sent: u64,
-    /// The limit that ended the vote, if any. The limit on rounds is tracked by the observer
-    /// instead.
+    /// The limit that ended the vote, if any. Reaching the maximum number of rounds is not stored
+    /// here, but in `observer`.
     pub(super) limit: Option<Limit>,
     /// The changes of values, the decisions and the crashes, if they are recorded.
     pub(super) trace: Option<Trace>,
@@ -66,7 +68,7 @@ pub(super) struct VoteEvaluation {
 
 /// The bookkeeping for one node, apart from its value.
 struct VoterState {
-    /// The node's position in the voting order.
+    /// A record of each vote count that changed a node's value. Filled only if there is a trace.
     turn: u32,
     /// The number of neighbours. `agreeing` counts those whose latest vote equals this node's
     /// value.
@@ -75,11 +77,13 @@ struct VoterState {
     /// The round in which the node's value last changed.
     changed_in: Round,
     is_crashed: bool,
-    /// The node's RNG stream for breaking ties, before the round is mixed in.
+    /// The partly computed hash from which this node's random tie-breaks are drawn. Each draw
+    /// finishes it with the round number.
     tie_draw: DrawState,
 }
 
-/// The graph in compressed sparse rows. Each edge is two links, one at each of its nodes.
+/// The network graph in compressed sparse row form. Each undirected edge is stored as two directed
+/// links, one at each of its nodes.
 struct Adjacency {
     /// For each node, the index of its first link. A final extra entry marks the end of the last
     /// node's links.
@@ -203,7 +207,8 @@ impl VoteEvaluation {
         vote
     }
 
-    /// What the observer has seen.
+    /// What has been found out so far about convergence: when the correct nodes agreed, or whether
+    /// their values are stuck in a cycle.
     pub(super) fn observation(&self) -> &Observation {
         &self.observer.observation
     }
@@ -265,7 +270,8 @@ impl VoteEvaluation {
         self.limit.is_some()
     }
 
-    /// When the node with this turn votes, in the round that begins at the tick `begin`.
+    /// The tick at which the node at position `turn` of the voting order counts its votes, in the
+    /// round that begins at the tick `begin`.
     fn tick_of(&self, turn: u32, begin: Tick) -> Tick {
         match self.voting.update {
             Update::InPlace => begin + self.slot * Tick::from(turn + 1),
@@ -289,7 +295,8 @@ impl VoteEvaluation {
         honest.map(|&node| self.links.of(node).len() as u64).sum()
     }
 
-    /// Shows the current values to the observer. Returns whether the observer ends the vote.
+    /// Checks the nodes' current values for agreement or a cycle at the end of a round. Returns
+    /// `true` if the vote is over.
     fn observe(&mut self) -> bool {
         let look = self.observer.look(&self.held, self.correct_decided);
         if let Some((value, _)) = look.unanimous {
@@ -372,7 +379,8 @@ impl VoteEvaluation {
         for link in self.links.of(from) {
             let vote = self.adversary.value_sent(&key, self.links.neighbour[link], held);
             self.sent += u64::from(vote.is_some());
-            // If nodes vote in turn, a withheld vote leaves the sender's previous vote in force.
+            // If nodes vote one after another, a withheld vote leaves the sender's previous vote in
+            // force. If they vote at once, it counts as missing.
             if vote.is_some() || self.voting.update == Update::Sync {
                 self.deliver(link, vote.unwrap_or(NOTHING));
             }
@@ -382,15 +390,15 @@ impl VoteEvaluation {
                 self.note(EventKind::CRASH, from, NOTHING);
             }
         }
-        // Keep a faulty node on the worklist, because it may send other lies next round. Once it
-        // sends nothing, it stays silent.
+        // Schedule this faulty node again, because it may send different lies in the next round. A
+        // faulty node that sent nothing will stay silent, so it can be skipped.
         if self.sent > sent_before {
             self.due.insert(self.voters[from as usize].turn);
         }
     }
 
-    /// Delivers `vote` to the node at the other end of `link`, and puts that node on the worklist
-    /// if its value may change.
+    /// Delivers `vote` to the node at the other end of `link`, and marks that node for a recount if
+    /// its value may change as a result.
     #[inline]
     fn deliver(&mut self, link: usize, vote: Value) {
         let before =

@@ -1,5 +1,5 @@
-//! Majority among all: every node sends its value to all others and takes the majority of what it
-//! received and its own value (an exercise of the conflicts notebook; Thomas 1979 for the idea).
+//! Majority among all nodes: every node sends its value to all others, and adopts the majority of
+//! the received values and its own (Thomas 1979 for the idea).
 //!
 //! It is the vote of [`super`] in a complete graph, with two differences: all vote at
 //! the same time, and a node's own value counts as a vote.

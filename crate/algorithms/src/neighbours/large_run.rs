@@ -1,5 +1,5 @@
-//! Runs a large vote among neighbours with the fast evaluation instead of the engine. The trace
-//! records the changes of values, but no messages.
+//! Runs a majority vote that has too many nodes to simulate message by message. It is computed
+//! round by round instead, and the trace records the changes of values but no messages.
 
 use super::fast_evaluation::VoteEvaluation;
 use super::{properties, report, trace_tables, voter};
@@ -9,14 +9,16 @@ use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{RoundSpan, Trace};
 
-/// The largest number of nodes for which a vote is simulated in the engine; larger votes use the
-/// fast evaluation. On a grid of this size, a million messages last for a thousand rounds.
+/// The largest number of nodes for which a vote is simulated message by message; larger votes are
+/// computed round by round. On a grid network of this size, a million messages last a thousand
+/// rounds.
 pub(super) const SIMULATED_NODES_MAX: u32 = 256;
 
 /// A large vote in progress, which is computed round by round without the engine.
 pub(super) struct LargeRun {
     vote: VoteEvaluation,
-    /// Always empty: a run with a schedule needs the engine.
+    /// An empty fault schedule, which `TracedRun::faults` has to return. A run with scheduled
+    /// faults is simulated in the engine instead.
     faults: Faults,
 }
 

@@ -2,10 +2,10 @@
 //! generalized threshold functions", Discrete Mathematics 1980. Start reading at `voter.rs`, which
 //! implements the honest node.
 //!
-//! In each round every node sends its value to its neighbours and takes the most common value that
-//! they sent (`vote_counts.rs`, `ties.rs`). In the paper all nodes vote at once, and in the
-//! conflicts notebook (`docs/origins.md`) one after another. A node without neighbours keeps its
-//! value. The nodes must converge, and to a value that was among the most common ones at the start.
+//! In each round every node sends its value to its neighbours, and adopts the most common value
+//! that they sent (`vote_counts.rs`, `ties.rs`). Nodes vote either all at once, as in the paper, or
+//! one after another. A node without neighbours keeps its value. The nodes must converge on a value
+//! that was among the most common ones at the start.
 //!
 //! `params.rs` lists what liars can do. `full_majority.rs` is the case of a complete graph. Sweeps
 //! and large runs use `fast_evaluation.rs` in place of the engine.
@@ -140,8 +140,8 @@ impl Protocol for MajorityVote {
         let mut vote = VoteEvaluation::new(scenario, None);
         loop {
             let is_over = vote.next_round();
-            // Fall back to the engine, because only it can tell at which message the limit ends the
-            // run.
+            // The vote has reached the message limit. Return `None` so that the engine simulates
+            // it, because only the engine can tell at which message the run stops.
             if !is_large && u128::from(vote.sent) >= MESSAGES_MAX {
                 return None;
             }
@@ -153,7 +153,8 @@ impl Protocol for MajorityVote {
 }
 
 impl MajorityVote {
-    /// Whether `scenario` is computed without the engine even if a trace is asked for.
+    /// Whether `scenario` has too many nodes to simulate message by message, so that it is computed
+    /// round by round even when a trace is needed.
     fn is_large(&self, scenario: &Scenario) -> bool {
         !self.among_all && scenario.n > SIMULATED_NODES_MAX && scenario.is_reliable()
     }

@@ -37,7 +37,8 @@ pub struct VotingConfig {
     pub update: Update,
     /// Whether a node's own value counts as a vote.
     pub own_vote: bool,
-    /// Whether an observer ends the run, or each node decides by itself.
+    /// Whether the run ends as soon as all correct nodes hold the same value, or only when each has
+    /// decided by itself.
     pub stop: Stop,
     /// With `stop=decided`: how many rounds a node's value must stay unchanged before the node
     /// decides. With `stop=agreed`: how many rounds the run continues after the correct nodes
@@ -79,7 +80,8 @@ choice! {
     }
 }
 
-/// The size and the limits of a vote among neighbours. [`default_rounds`] gives the default.
+/// The parameters `n`, `rounds` and `until` for a vote among neighbours. The default of `rounds` is
+/// computed by [`default_rounds`].
 #[rustfmt::skip]
 pub(super) const ROUNDS_OF_NEIGHBOURS: &[Param] = &[
     N,
@@ -87,9 +89,9 @@ pub(super) const ROUNDS_OF_NEIGHBOURS: &[Param] = &[
     UNTIL,
 ];
 
-/// The default of `rounds`. A grid of 64 by 64 needs about 1,000 rounds, and more than 3,000 in one
-/// run of a hundred. Faulty nodes often keep a vote from converging, so a run with any gets fewer
-/// rounds.
+/// The default limit on rounds. A grid network of 64 by 64 nodes needs about 1,000 rounds, and more
+/// than 3,000 in one run of a hundred. A run with faulty nodes gets fewer, because it often never
+/// converges.
 fn default_rounds(members: &Members) -> Round {
     const SMALL_VOTE: Round = 1_000;
     const LARGE_VOTE: Round = 10_000;
@@ -109,7 +111,7 @@ pub(crate) const MAJORITY_VOTES: &[Param] = &[
     strategy(&names(&STRATEGIES), "random"),
 ];
 
-/// The parameters of votes among neighbours alone.
+/// The parameters that only the vote among neighbours has, and not the vote among all nodes.
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
     param("rule", Algorithm, choice(VoteRule::NAMES), Value("plurality")),
@@ -128,7 +130,8 @@ const POSITION_MAX: u32 = 1000;
 /// use them.
 const POSITIONED_NODES_MAX: u32 = 60;
 
-/// Refuses `positions` unless it has an x and a y for each of `n` nodes. Only the page reads it.
+/// Rejects the setting `positions`, which places the nodes in the page's drawing, unless it has an
+/// x and a y for each of the `n` nodes and the network is small enough.
 pub(super) fn check_positions(reader: &mut ParamReader, n: u32) {
     let Some(ParamValue::Numbers(numbers)) = reader.settings.get("positions") else { return };
     if numbers.len() != 2 * n as usize || n > POSITIONED_NODES_MAX {

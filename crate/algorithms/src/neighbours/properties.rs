@@ -79,7 +79,8 @@ fn uses_chance(scenario: &Scenario) -> bool {
         || (random.contains(&scenario.strategy) && !scenario.faulty.is_empty())
 }
 
-/// Why the observer has ended the vote. `None` if another limit has ended it before.
+/// How the vote ended: in a cycle, by reaching its goal, or after its last round. Returns `None` if
+/// another limit, such as the time limit, stopped it first.
 fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
     let voting: &VotingConfig = scenario.config();
     match seen.stuck {
@@ -95,7 +96,8 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     judge_trace(scenario, engine.trace(), engine.observation().expect("each vote has an observer"))
 }
 
-/// Evaluates the properties on the trace of a vote. `seen` is what the observer found.
+/// Evaluates the properties on the trace of a vote. `seen` says whether the nodes converged or got
+/// stuck in a cycle.
 pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation) -> Judgement {
     let replay = Replay::new(scenario, trace, end(scenario, seen));
     let by = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
@@ -103,7 +105,7 @@ pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation
     decided.into_iter().fold(by(value_properties(scenario), EventKind::HOLD), Judgement::and)
 }
 
-/// The judgement on a vote that was evaluated without a trace.
+/// Evaluates the properties on the final state of a `vote` that was computed without a trace.
 pub(super) fn judge_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> Judgement {
     let end = end(scenario, vote.observation());
     let held = Nodes::of(scenario).with(vote.held_by_nodes());

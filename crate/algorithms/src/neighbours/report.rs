@@ -29,13 +29,13 @@ pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> Pro
     ProtocolReport { held: tally.held.clone(), ..report }
 }
 
-/// The report on a vote that was evaluated.
+/// Builds the report on a `vote` that was computed round by round, without simulating messages.
 pub(super) fn of_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> ProtocolReport {
     let report = of_end(scenario, vote.observation(), &vote.held_by_nodes(), &vote.decided);
     ProtocolReport { limit: vote.limit.or(report.limit), ..report }
 }
 
-/// The result of a vote that was evaluated without a trace.
+/// Builds the summary that sweeps need from a `vote` that was computed without a trace.
 pub(super) fn result(scenario: &Scenario, vote: &VoteEvaluation) -> RunResult {
     let ProtocolReport { rounds, limit, measures, .. } = of_evaluation(scenario, vote);
     let judgement = judge_evaluation(scenario, vote);

@@ -14,7 +14,7 @@ choice! {
         Own = "own",
         /// One of the tied values, drawn at random.
         Random = "random",
-        /// The tied value that comes first in the alphabet.
+        /// The tied value whose letter comes first, such as `a` rather than `b`.
         Lowest = "lowest",
     }
 }

@@ -1,5 +1,6 @@
-//! The tables `turns` and `ballots` of an encoded trace: when each node has counted votes, which
-//! ones, and with what result. `www/algorithms/neighbours/turns.js` reads them.
+//! Builds two tables of an encoded trace. `turns` says when each node counted its votes and with
+//! what result, and `ballots` says which messages it counted. `www/algorithms/neighbours/turns.js`
+//! reads them.
 
 use super::params::{VoteRule, VotingConfig};
 use super::vote_counts::VoteCounts;
@@ -22,7 +23,7 @@ pub(super) struct Turn {
     pub(super) count: Count,
 }
 
-/// The result of counting the votes in one turn.
+/// The result of one node counting its neighbours' votes once.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Count {
     outcome: Outcome,
@@ -55,12 +56,13 @@ impl Count {
     }
 }
 
-/// The turns of one voter in the engine.
+/// The log of every time that one node counted its votes, from which the trace's tables for the
+/// page are built.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct TurnLog {
     turns: Vec<Turn>,
-    /// For each turn and neighbour, the counted message as an index into all messages that the voter
-    /// has received. [`NONE`] for a missing vote.
+    /// For each count and each neighbour, the message that was counted, as an index into all
+    /// messages that this node has received. [`NONE`] marks a missing vote.
     ballots: Vec<u32>,
     /// For each neighbour, the index of its latest message among all that the voter has received.
     latest: Vec<u32>,
@@ -68,7 +70,8 @@ pub(super) struct TurnLog {
 }
 
 impl TurnLog {
-    /// Reserves memory for `rounds`. Thousands of logs that grow would fragment the page's heap.
+    /// Creates an empty log with memory reserved for `rounds` rounds. Thousands of logs that grow
+    /// step by step would fragment the WebAssembly heap.
     pub(super) fn new(neighbours: usize, rounds: usize) -> Self {
         Self {
             turns: Vec::with_capacity(rounds),
@@ -87,7 +90,8 @@ impl TurnLog {
         self.received += 1;
     }
 
-    /// Records a turn. `heard` holds the vote of each neighbour that was counted in it.
+    /// Records that the node counted its votes once. `heard` holds the vote that it counted for
+    /// each neighbour.
     pub(super) fn add_turn(&mut self, turn: Turn, heard: &[Option<Value>]) {
         self.turns.push(turn);
         let ballots = heard.iter().zip(&self.latest);
@@ -95,8 +99,9 @@ impl TurnLog {
     }
 }
 
-/// Builds the tables `turns` and `ballots` for a run in the engine. Each turn has one ballot per
-/// neighbour, in id order, starting at the row that `turns.ballots` gives.
+/// Builds the tables `turns` (one row each time a node counts its votes) and `ballots` (the
+/// messages counted). Each turn has one ballot per neighbour, in id order, starting at the row that
+/// `turns.ballots` gives.
 pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
     let mut received = vec![Vec::new(); scenario.n as usize];
@@ -121,7 +126,8 @@ pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
     columns
 }
 
-/// The table `turns`, without the ballots.
+/// Builds the columns of the table `turns`, which has one row for each time that a node counted its
+/// votes. The column that links to the counted messages is not included.
 pub(super) fn turn_columns(turns: &[&Turn], trace: &Trace) -> Vec<NamedColumn<'static>> {
     vec![
         ("turns", "tick", Cells::of_ticks(turns.iter().map(|turn| turn.tick), trace)),

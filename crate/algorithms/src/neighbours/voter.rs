@@ -77,8 +77,9 @@ pub struct Voter {
     decided: bool,
     /// Whether the node counts votes at its next wake-up. If `false`, it sends its own vote then.
     counts_next: bool,
-    /// The log of turns for the trace, kept only in a recorded run. A node without neighbours has
-    /// no log, because the message limit would not bound its size.
+    /// The log of this node's vote counts, kept only if the full trace is recorded. A node without
+    /// neighbours has no log: it sends no messages, so the message limit would not bound the log's
+    /// size.
     pub(super) log: Option<TurnLog>,
 }
 
@@ -140,15 +141,16 @@ fn constant_lies(scenario: &Scenario) -> bool {
     unchanging.contains(&scenario.strategy) && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
 }
 
-/// Whether a round without a random tie is determined by the one before. Then a repeated state is a
-/// cycle.
+/// Whether the nodes' values in one round determine those in the next, apart from random
+/// tie-breaks. If true, a repeated state proves that the vote is stuck in a cycle.
 fn can_detect_cycles(scenario: &Scenario) -> bool {
     let constant = constant_lies(scenario) || scenario.faulty.is_empty();
     let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
     constant && is_steady
 }
 
-/// The observer that ends the vote of a scenario.
+/// Creates the observer that checks the nodes' values after each round, and ends the vote when they
+/// agree, have decided, or are stuck in a cycle.
 pub(super) fn observer(scenario: &Scenario) -> Observer {
     let voting: &VotingConfig = scenario.config();
     let slot = scenario.slot_ticks();
@@ -169,9 +171,9 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
     }
 }
 
-/// The time span of each round, as the observer counts rounds (a voter that has restarted counts
-/// fewer). A round ends one tick before the observer looks, because the next round begins at that
-/// tick. The last round ends with the run.
+/// The time span of each round, by the global clock rather than by the voters' own counters, which
+/// fall behind after a restart. A round ends one tick before the next begins, and the last round
+/// ends with the run.
 pub(super) fn round_spans(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
     let Observer { first, every, .. } = observer(scenario);
     let looks = (0..).map(|past| first + past * every).take_while(|&look| look < trace.ticks());

@@ -14,8 +14,8 @@ impl<const P: usize> BitCounters<P> {
         Self(std::array::from_fn(|digit| (count >> digit & 1).wrapping_neg()))
     }
 
-    /// Creates counters that become full after `need` increments. At most `HALF - 1` more may
-    /// follow, or they overflow.
+    /// Creates counters whose top bit becomes set after `need` increments. At most `HALF - 1`
+    /// further increments may follow, or the counters overflow.
     pub(super) fn full_with(need: u32) -> Self {
         Self::all(Self::HALF - u64::from(need).min(Self::HALF))
     }
@@ -29,8 +29,8 @@ impl<const P: usize> BitCounters<P> {
         }
     }
 
-    /// As [`Self::add`], but stops at the first digit without a carry. That is faster for many
-    /// digits.
+    /// Adds one to the counters in `mask`, like [`Self::add`], but stops as soon as no counter
+    /// carries into the next bit. That is faster for wide counters.
     #[inline]
     pub(super) fn add_sparse(&mut self, mask: u64) {
         let mut carry = mask;
@@ -48,14 +48,14 @@ impl<const P: usize> BitCounters<P> {
         self.0[P - 1]
     }
 
-    /// The mask of the counters that are not full, but could become full with `votes` more
+    /// The mask of the counters that have not reached `HALF`, but could reach it with `votes` more
     /// increments.
     #[inline]
     pub(super) fn undecided(&self, votes: u32) -> u64 {
         self.at_least(Self::HALF as u32 - votes) & !self.full()
     }
 
-    /// The counters that are at least `need`, which must be below `2 * HALF`.
+    /// The mask of the counters whose value is at least `need`, which must be below `2 * HALF`.
     #[inline]
     fn at_least(&self, need: u32) -> u64 {
         let digits = self.0.iter().enumerate();

@@ -25,7 +25,7 @@ use bivouac_sim::message_key::{HOPS_MAX, Path};
 use bivouac_sim::{NodeId, Round, Value};
 use receiver_masks::{ReceiverMasks, StrategyMasks};
 
-/// The largest number of messages that [`evaluate`] is willing to count.
+/// [`evaluate`] gives up on a scenario of OM(m) with more messages than this.
 const MESSAGES_MAX: u128 = 1 << 32;
 
 /// The result of a run of OM(m), computed without the engine.
@@ -33,9 +33,9 @@ const MESSAGES_MAX: u128 = 1 << 32;
 pub struct OmEvaluation {
     /// Each general's decision under the recursive rule of OM(m), or `None` for the commander.
     pub recursive: Vec<Option<Value>>,
-    /// Each general's decision under the flat rule, where every report is one vote.
+    /// Each general's decision under `rule=flat`, where every received message is one vote.
     pub flat: Vec<Option<Value>>,
-    /// For each general, the number of reports received, as `[RETREAT, ATTACK]`.
+    /// For each general, the number of messages received with each order, as `[RETREAT, ATTACK]`.
     pub heard: Vec<[u64; 2]>,
     /// The number of messages sent, not counting withheld ones.
     pub sent: u64,
@@ -70,7 +70,8 @@ pub fn decisions(scenario: &Scenario, cost_max: u128) -> Option<Vec<Option<Value
     Some(evaluator.decisions(attackers, evaluator.loyal_lieutenants()))
 }
 
-/// The generals of a scenario, apart from what the traitors send. Sets of generals are bit masks.
+/// The parameters of OM(m) that are needed to compute its result without simulating messages. The
+/// traitors' lies are passed separately. Sets of generals are bit masks over their ids.
 #[derive(Clone, Copy, Debug)]
 pub struct Evaluator {
     /// How many generals there are, the commander included.
@@ -113,7 +114,9 @@ impl Evaluator {
         self.traitors >> id & 1 == 1
     }
 
-    /// Whether Lemma 1 holds for a loyal general who sends to the generals `to`.
+    /// Whether all loyal receivers are certain to resolve the value that a loyal general sends to
+    /// the generals in the mask `to`, whatever the traitors among them do (Lemma 1 of Lamport et
+    /// al.).
     fn lemma_1_applies(&self, to: u64) -> bool {
         self.tolerates((to & self.traitors).count_ones())
     }
@@ -132,15 +135,16 @@ impl Evaluator {
         (1..=round).map(|hops| u64::from(self.n - hops)).product()
     }
 
-    /// The cost of computing the loyal lieutenants' decisions: the number of paths that Lemma 1
-    /// does not prune.
+    /// The work of computing the loyal lieutenants' decisions, as the number of relay paths to
+    /// visit. Paths whose result is already certain by Lemma 1 of Lamport et al. are not counted.
     pub fn cost(&self) -> u128 {
         let traitors = (self.traitors & self.lieutenants()).count_ones();
         if !self.is_traitor(COMMANDER) && self.tolerates(traitors) {
             return 1;
         }
-        // Counts the paths that begin with a given path of `hops` hops, by the number of traitors
-        // that are not on it. It begins with the longest paths, whose counts the shorter ones need.
+        // Work from the longest relay paths to the shortest. For a path of `hops` hops, compute how
+        // many paths must be visited from there, indexed by the number of traitors that are not on
+        // the path.
         let mut longer = vec![1_u128; traitors as usize + 1];
         for hops in (1..=self.m).rev() {
             let mut these = Vec::with_capacity(longer.len());
@@ -180,8 +184,8 @@ impl Evaluator {
         }
     }
 
-    /// Walks all paths without pruning, to get the decisions under both rules and the message
-    /// counts.
+    /// Visits every relay path, without skipping any, to get the message counts and the decisions
+    /// under both the recursive and the flat rule.
     fn evaluate(&self, lies: &StrategyMasks) -> OmEvaluation {
         let mut counts = ReportCounts::new();
         let attackers = Walk { evaluator: *self, lies, counter: &mut counts }.run();
@@ -200,7 +204,8 @@ impl Evaluator {
         }
     }
 
-    /// The generals that decide ATTACK if every report counts as a vote.
+    /// The mask of the generals that decide ATTACK under `rule=flat`, where every received message
+    /// is one vote.
     fn flat_attackers(&self, lies: &StrategyMasks, heard: &[[u64; 2]]) -> u64 {
         let on_tie = match self.tie {
             Tie::First => self.sent(lies, None, COMMANDER, self.attack, self.lieutenants()).attack,
@@ -221,9 +226,10 @@ impl Evaluator {
     }
 }
 
-/// One depth-first traversal of the relay paths. In its methods, the mask `to` holds the generals
-/// that are not on the current path, and `heard` those of them that received ATTACK along it. When
-/// paths are pruned, the result is only correct for the generals in `wanted`.
+/// One depth-first traversal of the relay paths of OM(m). In its methods, the mask `to` holds the
+/// generals that are not on the current path, and `heard` those of them that received ATTACK along
+/// it. If the traversal skips paths, its result is correct only for the generals in the mask
+/// `wanted`.
 struct Walk<'a, C> {
     evaluator: Evaluator,
     lies: &'a StrategyMasks,
@@ -269,7 +275,9 @@ impl<C: ReportCounter> Walk<'_, C> {
         wanted: u64,
     ) -> u64 {
         let om = self.evaluator;
-        // In the last round, or by Lemma 1, everybody gets the same vote from a loyal relay.
+        // All loyal receivers get the same vote from a loyal relay, either because this is the last
+        // round or by Lemma 1 of Lamport et al. In that case only the traitors' votes need to be
+        // computed.
         let settled = LAST || (C::PRUNES && om.lemma_1_applies(to));
         let mut relays = if settled { to & om.traitors } else { to };
         let common = (heard & !relays).count_ones();
@@ -293,7 +301,8 @@ impl<C: ReportCounter> Walk<'_, C> {
             if open == 0 {
                 break;
             }
-            // Take traitors first, because Lemma 1 prunes more of the paths that extend theirs.
+            // Visit traitors first, because more of the paths through a traitor can be skipped:
+            // fewer traitors are left off the path, so Lemma 1 of Lamport et al. applies sooner.
             let traitors = relays & om.traitors;
             let relay = if LAST || traitors == 0 { relays } else { traitors }.trailing_zeros();
             relays &= !(1 << relay);
@@ -313,22 +322,25 @@ impl<C: ReportCounter> Walk<'_, C> {
     }
 }
 
-/// The loyal receivers that get at least `need` votes for ATTACK from traitors. Traitors that hold
-/// the same value must send the same messages. `holding` are the traitors that hold RETREAT and
-/// those that hold ATTACK, and `sent` the receivers to which each of these groups sends ATTACK.
+/// Returns the mask of the receivers that get at least `need` ATTACK votes from traitors, assuming
+/// that traitors who received the same value send the same messages. `holding` has the masks of the
+/// traitors that received RETREAT and ATTACK, and `sent` the receivers to which each group sends
+/// ATTACK.
 fn majority_of_groups(need: u32, holding: [u64; 2], sent: [u64; 2]) -> u64 {
     let [retreat, attack] = holding.map(u64::count_ones);
     let enough = |votes: u32, receivers: u64| if votes >= need { receivers } else { 0 };
     enough(retreat, sent[0]) | enough(attack, sent[1]) | enough(retreat + attack, sent[0] & sent[1])
 }
 
-/// Counts the reports that a [`Walk`] passes.
+/// Counts the messages of OM(m) that a [`Walk`] encounters while it traverses the relay paths.
 trait ReportCounter {
-    /// Whether paths are skipped that cannot change the decision of a loyal general.
+    /// If true, the traversal skips the relay paths that cannot change the decision of a loyal
+    /// general.
     const PRUNES: bool;
-    /// Counts one ATTACK report for each general in the mask `receivers`.
+    /// Counts one received ATTACK message for each general in the mask `receivers`.
     fn attack(&mut self, _receivers: u64) {}
-    /// Counts `reports` ATTACK reports for every general that is not on the current path.
+    /// Counts `reports` received ATTACK messages for every general that is not on the current relay
+    /// path.
     fn attack_to_all(&mut self, _reports: u32) {}
     /// Counts one withheld message in `round` for each general in the mask `receivers`.
     fn silence(&mut self, _round: Round, _receivers: u64) {}
@@ -338,8 +350,8 @@ trait ReportCounter {
     fn leave(&mut self, _relay: NodeId) {}
 }
 
-/// A [`ReportCounter`] that counts nothing and so allows pruning. The decisions that it yields for
-/// traitors are meaningless.
+/// A [`ReportCounter`] that counts no messages, which lets the traversal skip relay paths. Only the
+/// decisions of loyal generals are then correct.
 struct Pruned;
 
 impl ReportCounter for Pruned {
@@ -351,10 +363,11 @@ impl ReportCounter for Pruned {
 struct ReportCounts {
     attack: BitCounters<34>,
     silence: BitCounters<34>,
-    /// How many reports of ATTACK went to all who were not on the path.
-    to_all: u64,
-    /// For each general, how many of the `to_all` reports it did not get because it was on the
+    /// The number of ATTACK messages that were sent to every general not on the message's relay
     /// path.
+    to_all: u64,
+    /// For each general, how many of the messages counted in `to_all` it did not get, because it
+    /// was on their relay path.
     missed: [u64; 64],
     /// How many messages of each round were never sent.
     silent: [u64; HOPS_MAX + 1],

@@ -48,8 +48,8 @@ enum Choice {
     /// The lie depends only on the receiver and the true value, so the masks are precomputed: first
     /// for a sender that holds RETREAT, then for one that holds ATTACK.
     ByValue([ReceiverMasks; 2]),
-    /// The lie is a random draw for each message. Holds the RNG stream and each receiver's hashed
-    /// counter.
+    /// Each lie is a separate random draw. The variant holds the partly computed hash for these
+    /// draws, and the already hashed id of each receiver.
     Drawn(DrawState, Vec<Counter>),
     /// There is no shortcut, so the adversary is asked about each message.
     ByMessage,

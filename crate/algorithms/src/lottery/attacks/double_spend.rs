@@ -11,7 +11,8 @@ use bivouac_sim::node::Context;
 use std::rc::Rc;
 
 impl Miner {
-    /// The other version of each stored payment that the private chain does not have yet.
+    /// For each payment that the attacker has received and that is not yet in its private chain,
+    /// the conflicting version of that payment.
     pub(super) fn conflicting_payments(&self, store: &Store) -> Vec<Payment> {
         let is_open = |payment: &Payment| {
             let mut earlier = self.attack.private.iter().flat_map(|block| &block.payments);
@@ -54,8 +55,9 @@ impl Miner {
         }
     }
 
-    /// If the published double spend has been overtaken, the attacker goes on in secret with that
-    /// branch, which ends in `old_head`, and will publish all of it again.
+    /// Checks whether the honest chain has overtaken the attacker's published double spend. If so,
+    /// the attacker resumes mining in secret on its own branch, which ends in `old_head`, and will
+    /// later publish the whole branch again.
     pub(crate) fn resume_double_spend(&mut self, old_head: BlockId) {
         let is_overtaken = |block: &Block| !self.chain.is_on_main_chain(block);
         if self.attack.double_spend.take_if(|block| is_overtaken(block)).is_some() {

@@ -37,7 +37,8 @@ pub(super) enum Policy {
     Private,
     /// Selfish mining: the miner keeps its blocks secret until others find a block.
     Selfish,
-    /// The miner only forwards blocks, because another member of its pool mines with its power.
+    /// The miner only forwards blocks, because another attacker mines with the combined power of
+    /// all attackers (their pool).
     Relay,
 }
 
@@ -46,7 +47,7 @@ pub(super) enum Policy {
 pub(super) struct Attack {
     /// The blocks that the miner has not published yet, the oldest first.
     private: Vec<Rc<Block>>,
-    /// The public block at which a double spend forks.
+    /// The public block on which the private chain of a double spend is built.
     base: BlockId,
     /// The published block that contains the double spend, as long as it is in the miner's main
     /// chain.
@@ -81,8 +82,8 @@ impl Attack {
 }
 
 impl Miner {
-    /// Sets the miner's policy for being honest or Byzantine, and discards its private chain. A new
-    /// private chain would start at the miner's current head.
+    /// Sets how the miner behaves, according to whether it is `byzantine`, and discards its private
+    /// chain. Any new private chain will start at the miner's current head.
     pub(super) fn choose_policy(&mut self, now: Tick, byzantine: bool) {
         self.policy = match byzantine {
             false => Policy::Publish,
@@ -94,9 +95,9 @@ impl Miner {
         self.record_tip(now);
     }
 
-    /// Prepares the attack at the start of the run. The policy is chosen again, because the
-    /// schedule may already have changed the pool. A double spender starts with one pre-mined
-    /// block.
+    /// Prepares the attack at the start of the run. The miner's behaviour is chosen again, because
+    /// schedule entries at tick 0 may have changed the set of attackers. A double spender starts
+    /// with one pre-mined block.
     pub(super) fn begin_attack(&mut self, cx: &mut Context<GossipMessage>) {
         self.choose_policy(cx.now, self.policy != Policy::Publish);
         if self.policy == Policy::Private {

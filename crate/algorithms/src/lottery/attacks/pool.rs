@@ -19,7 +19,8 @@ pub(crate) struct PowerChange {
 /// The attackers' mining pool, and the resulting power of each miner.
 #[derive(Debug)]
 pub(crate) struct Pool {
-    /// Whether the strategy is one in which the faulty miners form a pool.
+    /// True if the faulty miners combine their mining power, as they do with the strategies
+    /// `private` and `selfish`.
     exists: bool,
     /// The current members: first the initial ones in id order, then those that joined later.
     members: Vec<NodeId>,
@@ -29,8 +30,8 @@ pub(crate) struct Pool {
     pub(crate) power: Vec<u64>,
     /// The history of `power`, by time. A node without an entry has no power.
     pub(crate) changes: Vec<PowerChange>,
-    /// The nodes that are in the pool at any time of the run, in ascending order. Empty if there is
-    /// only one.
+    /// The nodes that belong to the attackers' pool at any time of the run, in ascending order.
+    /// Empty if there is only one such node.
     candidates: Vec<NodeId>,
     /// The ticks at which the schedule corrupts or restores a node. Ascending.
     change_ticks: Vec<Tick>,
@@ -62,8 +63,8 @@ impl Pool {
         self.members.first().is_some_and(|&first| first != node)
     }
 
-    /// Adds `node` to the pool or removes it, when it becomes faulty or honest. A new member does
-    /// not take over the secret chain.
+    /// Adds `node` to the attackers' pool when it becomes faulty, or removes it when it becomes
+    /// honest. A new member does not inherit the secret chain of another.
     pub(crate) fn set_member(&mut self, now: Tick, node: NodeId, is_member: bool) {
         self.members.retain(|&member| member != node);
         if is_member && self.exists {
@@ -75,9 +76,9 @@ impl Pool {
         self.update_power(now);
     }
 
-    /// The next tick at which `node` must draw its mining time again, because its power may have
-    /// changed. That is one tick after the change, since the schedule is applied after the timers
-    /// of a tick.
+    /// The next tick at which `node` must draw the time of its next block again, because a change
+    /// of the attackers' pool may have changed its power. That is one tick after the change, since
+    /// schedule entries are applied after the timers of their tick.
     pub(crate) fn next_redraw(&self, now: Tick, node: NodeId) -> Option<Tick> {
         self.candidates.binary_search(&node).ok()?;
         self.change_ticks.iter().find(|&&tick| tick >= now).map(|tick| tick + 1)
