@@ -32,9 +32,11 @@ pub const SHIPPED: [(&str, &str); 4] =
 pub const SOURCE_MAX: usize = 65_536;
 const CASES_MAX: usize = 50;
 const RUNS: u32 = 2_000;
-/// The default budget of a case, in millions of interpreter steps.
+/// The default limit on the work of all runs for one test case of an assignment, in millions of
+/// interpreter steps.
 const BUDGET: u32 = 100;
-/// A single run may use at most the case's budget divided by this number.
+/// A single run may use at most the step budget of its assignment's test case, divided by this
+/// number.
 const RUNS_IN_BUDGET: u32 = 20;
 
 const KEYS: &[&str] = &["title", "task", "start", "model", "properties", "runs", "budget", "case"];
@@ -69,8 +71,8 @@ pub struct AssignmentCase {
     pub model: String,
     /// The Python source of the properties that must hold. May be empty.
     pub properties: String,
-    /// A fault schedule for the case's first runs, in the syntax of the key `schedule`. May be
-    /// empty.
+    /// A fixed fault schedule that the first few runs of this test case use, in the syntax of the
+    /// key `schedule`. May be empty.
     pub schedule: String,
     /// How many runs must pass.
     pub runs: u32,
@@ -126,8 +128,8 @@ impl Assignment {
 }
 
 impl AssignmentCase {
-    /// Parses one case. Its settings override those of the file, and its properties are appended to
-    /// the file's.
+    /// Parses one test case of an assignment. The case's settings override those at the top level
+    /// of the `file`, and its Python properties are appended to the top-level ones.
     fn read(registry: &'static Registry, file: &TomlTable, case: &TomlTable) -> Result<Self> {
         let both = |key| Ok([file.get(key).string_or_empty()?, case.get(key).string_or_empty()?]);
         let number = |key, min, max, default| {
@@ -176,8 +178,8 @@ impl AssignmentCase {
     ) -> std::result::Result<String, InputError> {
         let limit = Pairs::from_iter([("steps_max", self.budget / RUNS_IN_BUDGET)]);
         let pairs = Pairs::of("v=2&alg=program").or(Pairs::of_model(&self.model)).or(limit);
-        // Always set `properties`, even without a function, because that key disables the student's
-        // own properties and `# bivouac:` line.
+        // Always set the key `properties`, even if the assignment defines none, because its
+        // presence disables the student's own properties and `# bivouac:` line.
         let properties = if self.properties.is_empty() { "pass" } else { &self.properties };
         let text = format!("{pairs}&properties={}", escape(properties));
         let idle = format!("{text}&py=pass");
@@ -202,21 +204,22 @@ impl AssignmentCase {
     }
 }
 
-/// Whether `key` is forbidden in a case's model, because it would replace the algorithm, the
-/// program or the scenario's format.
+/// Whether an assignment must not set `key` in its `model`, because the key would replace the
+/// algorithm, the program or the scenario's format.
 fn is_reserved(registry: &'static Registry, key: &str) -> bool {
     key == "alg" || key == "z" || matches!(registry.params.role(key), Some(Role::Text | Role::Code))
 }
 
-/// The keys to suggest when a case's model has an unknown key.
+/// The keys that an assignment's `model` may set, to be listed in the error about an unknown key.
 fn model_keys(registry: &'static Registry) -> Vec<String> {
     let of_programs = registry.params.all().iter().filter(|param| param.belongs_to("program"));
     let of_model = of_programs.filter(|param| matches!(param.role, Role::Size | Role::Model));
     of_model.map(|param| param.key.into()).collect()
 }
 
-/// Finds the line in the assignment file for an error in the combined properties, which consist of
-/// the file's (`common`) followed by the case's.
+/// Finds the line of the assignment file that caused an `error` in the Python properties. The code
+/// that was parsed consists of the top-level properties (`common`) followed by those of the test
+/// case.
 fn locate_in_properties(
     file: &TomlTable,
     case: &TomlTable,

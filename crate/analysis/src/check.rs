@@ -62,8 +62,8 @@ use swarm::Swarm;
 /// For measuring work, one message counts as this many interpreter steps, which take about as long.
 const MESSAGE_STEPS: u64 = 20;
 
-/// The number of runs that use the fixed schedule of an assignment's case, each with different
-/// inputs and a different seed.
+/// If a test case of an assignment gives a fixed fault schedule, this many runs use it, each with
+/// different inputs and a different seed.
 const GIVEN_RUNS: u32 = 10;
 
 /// Identifies the random choices of a run of the search. This is all that is needed to repeat the
@@ -71,10 +71,11 @@ const GIVEN_RUNS: u32 = 10;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CheckOrigin"))]
 pub struct Origin {
-    /// The number of the fresh run whose choices this run repeats until its first fork.
+    /// The number of the original run, which started from scratch. This run repeats that run's
+    /// random choices until the first entry of `forks`.
     first: u32,
-    /// The points at which this run's faults diverge from those of its ancestors, in chronological
-    /// order.
+    /// The points at which this run stops repeating an earlier run and draws new faults, in
+    /// chronological order.
     #[cfg_attr(feature = "types", ts(inline))]
     forks: Vec<Fork>,
 }
@@ -88,13 +89,13 @@ struct Fork {
     tick: Tick,
     /// The node that ran a handler at `tick`.
     actor: NodeId,
-    /// The run number from which the new faults are drawn.
+    /// The run number that seeds the random faults after this point.
     run: u32,
 }
 
 impl Origin {
-    /// The origin of the run numbered `run`, if it starts afresh instead of forking from another
-    /// run.
+    /// Identifies the run numbered `run` as one that starts from scratch, instead of repeating the
+    /// beginning of an earlier run.
     pub fn fresh(run: u32) -> Self {
         Self { first: run, forks: Vec::new() }
     }
@@ -126,13 +127,14 @@ pub struct Checker {
     /// The scenario without faults.
     base: Scenario,
     model: Arc<Model>,
-    /// The values of `strategy` that are tried.
+    /// The strategies for Byzantine nodes that the search tries, by their names in a scenario.
     strategies: Vec<&'static str>,
     scale: setup::Scale,
     vocabulary: vocabulary::Vocabulary,
     /// String constants of the program that Byzantine nodes may put into messages.
     words: Arc<[Data]>,
-    /// The fixed schedule of an assignment's case. Empty otherwise.
+    /// A fault schedule that a test case of an assignment prescribes for the first runs. Empty in
+    /// any other check.
     given: Vec<ScheduleEntry>,
     steps: Arc<AtomicU64>,
     property_steps: Arc<AtomicU64>,
@@ -141,7 +143,8 @@ pub struct Checker {
 /// A finished run of the checker, with its result.
 struct Outcome {
     run: Box<dyn ProtocolRun>,
-    /// The violation that the run shows. `None` if there is none, or if the run is not judged.
+    /// The violation found in the run. `None` if there is none, or if the run does not count, for
+    /// example because a limit stopped it.
     violation: Option<Violation>,
     is_judged: bool,
 }
@@ -168,27 +171,28 @@ impl Checker {
         self.steps() + self.property_steps()
     }
 
-    /// Executes the random run `origin`. Returns it as a case whose schedule lists all its faults,
-    /// together with its violation, if any.
+    /// Executes the random run that `origin` identifies. Returns a `Case` that reproduces the run,
+    /// with all its faults written out as a schedule, and the run's violation, if any.
     pub fn case(&self, origin: &Origin) -> (Case, Option<Violation>) {
         let (case, swarm) = Swarm::draw(self, origin);
         let (run, violation) = self.execute(&case, Some(swarm.into_factory()));
         let entries = run.engine().faults().outcomes().map(|(entry, _)| entry);
-        // Leave out the requests that the log's client added, because a replay derives them from
-        // the seed.
+        // Leave out the requests that the built-in client of a replicated log added during the run,
+        // because a replay derives them from the seed again.
         let is_chosen =
             |entry: &&ScheduleEntry| !entry.is_request() || case.schedule.contains(entry);
         let schedule = entries.filter(is_chosen).cloned().collect();
         (Case { schedule, ..case }, violation)
     }
 
-    /// Runs `case` and returns its violation, if any.
+    /// Executes the run that `case` describes, and returns its violation, if any.
     pub fn violation(&self, case: &Case) -> Option<Violation> {
         self.execute(case, None).1
     }
 
-    /// Converts `case` into a scenario, by way of its text. A violation does not end a run, so a
-    /// program's scenario gets a time limit just after the violation.
+    /// Converts a run that the search chose into an ordinary scenario that replays it. A run does
+    /// not stop at a violation by itself, so a Python program's scenario gets a time limit just
+    /// after it.
     ///
     /// # Errors
     ///
@@ -216,7 +220,8 @@ impl Checker {
         self.base.has_program().then(|| self.base.config())
     }
 
-    /// Whether a synchronous model states `rounds`, but the program has no `end_round`.
+    /// Whether the fault model is synchronous and limits `rounds`, but the Python program has no
+    /// `end_round` handler, so that the limit cannot apply to it.
     pub(crate) fn ignores_round_limit(&self) -> bool {
         let limits_rounds = self.base.settings.has("rounds") && !self.model.asynchronous;
         limits_rounds && self.program().is_some_and(|program| !program.has_rounds())
@@ -245,14 +250,15 @@ impl Checker {
         self.base.properties().iter().any(|property| property.kind == PropertyKind::Eventually)
     }
 
-    /// Whether the run with the number `run` has no random faults. One run for each value has no faults
-    /// at all, and a few are [planned](Self::planned_case).
+    /// Whether run number `run` of the search has no random faults. The first runs, one for each
+    /// input value, have no faults at all, and a few others have a [fixed
+    /// schedule](Self::planned_case).
     fn is_fixed(&self, run: u32) -> bool {
         run < self.base.values.into() || self.planned_case(run).is_some()
     }
 
-    /// The case for the run number `run` if that is a planned run, whose whole schedule is known
-    /// before it starts.
+    /// Some run numbers of the search are reserved for a schedule that is fixed before the run
+    /// starts, such as a long partition. Returns that run if `run` is such a number.
     fn planned_case(&self, run: u32) -> Option<Case> {
         if run < GIVEN_RUNS && !self.given.is_empty() {
             let byzantine = self.model.liars_of(&self.given);
@@ -268,7 +274,8 @@ impl Checker {
         self.base.graph.is_random() && !self.base.settings.has("graph_seed")
     }
 
-    /// The settings of a case, without its schedule.
+    /// The scenario settings for the run that `case` describes: the base scenario with the case's
+    /// seed, inputs and Byzantine nodes. The fault schedule is not included.
     fn settings(&self, case: &Case) -> Settings {
         let mut settings = self.base.settings.clone();
         settings.put("seed", ParamValue::Int(case.seed));
@@ -358,8 +365,9 @@ impl Checker {
     }
 }
 
-/// Whether a liveness violation may be the checker's own fault: the client of a log waits for
-/// scheduled requests, which can make it miss the deadline.
+/// Whether a liveness violation may have been caused by the checker itself. The built-in client of
+/// a replicated log waits for any requests that the checker scheduled, and may miss its deadline as
+/// a result.
 fn holds_up_client(violation: &Violation, case: &Case) -> bool {
     violation.is_liveness() && case.schedule.iter().any(ScheduleEntry::is_request)
 }
@@ -372,8 +380,8 @@ fn may_be_slow(violation: &Violation, engine: &Engine) -> bool {
         && engine.faults().outcomes().any(|(entry, _)| is_early(entry))
 }
 
-/// Whether a built-in algorithm had enough time for `violation` to count. Such an algorithm has no
-/// deadline, so a run that ends soon after the last fault does not show that it never terminates.
+/// Whether a run of a built-in algorithm lasted long enough for `violation` to count. A run that is
+/// stopped soon after its last fault does not show that the algorithm would never terminate.
 fn had_time(violation: &Violation, engine: &Engine) -> bool {
     matches!(violation.end, None | Some(RunEnd::Cycle { .. }))
         || engine.is_open()

@@ -1,5 +1,6 @@
-//! Grades one program on one case. Work is limited by counting steps and never by a clock, so the
-//! grade is the same on the page and in the CLI, on every machine.
+//! Grades one program on one test case of an assignment. Work is limited by counting interpreter
+//! steps and never by a clock, so the grade is the same on the page and in the CLI, on every
+//! machine.
 
 use super::AssignmentCase;
 use crate::check::{CheckProgress, CheckReport, CheckResult, Checker, Job, Series};
@@ -19,17 +20,17 @@ pub enum GradeResult {
     Violated,
     /// A property raised an error in a run. Either the program or the assignment may be at fault.
     PropertyError,
-    /// The program has used up the budget.
+    /// The program used up the test case's budget of interpreter steps.
     TooSlow,
     /// The properties have used up their own step budget, which is as large as the program's.
     /// Either the program or the assignment may be at fault.
     PropertiesTooSlow,
-    /// More than half of the runs have reached a limit, and were not judged.
+    /// Too many runs were stopped by a limit before their properties could be judged.
     Unjudged,
     /// The program cannot be parsed, or uses a feature that the model forbids.
     Refused,
-    /// The case limits the number of rounds, but the program has no `end_round` handler. It could
-    /// evade the limit by counting rounds with timers, so it is not run.
+    /// The test case limits the number of rounds, but the program has no `end_round` handler. Such
+    /// a program could evade the limit by counting rounds with timers, so it is not run.
     NoRounds,
 }
 
@@ -54,19 +55,21 @@ pub struct Grade {
     pub errors: Vec<InputError>,
 }
 
-/// Grades one case in slices. It tries independent random runs, without the checker's forking, and
-/// stops at the first violation.
+/// Grades a program on one test case, a few runs per call of `advance`. All its random runs are
+/// independent of each other, and it stops at the first violation.
 #[derive(Debug)]
 pub struct Grader {
     case: AssignmentCase,
-    /// The check, or the grade of a program that is not run at all.
+    /// The checker's search in progress or, if the program was rejected before any run, its final
+    /// grade.
     job: Result<Job, Grade>,
     /// The interpreter steps used so far by the program, and in `property_steps` by the properties.
     steps: u64,
     property_steps: u64,
 }
 
-/// If this many runs at the start of a case are all unjudged, the remaining runs are skipped.
+/// If this many runs at the start of a test case are all stopped by a limit before they can be
+/// judged, the remaining runs are skipped.
 const FIRST_UNJUDGED_MAX: u32 = 20;
 
 fn is_mostly_unjudged(job: &Job, case: &AssignmentCase) -> bool {
@@ -137,8 +140,8 @@ impl Grader {
         let steps = job.checker().steps();
         let property_steps = job.checker().property_steps();
         let is_used_up = if let CheckProgress::Shrinking = job.progress() {
-            // Shrinking may use half the budget. After that, the counterexample is reported as it
-            // is.
+            // Shrinking the counterexample may use half of the test case's step budget. After that,
+            // the counterexample is reported with whatever faults it still has.
             (steps - self.steps).max(property_steps - self.property_steps) > budget / 2
         } else {
             self.steps = steps;
@@ -175,7 +178,8 @@ impl Grader {
                     CheckResult::PropertyError => GradeResult::PropertyError,
                     _ => GradeResult::Violated,
                 };
-                // Do not report an early end: stopping the shrinking is routine for the grader.
+                // Do not tell the student that the check ended early, because the grader routinely
+                // stops shrinking a counterexample when its budget is used up.
                 Grade { result, report: Some(CheckReport { early_end: None, ..report }), ..tried }
             }
             Err(errors) => Grade { errors, ..tried },

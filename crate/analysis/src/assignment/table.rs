@@ -67,15 +67,16 @@ impl<'a> Entry<'a> {
         AssignmentError { line: line_at(self.source, self.span.start), error }
     }
 
-    /// Maps an error in Python code to its line in the TOML file. The parsed code had `before`
-    /// other lines in front of this entry's string.
+    /// Maps an `error` in the Python code of this TOML value to its line in the TOML file. `before`
+    /// is the number of lines that preceded this value in the code that was parsed.
     pub(super) fn refuse_code(&self, mut error: InputError, before: usize) -> AssignmentError {
         let first = line_at(self.source, self.span.start);
         let Allowed::ProgramError { line, .. } = &mut error.allowed else {
             return self.refuse(error);
         };
         *line = line.saturating_sub(before as u32).max(1);
-        // TOML leaves out a line break directly after the quotes.
+        // TOML drops a line break that directly follows the opening triple quotes, so the code then
+        // starts one line further down.
         let skipped = usize::from(self.source[self.span.clone()].find('\n') == Some(3));
         let line = first + skipped + *line as usize - 1;
         AssignmentError { line: line.min(line_at(self.source, self.span.end)), error }

@@ -1,5 +1,6 @@
-//! A few planned runs in which one link or a group of nodes is cut off for a long time while both
-//! sides get requests. They catch programs that mistake silence for a crash or for agreement.
+//! Builds a few runs with a fixed schedule, in which one link or a group of nodes is cut off for a
+//! long time while both sides get requests. They catch programs that mistake silence for a crash or
+//! for agreement.
 
 use super::late::{self, NODES_MAX};
 use super::period::UNIT_MAX;
@@ -11,31 +12,36 @@ use bivouac_scenario::model::FaultKind;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
 
-/// The run number of the first run with a planned cut. These runs follow the [`late`] ones.
+/// The first run number that the search reserves for runs with a long network cut. The numbers
+/// before it belong to the runs of the module [`late`].
 const FIRST_RUN: u32 = late::FIRST_RUN + NODES_MAX + 1;
 
-/// The number of different cuts with which each variant is tried. With three nodes, that covers
-/// each node and each link.
+/// The number of different network cuts that are tried for each entry of `VARIANTS`. With three
+/// nodes, that is enough to cut off each node and each link once.
 const CUTS: u32 = 6;
 
-/// For a program that serves commands, the minimum length of a cut in message delays (30 s by
-/// default). Such a program can time out by counting client retries, so its timers do not reveal
-/// how long it waits.
+/// For a program that serves client commands, the minimum duration of a network cut in message
+/// delays (30 s by default). Such a program can time out by counting client retries, so its timers
+/// do not reveal how long it waits.
 const SERVING_DELAYS: Tick = 3_000;
 
-/// When the cut begins, and which requests and crashes come with it.
+/// One way to stage a long network cut: when it begins, and which client requests and crashes
+/// accompany it.
 #[derive(Clone, Copy)]
 struct Variant {
-    /// Whether the cut begins while the nodes are working, instead of at the start.
+    /// If true, the network cut begins while the nodes are already working. If false, it exists
+    /// from the start.
     is_later: bool,
-    /// Whether both sides get requests until the cut ends. Otherwise clients go to whichever node
-    /// answers.
+    /// If true, both sides of the network cut get client requests until it ends. If false, clients
+    /// go to whichever node answers.
     loads_both_sides: bool,
-    /// Whether a cut-off node crashes just before the cut ends, losing whatever only it knows.
+    /// If true, a node that is cut off crashes just before the network heals, losing whatever only
+    /// it knows.
     crashes: bool,
 }
 
-/// The variants of a planned cut. A program that serves no commands gets only the first.
+/// The ways in which a long network cut is staged. A program that serves no client commands is
+/// tested only with the first.
 const VARIANTS: [Variant; 4] = [
     Variant { is_later: true, loads_both_sides: false, crashes: false },
     Variant { is_later: false, loads_both_sides: true, crashes: false },
@@ -43,7 +49,8 @@ const VARIANTS: [Variant; 4] = [
     Variant { is_later: true, loads_both_sides: true, crashes: true },
 ];
 
-/// The case for the run number `run`, if that number is reserved for a planned cut.
+/// Builds the run with a long network cut for the run number `run`. Returns `None` if that number
+/// is not reserved for such a run.
 pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
     let index = run.checked_sub(FIRST_RUN)?;
     let n = checker.base.n;
@@ -85,7 +92,8 @@ pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
     Some(Case { schedule, ..swarm::without_faults(checker, run) })
 }
 
-/// The two sides of the cut with this index: the ends of one link, or a minority and the rest.
+/// The two groups of nodes that network cut number `index` separates: the ends of one link for an
+/// even index, and otherwise a group of at most half the nodes and the rest.
 fn sides(n: u32, index: u32, random: &mut Random) -> [Vec<NodeId>; 2] {
     let first = index / 2 % n;
     let mut near: Vec<NodeId> = (first..n).chain(0..first).collect();
