@@ -14,10 +14,11 @@ use bivouac_sim::{NodeId, Value};
 pub enum FaultStatus {
     /// The node has not failed.
     Correct,
-    /// The node has crashed and restarted. It is required to terminate, like a correct node.
+    /// The node has crashed and restarted. Liveness properties still apply to it: like a correct
+    /// node, it must eventually decide.
     Restarted,
-    /// The node has crashed, or is a faulty node that can only crash. Its input and decision still
-    /// count.
+    /// The node has crashed, or is one of the faulty nodes of a run with `strategy=crash`. It never
+    /// lies, so its input and decision still count for properties such as agreement.
     Crashed,
     /// The node may lie, so properties ignore its input and decision.
     Byzantine,
@@ -31,7 +32,8 @@ pub struct Nodes<T> {
     pub roles: Vec<FaultStatus>,
     /// The value of each node, by id; `None` while it has none.
     pub values: Vec<Option<T>>,
-    /// Whether node 0 is a commander, who decides nothing.
+    /// True if node 0 is the commander of the generals. The commander decides nothing, so
+    /// properties skip that node.
     pub has_commander: bool,
 }
 
@@ -87,8 +89,9 @@ impl<T: Copy + PartialEq> Nodes<T> {
         found
     }
 
-    /// Checks that every correct node has a value, which for decisions is termination. If not, the
-    /// violation has the reason `otherwise`.
+    /// Checks that every correct node has a value. If the values are decisions, this is the
+    /// termination property. A violation lists the nodes without a value, and has the reason
+    /// `otherwise`.
     pub fn all_have_one(&self, otherwise: ViolationReason) -> Finding {
         let waiting = self.correct().filter(|(_, value)| value.is_none()).map(|(node, _)| node);
         match waiting.collect::<Vec<_>>() {
@@ -98,8 +101,9 @@ impl<T: Copy + PartialEq> Nodes<T> {
         }
     }
 
-    /// The finding for a safety property that no value has violated so far: open while correct
-    /// nodes may still get values, then held, or vacuous if no node has one.
+    /// The result for a safety property that has not been violated so far. It is open while a
+    /// correct node may still get a value. After that it is held, or vacuous if no honest node has
+    /// a value.
     fn so_far(&self, is_over: bool) -> Finding {
         if !is_over && self.correct().any(|(_, value)| value.is_none()) {
             Finding::Open
@@ -150,8 +154,8 @@ impl Nodes<Value> {
             .unwrap_or_else(|| self.so_far(is_over))
     }
 
-    /// Checks validity: `objection` is called with the decision of each non-Byzantine node, and
-    /// returns a violation if that decision is not allowed.
+    /// Checks the validity property. `objection` is called with each non-Byzantine node and its
+    /// decision, and returns a violation if that decision is not allowed.
     pub fn validity(
         &self,
         is_over: bool,
@@ -199,15 +203,15 @@ impl Nodes<Value> {
     }
 }
 
-/// Evaluates `properties` on the final state of a run alone, for results that are computed without
-/// the engine.
+/// Evaluates `properties` on the final `state` of a run only. This is for results that are computed
+/// without simulating messages, where no earlier states exist.
 pub fn judge_last<S>(properties: Vec<Property<S>>, state: &S, end: Option<RunEnd>) -> Judgement {
     let mut monitor = Monitor::new(properties);
     monitor.observe(0, state, end);
     monitor.judgement
 }
 
-/// The index of an event, a node, and the value that the node has from that event on.
+/// A change of one node's value, as `(index of the event, node, value from that event on)`.
 pub type ValueChange<T> = (usize, NodeId, Option<T>);
 
 /// Extracts the value changes that events of `kind` make, for example all decisions.
@@ -218,7 +222,8 @@ pub fn changes(trace: &Trace, kind: EventKind) -> Vec<ValueChange<Value>> {
     trace.events_of(&[kind]).map(change).collect()
 }
 
-/// A finished run of a built-in algorithm, whose states can be shown to a monitor.
+/// A finished run of a built-in algorithm, prepared so that its states can be reconstructed one by
+/// one and the properties evaluated on each.
 pub struct Replay<'a> {
     trace: &'a Trace,
     /// The changes of fault status, as `(event index, node, new status)`.
@@ -285,8 +290,8 @@ impl<'a> Replay<'a> {
     }
 }
 
-/// How many correct nodes have each value. Predicates depend only on the set of values, so a replay
-/// skips the changes that leave this set as it is.
+/// How many correct nodes have each value. Properties depend only on which values occur, so they
+/// need not be evaluated again after a change that leaves the set of values the same.
 struct ValueCounts<T>(Vec<(Option<T>, usize)>);
 
 impl<T: Copy + PartialEq> ValueCounts<T> {
@@ -306,7 +311,8 @@ impl<T: Copy + PartialEq> ValueCounts<T> {
         false
     }
 
-    /// Moves one node from `before` to `value`, and returns whether the set of values has changed.
+    /// Records that one node changed its value from `before` to `value`. Returns `true` if a value
+    /// thereby appeared for the first time or disappeared.
     fn replace(&mut self, before: Option<T>, value: Option<T>) -> bool {
         let is_new = self.add(value);
         let length = self.0.len();

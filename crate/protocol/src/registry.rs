@@ -19,7 +19,8 @@ pub struct Registry {
     pub params: ParamTable,
     /// The names of all kinds of event, by number: those of the engine and of the protocols.
     pub event_names: Vec<&'static str>,
-    /// Every measure that a report may have.
+    /// Every algorithm-specific number (measure) that a report may contain, such as the count of
+    /// forks.
     pub measures: Vec<Measure>,
 }
 
@@ -56,7 +57,8 @@ impl Registry {
         }
     }
 
-    /// The protocol with a name that the table of parameters has accepted.
+    /// Returns the protocol called `name`. Panics if there is none, so pass only a value of `alg`
+    /// that the scenario parser has accepted.
     pub(crate) fn named(&self, name: &str) -> &'static dyn Protocol {
         *self.protocols.iter().find(|protocol| protocol.name() == name).expect("a known name")
     }
@@ -104,7 +106,8 @@ fn event_names(protocols: &[&'static dyn Protocol]) -> Vec<&'static str> {
     names
 }
 
-/// The items that the protocols declare, each once, with the names of the protocols that declare it.
+/// Collects the items, such as parameters, that `items_of` returns for each protocol. Each distinct
+/// item is listed once, with the names of all protocols that declare it.
 fn declared<T: PartialEq>(
     protocols: &[&'static dyn Protocol],
     items_of: impl Fn(&'static dyn Protocol) -> Vec<T>,

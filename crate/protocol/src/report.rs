@@ -11,23 +11,26 @@ use bivouac_sim::{NodeId, Round, Tick, Value, milliseconds};
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 
-/// The name of a value, or `None`.
+/// The display name of a value, such as `a`, or `None` where a node has no value.
 pub type Named = Option<&'static str>;
 
 /// The report on a finished run.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedReport"))]
 pub struct Report {
-    /// The canonical text of the scenario.
+    /// The text of the scenario in its standard form, with keys in a fixed order and defaults
+    /// omitted.
     pub scenario: String,
-    /// The major version of Bivouac.
+    /// The major version of Bivouac that produced this report. The result of a scenario changes
+    /// only with a new major version.
     pub engine: u32,
     /// The digest of the whole run, sixteen hexadecimal digits.
     pub digest: String,
     /// How many messages there were.
     pub messages: MessageCounts,
-    /// The number of rounds. For the generals, these are the rounds of messages. Otherwise it is
-    /// the round in which the correct nodes agreed or decided, or in which the run was stopped.
+    /// The number of rounds. For OM(m), this counts the rounds in which messages were sent.
+    /// Otherwise it is the round in which the correct nodes agreed or decided, or in which the run
+    /// was stopped.
     pub rounds: Round,
     /// The time of the last event. Like all times of a report, it is written in milliseconds.
     #[serde(rename = "duration_ms", serialize_with = "as_milliseconds")]
@@ -41,22 +44,25 @@ pub struct Report {
     /// Whether all liveness properties are met.
     #[serde(skip)]
     pub terminated: bool,
-    /// How properties are violated, the earliest first.
+    /// The details of each violated property, in the order in which the violations occurred.
     pub violations: Vec<Violation>,
     /// The error that a property written in Python raised, if any. The run continues without
     /// evaluating those properties.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub property_error: Option<Violation>,
-    /// Each node's decision, by node id; a commander has none. If an observer ended a vote, this is
-    /// the value that each node held when all correct nodes first agreed.
+    /// Each node's decision, by node id; the commander of OM(m) has none. In a majority vote that
+    /// ends when the correct nodes agree, nodes never decide, and the values that they hold are
+    /// reported here.
     pub decisions: Vec<Option<ValueName>>,
     /// One entry for each node.
     pub nodes: Vec<NodeReport>,
-    /// The algorithm-specific measures, by name.
+    /// Named numbers that the algorithm reports about the run, such as the count of forks in a
+    /// lottery.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
     pub measures: Measures,
-    /// The effect of each entry of the schedule, in their order.
+    /// For each entry of the fault schedule, in order, the event that it caused or why it had no
+    /// effect.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<FaultReport>>"))]
     pub schedule: Vec<FaultReport>,
@@ -130,7 +136,8 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
         let missed = schedule.iter().filter(|entry| entry.missed.is_some());
         measures.insert(MISSED_ENTRIES.name.into(), missed.count() as u64);
     }
-    // If the program failed, discard the measures, which would say nothing about the algorithm.
+    // If the Python program raised an error, drop the run's statistics (`measures`), because
+    // numbers from an aborted run would say nothing about the algorithm.
     if judgement.error.take_if(|error| error.reason == ViolationReason::Error).is_some() {
         measures.clear();
     }
@@ -179,7 +186,8 @@ pub fn as_optional_milliseconds<S: Serializer>(
     ticks.map(milliseconds).serialize(out)
 }
 
-/// The names of `values` in the alphabet of `scenario`.
+/// Converts numeric `values` to the names that `scenario` shows for them, such as `a` and `b`. An
+/// entry that is `None` stays `None`.
 pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Named> {
     values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
 }
@@ -254,7 +262,8 @@ pub struct ProtocolReport {
     pub rounds: Round,
     /// The limit that ended the run, if any.
     pub limit: Option<Limit>,
-    /// The algorithm-specific measures, by name.
+    /// Named numbers that the algorithm reports about the run, such as the count of forks in a
+    /// lottery.
     pub measures: Measures,
     /// The error with which a program failed, if one did.
     pub error: Option<RunError>,
@@ -286,14 +295,15 @@ impl ProtocolReport {
 }
 
 /// The round in which the last correct node decided. Returns `None` if the protocol has no rounds,
-/// or if some correct node has not decided, which is always true of a correct commander.
+/// or if some correct node has not decided. That includes a correct commander, who never decides.
 fn rounds_until_decided(scenario: &Scenario, decided: &[Option<(Value, Round)>]) -> Option<Round> {
     let round = |node: NodeId| decided[node as usize].map(|(_, round)| round);
     let rounds: Option<Vec<Round>> = scenario.correct_nodes().map(round).collect();
     rounds?.into_iter().max().filter(|&last| last > 0)
 }
 
-/// Measures by name. All are whole numbers: counts, milliseconds, or shares per mille.
+/// The algorithm-specific statistics of one run, by name. All are integers: counts, milliseconds,
+/// or shares in thousandths.
 pub type Measures = BTreeMap<Name, u64>;
 
 /// The declaration of a measure: a named integer that reports and sweeps may contain.
@@ -308,26 +318,30 @@ pub struct Measure {
     pub algorithms: &'static [&'static str],
 }
 
-/// The unit of a measure that holds a value's index instead of a quantity. Tables show the value's
-/// letter, such as `a` for 0.
+/// The unit of a measure whose number identifies one of the run's values, such as the winner of a
+/// vote, instead of being a quantity. Tables show the value's letter, such as `a` for 0.
 pub const VALUE: &str = "value";
 
 impl Measure {
-    /// Whether this measure holds a value's index instead of a quantity.
+    /// Whether this measure's number identifies one of the run's values, such as the winner of a
+    /// vote, instead of being a quantity.
     pub fn is_value(&self) -> bool {
         self.unit == VALUE
     }
 
-    /// The letter that `number` stands for, if this measure is a value.
+    /// If this measure identifies one of the run's values, returns the letter that `number` stands
+    /// for, such as `a` for 0. Returns `None` for a measure that is a quantity.
     pub fn letter(&self, number: u64) -> Option<&'static str> {
         self.is_value().then(|| Alphabet::Letters.name(Value(number as u8)))
     }
 }
 
-/// The measure that every algorithm has: the entries of the schedule that had no effect.
+/// The one measure that every algorithm reports: the number of entries in the fault schedule that
+/// had no effect.
 pub(crate) const MISSED_ENTRIES: Measure = measure("missed_entries", "entries");
 
-/// Declares a measure. The registry fills in its algorithms.
+/// Declares a measure, which is a named integer in reports. Its list of algorithms is left empty,
+/// and is filled in when the `Registry` is built.
 pub const fn measure(name: &'static str, unit: &'static str) -> Measure {
     Measure { name, unit, algorithms: &[] }
 }

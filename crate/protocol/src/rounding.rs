@@ -1,4 +1,5 @@
-//! Rounds shares. Rounding never turns "nearly all" into "all", or "a few" into "none".
+//! Rounds percentages and other shares for display, so that "nearly all" never appears as "all",
+//! and "a few" never as "none".
 
 /// Computes `part / whole` as a rounded integer from 0 to `scale`, such as 100 for per cent. The
 /// result is 0 only if `part` is 0, and `scale` only if `part` equals `whole`.
@@ -10,8 +11,8 @@ pub fn scaled(part: u64, whole: u64, scale: u64) -> u64 {
     }
 }
 
-/// Formats `number` with `places` decimal places. Uses more if it would otherwise be rounded to one
-/// of `ends`, such as 0 or 100.
+/// Formats `number` with `places` decimal places. More places are used if rounding would otherwise
+/// turn it into one of the extreme values in `ends`, such as 0 or 100.
 pub fn decimal(number: f64, places: usize, ends: &[f64]) -> String {
     let text = format!("{number:.places$}");
     let misleads = !ends.contains(&number) && text.parse().is_ok_and(|read| ends.contains(&read));

@@ -1,5 +1,5 @@
-//! Runs a scenario. A run advances in slices with a budget of events, so that the caller can show
-//! progress or cancel in between. The result does not depend on the size of the slices.
+//! Runs a scenario. Each call of `advance` handles a limited number of events, so that the caller
+//! can show progress or cancel in between. The result does not depend on that number.
 
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::encode::NamedColumn;
@@ -15,7 +15,8 @@ use serde::Serialize;
 use std::any::Any;
 use std::fmt;
 
-/// A run in progress. It advances in slices, so that it can be stopped.
+/// A run in progress. Each call of `advance` simulates a limited number of events, so the caller
+/// can stop in between.
 #[derive(Debug)]
 pub struct Run {
     scenario: Scenario,
@@ -31,7 +32,8 @@ pub struct Progress {
     pub done: bool,
     /// Messages sent so far.
     pub sent: u32,
-    /// The total number of messages if the run is not cut off, or `None` if that is not known.
+    /// The number of messages that the whole run will send unless it is stopped early, or `None` if
+    /// that is not known exactly.
     pub expected: Option<u32>,
 }
 
@@ -188,13 +190,14 @@ pub trait ProtocolRun: TracedRun + Any {
     fn has_failed(&self) -> bool {
         false
     }
-    /// Whether the linearizability check hit its search limit, so that its verdict stays open.
+    /// Whether the search for a sequential order of the clients' operations gave up at its limit.
+    /// If true, the verdict on linearizability stays open.
     fn is_linearizability_unknown(&self) -> bool {
         false
     }
 
-    /// The tick at which the correct nodes of the finished run were done, or `None` if they never
-    /// were.
+    /// The tick at which the correct nodes of the finished run had met its liveness properties, or
+    /// `None` if they never did. By default this is the tick at which the run ended.
     fn terminated(&self) -> Option<Tick> {
         Some(self.engine().now())
     }

@@ -19,7 +19,7 @@ pub struct RunResult {
     pub terminated: bool,
     /// The limit that ended the run, if any.
     pub limit: Option<Limit>,
-    /// The error of the program, or of a property in Python.
+    /// The error that the nodes' Python program or a property written in Python raised, if any.
     pub error: Option<Box<RunError>>,
     /// The number of rounds that the run took.
     pub rounds: Round,
@@ -27,7 +27,8 @@ pub struct RunResult {
     pub sent: u64,
     /// The tick of the last event, or `None` if the result was computed without the engine.
     pub duration: Option<Tick>,
-    /// The algorithm-specific measures, by name.
+    /// Named numbers that the algorithm reports about the run, such as the count of forks in a
+    /// lottery.
     pub measures: Measures,
 }
 

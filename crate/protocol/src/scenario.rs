@@ -1,6 +1,6 @@
 //! The scenario: everything that determines a run, read from one line of text.
 //!
-//! Each value is checked by the table of parameters, then all of them together. A [`Scenario`] that
+//! Each value is first validated on its own, and then against the other values. A [`Scenario`] that
 //! was read without an error is valid.
 
 use crate::cost::Cost;
@@ -30,7 +30,8 @@ use std::sync::Arc;
 /// A parsed and validated scenario, which determines a run completely.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// How many nodes there are, without clients. The commander of generals is node 0.
+    /// The number of nodes, not counting clients. In OM(m) this includes the commander, who is node
+    /// 0.
     pub n: u32,
     /// The ids of the faulty nodes, in ascending order.
     pub faulty: Vec<NodeId>,
@@ -44,8 +45,8 @@ pub struct Scenario {
     pub config: Config,
     /// How many values there are to agree about.
     pub values: u8,
-    /// The names of the values if they are Python literals, or `None` if they are letters or
-    /// orders.
+    /// The names of the values if they are Python literals such as `7`. `None` if the values have
+    /// the standard names: letters, or attack and retreat.
     pub literals: Option<Vec<ValueName>>,
     /// The input value of each node. Empty if the protocol has no inputs.
     pub inputs: Vec<Value>,
@@ -59,7 +60,8 @@ pub struct Scenario {
     pub client_links: u32,
     /// The maximum number of messages in the run. Once it is reached, nothing more is sent.
     pub message_limit: u128,
-    /// The names of the measures that the scenario defines, beside those of the algorithm.
+    /// The names of extra numbers that this scenario's reports contain, in addition to the measures
+    /// that its algorithm always declares.
     pub own_measures: Vec<Name>,
     /// The seed of a random graph.
     pub graph_seed: u64,
@@ -67,8 +69,8 @@ pub struct Scenario {
     pub seed: u64,
     /// The fault schedule, sorted.
     pub schedule: Vec<ScheduleEntry>,
-    /// Creates the source that adds faults during the run. Only the checker sets this, and it
-    /// cannot be written in a scenario's text.
+    /// Creates the callback that adds faults while the run is in progress. Only the checker sets
+    /// this field, and a scenario's text cannot express it.
     pub fault_source: Option<SourceFactory>,
     /// The tick at which the page opens the run.
     pub at: Option<Tick>,
@@ -109,7 +111,7 @@ pub struct Reading {
     pub scenario: Option<Scenario>,
     /// Everything that is wrong with the text.
     pub errors: Vec<InputError>,
-    /// Notices about the scenario.
+    /// Warnings that do not prevent the run, such as an unknown key.
     pub notices: Vec<Notice>,
 }
 
@@ -123,8 +125,9 @@ impl Reading {
         self.notices.contains(&Notice::Cut)
     }
 
-    /// Whether the only error is an invisible character in a Python program. That is a mistake in
-    /// the program, so the link must not be "repaired".
+    /// Whether the only error is an invisible character in a Python program. The user should see
+    /// that as a mistake in the program, so it must not be removed as if it were damage to the
+    /// link.
     fn has_only_invisible_character(&self, python: Python) -> bool {
         let is_invisible = |error| python.is_some_and(|it| it.is_invisible_character(error));
         self.error_count() == 1 && self.errors.iter().any(is_invisible)
@@ -214,8 +217,8 @@ impl Scenario {
         Self::of(self.registry, settings).ok()
     }
 
-    /// The canonical text of the scenario, with keys in the order of the parameter table and
-    /// defaults omitted.
+    /// The text of the scenario in its one standard (canonical) form, with keys in a fixed order
+    /// and defaults omitted.
     pub fn text(&self) -> String {
         self.settings.canonical()
     }
@@ -230,8 +233,9 @@ impl Scenario {
         self.settings.params().filter_map(|param| value(param.key)).collect()
     }
 
-    /// The default of `key`, if it is computed from other keys. `faults` and `timing` have defaults
-    /// for built-in algorithms, but are never guessed for a Python program.
+    /// The default of `key` as text, if that default is computed from other settings. The fault
+    /// model's keys `faults` and `timing` have defaults for built-in algorithms, but none for a
+    /// Python program.
     pub fn derived(&self, key: &str) -> Option<String> {
         let is_program = self.has_program();
         self.protocol.derived(self, key).or_else(|| match key {
@@ -273,14 +277,14 @@ impl Scenario {
         }
     }
 
-    /// The name of `value` in `names`. Markers such as "no proposal" get their name from the
-    /// alphabet.
+    /// Looks up the display name of `value` in `names`. Special values that are not in the list get
+    /// their standard name, such as `u` for "no proposal".
     pub fn value_name(&self, names: &[ValueName], value: Value) -> ValueName {
         let name = names.get(usize::from(value.0)).cloned();
         name.unwrap_or_else(|| self.alphabet().name(value).into())
     }
 
-    /// How this scenario's values are written: as orders or as letters.
+    /// How this scenario names its values: as the generals' orders (`r` and `a`) or as letters.
     pub fn alphabet(&self) -> Alphabet {
         self.protocol.algorithm().alphabet
     }
@@ -343,8 +347,9 @@ impl Scenario {
     }
 }
 
-/// The limit on `topology::draws` up to which the connected components of a graph are computed. A
-/// larger graph would take longer than the whole rest of a preview.
+/// The connected components of a network graph are computed only if building the graph takes at
+/// most this many random draws or edges. Larger graphs would slow down the validation of a
+/// scenario.
 const DRAWS_MAX: u64 = 10_000;
 
 /// Builds a scenario from `settings`. Invalid keys are added to `errors` and fall back to their
@@ -367,7 +372,8 @@ pub fn scenario(
     let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
     let clients = protocol.clients(&config);
     let nodes = n + clients.count;
-    // A client outside the graph reaches every node, and never fails.
+    // A client that is not a node of the network graph can reach every node, and the schedule may
+    // not crash it or cut it off.
     let fallible = if clients.links > 0 { nodes } else { n };
     let network = reader.network(n, nodes - n, seed);
     let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
@@ -408,15 +414,15 @@ pub fn scenario(
     scenario
 }
 
-/// Whether the seed only affects which nodes are faulty and what the protocol itself draws. If so,
-/// the scenario is valid with every seed, and `reseeded` can skip validation.
+/// Whether changing the seed affects only which nodes are faulty and the protocol's own random
+/// choices. If true, the scenario is valid with every seed, so `reseeded` can skip validation.
 fn depends_little_on_seed(first: &Scenario, settings: &Settings) -> bool {
     let counted = !matches!(settings.get("t"), Some(ParamValue::Word(_)));
     counted && first.inputs.is_empty() && first.network.regions.is_none()
 }
 
-/// A copy of `first` with another seed. It does not read all settings again, which would be slow: a
-/// sweep changes the seed for each run.
+/// Returns a copy of the scenario `first` with another `seed`. It avoids validating all settings
+/// again, which would be slow, because a sweep changes the seed for every run.
 fn reseeded(first: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
     let mut again = first.clone();
     if settings.word("faulty").is_some() {
@@ -471,7 +477,8 @@ impl Scenario {
         2 + 2 * self.network.delay
     }
 
-    /// An observer that looks every `round_ticks`, until all honest nodes hold one value.
+    /// Creates an observer, which checks the nodes' values every `round_ticks`. It ends the run
+    /// when all honest nodes hold the same value, or after `rounds` rounds.
     pub fn observer(&self, round_ticks: Tick, rounds: Round) -> Observer {
         Observer::new(self.correct_nodes().collect(), &self.inputs, round_ticks, rounds)
     }

@@ -1,5 +1,5 @@
-//! Describes how a property was violated, as a code with parameters. The CLI and the page have a
-//! translation for each code.
+//! Describes how a property was violated, as a code with parameters. The CLI and the page turn each
+//! code into a sentence in the user's language.
 
 use crate::monitor::Name;
 use crate::report::{RunError, as_milliseconds};
@@ -20,10 +20,11 @@ pub struct Violation {
     pub tick: Tick,
     /// The kind of violation, which also defines what `nodes` and `values` mean.
     pub reason: ViolationReason,
-    /// The nodes involved. Translations refer to them as `first` and `last`.
+    /// The nodes involved in the violation. The UI text that describes it refers to the first and
+    /// last of them as `first` and `last`.
     pub nodes: Vec<NodeId>,
-    /// The names of the values or log entries involved. Translations refer to them as `one` and
-    /// `other`.
+    /// The names of the values or log entries involved. The UI text that describes the violation
+    /// refers to them as `one` and `other`.
     pub values: Vec<String>,
     /// For a liveness property, how the run ended without meeting it. `None` for a safety property.
     pub end: Option<RunEnd>,
@@ -31,7 +32,8 @@ pub struct Violation {
     pub error: Option<InputError>,
     /// The state of each node as a property written in Python saw it.
     pub states: Vec<NodeFields>,
-    /// The client commands involved, as ascending indices into the run's history.
+    /// The client commands involved in the violation, as ascending indices into the list of all
+    /// commands that clients issued in the run.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<u32>>"))]
     pub commands: Vec<u32>,
@@ -96,8 +98,9 @@ pub enum ViolationReason {
     PropertyError,
 }
 
-/// The ways in which a run can end so that liveness properties must be met. Hitting a time or
-/// message limit is not among them, unless the algorithm treats the time limit as a deadline.
+/// How a run ended, for those endings at which an unmet liveness property counts as violated. A run
+/// that is stopped by a message or time limit has no such ending, unless its algorithm treats the
+/// time limit as a deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -113,14 +116,15 @@ pub enum RunEnd {
     Rounds {
         /// The number of rounds.
         rounds: Round,
-        /// Whether the run uses randomness. If so, missing the limit does not show that it would
-        /// never terminate.
+        /// True if the run uses randomness. Reaching the round limit then does not prove that the
+        /// algorithm would never terminate.
         chance: bool,
     },
-    /// The time limit, which this algorithm treats as a deadline, has been reached.
+    /// The run reached its time limit, by which this algorithm is required to have met its liveness
+    /// properties.
     Deadline {
-        /// Whether the run uses randomness. If so, missing the deadline does not show that it would
-        /// never terminate.
+        /// True if the run uses randomness. Missing the deadline then does not prove that the
+        /// algorithm would never terminate.
         chance: bool,
     },
     /// The run ended by the algorithm's own stopping rule, for example when an observer saw
@@ -134,8 +138,9 @@ pub enum RunEnd {
 pub struct NodeFields {
     /// The node's id.
     pub node: NodeId,
-    /// The fields that the properties can read, as in `term=2`, with `decision` and `crashed` if it
-    /// has decided or crashed. Constants such as `n` are left out, and long values are shortened.
+    /// The node's variables that Python properties can read, as text such as `term=2`. `decision`
+    /// and `crashed` are added where they apply. Constants such as `n` are omitted, and long values
+    /// shortened.
     pub fields: Vec<String>,
 }
 
@@ -163,8 +168,8 @@ impl Violation {
         self.end.is_some()
     }
 
-    /// Whether both violations concern the same property, and either both or neither are errors
-    /// raised by that property.
+    /// Whether `self` and `other` are the same kind of failure: they concern the same property, and
+    /// either both or neither are exceptions raised by that property's Python code.
     pub fn is_like(&self, other: &Self) -> bool {
         let is_error = |it: &Self| it.reason == ViolationReason::PropertyError;
         self.property == other.property && is_error(self) == is_error(other)
