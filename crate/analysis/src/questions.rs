@@ -47,7 +47,8 @@ const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
 /// The answer if there is no decision, or no smallest value.
 const NONE: &str = "none";
 
-/// The words with which a question can begin, other than the name of a property or a measure.
+/// The words with which a lesson's question can begin. A question may also begin with the name of a
+/// property or a measure.
 const SUBJECTS: &[&str] = &[
     "decision of",
     "rounds",
@@ -69,8 +70,8 @@ pub struct QuestionAnswer {
     pub answer: String,
     /// The text of a scenario whose run demonstrates the answer, if a single run can.
     pub scenario: Option<String>,
-    /// The runs behind an answer about many runs. `is less` has two sets: without the changes, and
-    /// with them.
+    /// For a question about many runs, the individual runs and their values. A question with
+    /// `is less` has two sets: one without the settings after `with`, and one with them.
     pub runs: Vec<RunSet>,
 }
 
@@ -84,9 +85,9 @@ impl QuestionAnswer {
     }
 }
 
-/// A question that is answered in slices, so that a long check can be stopped. Whenever the
-/// evaluation needs a check, that check is run, and the question is then evaluated again with its
-/// result.
+/// A lesson's question that is being answered a little at a time, so that a long check can be
+/// stopped. Whenever evaluating the question needs the checker, that check is run, and the question
+/// is evaluated again with its result.
 #[derive(Debug)]
 pub struct Inquiry {
     registry: &'static Registry,
@@ -106,9 +107,9 @@ struct Checks<'a> {
 }
 
 impl Checks<'_> {
-    /// The result of checking the algorithm of the scenario `text`, with `runs` random runs and the
-    /// exhaustive search `options`. If it is not known yet, this requests the check and returns an
-    /// empty list of errors.
+    /// Returns the result of checking the scenario `text` with `runs` random runs and the
+    /// exhaustive search `options`. If that check has not been run yet, this stores it in `missing`
+    /// and returns `Err` with an empty list, which aborts the evaluation.
     fn report(
         &mut self,
         registry: &'static Registry,
@@ -135,8 +136,8 @@ impl Inquiry {
         Self { registry, question, scenario: scenario.into(), reports: Vec::new(), job: None }
     }
 
-    /// Works for at most `slices` slices of a [`Job`]. Returns the result of [`answer`] once it is
-    /// known, and `None` until then.
+    /// Does at most `slices` units of the checker's work; see [`Job::advance`]. Returns the same
+    /// result as [`answer`] once it is known, and `None` until then.
     pub fn advance(&mut self, slices: u32) -> Option<Result<QuestionAnswer, Vec<InputError>>> {
         if let Some(job) = &mut self.job {
             if !job.advance(slices) {
@@ -229,8 +230,8 @@ fn evaluate(
     Ok(QuestionAnswer::new(decision, &text))
 }
 
-/// Answers `subject is expected` for the scenario `text`. `before` is the scenario without the
-/// question's changes, which `is less` compares against.
+/// Answers a question of the form `subject is expected` for the scenario `text`. `before` is the
+/// scenario without the settings after `with`, which `is less` compares against.
 fn compare(
     registry: &'static Registry,
     checks: &mut Checks,
@@ -254,8 +255,8 @@ fn compare(
             return Ok(QuestionAnswer { answer: yes_or_no(less).into(), runs, ..before });
         }
     };
-    // Show a run that supports the answer. If the question wants few marked runs and gets few, that
-    // is an unmarked run.
+    // Offer an example run that supports the answer. For instance, if the question asks whether few
+    // runs meet a condition and the answer is yes, show a run that does not meet it.
     let example = found.runs.first().filter(|runs| runs.statistic == "percent");
     let scenario = example.and_then(|runs| runs.example(yes != wants_few)).or(found.scenario);
     Ok(QuestionAnswer { answer: yes_or_no(yes).into(), scenario, ..found })
@@ -319,8 +320,8 @@ fn refuse_unknown_keys(
     Ok(())
 }
 
-/// Whether this pair sets the number or the ids of the faulty nodes. A change to either must remove
-/// the other.
+/// Whether `key=value` sets the number or the ids of the faulty nodes. A scenario may not have
+/// both, so a question that sets one must remove the other.
 fn sets_faulty(registry: &'static Registry, key: &str, value: &str) -> bool {
     let mut params =
         registry.params.all().iter().filter(|it| it.role == Role::Faulty && it.key == key);
@@ -331,7 +332,7 @@ fn sets_faulty(registry: &'static Registry, key: &str, value: &str) -> bool {
     })
 }
 
-/// A message as its receiver sees it: round, sender, value and, among generals, who passed it on.
+/// A message as its receiver sees it: round, sender, value and, in OM(m), the relay path.
 type Heard = (u16, NodeId, u8, Vec<u16>);
 
 /// What reaches a node in a run, in an order that does not depend on when it arrives.

@@ -1,8 +1,9 @@
-//! Sweeps: a grid of scenarios, each run with many seeds, and the sums of the results.
+//! Sweeps, which run a scenario with every combination of some varied settings, each with many
+//! seeds, and total the results. One combination is called a cell, and all of them the grid.
 //!
-//! The work is divided into blocks: a cell and some of its seeds. Blocks may be counted in any
-//! order, on any number of threads or machines. The sums are whole numbers, so they do not depend
-//! on the order. Threads and files are up to the caller.
+//! The work is divided into blocks, each of which is some of the seeds of one combination. Blocks
+//! may be run in any order, on any number of threads or machines, because all totals are integers
+//! and so do not depend on the order. Threads and files are up to the caller.
 
 mod columns;
 mod grid;
@@ -28,14 +29,15 @@ use bivouac_sim::MILLISECOND;
 pub const DURATION: Measure =
     Measure { name: "duration_ms", unit: "milliseconds", algorithms: &[] };
 
-/// The measures of a sweep: the duration, and those of reports.
+/// Every measure that a sweep's table may contain: the duration of a run, and the measures that the
+/// algorithms report.
 pub fn measures(registry: &'static Registry) -> impl Iterator<Item = &'static Measure> {
     std::iter::once(&DURATION).chain(&registry.measures)
 }
 
-/// Executes the runs of `block` and returns their results in seed order. A result is `None` if the
-/// scenario is invalid or too large. The engine is bypassed where possible, unless the grid needs
-/// durations.
+/// Executes the runs of `block`, and returns their results in seed order. A result is `None` if its
+/// scenario is invalid or too large. Messages are simulated only if there is no faster way, or if
+/// the sweep needs durations.
 pub fn results(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     let result = if grid.needs_duration { RunResult::with_duration } else { RunResult::of };
     results_by(result, grid, block)

@@ -6,10 +6,10 @@
 //! that reading it is noticed (reduction 2 below). Keep that in mind when you give programs a new
 //! field or function.
 //!
-//! There are three layers, each with its own tables: the [`transitions`] of single nodes, the
-//! [`sets`] of states that a node may be in, and the states of the [`system`]. The search covers
-//! every run of the engine and possibly more, so a violation counts only if a [`replay`] in the
-//! engine confirms it.
+//! The search has three layers, each with its own module: the steps of single nodes
+//! ([`transitions`]), the sets of states that a node may be in ([`sets`]), and the states of all
+//! nodes together ([`system`]). It covers every run of the engine and possibly more, so a violation
+//! counts only if a [`replay`] in the engine confirms it.
 //!
 //! # Reductions
 //!
@@ -45,10 +45,10 @@
 //!    sends nothing, it is not delivered. The configuration in which it is still on its way can do
 //!    the same.
 //!
-//! Everything else that limits the search is a bound, and the report names it: timers, rounds,
-//! repeats, and the [`alphabet`] of lies. What the search cannot decide is not judged, and the
-//! report says so. Its guesses, such as that states grow without end, only ever lead to
-//! `not_found`.
+//! Everything else that limits the search is a bound, and the report names it: the number of timers
+//! that fire, of rounds and of copies of a message, and the set of possible lies ([`alphabet`]).
+//! What the search cannot decide is not judged, and the report says so. Its guesses, such as that
+//! the states grow without end, only ever lead to the result `not_found`.
 
 mod alphabet;
 mod replay;
@@ -71,25 +71,30 @@ use std::collections::BTreeSet;
 use system::{Cuts, Faults, NODES_MAX, Path, System};
 use transitions::Transitions;
 
-/// The amount of work in one slice, counted in state visits. It takes about a millisecond.
+/// How much work the exhaustive search does before it pauses and returns to its caller, counted in
+/// visited states. This takes about a millisecond.
 const SLICE: u32 = 2_048;
-/// The maximum number of input vectors that the search tries.
+/// The maximum number of different assignments of inputs to nodes that the exhaustive search tries.
 const INPUTS_MAX: usize = 5_040;
-/// The search gives up after this many violating paths that the engine could not confirm.
+/// The exhaustive search gives up after finding this many violations that could not be reproduced
+/// in the engine.
 const UNCONFIRMED_MAX: u32 = 20;
-/// If unlimited message repeats make the state space grow without end, the search falls back to at
-/// most this many repeats.
+/// If the state space grows without end because a message may arrive any number of times, the
+/// search retries with a limit on the copies of each message. That limit is raised up to this
+/// value.
 const REPEATS_MAX: u8 = 3;
 /// The largest bound on rounds that a scenario can request.
 const ROUNDS_MAX: Round = 60_000;
 /// The memory limit for cached copies of nodes, in bytes. A larger cache would only overflow the
 /// processor's cache.
 const CACHE_BYTES: u64 = 64 << 20;
-/// The translation codes in [`ExhaustiveReport`] that describe a bound of the search.
+/// The codes in `ExhaustiveReport::sentences` whose UI text describes a limit of the search, such
+/// as the maximum number of rounds.
 const BOUNDS: [&str; 6] = ["rounds", "grace", "timers", "lies", "no_lies", "repeats"];
 
-/// The bounds of an exhaustive search, and switches for its reductions. The reductions do not
-/// change the result, and tests switch them off to verify that.
+/// The limits of an exhaustive search, and switches for its reductions, which are optimisations
+/// that skip equivalent runs. Tests switch the reductions off to verify that they do not change the
+/// result.
 #[derive(Clone, Copy, Debug)]
 #[allow(clippy::struct_excessive_bools, reason = "each is one reduction")]
 pub struct Options {
@@ -100,14 +105,17 @@ pub struct Options {
     pub repeats: Option<u8>,
     /// The memory limit of the search, in megabytes.
     pub megabytes: u32,
-    /// Whether states of a node are merged into one set if only silent steps separate them
-    /// (reduction 1).
+    /// If true, states of a node are merged into one set when they differ only by steps that no
+    /// other node or property can observe (reduction 1 in the module documentation).
     pub merges_steps: bool,
-    /// Whether input vectors that allow the same decisions are merged (reduction 3).
+    /// If true, assignments of inputs that allow the same decisions are searched together
+    /// (reduction 3 in the module documentation).
     pub merges_inputs: bool,
-    /// Whether states are merged if they differ only in what the program never reads (reduction 2).
+    /// If true, states are merged when they differ only in data that the program never reads
+    /// (reduction 2 in the module documentation).
     pub merges_unread: bool,
-    /// Whether crashes are skipped if other runs cover their effect (reduction 4).
+    /// If true, a crash is not tried when other runs already cover its effect (reduction 4 in the
+    /// module documentation).
     pub omits_crashes: bool,
 }
 
@@ -132,14 +140,16 @@ impl Options {
 pub enum Reason {
     /// The algorithm is built in. Only Python programs can be searched exhaustively.
     BuiltIn,
-    /// The graph is random, and has no `graph_seed`.
+    /// The network graph is random and `graph_seed` does not fix it, so there is no single graph to
+    /// search.
     RandomGraph,
     /// The program or the scenario has something that the search does not model.
     Uses {
         /// The name of the feature as the program or scenario writes it, such as `faults=restart`.
         name: &'static str,
     },
-    /// The program sets timers, whose durations matter if timing is synchronous.
+    /// The program sets timers in a synchronous fault model. Their durations then matter, but the
+    /// exhaustive search has no clock.
     SyncTimers,
     /// There are too many nodes or vectors of inputs.
     TooLarge,
@@ -148,25 +158,30 @@ pub enum Reason {
         /// The maximum number of different Byzantine messages.
         most: u32,
     },
-    /// Each repeat of a message leads to a new state, so the state space appears to be infinite.
+    /// Each further copy of a message leads to a new state, so the state space appears to be
+    /// infinite.
     Grows,
     /// The memory is used up.
     Memory {
         /// The memory limit in megabytes.
         megabytes: u32,
     },
-    /// A run of the search violates a property, but no run of the engine was found that does.
+    /// The search found a violating order of events, but could not reproduce it as a run of the
+    /// engine.
     Unconfirmed,
 }
 
 /// Why a part of the search returns early.
 #[derive(Clone, Copy, Debug)]
 enum Halt {
-    /// The current slice is used up. Repeating the same call resumes the work.
+    /// The work allowed before returning to the caller is used up. Repeating the same call resumes
+    /// the search.
     Pause,
-    /// The search must begin again with a bound on repeats.
+    /// Further copies of a message keep producing new states, so the search must restart with a
+    /// limit on the number of copies.
     Grows,
-    /// The search must restart, because the program read something that the states had left out.
+    /// The search must restart, because the program read data, such as a message's phase, that the
+    /// search had omitted from its states as unused.
     Inexact,
     End(Reason),
 }
@@ -190,7 +205,8 @@ impl From<Refusal> for Halt {
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ExhaustiveProgress"))]
 pub struct Progress {
-    /// The number of system states, each of which has one set of states per node.
+    /// The number of visited states of the whole system. Each of them combines one set of possible
+    /// states for every node.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub states: u64,
     /// The number of distinct states of single nodes.
@@ -205,30 +221,37 @@ pub struct ExhaustiveReport {
     /// The number of states that the search visited.
     #[serde(flatten)]
     pub progress: Progress,
-    /// The translation codes of the sentences that explain the result. The other fields are their
-    /// parameters.
+    /// The codes of the UI texts that explain the result. The other fields of this struct fill in
+    /// their placeholders.
     pub sentences: Vec<&'static str>,
     /// Why the result is `not_found`.
     pub reason: Option<Reason>,
-    /// If there were too many states, the field of `me` that took the most distinct values.
+    /// If there were too many states, the node variable (`me.…`) that took the most distinct
+    /// values, as a hint at the cause.
     pub variable: Option<String>,
     /// Whether the scenario has a liveness property that the search could not judge.
     pub is_safety_only: bool,
-    /// Whether there is no property, so that only errors were judged.
+    /// True if the scenario has no properties, so that the search only looked for runs in which the
+    /// program raises an error.
     pub is_errors_only: bool,
     /// Whether a bound limited the search, so that `holds` only applies within that bound.
     pub is_bounded: bool,
-    /// The names of the properties that were judged, and `error`.
+    /// The names of the properties that the search checked. The list also contains `error`, which
+    /// stands for "the program raises no error".
     pub properties: Vec<String>,
     /// The values from which the inputs were chosen, as Python literals.
     pub values: Vec<String>,
-    /// The bound on rounds, if it cut off any run.
+    /// The maximum number of rounds that the search followed, or `None` if no run reached that
+    /// limit.
     pub rounds: Option<Round>,
-    /// For how many rounds a run is followed after termination.
+    /// For how many more rounds the search follows a run after all nodes have finished, to catch
+    /// late violations.
     pub grace: Round,
-    /// The bound on fired timers, if it cut off any run.
+    /// The maximum number of timers that could fire in one run, or `None` if no run reached that
+    /// limit.
     pub timers: Option<u16>,
-    /// The bound on repeats, if there is one.
+    /// The maximum number of times that a duplicated or Byzantine message could arrive, or `None`
+    /// if that was unlimited.
     pub repeats: Option<u8>,
     /// Every message that Byzantine nodes could send in the search.
     pub lies: Vec<String>,
@@ -246,7 +269,8 @@ pub struct ExhaustiveReport {
 #[derive(Debug)]
 struct Pass {
     faults: Faults,
-    /// The Byzantine messages with which this pass was completed, or `None` until it is done.
+    /// The set of possible Byzantine messages with which this pass was completed, or `None` until
+    /// it is done. The pass is repeated if that set grows.
     searched: Option<Alphabet>,
 }
 
@@ -256,7 +280,7 @@ impl Pass {
     }
 }
 
-/// How many paths to a violation the engine has not confirmed.
+/// How many violations the exhaustive search found that could not be reproduced in the engine.
 #[derive(Debug, Default)]
 struct Unconfirmed {
     safety: u32,
@@ -268,16 +292,19 @@ struct Unconfirmed {
 pub struct Exhaustive {
     checker: Checker,
     options: Options,
-    /// Whether the search had to limit `options.repeats` by itself. Then the result cannot be
-    /// `holds`.
+    /// True if the search had to limit the copies of each message (`options.repeats`) by itself,
+    /// because the states kept growing. The result can then no longer be `holds`.
     has_grown: bool,
     transitions: Option<Transitions>,
     passes: Vec<Pass>,
-    /// The index of the current pass.
+    /// The index in `passes` of the choice of Byzantine nodes and faults that is being searched
+    /// now.
     pass: usize,
-    /// The states of the current pass; `None` between passes.
+    /// The states explored for the current choice of Byzantine nodes and faults. `None` between two
+    /// such choices.
     system: Option<System>,
-    /// How many states the finished passes had.
+    /// The total number of states that were visited for the choices of Byzantine nodes that are
+    /// already finished.
     states: u64,
     cuts: Cuts,
     decisions: BTreeSet<Vec<Option<Value>>>,
@@ -351,7 +378,8 @@ impl Exhaustive {
         Ok(())
     }
 
-    /// The faults of each pass: one for every allowed set of Byzantine nodes, smallest first.
+    /// Lists the fault configurations that are searched one after another: one for every allowed
+    /// set of Byzantine nodes, smallest first.
     fn all_faults(&self) -> Vec<Faults> {
         let (n, model) = (self.checker.base.n, self.checker.model());
         let (liars, crashes) =
@@ -361,8 +389,9 @@ impl Exhaustive {
             (0..1_u32 << n).filter(|it| it.count_ones() <= liars).map(members).collect();
         sets.retain(|set| !set.iter().any(|node| model.trusted.contains(node)));
         sets.sort_by_key(Vec::len);
-        // Atomic commit may abort after a loss, and the search does not track whether one happened.
-        // So add a lossless pass, in which an unjustified abort shows.
+        // Atomic commit is allowed to abort after a message is lost, and the search does not track
+        // whether that happened. So also search without losses, where an unjustified abort is
+        // detected.
         let needs_reliable = model.lossy && self.checker.problem() == Some(ProblemKind::Commit);
         let reliable = Faults { byzantine: Vec::new(), crashes: 0, is_lossy: false };
         let others =
@@ -370,8 +399,8 @@ impl Exhaustive {
         needs_reliable.then_some(reliable).into_iter().chain(others).collect()
     }
 
-    /// All inputs that the random search could choose, but only one for a node whose input is
-    /// unused.
+    /// Lists every assignment of inputs to nodes that the search must try. A node whose input
+    /// cannot matter, such as a lieutenant, gets only one value.
     fn all_inputs(&self, byzantine: &[NodeId]) -> Result<Vec<Vec<Value>>, Reason> {
         let base = &self.checker.base;
         let given = &base.inputs[..base.n as usize];
@@ -438,7 +467,7 @@ impl Exhaustive {
         self.reason = reason.or(self.reason);
     }
 
-    /// Performs one slice of the search.
+    /// Performs about a millisecond of the search.
     fn search(&mut self) -> Result<(), Halt> {
         let (Some(transitions), Some(system)) = (&mut self.transitions, &mut self.system) else {
             return self.next_pass();
@@ -466,9 +495,9 @@ impl Exhaustive {
         Ok(())
     }
 
-    /// Handles a violating `path`, where `found` is the engine's confirmation. A safety violation
-    /// ends the search. A liveness violation is kept while the search continues to look for a
-    /// safety violation.
+    /// Handles a `path` on which the search found a violation. `found` is its reproduction in the
+    /// engine, if that succeeded. A safety violation ends the search; a liveness violation is kept
+    /// while the search goes on to look for a safety violation.
     fn record(&mut self, path: &Path, found: Option<Confirmed>) -> Result<(), Halt> {
         let is_unsafe = found.as_ref().is_some_and(|it| !it.is_liveness);
         if found.is_none() || !(path.is_liveness || is_unsafe) {
@@ -492,9 +521,9 @@ impl Exhaustive {
         }
     }
 
-    /// Starts the next pass that is due. Lies can make honest nodes send new messages, which adds
-    /// possible lies, so passes with Byzantine nodes are repeated until the set of lies stops
-    /// growing.
+    /// Starts searching with the next choice of Byzantine nodes. Possible lies are learned from
+    /// what honest nodes send, and lies can make them send new messages. So choices with Byzantine
+    /// nodes are searched again until the set of lies stops growing.
     fn next_pass(&mut self) -> Result<(), Halt> {
         let Some(Transitions { steps, .. }) = &self.transitions else { return Ok(()) };
         let has_liars = self.passes.iter().any(Pass::has_liars);
@@ -509,7 +538,8 @@ impl Exhaustive {
         };
         let faults = self.passes[index].faults.clone();
         let inputs = self.all_inputs(&faults.byzantine)?;
-        // In an election it also matters who has which input.
+        // Do not merge assignments of inputs in a leader election, because there it also matters
+        // which node has which input.
         let merges_inputs =
             self.options.merges_inputs && self.checker.problem() != Some(ProblemKind::Election);
         let options = Options { merges_inputs, ..self.options };
@@ -521,8 +551,8 @@ impl Exhaustive {
         Ok(())
     }
 
-    /// Called when all passes are done. Ends the search or, if it had to bound repeats itself,
-    /// tries again with a higher bound.
+    /// Called when every choice of Byzantine nodes has been searched. Ends the search or, if it had
+    /// to limit the copies of each message by itself, tries again with a higher limit.
     fn finish(&mut self) -> Result<(), Halt> {
         match self.options.repeats.filter(|_| self.has_grown) {
             None => self.end(None),
@@ -554,8 +584,8 @@ impl Exhaustive {
         !self.is_searching && self.reason.is_none() && self.found.is_none()
     }
 
-    /// The counterexample that the search found, if any, with the checker in which that case
-    /// violates the property.
+    /// The counterexample that the search found, if any, together with the `Checker` whose settings
+    /// are needed to reproduce it.
     pub(super) fn counterexample(&self) -> Option<(&Checker, &Case)> {
         self.found.as_ref().map(|found| (&found.checker, &found.case))
     }
@@ -602,8 +632,8 @@ impl Exhaustive {
         let judged = properties
             .into_iter()
             .filter(|it| it.kind == PropertyKind::Always || obstacle.is_none());
-        // Atomic commit may abort after a fault. An early timer counts as one, so validity cannot
-        // be judged.
+        // Atomic commit is allowed to abort after a fault, and a timer that fires early counts as
+        // one. So with asynchronous timers, the validity property cannot be judged.
         let may_abort = self.checker.problem() == Some(ProblemKind::Commit)
             && model.asynchronous
             && steps.has_timers();

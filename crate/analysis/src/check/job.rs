@@ -1,10 +1,11 @@
-//! A whole check as a job that advances in slices. The CLI, the page, lessons and the grader all
-//! use it. It first tries the series of random runs in order. If they find nothing, the exhaustive
-//! search follows. A counterexample from either is shrunk and then reported.
+//! A complete check, as a job that does a little work in each call. The CLI, the page, lessons and
+//! the grader all use it. It first tries batches (`Series`) of random runs in order. If they find
+//! nothing, the exhaustive search follows. A counterexample from either is shrunk and then
+//! reported.
 //!
-//! A caller with several cores may search the series in parallel before it creates the job, and may
-//! stop those that come after a series with a finding, because the job ignores them. The report is
-//! the same either way.
+//! A caller with several cores may search the batches in parallel before it creates the job. It may
+//! abandon all batches after one that found a violation, because the job ignores them. The report
+//! is the same either way.
 
 use super::exhaustive::{Exhaustive, Options, Progress};
 use super::{Case, CheckReport, CheckResult, Checker, SERIES_RUNS, SERIES_WORK, Series, Shrinker};
@@ -16,8 +17,8 @@ pub const RUNS: u32 = 20_000;
 /// The default options of a check's exhaustive search. The memory limit leaves a web worker enough
 /// room to copy tables as they grow.
 pub const EXHAUSTIVE: Options = Options { megabytes: 150, ..Options::DEFAULT };
-/// The limit on the [work](Checker::work) spent on shrinking. The first reductions are the large
-/// ones, so more work would gain little.
+/// The limit on the [work](Checker::work) spent on shrinking a counterexample. The first
+/// simplifications remove the most, so more work would gain little.
 const SHRINK_WORK: u64 = SERIES_WORK;
 /// The limit on the work spent on shrinking after the user has stopped the check. Including the
 /// report, that takes less than a second.
@@ -42,15 +43,16 @@ pub enum CheckProgress {
 
 #[derive(Debug)]
 enum Stage {
-    /// The random search, which continues with the series at this index.
+    /// The random search is in progress, and continues with the batch of runs at this index.
     Random(usize),
     Exhaustive,
     Shrinking {
-        /// The checker for the counterexample. If the exhaustive search found it, this may have
-        /// other settings than the job's checker.
+        /// The `Checker` that reproduces the counterexample. If the exhaustive search found the
+        /// counterexample, its settings may differ from those of the job's own checker.
         checker: Box<Checker>,
         shrinker: Box<Shrinker>,
-        /// The work of `checker` before the shrinking.
+        /// The work that `checker` had done when shrinking began, so that the work of shrinking can
+        /// be limited separately.
         work_before: u64,
     },
     Over,
@@ -64,15 +66,16 @@ pub struct Job {
     options: Option<Options>,
     exhaustive: Option<Exhaustive>,
     stage: Stage,
-    /// The number of runs in the finished series, counted up to the run that failed.
+    /// The number of random runs in the finished batches, counted up to the run that found a
+    /// violation.
     runs: u32,
     unjudged: u32,
     is_stopped: bool,
 }
 
 impl Job {
-    /// Creates a check from `series`, which may already have been searched. If `options` is `None`,
-    /// the exhaustive search is skipped.
+    /// Creates a check that tries the batches of random runs in `series`, some of which the caller
+    /// may already have searched. If `options` is `None`, the exhaustive search is skipped.
     pub fn new(checker: Checker, series: Vec<Series>, options: Option<Options>) -> Self {
         let stage = Stage::Random(0);
         Self {
@@ -92,12 +95,14 @@ impl Job {
         &self.checker
     }
 
-    /// The number of random runs in the finished series, counted up to the run that failed.
+    /// The number of random runs in the finished batches, counted up to the run that found a
+    /// violation.
     pub fn runs(&self) -> u32 {
         self.runs
     }
 
-    /// The number of unjudged runs in the finished series that found no violation.
+    /// How many random runs did not count, for example because a limit stopped them. Only finished
+    /// batches without a violation are included.
     pub fn unjudged(&self) -> u32 {
         self.unjudged
     }
@@ -114,12 +119,13 @@ impl Job {
         }
     }
 
-    /// Ends the searches with what they have found. The job then needs only a few more slices.
+    /// Ends the search early, keeping what it has found. A few more calls of `advance` then
+    /// complete the job.
     pub fn stop(&mut self) {
         self.is_stopped = true;
     }
 
-    /// Works for at most `slices` slices, where a slice is one run or about a millisecond of the
+    /// Does at most `slices` units of work, each being one run or about a millisecond of the
     /// exhaustive search. Returns `true` when the job is over; then call [`Self::finish`].
     pub fn advance(&mut self, slices: u32) -> bool {
         (0..slices).any(|_| self.slice())
@@ -170,7 +176,8 @@ impl Job {
         if let Some((checker, case)) = search.counterexample() {
             self.stage = Stage::shrinking(checker, case.clone());
         } else {
-            // A search that was stopped has no result.
+            // Discard an exhaustive search that the user stopped, because a partial search has no
+            // result to report.
             self.exhaustive.take_if(|_| self.is_stopped);
             self.stage = Stage::Over;
         }

@@ -1,6 +1,6 @@
-//! A few planned runs whose faults last long or come late. Random faults end early to keep runs
-//! cheap, so they would not catch a program that gives up after some retries or stops watching
-//! after some time.
+//! Builds a few runs with a fixed schedule, whose faults last long or come late. Random faults end
+//! early to keep runs cheap, so they would not catch a program that gives up after some retries or
+//! stops watching after some time.
 
 use super::period::UNIT_MAX;
 use super::setup::DEADLINE_USUAL;
@@ -13,20 +13,21 @@ use std::ops::Range;
 /// The run number of the first run with late faults. Random runs come first, so that a simpler bug
 /// is found with a shorter explanation.
 pub(super) const FIRST_RUN: u32 = 40;
-/// When the network stabilises, as a multiple of a run's usual duration. This equals the default
-/// deadline. If it were much later, a node that catches up would exceed its step limit.
+/// The time at which the network starts working in a run with late faults, as a multiple of a run's
+/// usual duration. It equals the default deadline; if it were much later, a node that catches up
+/// would exceed its step limit.
 const STABILISATION: Tick = DEADLINE_USUAL;
 /// How long after stabilisation nodes crash, as a multiple of a run's usual duration. The other
 /// nodes have settled by then.
 const SETTLING: Tick = 5;
-/// The largest system that gets planned runs. They need a schedule entry per link and a run per
-/// node.
+/// The largest number of nodes for which the runs with long or late faults are tried. They need one
+/// schedule entry per link and one run per node.
 pub(super) const NODES_MAX: u32 = 10;
 
-/// The case for the run number `run`, if that number is reserved for late faults. Each such run
-/// starts with a network blackout, and in all but the first, a different group of nodes then
-/// crashes. They share one seed and one set of inputs, so a node with a special role is the same in
-/// all of them, and one of the runs crashes it.
+/// Builds the run with late faults for the run number `run`, or returns `None` if that number is
+/// not reserved for one. Each such run starts with a network blackout, and in all but the first, a
+/// different group of nodes then crashes. All share one seed and the same inputs, so a node with a
+/// special role, such as the leader, is the same in all of them, and one run crashes it.
 pub(super) fn case(checker: &Checker, run: u32) -> Option<Case> {
     let index = run.checked_sub(FIRST_RUN)?;
     if !checker.is_program() || checker.base.n > NODES_MAX || index > checker.base.n {
@@ -80,8 +81,8 @@ pub(super) fn outage(
     Some(links.into_iter().map(entry).collect())
 }
 
-/// The nodes that may crash late. The built-in problems are solved by then, so only a property of the
-/// program can notice that.
+/// The nodes that a run may crash long after the start. Empty unless `problem=custom`, because the
+/// built-in problems are solved by then, so only a property written in Python could notice.
 fn victims(checker: &Checker) -> Vec<NodeId> {
     let model = checker.model();
     let may_crash = model.t > 0 && model.faults != FaultKind::Byzantine;

@@ -1,6 +1,6 @@
-//! Generates the lies of Byzantine nodes in the random search: altered values and fields,
-//! duplicates, late messages, replays from this or another run, echoes, messages of a twin, or
-//! silence.
+//! Generates the lies of Byzantine nodes in the random search. They may alter values and fields,
+//! duplicate or delay messages, resend messages from this or another run, send a message back to
+//! its sender, use messages of a second copy of themselves (a twin), or stay silent.
 //!
 //! A lie keeps the field names and types of an honest message of its kind. A program therefore need
 //! not validate types, but it must validate everything else.
@@ -23,9 +23,10 @@ const SEEN_MAX: usize = 32;
 /// The fields that a liar never changes when it nests one of its own messages inside another.
 const FIXED: [&str; 4] = ["sender", "signers", "round", "phase"];
 
-// The following tables hold "strengths": probabilities in per cent, of which each period of a run
-// draws one per table. Every table contains zeros, because an honest node that rejects one lie
-// never looks at a second lie in the same message.
+// Each of the following arrays lists possible probabilities in per cent. At the start of a run, and
+// again wherever it diverges from an earlier run, one entry of each array is drawn. Every array
+// contains zeros, because an honest node that rejects one lie never looks at a second lie in the
+// same message.
 
 /// Possible probabilities (%) that a liar changes a message's value. Equivocation is the basic
 /// attack, so this is usually enabled.
@@ -33,8 +34,8 @@ const VALUE: [u64; 5] = [0, 0, 20, 60, 100];
 /// Possible probabilities (%) that a liar changes a field. Each further field of the same message
 /// is half as likely to change.
 const FIELD: [u64; 4] = [0, 0, 20, 60];
-/// Possible probabilities (%) that a liar sends a message n times, which makes a quorum for a
-/// program that counts messages instead of senders.
+/// Possible probabilities (%) that a liar sends a message n times. The copies look like a quorum to
+/// a program that counts messages instead of distinct senders.
 const REPEAT: [u64; 5] = [0, 0, 0, 20, 60];
 /// Possible probabilities (%) that a liar sends a message late, so that the receiver has no time to
 /// pass it on.
@@ -45,34 +46,38 @@ const SILENCE: [u64; 5] = [0, 0, 0, 20, 60];
 /// Possible probabilities (%) that a liar also replays an earlier message of any node. Most
 /// programs ignore such messages, so this is rarely enabled.
 const REPLAY: [u64; 4] = [0, 0, 0, 20];
-/// The probability (%) of a lie in periods where liars change only values. Some messages stay true,
-/// so that the run makes progress.
+/// The probability (%) that a message's value is changed, in parts of a run where that is the only
+/// kind of lie. Some messages stay true, so that the run makes progress.
 const ONLY_VALUES: u64 = 60;
-/// Possible probabilities (%) of a lie in periods where liars change only fields: about one field
-/// per message, or several.
+/// Possible probabilities (%) that a field is changed, in parts of a run where that is the only
+/// kind of lie. The first gives about one changed field per message, and the second several.
 const ONLY_FIELDS: [u64; 2] = [40, 80];
 
 /// The probability (%) that the liars of a program are "coherent", which means that they claim the
 /// same value wherever they can. Independent lies rarely fit together well enough to form a false
 /// certificate.
 pub(super) const COHERENT_PERCENT: u64 = 20;
-/// The probability (%) that liars are coherent after a `Freeze` fork, whose fast network lets the
-/// nodes go through all phases with the false claim.
+/// The probability (%) that all liars claim the same false value when a run continues with
+/// `ForkKind::Freeze`. New messages then arrive on time, so the false claim can pass through all
+/// phases.
 pub(super) const FROZEN_COHERENT_PERCENT: u64 = 80;
-/// The probability (%) that coherent liars echo each honest message back to its sender. Their own
-/// program would not vote for the value that they have claimed.
+/// The probability (%) that liars who all claim the same false value also send each honest message
+/// back to its sender as their own. Their program would not vote for the claimed value by itself.
 const ECHO_PERCENT: u64 = 80;
-/// The probability that the Byzantine nodes of a program run as twins, unless they are coherent liars.
-/// A twin is a second copy of the node, so its lies are always well-formed.
+/// The probability (%) that each Byzantine node of a Python program gets a twin, unless the liars
+/// all claim one false value. A twin is a second copy of the node, so its lies are always
+/// well-formed.
 const TWINS_PERCENT: u64 = 60;
 /// The probability (%) that liars start out knowing messages that honest nodes send in other runs.
 /// Few programs need this to fail.
 const VOCABULARY_PERCENT: u64 = 10;
-/// The replay probability (%) for liars that know messages from other runs. It is high, because
-/// messages of the current run soon displace those.
+/// The probability (%) that a liar resends a remembered message, if it starts out knowing messages
+/// from other runs. It is high, because messages of the current run soon displace those in its
+/// memory.
 const VOCABULARY_REPLAY: u64 = 80;
-/// The probability (%) that liars use other strings of the program ([words]) at all and, in
-/// `WORD_PERCENT`, that they then replace a given string.
+/// `WORDS_PERCENT` is the probability (%) that liars use the program's own [string
+/// constants](words) in their lies at all. If they do, they replace each string in a message with
+/// the probability `WORD_PERCENT`.
 const WORDS_PERCENT: u64 = 10;
 const WORD_PERCENT: u64 = 50;
 
@@ -80,8 +85,9 @@ const WORD_PERCENT: u64 = 50;
 /// or log messages.
 const WORD_BYTES_MAX: usize = 40;
 
-/// The probability (%) that liars remember a message while their memory is less than half full. The
-/// lower second value applies afterwards, so that the memory spans several phases.
+/// The probability (%) that liars remember a message for resending later. The first constant
+/// applies until their memory is half full, and the lower second one afterwards, so that the memory
+/// spans several phases.
 const REMEMBER_EARLY_PERCENT: u64 = 70;
 const REMEMBER_LATE_PERCENT: u64 = 25;
 
@@ -91,8 +97,8 @@ const NO_VALUE_PERCENT: u64 = 15;
 /// The probability (%) that a changed field is copied from an earlier message. Such contents pass
 /// more of the receiver's checks than invented ones.
 const EARLIER_FIELD_PERCENT: u64 = 30;
-/// The probability (%) that a number that is one of the scenario's values is changed arithmetically
-/// instead of being replaced with another value, since it may also be a counter.
+/// When a liar changes an integer that is also one of the scenario's values, the probability (%)
+/// that it adds an offset instead of picking another value. The integer might be a counter.
 const AS_NUMBER_PERCENT: u64 = 30;
 /// The offsets that liars add to a number, besides n. Most faulty comparisons are off by one.
 const OFFSETS: [i64; 5] = [-1, -1, 1, 1, 2];
@@ -105,8 +111,8 @@ const REMOVE_PERCENT: u64 = 15;
 /// The probability (%) that a liar changes a field of its own message when that is nested in
 /// another message. The nested message's value is always changed.
 const INNER_FIELD_PERCENT: u64 = 25;
-/// Possible probabilities (%) that each part of any other collection is changed: some parts, or
-/// all.
+/// Possible probabilities (%) that a liar changes each item of a collection that it does not
+/// rearrange or shorten: some of the items, or all.
 const PARTS: [u64; 2] = [40, 100];
 
 /// How coherent liars, which all claim the same false value, back up their claim.
@@ -122,16 +128,16 @@ enum Proof {
     Own,
 }
 
-/// For how long each receiver hears only a Byzantine node or only that node's twin: for a whole
-/// period, or for one round.
+/// For how long a receiver hears only one of a Byzantine node's two copies (the node itself or its
+/// twin): until the run's faults are next redrawn, or for one round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Split {
     Period,
     Round,
 }
 
-/// The probability of each kind of lie in one period, in per cent. Each field is drawn from the
-/// constant table of the same name.
+/// The probability of each kind of lie, in per cent, for one part of a run. Each field is drawn
+/// from the constant array of the same name.
 #[derive(Clone, Debug, Default)]
 struct Strengths {
     value: u64,
@@ -143,8 +149,8 @@ struct Strengths {
 }
 
 impl Strengths {
-    /// Draws the probabilities for one period. Three in eight periods use only one kind of lie,
-    /// because mixed lies may keep a run from getting far.
+    /// Draws the probabilities of the kinds of lie for one part of a run. In three cases out of
+    /// eight only one kind is enabled, because a mix of lies may keep a run from getting far.
     fn new(random: &mut Random) -> Self {
         match random.below(8) {
             0 => Self { value: ONLY_VALUES, ..Self::default() },
@@ -161,7 +167,8 @@ impl Strengths {
     }
 }
 
-/// Generates the lies of all Byzantine nodes in one period of a run.
+/// Generates the lies of all Byzantine nodes for one part of a random run (a `Period`), during
+/// which the probabilities of faults stay the same.
 #[derive(Clone, Debug)]
 pub(super) struct Liars {
     random: Random,
@@ -169,18 +176,20 @@ pub(super) struct Liars {
     nodes: Vec<NodeId>,
     n: u32,
     pub(super) twins: Vec<Twin>,
-    /// If set, each receiver hears either a Byzantine node or its twin, for the given duration.
-    /// With `None`, all receivers hear both.
+    /// If set, each receiver hears either a Byzantine node or that node's second copy (its twin),
+    /// for the given duration. With `None`, all receivers hear both.
     split: Option<Split>,
     strengths: Strengths,
-    /// The value that coherent liars claim wherever they can, also in messages inside messages.
+    /// If the liars all tell the same story, the value that they claim wherever they can, including
+    /// in nested messages.
     claimed: Option<Data>,
     proof: Proof,
     /// Whether liars answer each message from an honest node by sending the same message back.
     echoes: bool,
     /// The values of the scenario.
     values: Vec<Data>,
-    /// The strings of the program ([words]) that liars may put into messages. Usually empty.
+    /// The program's [string constants](words) that liars may put into messages. In most runs this
+    /// list is empty.
     words: Arc<[Data]>,
     /// Whether a message may carry "no proposal" instead of a value.
     proposals: bool,
@@ -188,13 +197,16 @@ pub(super) struct Liars {
     latest: Tick,
     /// About how long a round takes.
     round_length: Tick,
-    /// Round f + 1 of a program with `end_round`, or else 0.
+    /// For a program with an `end_round` handler, the round f + 1, which is the last in which a
+    /// late signed message is worth sending. Otherwise 0.
     last_round: u32,
     seen: Vec<MessageContent>,
 }
 
 impl Liars {
-    /// The liars of `case`. Those of a program are coherent in `coherent_percent` of all seeds.
+    /// Creates the liars for the Byzantine nodes of `case`. For a Python program,
+    /// `coherent_percent` is the probability that they all claim the same false value instead of
+    /// lying independently.
     pub(super) fn new(checker: &Checker, case: &Case, seed: u64, coherent_percent: u64) -> Self {
         let base = &checker.base;
         let mut random = Random::new(seed, &[]);
@@ -211,8 +223,8 @@ impl Liars {
         let says_words =
             !case.byzantine.is_empty() && Random::new(seed, &[2]).chance(WORDS_PERCENT);
         let mut strengths = Strengths::new(&mut random);
-        // Switch off random lies if a built-in strategy or a coherent claim already supplies the
-        // lies.
+        // Switch off independent random lies if the liars already follow a built-in strategy, or
+        // all claim the same false value.
         if case.strategy != "honest" || is_coherent {
             strengths = Strengths::default();
         } else if base.family() == Family::Payments {
@@ -249,8 +261,9 @@ impl Liars {
         }
     }
 
-    /// Takes over from the liars of the same run so far. Coherent liars then claim the value that they
-    /// have seen least, which is likely to contradict a decision.
+    /// Takes over the twins and remembered messages of the liars from the `earlier` part of the
+    /// same run. Liars who all claim one value switch to the value that they have seen least, which
+    /// is likely to contradict a decision.
     pub(super) fn inherit(&mut self, earlier: Self) {
         self.split = self.split.filter(|_| !earlier.twins.is_empty());
         self.twins = earlier.twins;
@@ -284,10 +297,11 @@ impl Liars {
                 let other = self.random.one_of(&self.seen);
                 entries = self.inject(message, other, 0);
             }
-            // A late message is dropped and injected later, because the round would wait for one
-            // that is merely delayed.
+            // To make a message late, drop it and inject a copy later. A mere delay would not work,
+            // because a round waits for its delayed messages.
             let delay = self.lateness();
-            // Only an injected message can have further signatures.
+            // Also inject a copy if the liar wants to add signatures, because altering the original
+            // message cannot add any.
             if delay > 0 || (!truth.signers.is_empty() && self.random.chance(self.strengths.repeat))
             {
                 entries.extend(self.inject(message, truth, delay));
@@ -305,8 +319,8 @@ impl Liars {
         entries
     }
 
-    /// The schedule entries that inject a twin's message, which the network delays by `delay`
-    /// ticks.
+    /// Called when a twin (the second copy of a Byzantine node) sends `message`. Returns the
+    /// schedule entries that inject it into the run after the network's `delay`.
     pub(super) fn on_twin_send(&mut self, message: &Outgoing, delay: Tick) -> Vec<ScheduleEntry> {
         if self.is_withheld(message, true) {
             return Vec::new();
@@ -440,8 +454,9 @@ impl Liars {
         (tick <= TICKS_MAX).then_some(ScheduleEntry::At(tick, action))
     }
 
-    /// Returns `value` as a [`Value`] if a schedule entry can name it with a letter. Otherwise adds
-    /// it to `fields` and returns `None`.
+    /// Converts a message's `value` for a schedule entry, which can name values only by letter. If
+    /// there is no letter for it, this adds it to `fields` under the name `value` and returns
+    /// `None`.
     fn name(&self, value: Data, fields: &mut Vec<(String, Data)>) -> Option<Value> {
         let mut named = self.values.iter().take(bivouac_sim::VALUES_MAX.into());
         let index = named.position(|known| *known == value).map(|index| Value(index as u8));
@@ -473,7 +488,8 @@ impl Liars {
         text.split_inclusive(is_separator).map(piece).collect()
     }
 
-    /// A random earlier message of the same kind.
+    /// Picks a random remembered message of the same kind as `content`, that is, with the same
+    /// field names and the same labels such as `'prepare'`.
     fn alike(&mut self, content: &MessageContent) -> Option<MessageContent> {
         let is_alike = |other: &&MessageContent| {
             let same_tag = |one, two| one == two || !(self.is_tag(one) || self.is_tag(two));
@@ -486,7 +502,7 @@ impl Liars {
         all.get(self.random.index(all.len())).map(|&content| content.clone())
     }
 
-    /// Applies random lies to `content`, changing its value and fields with this period's
+    /// Applies random lies to `content`, changing its value and fields with the currently drawn
     /// probabilities.
     fn distort(&mut self, mut content: MessageContent) -> MessageContent {
         let can_sign = content.signers.iter().all(|node| self.nodes.contains(node));
@@ -553,8 +569,8 @@ impl Liars {
         }
     }
 
-    /// Replaces every scenario value inside `data` with `value`, except in records that an honest
-    /// node has sent or signed.
+    /// Replaces each of the scenario's values inside `data` with `value`. Nested messages that an
+    /// honest node has sent or signed are left alone, because liars cannot forge them.
     fn claim(&self, value: &Data, data: &mut Data) {
         match data {
             _ if self.values.contains(data) => data.clone_from(value),
@@ -609,7 +625,8 @@ impl Liars {
         let is_value = self.values.contains(data);
         match data {
             Data::Int(int) if !is_value || self.random.chance(AS_NUMBER_PERCENT) => {
-                // Adding n gives a ballot or a view with the same leader.
+                // Besides small offsets, try adding n: with rotating leaders, that gives a ballot
+                // or view number with the same leader.
                 let offset = OFFSETS.get(self.random.index(OFFSETS.len() + 1)).copied();
                 *int = int.saturating_add(offset.unwrap_or(self.n.into()));
             }
@@ -688,7 +705,8 @@ impl Liars {
         item
     }
 
-    /// Whether only Byzantine nodes have sent and signed a record.
+    /// Whether the nested message with these `fields` was sent and signed only by Byzantine nodes,
+    /// so that liars are able to change it.
     fn is_own(&self, fields: &[(String, Data)]) -> bool {
         let is_liar = |id: i64| self.nodes.iter().any(|&node| i64::from(node) == id);
         let is_honest = |data: &Data| matches!(*data, Data::Int(id) if !is_liar(id));
@@ -715,7 +733,8 @@ pub(super) fn words(checker: &Checker) -> Vec<Data> {
     strings.filter(|text| text.len() <= WORD_BYTES_MAX).map(Data::from).collect()
 }
 
-/// The value and the fields of a message that are strings, but neither a kind nor one of `values`.
+/// The strings in a message that a liar may replace with other strings of the program: its value
+/// and fields, unless they name the message's kind or are among `values`.
 fn words_in<'a>(content: &'a mut MessageContent, values: &[Data]) -> Vec<&'a mut Data> {
     let fields = content.fields.iter_mut().filter(|(name, _)| !names_kind(name));
     let all = fields.map(|(_, data)| data).chain([&mut content.value]);
@@ -733,7 +752,8 @@ fn is_certificate(items: &[Data]) -> bool {
     !items.is_empty() && items.iter().all(|item| matches!(item, Data::Record(..)))
 }
 
-/// Whether a field with this name says what kind of message it is in.
+/// Whether a field called `name` probably identifies the kind of its message, as `kind` or
+/// `msg_type` would.
 fn names_kind(name: &str) -> bool {
     ["kind", "type", "tag"].iter().any(|word| name.ends_with(word))
 }

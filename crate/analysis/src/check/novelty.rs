@@ -1,6 +1,6 @@
-//! Guides the random search towards rare behaviour. It records the kinds of step that the runs of a
-//! series have taken, and lets later runs fork from the rare ones (Go-Explore; Ecoffet et al.
-//! 2021).
+//! Guides the random search towards rare behaviour. It records which kinds of step the runs of a
+//! batch have taken. Later runs then fork from the rare ones: they repeat an earlier run up to that
+//! step, and continue with new faults (Go-Explore; Ecoffet et al. 2021).
 //!
 //! A "novelty" is a kind of step of an honest node: a path through the program, or a way in which a
 //! variable changes. Steps that follow different numbers of decisions count as different kinds. A
@@ -16,29 +16,33 @@ use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The maximum number of forks in a run's ancestry. Each run must repeat everything before its last
-/// fork.
+/// The maximum number of times that one run may branch off from the earlier runs that it repeats.
+/// Each run must replay everything before its last branching point.
 const FORKS_MAX: usize = 8;
-/// The maximum number of novelties (kinds of step) that a series remembers.
+/// The maximum number of distinct kinds of handler step, such as paths through the program, that
+/// one batch of runs remembers.
 const NOVELTIES_MAX: usize = 20_000;
-/// Each run that reaches a known kind of step counts as this many forks from it. Rare kinds
-/// therefore get more forks.
+/// New runs branch off from the kinds of step with the lowest score. Branching off adds 1 to the
+/// score, and a run that reaches the step again adds this weight, so rare steps are preferred.
 const VISIT_WEIGHT: u32 = 8;
-/// To choose a fork point, this many novelties are sampled and the least visited one is taken.
+/// To choose where a new run branches off from an earlier one, this many known kinds of step are
+/// sampled, and the least explored is taken.
 const CANDIDATES: usize = 32;
 
-/// The probability (%) that a run forks from the first decision of an earlier run. That step is not
-/// rare, but most safety violations contradict a decision.
+/// The probability (%) that a new run repeats an earlier run up to its first decision, and then
+/// gets new faults. That step is not rare, but most safety violations contradict a decision.
 const DECISION_PERCENT: u64 = 25;
-/// The probability (%) that any other run forks from the run just before it, so that one rare step
-/// can be combined with a second.
+/// The probability (%) that a new run branches off from the run just before it, unless it already
+/// branches at a decision. This lets one rare step be combined with a second.
 const LAST_RUN_PERCENT: u64 = 30;
-/// To fork from the previous run, this many of its steps are sampled and the least visited one is
-/// taken. The sample is small, because the second step may well be a common one.
+/// To choose where a new run branches off from the previous run, this many of that run's steps are
+/// sampled, and the least explored is taken. The sample is small, because the right step may well
+/// be a common one.
 const LAST_RUN_CANDIDATES: usize = 3;
 
-/// The range of differences at which a node's variable counts as far ahead of another node's, which
-/// has then missed a whole term or view. Larger differences come from hashes.
+/// A node's variable counts as far ahead of the same variable at another node if their difference
+/// is in this range. The other node has then missed a whole term or view. Larger differences
+/// usually come from hashes.
 const FAR_AHEAD: Range<i64> = 2..1_000;
 
 /// The tick and node of one handler call in a run.
@@ -51,8 +55,8 @@ struct Moment {
 /// The kinds of step that were observed in one run.
 #[derive(Debug, Default)]
 pub(super) struct Sightings {
-    /// Whether timers may fire early in this run. Such a run cannot show that a program is too
-    /// slow, so its steps count as separate kinds and do not displace those of other runs.
+    /// True if timers may fire early in this run. Such a run cannot prove that a program misses its
+    /// deadline, so its steps are counted separately and do not displace those of other runs.
     has_early_timers: bool,
     /// For each node, the gauges (numeric summaries of its variables) after its last handler.
     gauges: BTreeMap<NodeId, Vec<Gauge>>,
@@ -96,9 +100,9 @@ impl Sightings {
         self.gauges.insert(node, gauges);
     }
 
-    /// Classifies a change of `gauge`: which variable moved in which direction, and how it now
-    /// compares with the same variable at other nodes. Returns `None` if the gauge is new or
-    /// unchanged from `before`.
+    /// Classifies a change of `gauge`, a number that summarises one variable of a node: which
+    /// variable moved in which direction, and how it now compares with the same variable at other
+    /// nodes. Returns `None` if the variable is new, or unchanged from `before`.
     fn change(&self, before: &[Gauge], gauge: &Gauge) -> Option<[u64; 5]> {
         let lead = |others: &[Gauge]| {
             let other = others.iter().find(|other| other.path == gauge.path)?;
@@ -119,7 +123,8 @@ impl Sightings {
     }
 }
 
-/// A point in an earlier run from which a new run can fork.
+/// A moment in an earlier run. A new run can repeat that run up to this moment, and then continue
+/// with different faults.
 #[derive(Clone, Debug)]
 struct Place {
     origin: Origin,
@@ -127,7 +132,8 @@ struct Place {
 }
 
 impl Place {
-    /// The origin of the run with the number `run`, which forks here.
+    /// Identifies the new run numbered `run`, which repeats the earlier run up to this moment and
+    /// then gets its own faults.
     fn fork(&self, run: u32) -> Origin {
         let mut origin = self.origin.clone();
         origin.forks.push(Fork { tick: self.moment.tick, actor: self.moment.node, run });
@@ -137,28 +143,31 @@ impl Place {
 
 #[derive(Debug)]
 struct Novelty {
-    /// Where this kind of step occurred, in the most recent of the runs with the fewest forks.
+    /// The run and moment at which this kind of step occurred. Among several, the most recent of
+    /// the runs with the fewest branching points is kept.
     place: Place,
-    /// How well explored this novelty is: 1 for each fork from it, plus [`VISIT_WEIGHT`] for each
-    /// further run that reached it.
+    /// How well explored this kind of step is: 1 for each run that branched off from it, plus
+    /// [`VISIT_WEIGHT`] for each further run that reached it.
     visits: u32,
 }
 
-/// The places from which runs can fork.
+/// The interesting moments of earlier runs. A new run can repeat one of those runs up to such a
+/// moment, and then continue with different faults.
 #[derive(Debug, Default)]
 pub(super) struct Archive {
     novelties: Vec<Novelty>,
     /// The index in `novelties` of each kind of step, keyed by its hash.
     indices: BTreeMap<u64, usize>,
-    /// The first decision of the latest run without forks.
+    /// The moment of the first decision in the latest run that started from scratch.
     decision: Option<Place>,
-    /// The steps of the last run after its last fork, each with the index of its novelty.
+    /// The steps that the previous run took after it last branched off, each with the index of its
+    /// kind in `novelties`.
     last_run: Vec<(usize, Place)>,
 }
 
 impl Archive {
-    /// Chooses a point in an earlier run from which the run numbered `run` forks. Returns `None` if
-    /// no such point is known yet.
+    /// Chooses a moment of an earlier run, up to which the new run numbered `run` repeats it before
+    /// getting new faults. Returns `None` if no such moment is known yet.
     pub(super) fn fork(&mut self, run: u32, random: &mut Random) -> Option<Origin> {
         if let Some(decision) = &self.decision
             && random.chance(DECISION_PERCENT)
@@ -182,7 +191,8 @@ impl Archive {
         Some(origin)
     }
 
-    /// Adds the steps that the run `origin` took after its last fork to the archive.
+    /// Remembers the kinds of step that the run `origin` took after it last branched off, so that
+    /// later runs can branch off from them.
     pub(super) fn remember(&mut self, origin: &Origin, sightings: Sightings) {
         let place = |moment| Place { origin: origin.clone(), moment };
         if origin.forks.is_empty() && sightings.first_decision.is_some() {

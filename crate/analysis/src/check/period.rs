@@ -21,13 +21,13 @@ use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeSet;
 
-// The following tables hold "strengths": probabilities in per cent, of which each period draws one
-// per table.
+// Each of the following arrays lists possible probabilities in per cent. One entry of each array is
+// drawn at the start of a run, and again wherever it diverges from an earlier run.
 
 /// Possible probabilities (%) that a single message is delayed, which reorders similar messages.
 const SINGLE: [u64; 4] = [0, 0, 10, 40];
-/// Possible probabilities (%) that a whole [class](Grouping) of messages is delayed. This is
-/// usually enabled, because a quorum masks single delays.
+/// Possible probabilities (%) that a whole [group](Grouping) of messages, such as all copies of one
+/// broadcast, is delayed. This is usually enabled, because a quorum masks single delays.
 const CLASS: [u64; 4] = [0, 30, 50, 70];
 /// Possible probabilities (%) that a node is cut off when it first sends a message with new
 /// content, as a new leader does.
@@ -41,11 +41,11 @@ const DUPLICATE: [u64; 3] = [0, 0, 20];
 /// Possible probabilities (%) that a faulty node crashes while it sends a message. A low
 /// probability gives late crashes.
 const CRASH: [u64; 4] = [0, 2, 10, 25];
-/// Replaces `CRASH` if nodes can restart. Final crashes are then usually disabled, because a node
-/// that stays down cannot restart.
+/// Used instead of `CRASH` if the fault model lets nodes restart. Permanent crashes are then
+/// usually disabled, so that the faulty nodes remain available for restarts.
 const CRASH_BESIDE_RESTARTS: [u64; 6] = [0, 0, 0, 0, 2, 20];
-/// Replaces `CRASH` for Byzantine nodes. Crashes are then rarely enabled, because a crashed node
-/// cannot lie.
+/// Used instead of `CRASH` if the faulty nodes are Byzantine. Crashes are then rarely enabled,
+/// because a crashed node cannot lie.
 const CRASH_BESIDE_LIES: [u64; 8] = [0, 0, 0, 0, 0, 0, 0, 10];
 /// Possible probabilities (%) that a faulty node crashes and restarts after a handler. A high
 /// probability hits the short window after a vote.
@@ -54,31 +54,33 @@ const RESTART: [u64; 4] = [0, 0, 5, 30];
 /// leaders. This is often disabled, because only a run without early timers can be blamed for
 /// missing the deadline.
 const EARLY: [u64; 5] = [0, 0, 10, 35, 35];
-/// The maximum number of timers that fire early in one period. Each one triggers handlers, which
-/// would otherwise fire more.
+/// The maximum number of timers that fire early in one part of a run. Each one triggers handlers,
+/// after which further timers could fire early without end.
 const EARLY_MAX: u64 = 8;
 
-/// With clients, the probability that a period delays only few messages. A stale read needs one slow
-/// phase or one isolated node while other commands complete. With frequent delays, few do.
+/// If the program has clients, the probability (%) that a part of a run delays only few messages. A
+/// stale read needs one slow phase or one isolated node while other commands complete, and with
+/// frequent delays few commands do.
 const RARE_DELAYS_PERCENT: u64 = 60;
-/// The strengths `single`, `class` and `isolation` of such a period.
+/// The possible values of `Strengths::single`, `class` and `isolation` for a part of a run in which
+/// only few messages are delayed.
 const RARE_DELAYS: [(u64, u64, u64); 4] = [(0, 15, 0), (5, 15, 0), (0, 0, 4), (0, 10, 2)];
 
-// The following constants are times. Most are multiples of a period's "unit", which is normally the
-// usual duration of a run.
+// The following constants are times. Most are multiples of a time unit that is chosen for each part
+// of a run, and that is normally the usual duration of a run.
 
-/// The longest time unit of a period, in ticks. It ensures that a run's faults end within the limit
-/// on ticks.
+/// The upper limit, in ticks, on the time unit by which random delays and fault durations are
+/// scaled. It ensures that a run's faults end within the largest time that a scenario allows.
 pub(super) const UNIT_MAX: Tick = TICKS_MAX / 200;
-/// The probability (%) that a period's time unit is the duration of the slowest run, so that delays
-/// outlast a long timeout.
+/// The probability (%) that delays are scaled by the duration of the slowest measured run instead
+/// of a usual run, so that they can outlast a long timeout.
 const SLOWEST_UNIT_PERCENT: u64 = 10;
-/// The probability (%) that a period's time unit is divided by [`BRIEF_DIVISOR`]. Such runs are
-/// cheap, and their delays reorder the messages within one phase.
+/// The probability (%) that the time unit for delays and faults is divided by [`BRIEF_DIVISOR`].
+/// Such runs are cheap, and their delays reorder the messages within one phase.
 const BRIEF_UNIT_PERCENT: u64 = 30;
 const BRIEF_DIVISOR: Tick = 3;
-/// Possible durations of a period's faults, in time units: enough for one change of leader, for a
-/// few, or for many.
+/// For how long new faults keep occurring, in multiples of a run's usual duration (the time unit).
+/// The choices allow one change of leader, a few, or many.
 const LENGTHS: [Tick; 3] = [2, 5, 12];
 /// Possible maximum delays of a message, in thirds of a time unit: less than one timeout, about
 /// one, or several.
@@ -92,11 +94,11 @@ const FIRST_PARTITION_PERCENT: u64 = 12;
 /// The probability (%) that an initial partition lasts until the deadline, and so outlasts most
 /// timeouts. Such runs are expensive.
 const LONG_PARTITION_PERCENT: u64 = 10;
-/// The probability (%) that a fork starts with a partition. By then the nodes have something to
-/// disagree about.
+/// The probability (%) that a partition begins at the point where a run branches off from an
+/// earlier one. By then the nodes have something to disagree about.
 const FORK_PARTITION_PERCENT: u64 = 30;
 
-/// Which messages form a class, whose members are all delayed or all on time.
+/// Which messages are grouped together, so that they are either all delayed or all on time.
 #[derive(Clone, Copy, Debug)]
 enum Grouping {
     /// One sender and one content: a broadcast is late for all.
@@ -109,14 +111,14 @@ enum Grouping {
     Link,
 }
 
-/// The table from which a period draws its grouping. `Link` is the rarest, because partitions have
-/// a similar effect.
+/// The ways to group messages for delaying, repeated according to how often each should be drawn.
+/// `Link` is the rarest, because partitions have a similar effect.
 const GROUPINGS: [Grouping; 7] = {
     use Grouping::{Broadcast, Link, Message, Phase};
     [Broadcast, Broadcast, Message, Message, Phase, Phase, Link]
 };
 
-/// What a fork does with the network.
+/// What happens to the network at the point where a run stops repeating an earlier run (a fork).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ForkKind {
     /// All faults are drawn anew, including those of the messages that are still in transit.
@@ -129,42 +131,44 @@ enum ForkKind {
     Freeze,
 }
 
-/// The table from which a fork draws its kind. `Freeze` is frequent, because most bugs need quick
-/// progress after a rare state, which fresh faults seldom allow.
+/// The kinds of network behaviour after a run branches off from an earlier one, repeated according
+/// to how often each should be drawn. `Freeze` is frequent, because most bugs need quick progress
+/// after a rare state, which fresh faults seldom allow.
 const FORK_KINDS: [ForkKind; 5] = {
     use ForkKind::{Freeze, Prolong, Redraw};
     [Redraw, Redraw, Prolong, Freeze, Freeze]
 };
 
-// In the following constants, the "actor" of a fork is the node whose handler did something new.
+// The following constants concern a fork, the point at which a run stops repeating an earlier run.
+// Its "actor" is the node whose handler did something unusual at that point.
 
-/// The probability (%) that a `Freeze` also holds back everything in transit to nodes other than
-/// the actor, so that the actor alone has seen a quorum.
+/// With `ForkKind::Freeze`, the probability (%) that messages already under way reach only the node
+/// whose step the run branches off from, so that this node alone has seen a quorum.
 const ONLY_ACTOR_PERCENT: u64 = 60;
-/// The probability (%) that the node whose step caused a fork is cut off before it can inform the
-/// others.
+/// When a run branches off at some node's unusual step, the probability (%) that this node is cut
+/// off before it can inform the others.
 const CUT_OFF_ACTOR_PERCENT: u64 = 20;
-/// The probability (%) that the node whose step caused a fork is the first candidate to crash,
-/// before it can inform the others.
+/// When a run branches off at some node's unusual step, the probability (%) that this node is the
+/// first candidate to crash, before it can inform the others.
 const SUSPECT_ACTOR_PERCENT: u64 = 50;
-/// The probability (%) that a fork crashes a node, which tests whether the other nodes know enough
-/// without it.
+/// The probability (%) that a node is crashed after a run branches off from an earlier one. This
+/// tests whether the other nodes know enough without it.
 const FORK_CRASH_PERCENT: u64 = 50;
-/// Replaces `FORK_CRASH_PERCENT` if the fork already draws new crashes, or if the crashed node
-/// would be Byzantine.
+/// Used instead of `FORK_CRASH_PERCENT` if new random crashes are enabled anyway, or if the crashed
+/// node would be Byzantine.
 const RARE_FORK_CRASH_PERCENT: u64 = 25;
-/// The probability (%) that a node that a fork crashes restarts, if the model allows it. Other
-/// restarts are frequent, so this node usually stays down.
+/// The probability (%) that a node restarts after being crashed at a run's branching point, if the
+/// fault model allows restarts. Other restarts are frequent, so this node usually stays down.
 const FORK_RESTART_PERCENT: u64 = 25;
-/// The probability (%) that a fork keeps the liars unchanged, so that the earlier run's lies are
-/// combined with new timing.
+/// The probability (%) that Byzantine nodes keep lying in the same way after a run branches off
+/// from an earlier one, so that the same lies are combined with new timing.
 const KEEP_LIES_PERCENT: u64 = 25;
-/// The probability (%) that a fork fires no timers early, given that its run has not done so yet.
-/// See [`EARLY`].
+/// If no timer has fired early in a run so far, the probability (%) that this stays so after the
+/// run branches off. Only such runs can prove a missed deadline; see [`EARLY`].
 const KEEP_TIMERS_PERCENT: u64 = 70;
 
-/// The probability of each kind of fault in one period, in per cent. Each field is drawn from the
-/// constant table of the same name.
+/// The probability of each kind of fault, in per cent, for one part of a run. Each field is drawn
+/// from the constant array of the same name.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Strengths {
     single: u64,
@@ -175,7 +179,7 @@ pub(super) struct Strengths {
     pub(super) crash: u64,
     pub(super) restart: u64,
     early: u64,
-    /// Whether requests and replies are neither delayed nor lost.
+    /// If true, messages from and to clients are neither delayed nor lost.
     spares_clients: bool,
 }
 
@@ -197,7 +201,8 @@ impl Strengths {
             duplicate: draw(model.lossy, &DUPLICATE),
             crash: draw(true, crash),
             restart: draw(model.faults == FaultKind::Restart, &RESTART),
-            // Only the timers of programs can be fired.
+            // The schedule can make a timer fire early only in a Python program, not in a built-in
+            // algorithm.
             early: draw(model.asynchronous && checker.is_program(), &EARLY),
             spares_clients: false,
         };
@@ -222,12 +227,14 @@ struct Partition {
     until: Tick,
 }
 
-/// What a fork does with the messages that have not arrived when it begins.
+/// What happens to the messages that are still in transit at the point where a run stops repeating
+/// an earlier run.
 #[derive(Clone, Copy, Debug)]
 enum Pending {
-    /// The messages get new faults, as if they were sent at the moment of the fork.
+    /// The messages get new random faults, as if they were sent at the moment when the run branches
+    /// off.
     Redrawn,
-    /// The messages are held back until the fork's faults end.
+    /// The messages are held back until the network becomes stable.
     Held,
     Lost,
 }
@@ -240,12 +247,13 @@ pub(super) struct TimedCrash {
     pub(super) restarts: bool,
 }
 
-/// The faults of a period, and the state of its network.
+/// The random faults and the state of the network for one part of a run. A new part begins wherever
+/// the run stops repeating an earlier run.
 #[derive(Clone, Debug)]
 pub(super) struct Period {
-    /// The source of random choices, which is reseeded for each message and each handler. One
-    /// choice therefore does not shift later ones, and a fork repeats its parent's run wherever it
-    /// changes nothing.
+    /// The source of random choices, reseeded for each message and each handler. One choice
+    /// therefore does not shift later ones, and a run that branches off stays like the earlier run
+    /// wherever it changes nothing.
     pub(super) random: Random,
     pub(super) seed: u64,
     n: u32,
@@ -262,16 +270,18 @@ pub(super) struct Period {
     /// The longest time until a restart.
     pub(super) downtime: Tick,
     grouping: Grouping,
-    /// The hashes of the contents that each node has sent.
+    /// Each pair of a node and the hash of a message content that it has sent. This tells when a
+    /// node sends something new, as a new leader does.
     sent: BTreeSet<(NodeId, u64)>,
     partition: Partition,
-    /// Whether a partition of the period before goes on.
+    /// If true, a partition from the previous part of the run continues in this part.
     keeps_partition: bool,
     pending: Pending,
-    /// For each node, a lag in ticks. Messages sent to the node within that time before `start`
-    /// count as still in transit.
+    /// For each node, a time span in ticks. Messages that reached the node within that span before
+    /// `start` are treated as still in transit, so they can be delayed or lost after all.
     lags: Vec<Tick>,
-    /// The nodes that replace the faulty nodes that have not crashed yet, in order of preference.
+    /// The nodes that should become the faulty ones in this part of the run, in order of
+    /// preference. They take the place of faulty nodes that have not crashed yet.
     pub(super) suspects: Vec<NodeId>,
     pub(super) timed_crash: Option<TimedCrash>,
     early_left: u64,
@@ -279,8 +289,8 @@ pub(super) struct Period {
 }
 
 impl Period {
-    /// Draws a period with new faults from the tick `start` on. `seed` determines which classes of
-    /// messages are delayed, and how the liars act.
+    /// Draws new fault probabilities for the part of a run that begins at the tick `start`. `seed`
+    /// determines which groups of messages are delayed, and how the liars act.
     pub(super) fn new(
         checker: &Checker,
         case: &Case,
@@ -302,8 +312,8 @@ impl Period {
         let mut partition = Partition::default();
         let percent = if start == 0 { FIRST_PARTITION_PERCENT } else { FORK_PARTITION_PERCENT };
         if is_unreliable && random.chance(percent) {
-            // Stabilise around the deadline. Much later, a node that catches up would exceed its
-            // step limit.
+            // Occasionally let the partition last until about the deadline. If it lasted much
+            // longer, a node that catches up afterwards would exceed its step limit.
             if start == 0 && random.chance(LONG_PARTITION_PERCENT) {
                 let usual = checker.scale.usual.min(UNIT_MAX);
                 stable = (DEADLINE_USUAL * usual).max(DEADLINE_SLOWEST * unit);
@@ -312,7 +322,8 @@ impl Period {
             partition = Partition { side, until: stable };
         }
 
-        // In half of the periods, one node has missed the last step or the last unit of time.
+        // In half of the cases, let one node lag behind: the messages that it received during the
+        // last protocol step or time unit are treated as not yet delivered.
         let lag_max = random.one_of(&[1, 1, STEP_DELAYS * usual_delay, unit]);
         let mut lags = vec![0; n as usize];
         let lagging = random.index(lags.len());
@@ -327,7 +338,8 @@ impl Period {
             start,
             stable,
             longest_delay,
-            // Most restarts are at once, so that the node still gets the answers to what it has sent.
+            // Most crashed nodes restart at once, so that they still receive the answers to what
+            // they sent before the crash.
             downtime: random.one_of(&[1, 1, longest_delay]),
             grouping: random.one_of(&GROUPINGS),
             sent: BTreeSet::new(),
@@ -343,7 +355,8 @@ impl Period {
         }
     }
 
-    /// The period that begins at `fork`, after the periods `earlier`.
+    /// Draws the faults for the part of a run that begins at `fork`, where it stops repeating an
+    /// earlier run. `earlier` holds the parts before that point.
     pub(super) fn of_fork(checker: &Checker, case: &Case, fork: Fork, earlier: &[Self]) -> Self {
         let model = checker.model();
         let before = earlier.last().expect("a run has a first period");
@@ -382,7 +395,8 @@ impl Period {
         period
     }
 
-    /// Continues the network faults of the period `before`; see [`ForkKind::Prolong`].
+    /// Continues the network faults from `before`, the previous part of the run; see
+    /// [`ForkKind::Prolong`].
     fn prolong(&mut self, before: &Self) {
         self.seed = before.seed;
         self.strengths = before.strengths.clone();
@@ -395,8 +409,8 @@ impl Period {
     /// Holds back the messages in transit and switches off new network faults; see
     /// [`ForkKind::Freeze`].
     fn freeze(&mut self, checker: &Checker, case: &Case, actor: NodeId, random: &mut Random) {
-        // Start one tick later, so that the messages that `actor` sends in its handler belong to
-        // the previous period and can be held back.
+        // Start one tick later, so that the messages that `actor` sends in its current handler
+        // count as already in transit, and can be held back.
         self.start += 1;
         self.strengths = Strengths { loss: self.strengths.loss, ..Strengths::default() };
         self.partition = Partition::default();
@@ -420,8 +434,8 @@ impl Period {
         });
     }
 
-    /// Carries over the liars' memory, and possibly the partition, from the period `before` when
-    /// this period starts.
+    /// Called when this part of the run begins. Takes over the messages that the liars remember,
+    /// and possibly the partition, from the previous part, `before`.
     pub(super) fn inherit(&mut self, before: Self) {
         if self.keeps_partition && before.partition.until > self.start {
             self.partition = Partition { until: self.stable, ..before.partition };
@@ -475,8 +489,9 @@ impl Period {
         (!is_lost).then_some(delay)
     }
 
-    /// Revises the [fate](Self::fate) of a `message` that was sent before this period. If it is
-    /// still in transit at the fork, it is redrawn, held back or lost.
+    /// Reconsiders the [delay or loss](Self::fate) of a `message` that was sent before this part of
+    /// the run begins. If the message is still in transit then, it gets new faults, is held back or
+    /// is lost.
     pub(super) fn revise(&mut self, message: &Outgoing, fate: Option<Tick>) -> Option<Tick> {
         let lag = self.lags.get(message.id.to as usize).copied().unwrap_or(0);
         let has_arrived = fate.is_some_and(|delay| message.now + delay + lag < self.start);

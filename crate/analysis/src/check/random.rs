@@ -2,14 +2,15 @@
 
 use bivouac_sim::rng::{Draws, Purpose, below};
 
-/// The RNG streams of a run. A further draw from one of them does not shift the others.
+/// The independent sequences of random numbers from which the checker builds a run. An additional
+/// draw from one of them does not change the others.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Stream {
     Inputs,
     Faults,
     /// The crashes that are planned before the run begins.
     Crashes,
-    /// Chooses the earlier run from which this run forks.
+    /// Chooses the earlier run, and the moment in it, from which this run branches off.
     Parent,
     Fork,
     Length,
@@ -21,12 +22,14 @@ pub(super) enum Stream {
 pub(super) struct Random(Draws);
 
 impl Random {
-    /// The same seed and counters give the same choices.
+    /// Creates a sequence of random choices. The same `seed` and `counters` always give the same
+    /// sequence.
     pub(super) fn new(seed: u64, counters: &[u64]) -> Self {
         Self(Draws::new(seed, Purpose::SEARCH, counters))
     }
 
-    /// A stream of the run with the number `run`, in the search with this `seed`.
+    /// Creates the sequence of random choices for one purpose (`stream`) in run number `run` of the
+    /// search with this `seed`.
     pub(super) fn of_run(seed: u64, run: u32, stream: Stream) -> Self {
         Self::new(seed, &[run.into(), stream as u64])
     }

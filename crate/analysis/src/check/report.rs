@@ -69,7 +69,8 @@ pub struct ModelReport {
     pub deadline: Option<Tick>,
     /// The limit on rounds, if the algorithm has rounds.
     pub rounds: Option<u64>,
-    /// How long a program's run continues after termination, in ticks, serialized in milliseconds.
+    /// For how long a Python program's run continues after all nodes have finished, to catch late
+    /// violations. In ticks, serialized in milliseconds.
     #[serde(rename = "grace_ms", serialize_with = "as_optional_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub grace: Option<Tick>,
@@ -86,28 +87,32 @@ pub struct CheckReport {
     pub result: CheckResult,
     /// The name of the violated property, or `error` if the program raised an error.
     pub property: Option<String>,
-    /// The name under which the violation is shown. It is `property`, except that it is
-    /// `irrevocability` if the error of the program is that a node has changed its decision.
+    /// The name under which the violation is shown to the user. It equals `property`, except that
+    /// the error of a node changing its decision is shown as `irrevocability`.
     pub heading: Option<String>,
     /// How many random runs were tried, up to the one that has failed.
     pub runs: u32,
-    /// How many of the runs were not judged. Only counted if no run failed.
+    /// How many random runs did not count, for example because a limit stopped them. Only filled in
+    /// if no run found a violation.
     pub unjudged: u32,
-    /// Why the check ended early, if it did: `stopped` by the user, or out of `work`.
+    /// Why the check ended early, if it did: `stopped` if the user stopped it, or `work` if it used
+    /// up its limit on interpreter steps.
     pub early_end: Option<&'static str>,
-    /// The number of the run with which the search can go on, if its result is `not_found`.
+    /// If no violation was found, the run number at which a further search can start in order to
+    /// try new runs.
     pub next_run: Option<u32>,
     /// The fault model.
     pub model: ModelReport,
     /// The entries of the counterexample's schedule.
     pub schedule: Vec<String>,
-    /// The text of the counterexample.
+    /// The text of a scenario that replays the counterexample, if one was found.
     pub scenario: Option<String>,
     /// The violation as it is reported when the counterexample is run from its text.
     pub violation: Option<Violation>,
     /// The steps that led to the violation, in chronological order.
     pub story: Vec<StoryStep>,
-    /// Less important steps that did not fit into `story`.
+    /// Further, less important steps of the counterexample's explanation, which did not fit into
+    /// the field `story`.
     pub folded: Vec<StoryStep>,
     /// What the exhaustive search has covered, if there was one.
     pub exhaustive: Option<ExhaustiveReport>,

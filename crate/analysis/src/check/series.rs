@@ -15,38 +15,42 @@ use bivouac_sim::Tick;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
-/// The maximum number of runs in one series.
+/// The maximum number of random runs in one batch (`Series`). Runs within a batch learn from each
+/// other, and batches are independent.
 pub const SERIES_RUNS: u32 = 5_000;
-/// A series starts no further run after this much [work](Series::work), which takes 10 to 20 s on
-/// one core.
+/// A batch of random runs starts no further run after this much [work](Series::work), which takes
+/// 10 to 20 s on one core.
 pub const SERIES_WORK: u64 = 160_000_000;
-/// The number of runs at the start of a series that do not fork. They establish which steps are
-/// common.
+/// The number of runs at the beginning of a batch that start from scratch instead of branching off
+/// from an earlier run. They establish which steps are common.
 const FRESH_RUNS: u32 = 100;
-/// The work limit for the initial runs without forks. An expensive program gets too few runs to
-/// spend `FRESH_RUNS` on them.
+/// The work limit for the runs at the beginning of a batch that start from scratch. An expensive
+/// program gets too few runs in total to spend `FRESH_RUNS` of them that way.
 const FRESH_WORK: u64 = SERIES_WORK / 32;
-/// After the initial runs, one in this many starts afresh, because a fork never changes the inputs
-/// or the Byzantine nodes.
+/// Later in a batch, one run in this many starts from scratch, because a run that branches off from
+/// an earlier one keeps its inputs and Byzantine nodes.
 const FRESH_EVERY: u32 = 4;
 /// The maximum number of runs after a violation has been found. After a liveness violation, they
 /// look for a safety violation. After a safety violation, they look for an earlier one, which is
 /// easier to explain, and are also limited to twice the number of runs so far.
 const FURTHER_RUNS: u32 = 2_000;
-/// How late a run may fork, as a multiple of a run's usual duration. Later forks cost more, and
-/// mostly find the same bugs.
+/// The latest moment at which a run may branch off from an earlier one, as a multiple of a run's
+/// usual duration. Branching later costs more, and mostly finds the same bugs.
 const HORIZON: Tick = 12;
-/// The latest tick of a fork. It ensures that the fork's faults end within the limit on ticks.
+/// The latest tick at which a run may branch off from an earlier one. It ensures that the new
+/// faults end within the largest time that a scenario allows.
 const HORIZON_MAX: Tick = 8 * UNIT_MAX;
-/// The probability (%) that a run is not shortened. A program with heartbeats idles for most of a
-/// full run, but some bugs only show late.
+/// The probability (%) that a run continues to its normal end, instead of being stopped soon after
+/// its last fault. A program with heartbeats idles for most of a full run, but some bugs only show
+/// late.
 const FULL_LENGTH_PERCENT: u64 = 6;
 /// How long a shortened run continues after its last fault, as a multiple of a run's usual
 /// duration: long enough for one recovery, or for several.
 const TAILS: [Tick; 2] = [4, 12];
 
 /// A batch of random runs, which are tried in order until none is left or [`SERIES_WORK`] is used
-/// up. Its JSON contains the result so far, but not the archive of fork points.
+/// up. Its JSON contains the result so far, but not the moments from which later runs could branch
+/// off.
 #[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Series {
@@ -54,7 +58,7 @@ pub struct Series {
     runs: Range<u32>,
     /// The number of runs tried so far.
     pub tried: u32,
-    /// How many of the tried runs were not judged.
+    /// How many of the runs tried so far did not count, for example because a limit stopped them.
     pub unjudged: u32,
     /// The work of the runs so far, in interpreter steps. It is the same on every machine.
     #[cfg_attr(feature = "types", ts(type = "number"))]
@@ -121,7 +125,8 @@ impl Series {
             self.done = of_runs.max(self.work as f32 / SERIES_WORK as f32).min(1.0);
         }
         if self.is_over() {
-            // Free the archive, because a long search keeps thousands of finished series.
+            // Free the remembered steps of this batch's runs, because a long search keeps thousands
+            // of finished batches.
             self.archive = Archive::default();
         }
         self.is_over()
@@ -142,7 +147,8 @@ impl Series {
         }
     }
 
-    /// Chooses whether the run numbered `run` starts afresh or forks from an earlier run.
+    /// Chooses whether the run numbered `run` starts from scratch, or repeats an earlier run up to
+    /// some moment and then gets new faults.
     fn origin(&mut self, checker: &Checker, run: u32) -> Origin {
         let is_early = self.tried < FRESH_RUNS && self.work < FRESH_WORK;
         if is_early || run.is_multiple_of(FRESH_EVERY) || checker.is_fixed(run) {
@@ -152,8 +158,8 @@ impl Series {
         self.archive.fork(run, &mut random).unwrap_or_else(|| Origin::fresh(run))
     }
 
-    /// Executes the run `origin`, counts its work and adds its steps to the archive. Returns its
-    /// violation, if any.
+    /// Executes the run that `origin` identifies, counts its work, and remembers its steps so that
+    /// later runs can branch off from them. Returns its violation, if any.
     fn execute(&mut self, checker: &Checker, origin: &Origin) -> Option<Violation> {
         let (case, swarm) = Swarm::draw(checker, origin);
         let stable = swarm.stable();
@@ -173,15 +179,15 @@ impl Series {
         let changes_words = swarm.changes_words();
         let Outcome { run, mut violation, is_judged } =
             checker.observe(&case, Some(swarm.into_factory()), goes_on);
-        // Excuse an error if liars replaced strings: the string may have been a message's kind, so
-        // the message lacks the fields of its new kind. The model promises programs that this never
-        // happens.
+        // Do not blame the program for an error if liars replaced strings in this run. A replaced
+        // string may have named the message's kind, leaving a message without the fields of its new
+        // kind, and programs are promised that this never happens.
         let excused = violation.take_if(|it| changes_words && it.reason == ViolationReason::Error);
         self.unjudged += u32::from(!is_judged || excused.is_some());
         self.tried += 1;
         self.work += work(&*run);
-        // Do not fork from a run with fixed faults, because it has no faulty nodes for a fork to
-        // use.
+        // Do not let later runs branch off from a run with a fixed schedule, because it has no
+        // faulty nodes that new faults could use.
         if !checker.is_fixed(origin.first) {
             self.archive.remember(origin, sightings);
         }
@@ -189,8 +195,8 @@ impl Series {
     }
 }
 
-/// For how many ticks the run numbered `run` continues after its last fault, once no node is
-/// waiting. Returns `None` if the run is not shortened.
+/// Most random runs are stopped early to save work. Returns for how many ticks run number `run`
+/// continues after its last fault once no node is waiting, or `None` if it runs to its normal end.
 fn tail(checker: &Checker, run: u32) -> Option<Tick> {
     let mut random = Random::of_run(checker.base.seed, run, Stream::Length);
     if checker.is_fixed(run) || random.chance(FULL_LENGTH_PERCENT) {

@@ -21,11 +21,12 @@ use std::sync::Arc;
 
 /// How many runs without faults are measured.
 const SAMPLES: u32 = 9;
-/// To measure recovery from a crash, each of the first this many nodes, and the last node, is
-/// crashed in one extra run.
+/// To measure how long the algorithm takes to recover from a crash, the checker makes one extra run
+/// for each node with an id below this number, and for the last node, with that node crashed.
 const CRASHED_MAX: NodeId = 4;
-/// The minimum deadline, as a multiple of a run's usual duration. The
-/// [grace](bivouac_programs::grace) period after termination is then one usual duration.
+/// The minimum deadline for liveness properties, as a multiple of a run's usual duration. The
+/// [extra time](bivouac_programs::grace) for which a run continues after all nodes have finished is
+/// then one usual duration.
 pub(super) const DEADLINE_USUAL: Tick = 100;
 /// The minimum deadline, as a multiple of the slowest measured run, which already includes a
 /// timeout.
@@ -51,9 +52,9 @@ pub(super) struct Scale {
     pub(super) has_rounds: bool,
 }
 
-/// Completes the text of a check. For a program, this adds the settings from its `# bivouac:` line.
-/// For a built-in algorithm without the key `f`, it renames `f` to the algorithm's own key, such as
-/// `m`.
+/// Fills in the scenario text for a check. For a Python program, this adds the settings from its
+/// `# bivouac:` line. For a built-in algorithm that has no key `f`, it renames `f` to the
+/// algorithm's own key, such as `m`.
 pub fn complete(registry: &'static Registry, text: &str) -> String {
     let Some(scenario) = Scenario::read(registry, text, Source::File).scenario else {
         return text.into();
@@ -78,9 +79,9 @@ fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Erro
     Err(vec![InputError::value(key, &got, allowed)])
 }
 
-/// The values of `strategy` from which each run draws. A built-in algorithm faces its own
-/// strategies in half of the runs, because unlike a schedule they can lie forever and can mine
-/// blocks.
+/// The strategies for Byzantine nodes from which each run draws one. A built-in algorithm faces its
+/// own strategies in half of the runs, because unlike scheduled lies they can go on forever and can
+/// mine blocks.
 fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
     let settings = &given.settings;
     let kind = settings.params().find(|param| param.key == "strategy").map(|param| param.kind);
@@ -94,7 +95,8 @@ fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
     }
 }
 
-/// Sets what the runs of a program need beside faults: a deadline, and the client of a log.
+/// Adds the settings that the checker's runs of a Python program need: a deadline for liveness
+/// properties and, for a replicated log, a client that sends requests.
 fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Errors> {
     let program: &ProgramConfig = given.config();
     if program.stop == Stop::Agreed {
@@ -106,8 +108,8 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
         return refuse(settings, "timing", Allowed::Synchronous);
     }
     settings.forget("until");
-    // In a scenario, `requests=off` only hides the client from the picture, so the checker ignores
-    // it. In a program's first line or in an assignment, it is part of the model.
+    // On the page, users set `requests=off` only to hide the client, so the checker ignores that
+    // setting. It is respected only if it comes from a program's first line or from an assignment.
     let is_stated =
         settings.has("properties") || Pairs::of_first_line(&program.text).has("requests");
     if !is_stated {
@@ -131,8 +133,8 @@ fn given_faults(settings: &Settings) -> impl Iterator<Item = &'static str> {
     faults.map(|param| param.key).filter(|key| settings.has(key))
 }
 
-/// Derives the base scenario of a check from the `given` one. It has no faults, and pins every
-/// setting that must be the same in all runs.
+/// Derives from `given` the scenario that all runs of a check start from. It has no faults, and
+/// explicitly sets everything that must be the same in all runs.
 fn base(given: &Scenario) -> Result<Scenario, Errors> {
     let mut settings = given.settings.clone();
     if given.has_program() {
@@ -162,8 +164,8 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     let t = ["t", "t_max"].into_iter().chain(tolerance).find_map(|key| settings.int(key));
     settings.put("t_max", ParamValue::Int(t.unwrap_or(0)));
     settings.put("t", ParamValue::Int(t.unwrap_or(0)));
-    // Pin the tolerance now, because its default depends on the number of faulty nodes, which
-    // varies between runs.
+    // Set the number of tolerated faults (such as `f` or `m`) explicitly now, because its default
+    // depends on the number of faulty nodes, which varies between runs.
     if let Some(key) = tolerance
         && let Some(text) = Scenario::of(given.registry, settings.clone())?.values_by_key().get(key)
     {
@@ -252,9 +254,10 @@ impl Checker {
         Ok(())
     }
 
-    /// The ticks that a run without faults or deadline needs to fail or, with `stop=quiet`, to come
-    /// to rest. Returns 0 if it does neither within `limit` ticks. The deadline must cover this
-    /// time, because a deadline ends a run soon after termination and could hide that failure.
+    /// Measures how many ticks a run without faults or deadline needs to fail or, with
+    /// `stop=quiet`, to run out of events. Returns 0 if it does neither within `limit` ticks. The
+    /// deadline must cover this time, because with a deadline a run ends soon after the nodes
+    /// finish, which could hide the failure.
     fn time_without_deadline(&self, limit: Tick) -> Result<Tick, Errors> {
         let mut settings = self.base.settings.clone();
         settings.forget("deadline");
@@ -274,9 +277,10 @@ impl Checker {
         Ok(if counts { now + 1 } else { 0 })
     }
 
-    /// Executes a run for measurement, without faults or with the node `crashed` never starting. A
-    /// program's run is stopped at termination, because timers that keep growing would lengthen the
-    /// deadline, which would in turn let them grow further.
+    /// Executes one run to measure the algorithm's timing, without faults or with the node
+    /// `crashed` never starting. A Python program is stopped once its nodes have finished.
+    /// Otherwise timers that keep growing would lengthen the deadline, which would let them grow
+    /// further.
     fn sample(&self, run: u32, crashed: Option<NodeId>) -> Box<dyn ProtocolRun> {
         let schedule =
             Vec::from_iter(crashed.map(|node| ScheduleEntry::At(0, Action::Crash(node))));
@@ -301,7 +305,8 @@ impl Checker {
             let engine = run.engine();
             let at_rest = (engine.is_open() && !run.has_failed()).then(|| engine.now());
             terminates |= run.terminated().is_some();
-            // One tick more lets the longest timer fire after termination, too.
+            // Add one tick to the longest timer, so that this timer can still fire in the extra
+            // time for which a run continues after the nodes have finished.
             times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer() + 1));
             // Stop measuring after an error, because a run that uses up its steps takes seconds.
             // The search will report the error.

@@ -7,19 +7,19 @@ use bivouac_scenario::params::TICKS_MAX;
 use bivouac_sim::schedule::{MessageFault, ScheduleEntry, Selector, Which};
 use std::ops::Range;
 
-/// The minimum number of entries on one link that are merged into a single entry. Fewer are more
-/// informative when left separate.
+/// If a counterexample has at least this many schedule entries on one link, shrinking tries to
+/// merge them into a single entry. Fewer entries are more informative when left separate.
 const JOINED_MIN: usize = 3;
 
-/// A way to make a case simpler.
+/// One way to simplify a counterexample, such as removing some entries of its schedule.
 #[derive(Clone, Debug)]
 enum Reduction {
     Entries(Range<usize>),
-    /// Replace all entries on a link with the one at this index, extended to every message until
-    /// the violation.
+    /// Replace all schedule entries on one link with a single entry, which applies the fault of the
+    /// entry at this index to every message until the violation.
     Link(usize),
-    /// Remove this range of the receivers that a crash during a broadcast still reaches, in the
-    /// entry at this index.
+    /// The schedule entry at this index crashes a node during a broadcast. Remove this range from
+    /// its list of receivers that still get the message.
     Receivers(usize, Range<usize>),
     /// Make the Byzantine node at this index honest.
     Liar(usize),
@@ -32,9 +32,11 @@ enum Reduction {
 pub struct Shrinker {
     case: Case,
     violation: Violation,
-    /// The reductions that are left to try in this pass. They are taken from the end.
+    /// The simplifications that are left to try in the current pass over the counterexample. They
+    /// are taken from the end.
     open: Vec<Reduction>,
-    /// Whether this pass has made the case simpler.
+    /// True if the current pass has simplified the counterexample, in which case another pass
+    /// follows.
     has_shrunk: bool,
 }
 
@@ -45,13 +47,13 @@ impl Shrinker {
         Some(Self { case, violation, open: Vec::new(), has_shrunk: true })
     }
 
-    /// The simplest case so far.
+    /// The simplest counterexample found so far.
     pub fn case(&self) -> &Case {
         &self.case
     }
 
-    /// Tries at most `runs` reductions, each with one run. Returns `true` once the case cannot be
-    /// shrunk further.
+    /// Tries at most `runs` simplifications, each of which needs one run. Returns `true` once the
+    /// counterexample cannot be shrunk further.
     pub fn advance(&mut self, checker: &Checker, runs: u32) -> bool {
         for _ in 0..runs {
             if self.open.is_empty() && std::mem::take(&mut self.has_shrunk) {
@@ -68,8 +70,9 @@ impl Shrinker {
         false
     }
 
-    /// Lists the reductions of one pass in reverse order of trial. Long ranges of entries are tried
-    /// first and, among equally long ones, the later ranges.
+    /// Lists the simplifications to try in one pass, with the first to try at the end. Removing
+    /// long ranges of schedule entries is tried first and, among equally long ranges, the later
+    /// ones.
     fn pass(&self) -> Vec<Reduction> {
         let length = self.case.schedule.len();
         let mut all: Vec<_> = (0..self.case.byzantine.len()).map(Reduction::Liar).collect();
@@ -88,8 +91,8 @@ impl Shrinker {
         all
     }
 
-    /// Applies `reduction` to a copy of the case. Returns `None` if it does not apply, perhaps
-    /// because the case has shrunk meanwhile.
+    /// Applies `reduction` to a copy of the counterexample. Returns `None` if it does not apply,
+    /// for example because the entries that it refers to have been removed meanwhile.
     fn reduced(&self, reduction: Reduction) -> Option<Case> {
         let mut case = self.case.clone();
         let schedule = &mut case.schedule;

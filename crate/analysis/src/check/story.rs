@@ -1,6 +1,6 @@
-//! Builds the "story" of a counterexample: a short list of steps that explains it to the user. The
-//! story has the steps that are closest to the violation in the chain of [`causes`], and all
-//! [`faults`]. Each step is a translation code with parameters.
+//! Builds the "story" of a counterexample: a short list of steps that explains it to the user. It
+//! contains the handler calls that most directly led to the violation (module [`causes`]) and every
+//! fault (module [`faults`]). Each step is the code of a UI text with its parameters.
 
 mod causes;
 mod faults;
@@ -22,17 +22,20 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use text::{MessageText, joined, message_in, name};
 
-/// The maximum number of steps in a story, not counting the violation and faults that no step
-/// mentions.
+/// The maximum number of steps in the explanation of a counterexample. The violation itself, and
+/// faults that no other step mentions, are shown in addition.
 const STEPS_MAX: usize = 14;
-/// The maximum number of less important steps that are kept in the collapsed part of a story.
+/// The maximum number of less important steps that the explanation of a counterexample keeps in its
+/// collapsed part.
 const FOLDED_MAX: usize = 100;
-/// The causal distance given to the last fault on a message that no step receives. Such a fault
-/// rarely explains a safety violation, but often explains why nodes wait.
+/// Steps are ranked by their distance from the violation, and the closest are shown. These are the
+/// distances for the last fault on a message that no listed step receives. Such a fault rarely
+/// explains a safety violation, but often explains why nodes wait.
 const FAULT_IF_UNSAFE: u32 = 1_000;
 const FAULT_IF_WAITING: u32 = 4;
 
-/// The faults on messages, with their codes.
+/// The kinds of event for faults that hit a single message, each with the code of the UI text that
+/// describes it.
 const FAULTS: [(EventKind, &str); 5] = [
     (EventKind::DELAY, "delay"),
     (EventKind::DUPLICATE, "duplicate"),
@@ -41,11 +44,12 @@ const FAULTS: [(EventKind, &str); 5] = [
     (EventKind::INJECT, "inject"),
 ];
 
-/// One step in the explanation of a counterexample, as a translation code with parameters.
+/// One step in the explanation of a counterexample, as the code of a UI text and the parameters for
+/// its placeholders.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StoryStep {
-    /// The code that selects the translation, such as `receive` or `crash`.
+    /// The code that selects the UI text for this step, such as `receive` or `crash`.
     pub code: &'static str,
     /// The index of the step's event in the trace, if it has one.
     pub event: Option<u32>,
@@ -58,19 +62,22 @@ pub struct StoryStep {
     /// The other node: the receiver of a message that `node` sends, or the sender of one that it
     /// receives.
     pub peer: Option<NodeId>,
-    /// Whether `node` is a `node` or a `client`.
+    /// The string `node` or `client`, according to what the field `node` refers to.
     pub node_kind: &'static str,
-    /// Whether `peer` is a `node` or a `client`. Empty if there is no peer.
+    /// The string `node` or `client`, according to what the field `peer` refers to. Empty if there
+    /// is no peer.
     pub peer_kind: &'static str,
     /// The message that is sent or received, shortened for display, such as `accept(a, ballot=3)`.
     pub message: String,
     /// The unshortened text of the message, for comparison with the messages of other steps.
     #[serde(skip)]
     whole_message: String,
-    /// The round in which the message arrives, counted from 1. It is 0 unless the program has
-    /// `end_round` and the message is signed, has a fault, or claims another round.
+    /// The round in which the message arrives, counted from 1, or 0 if that is not worth showing.
+    /// It is shown only if the program has an `end_round` handler, and the message is signed, was
+    /// hit by a fault, or claims another round.
     pub round: Round,
-    /// The decision, the timer, the command, the round, the inputs, the strategy or some nodes.
+    /// The main parameter of the step's UI text. Depending on `code`, it is a decision, a timer, a
+    /// command, a round, the inputs, a strategy or a list of nodes.
     pub value: String,
     /// The code of the fault that hit the received message, or empty.
     pub fault: &'static str,
@@ -81,9 +88,9 @@ pub struct StoryStep {
     pub changes: Vec<String>,
     /// The lines of the program that make these changes.
     pub lines: Vec<u32>,
-    /// Selects how the step's translation ends: `changes`, `line` or `lines` (changes with their
-    /// source lines), `ignored` (the message had no effect), `model` (a note on the crash model),
-    /// or empty.
+    /// Selects how the step's UI text ends: `changes` (the changed variables), `line` or `lines`
+    /// (the same with source lines), `ignored` (the message had no effect), `model` (a note on how
+    /// crashes are modelled), or empty.
     pub ending: &'static str,
 }
 
@@ -93,9 +100,10 @@ impl StoryStep {
     }
 }
 
-/// A step that may be included in the story.
+/// A step that may be included in the explanation of a counterexample, if it ranks high enough.
 struct Candidate {
-    /// The causal distance from the violation. The closest steps are included.
+    /// How indirectly this step contributed to the violation, where 0 is most direct. The steps
+    /// with the smallest distances are shown.
     distance: u32,
     /// The number of trace events up to the end of this step, which orders the steps.
     place: u32,
@@ -103,14 +111,15 @@ struct Candidate {
 }
 
 impl Candidate {
-    /// Orders `step` by its event in the trace. A step without an event comes after all others.
+    /// Wraps `step` so that it is sorted chronologically by its event in the trace. A step without
+    /// an event comes after all others.
     fn at_event(distance: u32, step: StoryStep) -> Self {
         Self { distance, place: step.event.map_or(u32::MAX, |event| event + 1), step }
     }
 }
 
-/// Builds the story of a counterexample as `[main steps, collapsed steps]`, each in chronological
-/// order.
+/// Builds the explanation of a counterexample as `[main steps, collapsed steps]`, each in
+/// chronological order.
 pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<StoryStep>; 2] {
     let mut all = candidates(run, violation);
     // Among steps at the same distance, prefer the later ones.
@@ -142,8 +151,8 @@ fn by_time(mut all: Vec<Candidate>) -> impl Iterator<Item = StoryStep> {
     all.into_iter().map(|it| it.step)
 }
 
-/// All candidate steps for the story: the handlers closest to the violation, the faults on other
-/// messages, and the steps that are always shown.
+/// Collects every step that the explanation of a counterexample might show: the handler calls that
+/// led to the violation, the faults on other messages, and the steps that are always shown.
 fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
     let mut steps = causes::steps(run, violation);
     let mut faults = faults_on_messages(run);
@@ -178,7 +187,8 @@ fn faults_on_messages(run: &Run) -> BTreeMap<u32, (&'static str, usize)> {
     (0..events.kind.len()).filter_map(fault).collect()
 }
 
-/// The opening steps of a story, which state the inputs and the Byzantine nodes.
+/// The first steps in the explanation of a counterexample, which state the inputs and the Byzantine
+/// nodes.
 fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     let scenario = run.scenario();
     let order = generals::config(scenario).map(|om| om.order);
@@ -207,8 +217,9 @@ fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     steps
 }
 
-/// The steps that every story includes: final crashes, and a node that is left waiting. A built-in
-/// algorithm has no handlers to show, so its decisions are included as steps too.
+/// The steps that the explanation of a counterexample always includes: permanent crashes, and a
+/// node that is left waiting. A built-in algorithm has no Python handlers to show, so its decisions
+/// are included too.
 fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> {
     let (trace, events) = (run.trace(), run.trace().events());
     let crashes = run.faults().outcomes().filter_map(|(entry, outcome)| {
@@ -222,8 +233,8 @@ fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> 
         Some(StoryStep {
             peer: Some(id.to),
             value: joined(reached.iter()),
-            // Explain the crash model here, because a Python property may depend on the order of
-            // lines in a handler.
+            // Add a note on how a crash inside a handler is modelled, because a property written in
+            // Python may depend on the order of the handler's lines.
             ending: if is_in_python(&violation.property) { "model" } else { "" },
             ..of_event(run, code, event)
         })
@@ -259,8 +270,8 @@ fn of_event(run: &Run, code: &'static str, event: usize) -> StoryStep {
     StoryStep { code, event: Some(event as u32), tick, node, ..StoryStep::default() }
 }
 
-/// The step for a fault on a message that no shown handler receives. For a program, this is only
-/// included if the fault kept the message from arriving.
+/// Builds the explanation's step for a fault on a message whose arrival no other step describes.
+/// For a Python program, returns `None` unless the fault kept the message from arriving.
 fn of_fault(run: &Run, code: &'static str, event: usize) -> Option<StoryStep> {
     let message = run.trace().events().message[event];
     let outcome = *run.trace().messages().outcome.get(message as usize)?;

@@ -1,6 +1,6 @@
-//! Generates one random run: its inputs, its faulty nodes, and the [`Swarm`] that supplies its
-//! faults to the engine. The swarm chooses crashes itself, and asks the current [`Period`] for all
-//! other faults.
+//! Generates one random run: its inputs, its faulty nodes, and the [`Swarm`], which supplies faults
+//! to the engine while the run is in progress. The `Swarm` chooses crashes itself, and leaves
+//! network faults and lies to the current [`Period`].
 
 use super::period::{Period, TimedCrash, is_unreliable};
 use super::random::{Random, Stream};
@@ -24,8 +24,8 @@ const SEEDS: u64 = 1_000_000_000;
 
 /// The probability (%) that all inputs are equal. Most kinds of validity can only be violated then.
 const UNANIMOUS_PERCENT: u64 = 20;
-/// With `problem=commit`, the probability (%) that a remaining run has only votes to commit. With
-/// any other inputs, only one decision is valid.
+/// With `problem=commit`, the probability (%) that all nodes vote to commit, in a run whose inputs
+/// are not already unanimous. With any other inputs, only one decision is valid.
 const ALL_COMMIT_PERCENT: u64 = 50;
 /// Possible probabilities (%) that each input is drawn independently. With 0, just one node
 /// differs, and its value is easily lost.
@@ -34,14 +34,15 @@ const INDEPENDENT_INPUT: [u64; 3] = [0, 100, 100];
 /// The probability (%) that a run has as many faulty nodes as the model allows. Few bugs need
 /// fewer.
 const MOST_FAULTY_PERCENT: u64 = 85;
-/// The probability (%) that a run with rounds has a [chain](Swarm::chain) of crashes. Independent
-/// crashes rarely form one.
+/// The probability (%) that a run with rounds has a [chain](Swarm::chain) of crashes, in which one
+/// node per round crashes after reaching only the next. Independent crashes rarely form such a
+/// chain.
 const CHAIN_PERCENT: u64 = 10;
 /// The probability (%) of a run in which faulty nodes never start. It catches programs that wait
 /// for too many nodes.
 const ABSENT_RUNS_PERCENT: u64 = 8;
-/// In a run with absent nodes, the probability (%) that each faulty node is absent. The others can
-/// still fail later.
+/// In a run in which faulty nodes may never start, the probability (%) that this applies to each
+/// faulty node. The others can still fail later.
 const ABSENT_PERCENT: u64 = 75;
 /// With `problem=custom`, the probability (%) that faulty nodes crash at fixed ticks. A property
 /// such as "there is a leader" must also survive a crash while no handler runs.
@@ -95,26 +96,28 @@ fn mixed_inputs(values: &[Value], count: usize, random: &mut Random) -> Vec<Valu
     inputs
 }
 
-/// The source of the faults of one run.
+/// Chooses the random faults of one run while the engine executes it.
 #[derive(Clone, Debug)]
 pub(super) struct Swarm {
     period: Period,
-    /// The periods of the forks that have not begun.
+    /// The fault probabilities for later parts of this run, one entry for each branching point that
+    /// has not been reached yet.
     later: VecDeque<Period>,
     /// The number of nodes plus clients.
     members: u32,
     /// For each faulty node, the tick from which it can crash again, or 0 if it has not crashed
     /// yet.
     up_from: BTreeMap<NodeId, Tick>,
-    /// If not empty: one of these nodes crashes in each round, and reaches only the next one, as in
-    /// the proof that consensus takes t + 1 rounds. The last one does not crash.
+    /// If not empty, one of these nodes crashes in each round, and its last broadcast reaches only
+    /// the next node in the list, as in the proof that consensus takes t + 1 rounds. The last node
+    /// does not crash.
     chain: Vec<NodeId>,
     entries_left: usize,
 }
 
 impl Swarm {
-    /// Draws the case with which the run `origin` starts, and the source that supplies its further
-    /// faults.
+    /// Prepares the random run that `origin` identifies. Returns its seed, inputs and initial
+    /// schedule as a `Case`, and the source that adds further faults while it runs.
     pub(super) fn draw(checker: &Checker, origin: &Origin) -> (Case, Self) {
         let base = &checker.base;
         let model = checker.model();
@@ -195,19 +198,19 @@ impl Swarm {
         self.later.back().unwrap_or(&self.period).stable
     }
 
-    /// Whether a timer may fire early in any period of this run.
+    /// Whether a timer may fire early at any time in this run.
     pub(super) fn has_early_timers(&self) -> bool {
         self.period.has_early_timers() || self.later.iter().any(Period::has_early_timers)
     }
 
-    /// Whether liars may substitute other strings of the program ([words](Checker::words)) in any
-    /// period of this run.
+    /// Whether, at any time in this run, liars may replace strings in messages with other [string
+    /// constants](Checker::words) of the program.
     pub(super) fn changes_words(&self) -> bool {
         self.later.iter().chain([&self.period]).any(|period| period.liars.changes_words())
     }
 
-    /// Switches to the period that is current at `now`, then calls `draw` for new entries unless
-    /// the run has reached its limit of entries.
+    /// Switches to the fault probabilities that apply at `now`, and then calls `draw` for new
+    /// schedule entries, unless the run already has as many entries as it may have.
     fn limited(
         &mut self,
         now: Tick,
@@ -224,7 +227,8 @@ impl Swarm {
         entries
     }
 
-    /// Replaces the faulty nodes that have not crashed yet with the current period's `suspects`.
+    /// Changes which nodes are faulty when a new part of the run begins: faulty nodes that have not
+    /// crashed yet are replaced with the nodes in `period.suspects`.
     fn choose_faulty_again(&mut self) {
         if self.period.suspects.is_empty() {
             return;

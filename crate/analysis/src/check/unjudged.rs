@@ -11,13 +11,14 @@ use bivouac_sim::Tick;
 use bivouac_sim::engine::Faults;
 use bivouac_sim::network::topology;
 
-/// The checker ends a run of a program after this many events. Clients retry without taking steps,
-/// so the step budget alone does not bound a run. The story of a longer one would need too much memory.
+/// The checker ends a run of a Python program after this many events. Clients retry without using
+/// interpreter steps, so the step budget alone does not bound a run, and explaining a longer run
+/// would need too much memory.
 pub(super) const EVENTS_MAX: u32 = 150_000;
 
-/// A program that exhausts its budget within this many usual run durations is to blame for it, as
-/// in a message storm. Later it is not, because any program that never rests exhausts its budget
-/// eventually.
+/// If a program uses up its steps or memory within this many times a run's usual duration, that is
+/// reported as its error, as in a message storm. Later it is not, because any program that never
+/// rests uses up its budget eventually.
 const OWN_LENGTH: Tick = 12;
 
 /// The minimum interpreter steps per event for a run to count as a message storm. With fewer, the
@@ -35,15 +36,17 @@ pub(super) fn is_out_of_budget(violation: &Violation) -> bool {
 }
 
 impl Checker {
-    /// Whether the program itself has caused these `events` within [`OWN_LENGTH`]. The run then goes on
-    /// until the step budget ends it.
+    /// Whether `run` looks like a message storm: the program itself, rather than waiting clients,
+    /// has caused these `events` within [`OWN_LENGTH`] usual durations. Such a run continues until
+    /// its step budget ends it.
     pub(super) fn is_storm(&self, run: &dyn ProtocolRun, events: u32) -> bool {
         run.engine().now() <= OWN_LENGTH * self.scale.usual
             && run.steps() >= STORM_STEPS_PER_EVENT * u64::from(events)
     }
 
-    /// Whether the result of `run` counts, as opposed to being unjudged. `violation` is what the
-    /// monitor found.
+    /// Whether the result of `run` counts. It does not if it says nothing about the program, for
+    /// example because the run hit the message limit. `violation` is the violation found in the
+    /// run, if any.
     pub(super) fn judges(
         &self,
         scenario: &Scenario,
@@ -62,7 +65,8 @@ impl Checker {
     }
 }
 
-/// Whether the correct nodes reach each other without a faulty one.
+/// Whether the network graph still connects all correct nodes when the faulty nodes are removed
+/// from it.
 fn connects_correct_nodes(scenario: &Scenario, faults: &Faults) -> bool {
     let mut neighbours = scenario.neighbours();
     for (node, others) in (0..).zip(&mut neighbours) {

@@ -22,7 +22,8 @@ pub(super) struct Vocabulary {
 }
 
 impl Vocabulary {
-    /// Creates a fault source that adds the messages of its run to this vocabulary.
+    /// Creates a fault source that causes no faults, and only adds the messages of its run to this
+    /// shared collection.
     pub(super) fn listener(&self) -> SourceFactory {
         let shared = self.clone();
         SourceFactory(Arc::new(move || Box::new(shared.clone())))

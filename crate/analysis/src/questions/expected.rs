@@ -1,5 +1,5 @@
-//! Parses the expected answer after `is` in a question. An answer that the subject can never have
-//! is rejected, because the question would always be answered with no.
+//! Parses the expected answer after `is` in a lesson's question, as in `agreement is held`. An
+//! impossible answer is rejected, because the question would then always be answered with no.
 
 use super::{ERROR, NONE};
 use bivouac_protocol::Scenario;
@@ -11,11 +11,11 @@ pub(super) enum Expected {
     Exactly(String),
     AtLeast(f64),
     AtMost(f64),
-    /// The number must be less than it is without the question's changes.
+    /// The number must be lower than it is without the settings that follow `with` in the question.
     Less,
 }
 
-/// The answers that a subject can have, beside `error`.
+/// The answers that are possible for the part of a question before `is`, apart from `error`.
 pub(super) enum Answers {
     Words(Vec<String>),
     /// Integers from 0, with an optional maximum.
@@ -25,7 +25,8 @@ pub(super) enum Answers {
 }
 
 impl Answers {
-    /// The possible answers to `subject`, which must be valid for `scenario`.
+    /// The possible answers to `subject`, the part of a question before `is`. The subject must be
+    /// valid for `scenario`.
     pub(super) fn of(subject: &str, scenario: &Scenario) -> Self {
         let words = |words: &[&str]| Self::Words(words.iter().map(ToString::to_string).collect());
         match subject.split(' ').next() {

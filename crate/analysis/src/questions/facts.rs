@@ -14,8 +14,8 @@ use bivouac_sim::trace::Record;
 /// The maximum number of runs that one question may ask for.
 const RUNS_MAX: u64 = 2000;
 
-/// Runs the scenario `text` and returns the fact `name`: a property's verdict, `rounds`, `messages`
-/// or a measure.
+/// Runs the scenario `text` once, and answers with the result called `name`: a property's verdict,
+/// `rounds`, `messages` or a measure.
 pub(super) fn of_run(
     registry: &'static Registry,
     name: &str,
@@ -113,8 +113,9 @@ fn numbers(
     Ok((runs, numbers.ok_or_else(|| no_question(name))?))
 }
 
-/// Executes `runs` runs and returns the seed and the value of the fact `name` for each. Runs
-/// without that fact are left out, and it is an error if none remains.
+/// Runs the scenario `text` with `runs` different seeds, and returns each seed with the run's
+/// verdict or number called `name`. Runs without such a result are left out, and it is an error if
+/// none remains.
 fn sample(
     registry: &'static Registry,
     name: &str,
@@ -123,7 +124,7 @@ fn sample(
 ) -> Result<Vec<(String, String)>, Vec<InputError>> {
     let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
     let indices = 0..runs.ok_or_else(|| no_question(name))?;
-    // Do one plain run first, to report errors in the scenario or in the fact's name.
+    // Do one plain run first, so that an error in the scenario or an unknown `name` is reported.
     of_run(registry, name, text)?;
     let runs = sample_by(registry, text, indices, |result| fact(registry, result, name));
     if runs.is_empty() { Err(no_question(name)) } else { Ok(runs) }
@@ -134,8 +135,8 @@ impl RunSet {
         format!("{}&seed={}", self.scenario, self.seeds[index])
     }
 
-    /// The scenario of the first run that has the marked value or, if `marked` is `false`, that
-    /// does not.
+    /// The scenario text of an example run. If `marked` is true, this is the first run whose value
+    /// equals `self.marked`, and otherwise the first whose value differs.
     pub(super) fn example(&self, marked: bool) -> Option<String> {
         let is_wanted = |value: &String| (Some(value) == self.marked.as_ref()) == marked;
         self.values.iter().position(is_wanted).map(|index| self.run(index))

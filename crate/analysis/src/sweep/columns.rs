@@ -1,4 +1,4 @@
-//! The table of a sweep as CSV. The values come from `table`.
+//! Formats the result table of a sweep as CSV. The numbers are computed in the module `table`.
 
 use super::grid::Grid;
 use super::measures;
@@ -7,8 +7,8 @@ use bivouac_protocol::Registry;
 use bivouac_protocol::rounding;
 use std::collections::BTreeSet;
 
-/// The table as columns: the keys that vary, counts, shares with their intervals, and
-/// distributions.
+/// The columns of a sweep's result table: the settings that vary, counts of runs, shares of runs
+/// with their confidence intervals, and distributions of numbers.
 #[derive(Clone, Debug)]
 pub struct Columns<'a> {
     registry: &'static Registry,
@@ -19,8 +19,8 @@ pub struct Columns<'a> {
     measures: BTreeSet<&'a str>,
     /// The measures that the scenarios define themselves, even if no row has a value for them.
     own_measures: Vec<&'a str>,
-    /// For measures that hold a value: each pair of measure name and letter that occurs in some
-    /// run.
+    /// For measures that identify one of the run's values, such as a vote's winner: each pair of
+    /// measure name and letter that occurs in some run. Each pair gets a column.
     letters: BTreeSet<(&'a str, &'a str)>,
 }
 
@@ -35,8 +35,8 @@ pub const SHARE: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
 pub const DISTRIBUTION: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
 
 impl<'a> Columns<'a> {
-    /// Whether `name` is valid for [`only`](Self::only) with this grid. It must be a share such as
-    /// `agreement_held`, `rounds`, `messages` or a measure.
+    /// Whether `name` is a column of the sweep `grid` that [`only`](Self::only) can select: a share
+    /// of runs such as `agreement_held`, or `rounds`, `messages` or a measure.
     pub fn has(grid: &Grid, name: &str) -> bool {
         LENGTHS.contains(&name)
             || measures(grid.registry).any(|measure| measure.name == name)
@@ -44,7 +44,8 @@ impl<'a> Columns<'a> {
             || grid.properties().flat_map(Share::names).any(|share| share == name)
     }
 
-    /// The columns of all properties of a grid, and of the measures that these rows have.
+    /// Chooses the columns for the result table of the sweep `grid`: those for all its properties,
+    /// and those for every measure that occurs in `rows`.
     pub fn of(grid: &'a Grid, rows: &'a [Row]) -> Self {
         let first = grid.cells().first();
         let keys = first.map(|cell| cell.values.iter().map(|(key, _)| key.as_str()).collect());
@@ -61,7 +62,8 @@ impl<'a> Columns<'a> {
         }
     }
 
-    /// Keeps only the shares and distributions that are listed in `names`.
+    /// Keeps only the result columns that are listed in `names`, such as `agreement_held` or
+    /// `rounds`. The columns of the varied settings stay.
     #[must_use]
     pub fn only(self, names: &'a [String]) -> Self {
         let chosen = |name: &&str| names.iter().any(|other| other == name);
@@ -78,12 +80,12 @@ impl<'a> Columns<'a> {
         }
     }
 
-    /// The keys that vary.
+    /// The keys of the settings that the sweep varies, which are the first columns.
     pub fn keys(&self) -> &[&str] {
         &self.keys
     }
 
-    /// The names of the shares.
+    /// The names of the columns that give a share of the runs, such as `agreement_held`.
     pub fn shares(&self) -> &[String] {
         &self.shares
     }

@@ -1,4 +1,5 @@
-//! The grid of a sweep: a scenario, the keys that vary, and how many seeds each cell runs.
+//! The definition of a sweep: a scenario, the settings that vary, and how many seeds are run for
+//! each combination of their values. Such a combination is called a cell.
 
 use crate::{plain_text, with_constants};
 use bivouac_interpreter::is_constant_name;
@@ -12,24 +13,27 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::OnceLock;
 
-/// The definition of a sweep: a base scenario, the axes along which it varies, and the number of
-/// seeds per cell.
+/// The definition of a sweep: a base scenario, the settings that vary, and the number of seeds to
+/// run for each combination of their values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grid {
-    /// The registry with which the cells' scenarios are parsed.
+    /// The list of algorithms with which the sweep's scenarios are parsed.
     pub(crate) registry: &'static Registry,
-    /// The scenario, in which each cell replaces the keys that vary.
+    /// The text of the base scenario, in which the varied settings are replaced for each
+    /// combination of values.
     scenario: String,
     /// The keys that vary, with their values; keys that vary together share an axis.
     axes: Vec<Axis>,
-    /// How many seeds each cell runs.
+    /// The number of runs, each with its own seed, for each combination of settings.
     seeds: u64,
-    /// Whether all runs must have their duration, so that none may be evaluated without the engine.
+    /// If true, the sweep reports the simulated duration of every run, so no run may be computed by
+    /// the faster methods that skip the engine.
     pub needs_duration: bool,
     cells: Vec<Cell>,
 }
 
-/// Keys that vary together, and the values they take in turn.
+/// One dimension of a sweep: one or more keys that vary together, and the list of values that they
+/// take.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Axis {
     keys: Vec<String>,
@@ -39,16 +43,17 @@ struct Axis {
 /// One cell of a sweep's grid: a combination of one value for each key that varies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The keys and their values, in the order of the axes.
+    /// The varied keys with their values in this combination, in the order in which the sweep lists
+    /// the keys.
     pub values: Vec<(String, String)>,
-    /// The text of the cell's scenario, without a seed.
+    /// The text of the scenario with this combination of settings, without a seed.
     text: String,
-    /// Facts from the parsed scenario. They are computed lazily, because a grid may have a million
-    /// cells.
+    /// What is known from parsing this combination's scenario, such as its properties. It is
+    /// computed lazily, because a sweep may have a million combinations.
     known: OnceLock<Known>,
 }
 
-/// What all runs of a cell have in common.
+/// What all runs with one combination of settings have in common, whatever their seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Known {
     /// The scenario's seed, from which those of the runs derive.
@@ -57,29 +62,31 @@ struct Known {
     own_measures: Vec<Name>,
 }
 
-/// A unit of work in a sweep: a range of the runs of one cell.
+/// A unit of work in a sweep: a range of the runs for one combination of settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeedBlock {
-    /// The index of the cell in the grid.
+    /// The index of the combination of settings in [`Grid::cells`].
     pub cell: usize,
-    /// The run numbers within the cell, from which the seeds are derived.
+    /// The numbers of the runs within that combination of settings. Each run's seed is derived from
+    /// its number.
     pub seeds: Range<u64>,
 }
 
-/// How many seeds a block has.
+/// The number of runs in one unit of work (`SeedBlock`) of a sweep.
 const BLOCK: u64 = 64;
-/// The maximum number of cells in a grid, and of seeds per cell.
+/// The maximum number of combinations of settings in a sweep, and of seeds for each combination.
 const CELLS_MAX: usize = 1_000_000;
 const SEEDS_MAX: u64 = 1_000_000_000;
 const TOO_MANY: Allowed = Allowed::Entries { max: CELLS_MAX };
 
 impl Grid {
-    /// Builds a grid from a scenario, its axes and the number of seeds per cell. An axis is a text
-    /// such as `n=4..16` or `strategy=flip,split` or, for keys that vary together, `n-t=9-3,4-2`.
+    /// Defines a sweep from a scenario, the settings to vary (`axes`), and the number of seeds for
+    /// each combination of values. An axis is a text such as `n=4..16` or `strategy=flip,split` or,
+    /// for keys that vary together, `n-t=9-3,4-2`.
     ///
     /// # Errors
     ///
-    /// If an axis is malformed, or there are too many cells or seeds.
+    /// If an axis is malformed, or there are too many combinations or seeds.
     pub fn new(
         registry: &'static Registry,
         scenario: &str,
@@ -121,7 +128,7 @@ impl Grid {
         Ok(self)
     }
 
-    /// The cells, the last axis varying fastest.
+    /// Every combination of the varied settings, ordered so that the last setting changes fastest.
     pub fn cells(&self) -> &[Cell] {
         &self.cells
     }
@@ -138,7 +145,8 @@ impl Grid {
         keys
     }
 
-    /// The names of the algorithms that occur in the grid's cells.
+    /// The names of the algorithms that occur in the sweep. There are several if `alg` is one of
+    /// the varied settings.
     pub fn algorithms(&self) -> BTreeSet<String> {
         let algorithm = |cell: &Cell| Pairs::of(&cell.text).get("alg").map(String::from);
         self.cells.iter().filter_map(algorithm).collect()
@@ -150,30 +158,33 @@ impl Grid {
         self.needs_duration || algorithm.speed != Speed::Fast
     }
 
-    /// The distinct names of the properties in the grid's cells, in the order of their first
-    /// occurrence.
+    /// The distinct names of the properties in all scenarios of the sweep, in the order of their
+    /// first occurrence.
     pub fn properties(&self) -> impl Iterator<Item = &str> {
         self.names(|known| &known.properties)
     }
 
-    /// The distinct names of the measures that the cells' scenarios define themselves.
+    /// The distinct names of the measures that the sweep's scenarios define themselves, in addition
+    /// to those of their algorithms.
     pub fn own_measures(&self) -> impl Iterator<Item = &str> {
         self.names(|known| &known.own_measures)
     }
 
-    /// The names in one `list` of each cell, without repetitions.
+    /// Collects the names that `list` returns for each combination of settings, without
+    /// repetitions.
     fn names(&self, list: fn(&Known) -> &Vec<Name>) -> impl Iterator<Item = &str> {
         let mut seen = BTreeSet::new();
         let all = self.cells.iter().flat_map(move |cell| list(self.known(cell)));
         all.map(|name| &**name).filter(move |name| seen.insert(*name))
     }
 
-    /// All blocks of the sweep in order, which together cover every run of every cell.
+    /// All units of work of the sweep in order. Together they cover every seed of every combination
+    /// of settings.
     pub fn blocks(&self) -> impl Iterator<Item = SeedBlock> + '_ {
         (0..self.block_count()).map(|number| self.block(number))
     }
 
-    /// How many blocks there are.
+    /// The number of units of work (`SeedBlock`) into which the sweep is divided.
     pub fn block_count(&self) -> u64 {
         self.cells.len() as u64 * self.seeds.div_ceil(BLOCK)
     }
@@ -186,8 +197,8 @@ impl Grid {
         SeedBlock { cell: (number / each) as usize, seeds }
     }
 
-    /// The scenarios of the runs numbered `seeds` in a cell, with `None` for each invalid one. If
-    /// the cell's text is valid, it is parsed only once.
+    /// The scenarios of the runs numbered `seeds` for the combination of settings at index `cell`,
+    /// with `None` for each invalid one. If the combination is valid, its text is parsed only once.
     pub(crate) fn scenarios(
         &self,
         cell: usize,
@@ -201,12 +212,13 @@ impl Grid {
         })
     }
 
-    /// The scenario of a cell's run with this number.
+    /// The scenario text, including the seed, of run number `index` for the combination of settings
+    /// `cell`.
     pub fn text(&self, cell: &Cell, index: u64) -> String {
         format!("{}&seed={}", cell.text, self.seed(cell, index))
     }
 
-    /// The seed of a cell's run with this number.
+    /// The seed of run number `index` for the combination of settings `cell`.
     pub fn seed(&self, cell: &Cell, index: u64) -> u64 {
         draw(self.known(cell).seed, Purpose::SWEEP, &[index])
     }
@@ -218,8 +230,9 @@ impl Grid {
         cell.known.get().expect("the cell was read")
     }
 
-    /// Parses a cell's scenario with its base seed, and caches its properties. Returns `None` if it
-    /// is invalid, but still caches them, because the scenario may be valid with other seeds.
+    /// Parses the scenario for the combination of settings `cell` with the base seed, and caches
+    /// its properties. Returns `None` if it is invalid, but still caches them, because it may be
+    /// valid with other seeds.
     fn read(&self, cell: &Cell) -> Option<Scenario> {
         let reading = Scenario::read(self.registry, &self.text_with(&cell.values), Source::File);
         let is_valid = reading.errors.is_empty();
@@ -240,7 +253,7 @@ impl Grid {
         Cell { values, text: pairs.to_string(), known: OnceLock::new() }
     }
 
-    /// The scenario with `values` in place of its own.
+    /// The text of the base scenario, with the keys in `values` set to the given values.
     fn text_with(&self, values: &[(String, String)]) -> String {
         let pairs = Pairs::of(&self.scenario).with(values.iter().cloned().collect());
         with_constants(self.registry, pairs.to_string())
@@ -248,7 +261,7 @@ impl Grid {
 }
 
 impl Cell {
-    /// The scenario of the cell, without the seeds of its runs.
+    /// The text of the scenario with this combination of settings, without a seed.
     pub fn text(&self) -> &str {
         &self.text
     }
@@ -259,7 +272,8 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
     let wrong = || InputError::value("vary", text, Allowed::Axis);
     let (keys, values) = text.split_once('=').ok_or_else(wrong)?;
     let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
-    // Checked first, so that no long range is written out for an impossible key.
+    // Validate the keys before the values, so that a long range is not expanded for a key that
+    // cannot exist.
     let letters = |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
     if !keys.iter().all(|key| is_constant_name(key) || (!key.is_empty() && letters(key)))
         || values.contains('&')
@@ -361,8 +375,9 @@ mod tests {
         assert_eq!((grid.block_count(), grid.block(8)), (9, blocks[8].clone()));
     }
 
-    /// Compares the fast reseeding of a scenario with parsing each run's text. The seed decides the
-    /// number and ids of the traitors, the order, the inputs, and whether a lie is possible.
+    /// A sweep changes the seed of a parsed scenario instead of parsing each run's text, and both
+    /// must give the same scenario. In these cases the seed decides the number and ids of the
+    /// traitors, the order, the inputs, and whether a lie is possible.
     #[test]
     fn the_scenarios_of_a_cell_are_those_of_its_texts() {
         for text in [
@@ -384,7 +399,8 @@ mod tests {
         }
     }
 
-    /// Compares the scenarios of each cell with those of its whole text, valid or not.
+    /// For each combination of settings, valid or not, the sweep's scenarios must equal those that
+    /// come from parsing the complete text.
     #[test]
     fn the_runs_of_a_cell_do_not_depend_on_the_form_of_its_text() {
         let packed = "v=1&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
@@ -424,8 +440,8 @@ mod tests {
         assert!(invalid > 10 && cells - invalid > 30, "{invalid} of {cells} are invalid");
     }
 
-    /// A reference implementation of a cell's text, which returns it with and without the
-    /// scenario's seed.
+    /// A simple reference implementation for building the text of one combination of settings.
+    /// Returns the text with and without the scenario's seed.
     fn pair_by_pair(scenario: &str, values: &[(String, String)]) -> (String, String) {
         let key = |pair: &&str| pair.split('=').next().unwrap_or_default().to_owned();
         let varied = |pair: &&str| values.iter().any(|(other, _)| *other == key(pair));

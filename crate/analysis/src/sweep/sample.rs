@@ -1,6 +1,6 @@
-//! Samples one "fact" (a verdict, a count or a measure) over many runs of one scenario, and
-//! summarises the values. The page shows this for a cell of a sweep, and for a question of a
-//! lesson.
+//! Collects one result, such as a verdict or the number of rounds, from many runs of one scenario,
+//! and summarises the values. The page shows this for one entry of a sweep's table, and for a
+//! question of a lesson.
 
 use super::grid::Grid;
 use super::table::Share;
@@ -13,10 +13,11 @@ use bivouac_protocol::run_result::RunResult;
 use serde::Serialize;
 use std::ops::Range;
 
-/// The value of a fact if the run has an error.
+/// The text that stands in place of a run's verdict or number if the run had an error.
 pub(crate) const ERROR: &str = "error";
 
-/// Runs of one scenario with different seeds, and one fact about each.
+/// Runs of one scenario with different seeds, and one result from each, such as a verdict or the
+/// number of rounds.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RunSet {
@@ -24,15 +25,17 @@ pub struct RunSet {
     pub scenario: String,
     /// The seed of each run as a decimal string. Empty if the scenario is invalid or too large.
     pub seeds: Vec<String>,
-    /// The name of the fact: a property, `all` for all of them, `rounds`, `messages` or a measure.
+    /// Which result was collected from each run: the name of a property, `all` for all properties
+    /// together, `rounds`, `messages` or a measure.
     pub fact: String,
-    /// The fact's value in each run: a verdict, a number, a letter or `error`.
+    /// The collected result of each run: a verdict, a number, a letter or `error`.
     pub values: Vec<String>,
     /// What is asked about the values: `percent`, `greatest` or `mean`.
     pub statistic: &'static str,
     /// For `percent`, the value that is counted. For `greatest`, the maximum.
     pub marked: Option<String>,
-    /// For `percent`: the runs with that value, among those that are not vacuous.
+    /// If `statistic` is `percent`, the share of runs whose value equals `marked`. Runs with the
+    /// verdict `vacuous` are not counted.
     pub share: Option<Share>,
     /// The mean of the values that are numbers.
     pub mean: Option<f64>,
@@ -58,8 +61,8 @@ impl RunSet {
         let judged = values.len() as u64 - count(Verdict::Vacuous.name());
         let numbers: Vec<f64> = values.iter().filter_map(|value| value.parse().ok()).collect();
         let scenario = Scenario::parse(registry, text).ok();
-        // A formula gives a mean. That is only comparable to a share for Rosenfeld's, whose measure
-        // is 0 or 1.
+        // A published formula predicts a mean. It can be compared with a share of runs only for
+        // Rosenfeld's formula, because its measure is either 0 or 1 in each run.
         let applies = |formula: &Formula| {
             marked.as_ref().is_none_or(|marked| formula.name == "rosenfeld" && marked == "1")
         };
@@ -80,10 +83,10 @@ impl RunSet {
     }
 }
 
-/// Executes the runs numbered `runs`, and returns the seed and the value of the fact `name` for
-/// each. As in a sweep, a run without the fact is `vacuous`. The value is `open` for the `rounds`
-/// of a run that does not terminate, and for `shipped_lost` if the race with the attacker was cut
-/// off.
+/// Executes the runs numbered `runs`, and returns each seed with the run's verdict or number called
+/// `name`. A run without that result gives `vacuous`. The value is `open` for the `rounds` of a run
+/// that does not terminate, and for `shipped_lost` if the run ended while a double spend was still
+/// possible.
 pub fn sample(
     registry: &'static Registry,
     text: &str,
@@ -105,7 +108,8 @@ pub fn sample(
     })
 }
 
-/// The seed and the value of each run. Runs that are not possible or have no value are left out.
+/// Executes the runs numbered `runs` of the scenario `text`, and returns each seed with what
+/// `value` extracts from the run. Runs that are invalid, too large or without a value are left out.
 pub(crate) fn sample_by(
     registry: &'static Registry,
     text: &str,
@@ -119,13 +123,14 @@ pub(crate) fn sample_by(
     runs.clone().zip(grid.scenarios(0, runs)).filter_map(run).collect()
 }
 
-/// Wraps a scenario in a grid with one cell, to derive the same seeds as a sweep would. Any run
-/// number is valid in it.
+/// Wraps a scenario in a sweep that varies nothing, so that its runs get the same seeds as they
+/// would in a real sweep. Any run number may be used with it.
 fn cell_of(registry: &'static Registry, text: &str) -> Grid {
     Grid::new(registry, text, &[], 1).expect("a grid of one cell")
 }
 
-/// The value of a fact; `None` if the run has no such fact.
+/// Looks up the verdict or number called `name` in a run's `result`, as text. Returns `None` if the
+/// run has no such result.
 pub(crate) fn fact(registry: &'static Registry, result: &RunResult, name: &str) -> Option<String> {
     if let Some(verdict) = result.verdict.get(name) {
         return Some(value_of(verdict, result));
@@ -156,7 +161,7 @@ fn value_of(verdict: Verdict, result: &RunResult) -> String {
     if is_known { verdict.name() } else { ERROR }.into()
 }
 
-/// The verdict on all properties together.
+/// The worst verdict among all properties of a run: violated, then open, then held, then vacuous.
 fn worst(result: &RunResult) -> Verdict {
     let occurs = |wanted: &Verdict| result.verdict.0.iter().any(|(_, verdict)| verdict == wanted);
     let order = [Verdict::Violated, Verdict::Open, Verdict::Held];

@@ -1,5 +1,5 @@
-//! Accumulates the results of a cell's runs. All sums are integers, so they do not depend on the
-//! order in which runs are added.
+//! Accumulates the results of a sweep's runs for one combination of settings. All totals are
+//! integers, so they do not depend on the order in which runs are added.
 
 use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::run_result::RunResult;
@@ -11,7 +11,7 @@ pub(crate) type Histogram = BTreeMap<u64, u64>;
 /// An array with one entry per verdict, in the order of [`Verdict::ALL`].
 type ByVerdict<T> = [T; Verdict::ALL.len()];
 
-/// The accumulated results of some runs of one cell.
+/// The accumulated results of some of a sweep's runs, all with the same combination of settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sums {
     /// How many runs there were.
@@ -36,7 +36,7 @@ pub struct Sums {
 }
 
 impl Sums {
-    /// The sums of consecutive runs, of which the first has this number.
+    /// Accumulates the `results` of consecutive runs, where `first` is the number of the first run.
     pub fn of(first: u64, results: &[Option<RunResult>]) -> Self {
         let mut sums = Self::default();
         for (index, result) in (first..).zip(results) {
@@ -73,7 +73,7 @@ impl Sums {
         }
     }
 
-    /// Adds the sums of other runs.
+    /// Adds the totals in `other`, which come from further runs with the same settings.
     pub fn merge(&mut self, other: &Self) {
         self.runs += other.runs;
         self.refused += other.refused;
@@ -95,7 +95,8 @@ impl Sums {
     }
 }
 
-/// The numbers of a run that distributions count: its rounds, its messages and its measures.
+/// The named numbers of a run that go into a sweep's histograms: its rounds (if it terminated), its
+/// messages and its measures. A run with an error has none.
 fn numbers(result: &RunResult) -> impl Iterator<Item = (&str, u64)> {
     let rounds = result.terminated.then_some(("rounds", result.rounds.into()));
     let measures = result.measures.iter().map(|(name, &value)| (&**name, value));

@@ -1,7 +1,9 @@
-//! The messages that Byzantine nodes may send. They are learned from what honest nodes send.
+//! Builds the set of messages that Byzantine nodes may send in the exhaustive search, by
+//! recombining what honest nodes have been seen to send.
 //!
-//! Messages are of one kind if they have the same field names and the same strings, apart from those
-//! in `me.values`. Within a kind, the contents of the fields are combined in all ways.
+//! Two messages are of the same kind if they have the same field names and the same strings,
+//! ignoring strings that are values of the scenario. Within a kind, the observed contents of the
+//! fields are combined in all possible ways.
 
 use bivouac_interpreter::Data;
 use bivouac_programs::steps::{InternedMessage, Steps};
@@ -20,8 +22,8 @@ static TRUTHS: [Data; 2] = [Data::Bool(false), Data::Bool(true)];
 /// fields.
 type Contents = Vec<(String, Data)>;
 
-/// Identifies a kind of message: the name of each field, with the field's string if that is a tag
-/// that distinguishes kinds.
+/// Identifies a kind of message by the names of its fields. A field that holds a fixed label, such
+/// as `'prepare'`, is paired with that label, and any other field with an empty string.
 type Kind<'a> = Vec<(&'a str, String)>;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -78,7 +80,7 @@ impl Alphabet {
         Some(alphabet)
     }
 
-    /// What a Byzantine node may send in a round.
+    /// Every message that the Byzantine node `from` may send in `round`.
     pub(super) fn messages(&self, from: NodeId, round: Round) -> Vec<InternedMessage> {
         let (rounds, phases) = (&self.rounds | &[round].into(), &self.phases | &[1].into());
         let step = |round| phases.iter().map(move |&phase| StepKey { round, phase, from });

@@ -25,19 +25,20 @@ use std::sync::Arc;
 
 /// How many seeds are tried where they matter: for coins, and for the order within a round.
 const SEEDS: u64 = 200;
-/// The number of seeds that are tried for a path that ended at the bound on rounds, and so may not
-/// be a real violation.
+/// The number of seeds that are tried to reproduce a violation whose run only ended at the limit on
+/// rounds. Fewer are tried, because it may not be a real violation.
 const SEEDS_IF_CUT: u64 = 5;
-/// The delay of a message depends on its phase. For a lie, this many phases are tried, and the one
-/// with the shortest delay is used.
+/// The random delay of a message is derived from its phase number, among other things. To make an
+/// injected lie arrive quickly, this many phases are tried and the fastest is used.
 const PHASES: u8 = 32;
-/// If timers expire too early for a path, the replay is retried with messages that are this many
-/// times faster.
+/// If timers expire too early for the engine to reproduce a violation, it tries again with messages
+/// that travel this many times faster.
 const SPEED_UP: Tick = 100;
 /// The maximum number of messages of Byzantine nodes that a replay withholds.
 const WITHHELD_MAX: usize = 2_000;
 
-/// One step of one node in a path. If `trigger` is `None`, the step is the node's crash.
+/// One step of one node in a violating run that the exhaustive search found. If `trigger` is
+/// `None`, the step is the node's crash.
 #[derive(Clone, Debug)]
 struct Event {
     /// The index in `Path::changes` of the change that this step belongs to.
@@ -45,16 +46,17 @@ struct Event {
     node: NodeId,
     trigger: Option<Trigger>,
     acts: Vec<Act>,
-    /// If the node crashes in this step, the index of the visible action before which it crashes.
+    /// If the node crashes during this step, the index of the first observable action, such as a
+    /// send, that no longer happens.
     cut: Option<usize>,
 }
 
-/// An entry in the search for a node's concrete steps: a configuration, the index of its
-/// predecessor, and the step between them.
+/// An entry in the search that reconstructs a node's steps: the node's state with its pending
+/// messages, the index of the previous entry, and the step that led from there to here.
 type Way = (Configuration, usize, Option<(usize, super::sets::Edge)>);
 
-/// Reconstructs the concrete steps of `node`, including the silent ones, that produce its changes
-/// in `path`.
+/// Reconstructs the individual steps that `node` takes in the violating run `path`, including the
+/// unobservable steps that the search had merged.
 fn events_of(
     node: NodeId,
     path: &Path,
@@ -123,7 +125,8 @@ fn events_of(
     Ok(events)
 }
 
-/// A counterexample that the engine has confirmed, and the checker whose scenario it belongs to.
+/// A counterexample that has been reproduced in the engine, with the `Checker` whose settings it
+/// needs.
 #[derive(Debug)]
 pub(super) struct Confirmed {
     pub(super) checker: Checker,
@@ -209,13 +212,14 @@ struct Sent {
     interned: u32,
     arrives: Tick,
     has_arrived: bool,
-    /// Whether the sender crashes at or just before this message. The message is then delivered
-    /// only if the path needs it.
+    /// True if the sender crashes at or just before this message. The message is then delivered
+    /// only if the violating run needs it.
     is_last: bool,
 }
 
-/// Assigns each step of a path its earliest possible tick, and writes the schedule entries that
-/// make the engine follow the path.
+/// Turns a violating run of the exhaustive search, which has no clock, into a fault schedule. It
+/// gives each step its earliest possible tick, and writes the entries that make the engine follow
+/// that order.
 struct Planner<'a> {
     checker: &'a Checker,
     steps: &'a Steps,
@@ -226,10 +230,10 @@ struct Planner<'a> {
     /// The last round that has ended. `round_end` is the tick at which it ended.
     round: Round,
     round_end: Tick,
-    /// When each node has taken its last step.
+    /// For each node, the tick of its latest step so far.
     times: Vec<Tick>,
-    /// The tick of the last step that the properties could see. Such steps must keep the order of
-    /// the path.
+    /// The tick of the latest step that changed something that a property reads. Such steps must
+    /// happen in the same order as in the search.
     seen: Tick,
     timers: Vec<PendingTimer>,
     sent: Vec<Sent>,
@@ -384,7 +388,8 @@ impl<'a> Planner<'a> {
             fields.push(("value".into(), value));
         }
         let value = index.map_or(NO_PROPOSAL, |index| Value(index as u8));
-        // An entry for the tick at which a round ends would come before that end.
+        // Inject the message only after the tick at which the previous round ended. A schedule
+        // entry for that same tick would be applied before the round ends.
         let travel = self.travel(step, to);
         let begin = self.round_end + Tick::from(self.round > 0);
         let tick = earliest.saturating_sub(travel).max(begin);
@@ -393,8 +398,8 @@ impl<'a> Planner<'a> {
         tick + travel
     }
 
-    /// Adds drops, delays and crashes to the schedule, so that messages that the path did not
-    /// deliver do not arrive in time.
+    /// Adds drops, delays and crashes to the schedule, so that the messages that never arrive in
+    /// the violating run do not arrive in time in the engine either.
     fn hold_back(&mut self) {
         let (model, end) = (self.checker.model(), self.times.iter().max().map_or(0, |it| it + 1));
         let mut crashes: BTreeMap<NodeId, (MessageId, BTreeSet<NodeId>)> = BTreeMap::new();
@@ -418,7 +423,8 @@ impl<'a> Planner<'a> {
         self.case.schedule.sort_by_key(ScheduleEntry::order);
     }
 
-    /// When a round ends depends on messages that Byzantine nodes withhold, so the engine is asked.
+    /// Ends `round` in the plan. If `needs_time` is set, this runs the engine to find the tick at
+    /// which the round ends, because that depends on the messages that Byzantine nodes withhold.
     fn end_round(&mut self, round: Round, needs_time: bool) {
         self.hold_back();
         self.round = round;

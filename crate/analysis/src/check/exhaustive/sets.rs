@@ -13,7 +13,8 @@ use rustc_hash::FxHashMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The interned ids of an inbox, a configuration and a set of configurations.
+/// Ids into the tables of distinct inboxes, configurations (a node's state together with its inbox)
+/// and sets of configurations.
 pub(super) type Inbox = u32;
 pub(super) type Configuration = u32;
 pub(super) type Set = u32;
@@ -32,8 +33,8 @@ pub(super) enum Times {
     Any,
 }
 
-/// An entry of an inbox. It packs the id of a list of alternative messages, one of which arrives
-/// each time, with its [`Times`].
+/// A pending message in a node's inbox, packed into one number: the id of a list of alternative
+/// messages, any one of which may arrive, and how often that can happen ([`Times`]).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Item(u32);
 
@@ -43,7 +44,8 @@ impl Item {
     }
 }
 
-/// A step from a configuration.
+/// One step of a node from a given state and inbox: what triggers it, what others can observe of
+/// it, and the resulting state and inbox.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Edge {
     pub(super) trigger: Trigger,
@@ -51,8 +53,8 @@ pub(super) struct Edge {
     pub(super) to: Configuration,
 }
 
-/// A step from a set of configurations that other nodes or the properties can see. The target set
-/// is not yet closed under silent steps.
+/// A step of one node that other nodes or the properties can observe. `to` is the set of states
+/// directly after it, before any unobservable steps that may follow.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Move {
     pub(super) is_timer: bool,
@@ -60,20 +62,20 @@ pub(super) struct Move {
     pub(super) to: Set,
 }
 
-/// A paused computation of a closure under silent steps: its arguments, the members so far, and how
-/// many of them have been expanded.
+/// The saved state of a paused call of `deliver`, which collects all node states that unobservable
+/// steps can reach: its arguments, the states found so far, and how many have been expanded.
 type Unfinished = ((Set, Inbox, bool), Vec<Configuration>, usize);
 
 #[derive(Debug, Default)]
 pub(super) struct Sets {
-    /// Whether silent steps are merged. If `false`, every step counts as visible and each set has
-    /// one member.
+    /// If true, node states that differ only by unobservable steps are merged into one set. If
+    /// false, every step counts as observable and each set has one member.
     merges: bool,
     choices: InternTable<u32>,
     inboxes: InternTable<Item>,
     configurations: InternTable<u32>,
-    /// For each configuration, the range of its entries in `edges` once they are computed, and the
-    /// number of the last closure that visited it.
+    /// For each configuration (a node's state with its inbox): the range of its steps in `edges`
+    /// once they are computed, and the number of the last traversal that visited it.
     nodes: Vec<(Option<Range<u32>>, u32)>,
     edges: Vec<Edge>,
     closures: u32,
@@ -137,13 +139,14 @@ impl Sets {
         self.members.number(&members)
     }
 
-    /// The set of one state with an empty inbox.
+    /// Returns the set whose only member is the node state `local` with an empty inbox.
     pub(super) fn single(&mut self, local: LocalStateId) -> Set {
         let only = self.configuration(local, EMPTY);
         self.set(vec![only])
     }
 
-    /// The configuration `from` with the items of `more` added to its inbox.
+    /// Adds the pending messages `more` to the inbox of `from`, which is a node's state with its
+    /// inbox, and returns the id of the result.
     pub(super) fn put(&mut self, from: Configuration, more: Inbox) -> Result<Configuration, Halt> {
         if more == EMPTY {
             return Ok(from);
@@ -163,24 +166,25 @@ impl Sets {
         Ok(self.configuration(local, union))
     }
 
-    /// Whether the configuration's inbox holds no message that is certain to arrive.
+    /// Whether every message in the node's inbox is optional, so that none is certain to arrive.
     fn is_quiet(&self, configuration: Configuration) -> bool {
         self.inboxes[self.parts(configuration).1].iter().all(|item| item.times() != Times::Once)
     }
 
-    /// Whether the configuration has no message that is certain to arrive and no pending timer.
+    /// Whether a node with this state and inbox may stay idle forever: no message is certain to
+    /// arrive, and no timer is pending.
     pub(super) fn is_at_rest(&self, transitions: &Transitions, it: Configuration) -> bool {
         self.is_quiet(it) && transitions.steps.timers(self.local(it)).is_empty()
     }
 
-    /// The configuration at the end of a round, where all optional messages are lost. Returns
-    /// `None` if the round cannot end because a message must still arrive.
+    /// The node's state and inbox at the end of a round, when all optional messages are lost.
+    /// Returns `None` if the round cannot end yet, because some message must still arrive.
     pub(super) fn emptied(&mut self, it: Configuration) -> Option<Configuration> {
         self.is_quiet(it).then(|| self.configuration(self.local(it), EMPTY))
     }
 
-    /// Applies `emptied` to every configuration in `set`, dropping those in which the round cannot
-    /// end.
+    /// Ends the round for every possible state of a node in `set`, by emptying its inbox. States
+    /// that still await a certain message cannot end the round, and are dropped.
     pub(super) fn all_emptied(&mut self, set: Set) -> Set {
         if let Some(&known) = self.quiet.get(&set) {
             return known;
@@ -196,8 +200,8 @@ impl Sets {
         self.merges && edge.label == SILENT && matches!(edge.trigger, Trigger::Receive(_))
     }
 
-    /// Computes and caches the steps from the configuration `from` that a message or a timer
-    /// triggers. Returns their range in `self.edges`.
+    /// Computes and caches the steps that a message or a timer can trigger in `from`, which is a
+    /// node's state with its inbox. Returns their range in `self.edges`.
     fn edges(&mut self, transitions: &mut Transitions, from: u32) -> Result<Range<usize>, Halt> {
         if let Some(known) = &self.nodes[from as usize].0 {
             return Ok(known.start as usize..known.end as usize);
@@ -266,8 +270,9 @@ impl Sets {
         }
     }
 
-    /// Adds `mail` to the inbox of every configuration in `set` and, if `closes` is set, closes the
-    /// result under silent steps. After `Halt::Pause`, repeating the call resumes the work.
+    /// Adds `mail` to the inbox of every possible node state in `set`. If `closes` is true, the
+    /// result also includes all states that unobservable steps lead to. After `Halt::Pause`,
+    /// repeating the call resumes the work.
     pub(super) fn deliver(
         &mut self,
         transitions: &mut Transitions,
@@ -311,7 +316,8 @@ impl Sets {
         }
     }
 
-    /// The visible moves from `set` for `trigger` or, if that is `None`, for any message or timer.
+    /// The observable steps that a node in any of the states of `set` can take for `trigger` or, if
+    /// that is `None`, for any message or timer.
     pub(super) fn moves(
         &mut self,
         transitions: &mut Transitions,

@@ -1,7 +1,8 @@
 //! The breadth-first search over the states of the whole system, for one set of Byzantine nodes.
 //!
-//! A state has one [set](super::sets) for each node. As in the engine, a round ends when no message
-//! is on its way. Then the nodes take turns, and so they do at the start.
+//! A state of the system has one [set of possible states](super::sets) for each node. As in the
+//! engine, a round ends when no message is in transit. At the start of the run and at the end of
+//! each round, the nodes run their handlers one after another.
 
 use super::alphabet::Alphabet;
 use super::sets::{EMPTY, Inbox, Move, Set, Sets, Times};
@@ -18,8 +19,8 @@ use std::sync::Arc;
 
 /// The maximum number of nodes in an exhaustive search.
 pub(super) const NODES_MAX: usize = 16;
-/// The maximum number of consecutive turns. It stops nodes that keep sending messages to
-/// themselves.
+/// The maximum number of handlers that run in a row at the start or at the end of a round. It stops
+/// nodes that keep sending messages to themselves.
 const TURNS_MAX: u16 = 1_000;
 
 /// The faults that one pass of the search allows.
@@ -38,10 +39,11 @@ struct State {
     observation: u32,
     /// How many rounds have ended, or are ending.
     round: Round,
-    /// The last round that will end, once all nodes are done.
+    /// Once all nodes have finished, the number of the last round that the search still follows.
+    /// `None` before that.
     last_round: Option<Round>,
-    /// While the nodes take turns at the start or at the end of a round, the number of turns
-    /// completed. `None` while messages are being delivered.
+    /// At the start of the run and at the end of a round, nodes run their handlers one after
+    /// another, and this counts how far they have got. `None` while messages are being delivered.
     turn: Option<u16>,
     /// How many timers have fired.
     fired: u16,
@@ -51,15 +53,15 @@ struct State {
 /// A transition between two states of the system.
 #[derive(Clone, Copy, Debug)]
 enum Step {
-    /// A node makes a visible move. If the last field is set, the node crashes before the action
-    /// with that index.
+    /// A node takes a step that others can observe. If the last field is set, the node crashes just
+    /// before the action with that index.
     Move(NodeId, Option<Trigger>, Move, Option<usize>),
     /// A node crashes between two handlers.
     Crash(NodeId),
     EndRound,
 }
 
-/// What a step does to the set of one node.
+/// How one step of the system changes the set of possible states of a single node.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Change {
     Move(Option<Trigger>, Move, Option<usize>),
@@ -73,13 +75,14 @@ pub(super) enum Change {
 pub(super) struct Path {
     pub(super) inputs: Vec<Value>,
     pub(super) changes: Vec<(NodeId, Change)>,
-    /// Whether the path violates only liveness, by coming to rest while a node still waits.
+    /// True if this run violates only liveness: nothing more can happen, but some node is still
+    /// waiting.
     pub(super) is_liveness: bool,
-    /// Whether the path ends only because it reached the bound on rounds.
+    /// True if this run ends only because it reached the search's limit on rounds.
     pub(super) is_cut: bool,
 }
 
-/// Which bounds have cut off at least one run.
+/// Which limits of the search, on timers or on rounds, have stopped at least one run early.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Cuts {
     pub(super) timers: bool,
@@ -95,7 +98,8 @@ pub(super) struct System {
     pub(super) sets: Sets,
     pub(super) alphabet: Alphabet,
     pub(super) cuts: Cuts,
-    /// Whether a run that ends with a waiting node is reported.
+    /// If true, a run that ends while some node is still waiting is reported as a violation of
+    /// liveness.
     pub(super) judges_termination: bool,
     n: usize,
     model: Arc<Model>,
@@ -104,7 +108,8 @@ pub(super) struct System {
     rounds: Round,
     /// The input vector of each initial state.
     inputs: Vec<Vec<Value>>,
-    /// For each input vector, the index of the first vector that allows the same decisions.
+    /// For each assignment of inputs, the index of the first assignment that allows the same
+    /// decisions. Such assignments are searched together.
     classes: Vec<u32>,
     states: InternTable<u32>,
     /// For each state, the state from which it was first reached. An initial state is its own
@@ -116,18 +121,19 @@ pub(super) struct System {
     /// after a pause.
     steps_done: usize,
     views: InternTable<NodeView>,
-    /// The interned observations. Each is a pair of ids: the input vector, and the views of all
-    /// nodes.
+    /// The distinct combinations of what properties can read. Each is a pair of ids: one for the
+    /// nodes' inputs, and one for the visible state of all nodes.
     observations: InternTable<u32>,
     judgements: Vec<Assessment>,
     mail: FxHashMap<(Label, Option<usize>), Mail>,
     lies: FxHashMap<(NodeId, Round), Inbox>,
-    /// Collects the changes while a path is being reconstructed. `None` during the search itself.
+    /// While a violating run is being reconstructed, collects what each of its steps does to each
+    /// node. `None` during the search itself.
     changes: Option<Vec<(NodeId, Change)>>,
 }
 
-/// The indices of the messages that may still get out if a node crashes before the act at `cut`:
-/// of those that follow directly, the first one to each receiver.
+/// If a node crashes just before the action at index `cut`, some of the sends that follow directly
+/// may still get out, at most one per receiver. Returns their indices in `acts`.
 pub(super) fn last_messages(acts: &[Act], cut: usize) -> Vec<usize> {
     let receiver =
         |index| if let Act::Send(to, _) = acts[index] { Some((index, to)) } else { None };
@@ -191,8 +197,9 @@ impl System {
         system
     }
 
-    /// Groups the input vectors into classes that allow the same decisions. After the start, that
-    /// is all that the properties can tell about inputs.
+    /// Groups the assignments of inputs by which decisions they allow, and returns the first member
+    /// of each one's group. Once the nodes have started, the properties cannot tell the members of
+    /// a group apart.
     fn classes(&self, transitions: &mut Transitions) -> Vec<u32> {
         let (values, mut firsts) = (transitions.steps.values().len() as u8, BTreeMap::new());
         let class = |(index, inputs): (u32, &Vec<Value>)| {
@@ -257,7 +264,8 @@ impl System {
         if is_new {
             let Faults { byzantine, is_lossy, .. } = &self.faults;
             let inputs = &self.inputs[inputs as usize];
-            // The search does not know whether a timer has fired because a message was late.
+            // Assume that the network misbehaved if it is lossy, or asynchronous with timers. The
+            // search does not track whether a timer really fired because a message was late.
             let is_disturbed =
                 *is_lossy || (self.model.asynchronous && transitions.steps.has_timers());
             self.judgements.push(transitions.steps.judge(inputs, byzantine, is_disturbed, views));
@@ -368,8 +376,9 @@ impl System {
         Ok(steps)
     }
 
-    /// The first turn at or after `turn` in which a node has something to do, or `usize::MAX` if
-    /// there is none.
+    /// Nodes run their handlers in rotation at the start and at the end of a round. Returns the
+    /// first position at or after `turn` whose node has something to do, or `usize::MAX` if there
+    /// is none.
     fn next_turn(&self, transitions: &Transitions, state: &State, turn: u16) -> usize {
         let has_own = |&it: &u32| transitions.steps.has_own_messages(self.sets.local(it));
         let acts = |turn: &usize| {
@@ -451,8 +460,8 @@ impl System {
         Ok(Some(state))
     }
 
-    /// Starts the delivery phase of a round after all nodes have taken their turns, and adds the
-    /// possible Byzantine messages to every inbox.
+    /// Begins delivering the messages of a round, after all nodes have run their handlers for its
+    /// start. Also adds every possible Byzantine message to each inbox.
     fn begin_round(
         &mut self,
         transitions: &mut Transitions,
@@ -468,8 +477,8 @@ impl System {
         Ok(())
     }
 
-    /// Evaluates the safety properties after each handler within one move of `node`. Returns
-    /// whether they all hold.
+    /// Evaluates the safety properties after each handler that `node` runs within one step, which
+    /// includes handling its messages to itself. Returns whether they all hold.
     fn show_all(
         &mut self,
         transitions: &mut Transitions,
@@ -516,7 +525,8 @@ impl System {
         is_safe
     }
 
-    /// The inbox items that let one of `messages` arrive as often as the bound on repeats allows.
+    /// The inbox entries that let any one of `messages` arrive repeatedly, as often as the search's
+    /// limit on copies allows.
     fn repeated(&mut self, messages: &[u32]) -> Vec<super::sets::Item> {
         match self.options.repeats {
             Some(count) => vec![self.sets.item(messages, Times::AtMostOnce); count.into()],
@@ -545,7 +555,7 @@ impl System {
         mail
     }
 
-    /// What Byzantine nodes may send to a node in a round.
+    /// The inbox of all messages that Byzantine nodes may send to the node `to` in `round`.
     fn lies(&mut self, transitions: &mut Transitions, to: NodeId, round: Round) -> Inbox {
         if let Some(&known) = self.lies.get(&(to, round)) {
             return known;

@@ -12,7 +12,8 @@ use std::ops::Range;
 /// The interned id of a step's visible actions: what other nodes and the properties can observe of
 /// it.
 pub(super) type Label = u32;
-/// The label of a step that neither other nodes nor the properties can observe.
+/// The id of the empty list of observable actions. It marks a step that neither other nodes nor the
+/// properties can observe.
 pub(super) const SILENT: Label = 0;
 
 /// For measuring work, executing one step of the program counts as this many state visits.
@@ -28,10 +29,10 @@ pub(super) struct Transitions {
     known: FxHashMap<(LocalStateId, Trigger), Range<u32>>,
     outcomes: Vec<(LocalStateId, Label)>,
     pub(super) labels: InternTable<Act>,
-    /// Whether the program may set timers. The search fires them in any order, which is only right
-    /// for asynchronous timing.
+    /// If false, a program that sets a timer ends the search. The search fires timers in any order,
+    /// which is correct only in an asynchronous fault model.
     allows_timers: bool,
-    /// The work done in the current slice, in state visits.
+    /// The work done since the search last paused, counted in visited states.
     pub(super) work: u32,
 }
 
@@ -86,7 +87,8 @@ impl Transitions {
         self.outcomes[index as usize]
     }
 
-    /// The fields that properties read from a node that crashes before it starts. Returns their id.
+    /// Returns the id of the variables that properties see in a `node` with `input` that crashes
+    /// before it starts.
     pub(super) fn fields_at_start(&mut self, node: NodeId, input: Value) -> Result<u32, Halt> {
         let outcomes = self.of(node, Trigger::Start(input))?;
         let first = |index| {
@@ -101,7 +103,9 @@ impl Transitions {
         Ok(fields.unwrap_or(0))
     }
 
-    /// Fails if each further copy of a message seems to lead to a new state.
+    /// Delivers the message of `trigger` repeatedly to the node state `local`. Returns
+    /// `Halt::Grows` if every copy leads to a new state, because the state space is then probably
+    /// infinite.
     pub(super) fn check_copies(
         &mut self,
         mut local: LocalStateId,

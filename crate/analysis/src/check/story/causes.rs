@@ -2,9 +2,10 @@
 //! depends on the one that sent its message, and on those that last changed the variables that it
 //! uses.
 //!
-//! Each step of the slice gets a distance from the violation, and the story shows the closest ones.
-//! The buggy step is often far back in the chain of causes, but unusual. A step therefore moves
-//! closer if it has a rare [`Mark`], and further away if many other steps are like it.
+//! Each handler call that contributed gets a distance from the violation, and the explanation shows
+//! the closest ones. The buggy call is often far back in the chain of causes, but unusual. A call
+//! therefore moves closer if it has a rare feature ([`Mark`]), and further away if many others are
+//! like it.
 
 use super::faults_on_messages;
 use crate::check::unjudged::is_out_of_budget;
@@ -17,23 +18,26 @@ use bivouac_sim::{NodeId, Round};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The distances that a dependency adds: on the sender of a step's message, on the writer of a
-/// variable that the step tests or sends, and on the writer of any other variable that it uses. The
-/// sender is closest, because it most often explains the step.
+/// How much further from the violation a cause is than the step that depends on it. The causes are,
+/// in order: the step that sent its message, the step that wrote a variable that it tests or sends,
+/// and the step that wrote any other variable that it uses. The sender is closest, because it most
+/// often explains the step.
 const BY_MESSAGE: u32 = 2;
 const BY_VARIABLE: u32 = 3;
 const BY_SOURCE: u32 = 6;
 /// The distance added for a cause that only passes something on without changing state. Such a step
 /// is not shown.
 const BY_RELAY: u32 = 1;
-/// How far the violation is from the writer of a variable that the property reads, and from an
-/// ignored message to or from a node that waits.
+/// The distance from the violation for a step that last wrote a variable that the violated property
+/// reads, and for an ignored message to or from a node that is left waiting.
 const BY_PROPERTY: u32 = 2;
-/// A step with a [`Mark`] has at most this distance times the number of steps with the same mark. A
-/// unique mark thus brings a step as close as a direct cause, and a common mark has no effect.
+/// Ranks unusual steps higher. A step with a notable feature ([`Mark`]) is at most this far from
+/// the violation, times the number of steps that share the feature. A unique feature thus ranks
+/// like a direct cause, and a common one has no effect.
 const BY_MARK: u32 = 2;
-/// The distance added for each closer step that runs the same lines. This keeps many heartbeats or
-/// votes from displacing the steps before them.
+/// Ranks repetitive steps lower: this is added to a step's distance from the violation for each
+/// closer step that runs the same lines. It keeps many heartbeats or votes from displacing earlier
+/// steps.
 pub(super) const BY_REPEAT: u32 = 3;
 /// The kinds of event that start a handler.
 const TRIGGERS: [EventKind; 4] =
@@ -50,15 +54,16 @@ pub(super) struct Step {
     pub(super) decision: Option<usize>,
     /// The code of the fault that hit the received message, if any.
     pub(super) fault: Option<&'static str>,
-    /// The first round that has not ended, if the program has `end_round`.
+    /// The round in which this step happens, if the program has an `end_round` handler.
     pub(super) round: Option<Round>,
     sends: bool,
     /// Whether this step raises the error that ends the run.
     fails: bool,
-    /// The indices of the steps on which this one depends, each with the distance that the
-    /// dependency adds.
+    /// The indices of the steps that caused this one, each with how much further from the violation
+    /// that cause is ranked.
     causes: Vec<(usize, u32)>,
-    /// The causal distance from the violation, or `None` if this step did not lead to it.
+    /// How indirectly this step contributed to the violation, where 0 is most direct. `None` if it
+    /// did not contribute.
     distance: Option<u32>,
 }
 
@@ -105,8 +110,8 @@ impl Step {
 /// The handler steps that are worth showing, each with its distance from the violation. Empty for a
 /// built-in algorithm.
 pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
-    // No single handler is to blame for an exhausted budget, and recording all of them would take
-    // hundreds of MB.
+    // If the run used up its interpreter steps or memory, no single handler is to blame, and
+    // recording all of them would take hundreds of MB.
     if is_out_of_budget(violation) {
         return Vec::new();
     }
@@ -146,8 +151,8 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
     without_routine(steps)
 }
 
-/// The indices of the steps in which the violation shows: the decisions and the replies that it
-/// names, or else the last step. `indices` has the step of each handler.
+/// The indices of the steps in which the violation becomes visible: the decisions and replies that
+/// it names, or else the last step. `indices` maps each handler call to the index of its step.
 fn witnesses(steps: &[Step], indices: &[usize], violation: &Violation) -> Vec<usize> {
     let is_named = |&index: &usize| {
         let Step { handler, decision, .. } = &steps[index];
@@ -165,7 +170,8 @@ fn witnesses(steps: &[Step], indices: &[usize], violation: &Violation) -> Vec<us
     all
 }
 
-/// Propagates distances backwards, from each step that has one to the steps that caused it.
+/// Computes how far each step is from the violation, by working backwards from the steps that
+/// already have a distance to the steps that caused them.
 fn spread(run: &Run, steps: &mut [Step]) {
     let mut counts = BTreeMap::<Mark, u32>::new();
     for mark in steps.iter().flat_map(Step::marks) {
@@ -186,10 +192,10 @@ fn spread(run: &Run, steps: &mut [Step]) {
     }
 }
 
-/// Returns the steps of the slice with their distances, after pushing routine steps away. Steps
-/// that run the same lines count as alike. Each is penalised for every closer one that is alike,
-/// and by the binary logarithm of their number. Ignored messages are spared the second penalty,
-/// because a node may wait precisely because it is ignored again and again.
+/// Returns the steps that led to the violation with their distances from it, after ranking
+/// repetitive steps lower. Among steps that run the same lines, each is moved away for every closer
+/// one, and by the binary logarithm of their number. Ignored messages are spared the second
+/// penalty, because a node may wait precisely because it is ignored again and again.
 fn without_routine(steps: Vec<Step>) -> Vec<(u32, Step)> {
     let mut slice: Vec<_> = steps.into_iter().filter_map(|it| Some((it.distance?, it))).collect();
     slice.sort_by_key(|(distance, step)| (*distance, Reverse(step.handler.events)));
@@ -206,7 +212,8 @@ fn without_routine(steps: Vec<Step>) -> Vec<(u32, Step)> {
     slice
 }
 
-/// The steps with their causes, and the index of each handler's step.
+/// Groups the `handlers` into steps, and links each step to the steps that caused it. Also returns,
+/// for each handler call, the index of its step.
 fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
     let events = run.trace().events();
     let faults = faults_on_messages(run);

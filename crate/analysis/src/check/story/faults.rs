@@ -1,5 +1,5 @@
-//! Finds the faults of a counterexample that its closest steps do not mention. Shrinking has left
-//! only necessary faults, so the story must show all of them.
+//! Finds the faults of a counterexample that its explanation does not mention yet. Shrinking has
+//! left only the faults that are necessary, so the explanation must show all of them.
 
 use super::text::{joined, message_in};
 use super::{FAULTS, StoryStep, of_event};
@@ -10,8 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The most faults of one kind that are shown separately. More are summarised in one step.
 const SINGLE_MAX: usize = 2;
 
-/// The faults that do not hit a single message, with their codes. Final crashes are handled by
-/// `outline`.
+/// The kinds of event for faults that do not hit a single message, each with the code of its UI
+/// text. Permanent crashes are missing here, because `outline` always includes them.
 const OTHER_FAULTS: [(EventKind, &str); 5] = [
     (EventKind::RESTART, "restart"),
     (EventKind::FIRE_EARLY, "early"),

@@ -1,5 +1,5 @@
-//! Formats messages and variable changes for a story. They are written in Python syntax and so need
-//! no translation. An ellipsis marks what is left out.
+//! Formats messages and variable changes for the explanation of a counterexample. They are written
+//! in Python syntax, and so are the same in every language. An ellipsis marks what is left out.
 
 use super::StoryStep;
 use bivouac_interpreter::{Arguments, Change, Data, shortened, shortened_at_differences};
@@ -23,7 +23,8 @@ const DEPTH_MAX: usize = 5;
 const ITEMS_MAX: usize = 3;
 const ELLIPSIS: &str = "…";
 
-/// A message as a story shows it, such as `message(b, round=1, signers=[0])`.
+/// A message as the explanation of a counterexample shows it, such as
+/// `message(b, round=1, signers=[0])`.
 #[derive(Debug, Default)]
 pub(super) struct MessageText {
     pub(super) from: NodeId,
@@ -133,7 +134,8 @@ fn data_of(json: &Json) -> Data {
 /// Formats the variable changes of a step that receives `message`, such as `term 3 → 4`. If they do
 /// not all fit, changes that decrease or shrink a variable take priority.
 pub(super) fn changes(all: &[Change], message: &str) -> Vec<String> {
-    // Changes to `disk` usually repeat a change to another variable, so leave out such duplicates.
+    // A change to `me.disk` usually just saves a change to another variable, so leave out such
+    // duplicates.
     let is_on_disk = |change: &Change| change.path.split(['.', '[']).next() == Some("disk");
     let others: Vec<_> = all.iter().filter(|it| !is_on_disk(it)).map(difference).collect();
     let is_repeated = |change: &Change| {
@@ -157,7 +159,7 @@ pub(super) fn changes(all: &[Change], message: &str) -> Vec<String> {
     texts.into_values().collect()
 }
 
-/// A change without its path, such as `3 → 4` or `+= [5]`.
+/// Formats the change of a variable without the variable's name, such as `3 → 4` or `+= [5]`.
 fn difference(Change { old, new, .. }: &Change) -> String {
     match (old, new) {
         (None, _) => format!("→ {}", value(new)),
@@ -172,7 +174,8 @@ fn difference(Change { old, new, .. }: &Change) -> String {
     }
 }
 
-/// `data` with an ellipsis in place of the items that `other` has, too.
+/// Returns `data` with an ellipsis in place of the items that it has in common with `other`, so
+/// that only the differences remain.
 fn without(data: &Data, other: &Data) -> Data {
     let ellipsis = || Data::Name(ELLIPSIS.into());
     let own = |items: &[Data], is_common: &dyn Fn(usize) -> bool| {
@@ -239,8 +242,8 @@ fn written(data: &Data, depth: Option<usize>) -> String {
             let close = if items.len() == 1 { ",)" } else { ")" };
             ("(".into(), items.iter().map(item).collect(), close)
         }
-        // Write a command without its field names. A story has so many commands that the names
-        // would fill it.
+        // Write a client command without its field names. An explanation mentions so many commands
+        // that the names would crowd out everything else.
         Data::Instance(class, state) if class == COMMAND_CLASS => {
             ("(".into(), state.named.iter().map(|(_, data)| item(data)).collect(), ")")
         }
