@@ -1,4 +1,5 @@
-//! The table of a sweep: shares with their intervals, distributions with their quantiles.
+//! Computes the result table of a sweep: the share of runs with each verdict, with confidence
+//! intervals, and the distributions of numbers such as rounds, with quantiles.
 
 use super::grid::Grid;
 use super::measures;
@@ -8,10 +9,10 @@ use bivouac_protocol::report::Measure;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// One row of a sweep's table: the summary of all runs of one cell.
+/// One row of a sweep's result table: the summary of all runs with one combination of settings.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Row {
-    /// The keys that vary, with the cell's values.
+    /// The settings that the sweep varies, with the values that they have in this row.
     pub cell: BTreeMap<String, String>,
     /// The scenario, without the seeds of its runs.
     pub scenario: String,
@@ -23,8 +24,8 @@ pub struct Row {
     pub errors: u64,
     /// How many of the runs ended at each limit, by its code.
     pub limits: BTreeMap<String, u64>,
-    /// The non-zero shares of verdicts, keyed by names such as `agreement_held`; see
-    /// [`Share::names`].
+    /// The share of runs with each verdict on each property, keyed by names such as
+    /// `agreement_held`; see [`Share::names`]. Shares of zero are omitted.
     pub verdicts: BTreeMap<String, Share>,
     /// The distribution of rounds, over the runs that met all liveness properties.
     pub rounds: Summary,
@@ -32,7 +33,8 @@ pub struct Row {
     pub messages: Summary,
     /// For each measure that is a quantity, its distribution over the runs that have it.
     pub measures: BTreeMap<String, Summary>,
-    /// For each measure that holds a value, such as `winner`: the number of runs for each letter.
+    /// For each measure that identifies one of the run's values, such as the `winner` of a vote:
+    /// the number of runs for each letter.
     pub values: BTreeMap<&'static str, BTreeMap<&'static str, u64>>,
 }
 
@@ -55,8 +57,8 @@ pub struct Share {
     pub high: f64,
 }
 
-/// The distribution of a whole number. A quantile is the least value that at least this share of
-/// the runs does not exceed.
+/// The distribution of an integer, such as the number of rounds, over many runs. A percentile such
+/// as `p90` is the smallest value that at least that share of the runs does not exceed.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Summary {
     /// How many values there are.
@@ -78,7 +80,8 @@ pub struct Summary {
 /// The 97.5 % point of the normal distribution.
 const Z: f64 = 1.959_963_984_540_054;
 
-/// The verdicts for which the table reports a share. Vacuous runs are not counted.
+/// The verdicts for which a sweep's table reports the share of runs. Runs in which the property is
+/// vacuous are left out of these shares.
 const SHARED: [Verdict; 3] = [Verdict::Held, Verdict::Violated, Verdict::Open];
 
 impl Row {
@@ -108,7 +111,8 @@ impl Share {
         SHARED.map(|verdict| format!("{property}_{}", verdict.name()))
     }
 
-    /// The shares that are not 0, by name.
+    /// Computes the share of runs for each property and verdict from the totals in `sums`, keyed by
+    /// names such as `agreement_held`. Shares of zero are omitted.
     fn all(sums: &Sums) -> BTreeMap<String, Self> {
         let shares = sums.verdicts.iter().flat_map(|(property, counts)| {
             let counts = SHARED.map(|verdict| counts[verdict as usize]);
@@ -164,8 +168,8 @@ fn histograms<'a>(
     measures(grid.registry).filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
 }
 
-/// For a measure that holds a value, returns its name and its histogram keyed by letter. Returns
-/// `None` for a quantity.
+/// If `measure` identifies one of the run's values, such as a vote's winner, returns its name and
+/// its histogram keyed by the value's letter. Returns `None` for a measure that is a quantity.
 fn by_letter(
     measure: &Measure,
     histogram: &Histogram,
@@ -174,7 +178,8 @@ fn by_letter(
     Some((measure.name, counts.collect::<Option<_>>()?))
 }
 
-/// The table of a grid, from the sums of its cells.
+/// Builds the result table of the sweep `grid`, with one row for each combination of settings.
+/// `sums` holds the accumulated results of each combination, in the same order.
 pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
     let is_value = |name: &str| measures(grid.registry).any(|it| it.name == name && it.is_value());
     grid.cells()
