@@ -1,5 +1,4 @@
-//! Embeds files in the CLI: the examples, the English translations and, for a release, the built
-//! page.
+//! Embeds files in the CLI: the examples, the English UI texts and, for a release, the built page.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -28,7 +27,8 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     all
 }
 
-/// The English translations of the core: the shared ones, and those of each algorithm.
+/// Concatenates the Fluent files with the core's English UI texts: the shared ones, and those of
+/// each algorithm.
 fn english() -> String {
     let paths = ["translations", "../algorithms/src"].map(Path::new).into_iter().flat_map(files);
     paths.filter(|path| path.ends_with("en.ftl")).map(|path| read(&path)).collect()

@@ -1,5 +1,5 @@
-//! The human-readable table of a sweep's cells, which shows the most important columns with small
-//! bar charts.
+//! Prints a sweep's results for a terminal, with one row for each combination of settings. It shows
+//! the most important columns, with small bar charts.
 
 use crate::style::{BOLD, DIM, align, paint};
 use crate::texts::{filled, text};
@@ -28,8 +28,8 @@ pub(crate) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let is_verdict = |name: &String| columns.shares().contains(name);
-    // Show the share of open verdicts if there are any, or runs that never end would look like
-    // violations.
+    // Also show the share of open verdicts if there are any. Otherwise, runs that were stopped
+    // before a verdict would look like violations.
     let is_open =
         |name: &str| name.ends_with("_open") && rows.iter().any(|row| row.share(name).count > 0);
     let shares = columns.shares().iter().filter(|name| name.ends_with("_held") || is_open(name));
@@ -75,8 +75,8 @@ fn counts(runs: &BTreeMap<impl Display, u64>) -> String {
     if each.is_empty() { MISSING.into() } else { each.join(", ") }
 }
 
-/// Formats a share as a bar, a percentage and its confidence interval. If it covers fewer than all
-/// `runs`, their number is added.
+/// Formats a share of runs as a bar, a percentage and its confidence interval. If the share is
+/// taken over fewer than all `runs`, the number that it covers is appended.
 fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
     if of == 0 {
         return MISSING.into();

@@ -30,7 +30,7 @@ Exit codes: 0 no violation was found, 1 a property is violated or has an error,
 2 wrong input, or a file could not be read. With several files, the highest code
 counts. Ctrl+C prints the result so far, and the exit code is then 130.";
 
-/// The translation codes of the details about an exhaustive search that only `--verbose` prints.
+/// The codes of the UI texts about an exhaustive search that are printed only with `--verbose`.
 const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
 
 /// What to check.
@@ -38,31 +38,35 @@ const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
 pub(crate) struct CheckArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// Tries only random runs, and at most so many.
+    /// Try at most this many random runs, and skip the exhaustive search unless --exhaustive is
+    /// given.
     #[arg(long, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
     runs: Option<u32>,
-    /// The number of the first random run, to go on after an earlier check.
+    /// The number of the first random run. Use it to continue where an earlier check stopped.
     #[arg(long, default_value_t = 0, value_parser = value_parser!(u32).range(..=2_000_000_000))]
     from: u32,
     #[command(flatten)]
     threads: Threads,
-    /// Gives the exhaustive search more memory and other bounds. It then also follows --runs.
+    /// Give the exhaustive search more memory, and allow --timers, --repeats and --memory to set
+    /// its limits. With this option it also runs after --runs.
     #[arg(long)]
     exhaustive: bool,
-    /// How many timers may fire in a run of the exhaustive search, at all nodes together.
+    /// The maximum number of timers that fire in one run of the exhaustive search, counted over all
+    /// nodes.
     #[arg(long, requires = "exhaustive", default_value_t = Options::DEFAULT.timers, value_parser = value_parser!(u16).range(..=1_000))]
     timers: u16,
-    /// How many lies a node may get from a Byzantine node in a round, and how often a message may
-    /// arrive on a lossy channel; by default any number.
+    /// In the exhaustive search, how many messages a Byzantine node may send to one node per round,
+    /// and how many copies of a message may arrive on a lossy channel. By default there is no
+    /// limit.
     #[arg(long, requires = "exhaustive", value_parser = value_parser!(u8).range(1..=15))]
     repeats: Option<u8>,
-    /// The most memory of the exhaustive search, in megabytes.
+    /// The memory limit of the exhaustive search, in megabytes.
     #[arg(long, requires = "exhaustive", default_value_t = Options::DEFAULT.megabytes, value_parser = value_parser!(u32).range(1..=32_000))]
     memory: u32,
-    /// Also prints what was searched, and the steps that a long story leaves out.
+    /// Also print what was searched, and the less important steps of a long counterexample.
     #[arg(long)]
     verbose: bool,
-    /// What to print: sentences for people, or one line of JSON for each file.
+    /// The output format: readable text, or one line of JSON for each file.
     #[arg(long, value_enum, default_value_t = CheckFormat::Text)]
     format: CheckFormat,
 }
@@ -144,7 +148,8 @@ fn check_one(
     let mut notices = preview(&REGISTRY, &check::complete(&REGISTRY, &text), Source::File).notices;
     let lost: Vec<_> = input::lost_notices(&text).filter(|it| !notices.contains(it)).collect();
     notices.extend(lost);
-    // Nodes that cannot reach each other explain a violation without faults.
+    // Print only two kinds of warning: a disconnected network graph, which can explain a violation
+    // without any fault, and a conversion from version 1.
     let matters =
         |notice: &&Notice| matches!(notice, Notice::Groups { .. } | Notice::Converted { .. });
     for notice in notices.iter().filter(matters) {
@@ -183,15 +188,15 @@ fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, V
     job.finish()
 }
 
-/// Searches the series of `runs` in parallel on all cores. Series after the first one with a
-/// finding are abandoned.
+/// Searches the random `runs` in batches, in parallel on all cores. Once a batch finds a violation,
+/// all later batches are abandoned.
 fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
     let count = runs.len() as u64;
     let mut all = Series::all(runs);
     let bar = progress::bar(count, "{wide_bar} {percent} %, {eta} left");
     let share = count as f32 / all.len() as f32;
     let first = AtomicUsize::new(usize::MAX);
-    // `par_bridge` hands out the series in order, so that earlier series are searched first.
+    // `par_bridge` hands out the batches in order, so that earlier ones are searched first.
     all.iter_mut().enumerate().par_bridge().for_each(|(index, series)| {
         let mut is_over = false;
         while !is_over && index <= first.load(Relaxed) && !is_interrupted() {
@@ -251,7 +256,7 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     head.into_iter().chain(story).chain(states).collect::<Vec<_>>().join("\n")
 }
 
-/// The parameters for the translations that describe an exhaustive search.
+/// The values for the placeholders in the UI texts that describe an exhaustive search.
 fn parameters(report: &ExhaustiveReport) -> Value {
     let mut given = json!(report);
     given["properties"] = report.properties.iter().map(|it| texts::property(it)).collect();

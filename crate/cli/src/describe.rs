@@ -11,7 +11,8 @@ use std::io::{self, Write};
 /// The descriptions of the columns in a sweep's two kinds of table.
 #[derive(Serialize)]
 struct Tables {
-    /// The columns of `--each cell`. Each entry describes a group of columns, one per suffix.
+    /// The columns of the table with one row for each combination of settings (`--each cell`). Each
+    /// entry describes a group of columns that differ in their suffix.
     cell: Vec<ColumnGroup>,
     /// The columns of `--each run`.
     run: Vec<DescribedColumn>,
@@ -80,8 +81,8 @@ fn explain(described: &mut Value, help: &str, unit: &str) {
     described["unit"] = texts::unit(unit).into();
 }
 
-/// The column suffixes for a measure that holds a value. Each column counts the runs with that
-/// letter.
+/// The column suffixes for a measure that identifies one of the run's values, such as a vote's
+/// winner. Each column counts the runs with that letter.
 const LETTERS: [&str; 8] = ["_a", "_b", "_c", "_d", "_e", "_f", "_g", "_h"];
 
 fn tables() -> Tables {

@@ -33,18 +33,20 @@ const FILE_MAX: u64 = 1 << 20;
 /// What to grade.
 #[derive(clap::Args)]
 pub(crate) struct GradeArguments {
-    /// A TOML file, or one of floodset, double-spend, raft-election and replicated-store.
+    /// The assignment: a TOML file, or one of the built-in assignments floodset, double-spend,
+    /// raft-election and replicated-store.
     assignment: String,
-    /// The programs in Python.
+    /// The Python programs to grade.
     #[arg(required = true)]
     submissions: Vec<PathBuf>,
-    /// Grade only the case with this number, from 1.
+    /// Grade only the test case with this number, counting from 1.
     #[arg(long)]
     case: Option<usize>,
-    /// What to print.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = GradeFormat::Table)]
     format: GradeFormat,
-    /// Write to this file. It must not be a program or an assignment.
+    /// Write the grades to this file instead of standard output. An existing program or assignment
+    /// is never overwritten.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     #[command(flatten)]
@@ -55,11 +57,11 @@ pub(crate) struct GradeArguments {
 enum GradeFormat {
     /// The counterexamples, then a table of points.
     Table,
-    /// One row for each submission.
+    /// CSV with one row for each submission.
     Csv,
-    /// One line for each submission.
+    /// One line of JSON for each submission.
     Json,
-    /// The file results.json, for one submission.
+    /// The contents of Gradescope's results.json, for a single submission.
     Gradescope,
 }
 

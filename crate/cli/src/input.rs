@@ -21,17 +21,19 @@ const DEFAULT_N: &str = "n=4";
 /// A scenario, a program and settings. Each of them is optional.
 #[derive(clap::Args)]
 pub(crate) struct InputArguments {
-    /// Settings such as alg=om n=7 delay=10ms loss=5%. First may come a name of `bivouac
-    /// list`, a scenario such as 'alg=om&n=7', or a share link; the settings replace its own.
+    /// Settings such as alg=om n=7 delay=10ms loss=5%. The first argument may also be a name from
+    /// `bivouac list`, a scenario such as 'alg=om&n=7', or a share link. Settings that follow
+    /// override the ones it contains.
     ///
-    /// NAME.py is a program in Python, which every node runs. Without n there are four nodes.
-    /// A setting in capitals, such as TIMEOUT=200, sets a constant of the program.
+    /// An argument NAME.py is a Python program, which every node runs. The default is four nodes. A
+    /// setting in capitals, such as TIMEOUT=200, overrides a constant of the program.
     #[arg(required = true, value_name = "SCENARIO")]
     words: Vec<String>,
 }
 
 impl InputArguments {
-    /// Whether the scenarios are the lines of standard input.
+    /// Whether the first argument is `-`, which means that each line of standard input is a
+    /// scenario.
     pub(crate) fn is_list(&self) -> bool {
         self.words[0] == "-"
     }
@@ -66,8 +68,8 @@ impl InputArguments {
         if !self.words.iter().any(|word| is_program(word)) {
             return for_shell(scenario);
         }
-        // The canonical text omits defaults. Add back those that the user gave, because they must
-        // still override the program's first line.
+        // `scenario` omits settings that have their default value. Add back those that the user
+        // gave, because they must still override the program's `# bivouac:` line.
         let settings = self.words.iter().filter(|word| !is_program(word) && !word.contains('&'));
         let given = settings.fold(Pairs::default(), |all, word| all.with(Pairs::of(word)));
         self.display(&Pairs::of(scenario).or(given.without(|key, _| key == "t")).to_string())
@@ -197,8 +199,8 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     Pairs::of(&plain).without(|key, _| is_stale(key)).with(Pairs::of(settings)).to_string()
 }
 
-/// The notices about `text` that are lost when it is rewritten as plain text: a wrong checksum, or
-/// a conversion from version 1.
+/// The warnings about `text` that would no longer appear after it is decompressed and rewritten: a
+/// wrong checksum, or a conversion from version 1.
 pub(crate) fn lost_notices(text: &str) -> impl Iterator<Item = Notice> {
     let notices = Scenario::read(&REGISTRY, text, Source::File).notices.into_iter();
     notices.filter(|notice| matches!(notice, Notice::Cut | Notice::Converted { .. }))
@@ -256,7 +258,7 @@ fn scenario_in_link(text: &str) -> Cow<'_, str> {
     if !pairs.get("at").is_some_and(names_moment) {
         return text;
     }
-    // The checksum included the name of the moment, so it would not match any more.
+    // Drop the link's checksum too, because it covered the removed `at` and would no longer match.
     pairs.without(|key, _| key == "at" || key == "c").to_string().into()
 }
 
@@ -276,7 +278,8 @@ fn in_address(text: &str) -> Cow<'_, str> {
     query.and_then(|(_, query)| of_query(query)).unwrap_or(text.into())
 }
 
-/// The keys of a query that set up the page, as `PAGE_KEYS` in `www/store/address.js`.
+/// The URL query keys that configure the page and are not part of the scenario. The same list is
+/// `PAGE_KEYS` in `www/store/address.js`.
 const PAGE_KEYS: [&str; 6] = ["theme", "lang", "view", "layout", "follow", "node"];
 
 /// Extracts the scenario from the parameter `s` of a URL's query. The scenario may be
@@ -289,8 +292,8 @@ fn of_query(query: &str) -> Option<Cow<'_, str>> {
     Some(if is_escaped { unescape(value).map_or(value.into(), Cow::from) } else { text.into() })
 }
 
-/// The bytes that a line of input may have beyond the limit for a scenario, for the address in
-/// front of it.
+/// How many bytes longer than the largest scenario an input line may be, to leave room for the URL
+/// in front of the scenario in a share link.
 const ADDRESS_MAX: usize = 4_096;
 
 /// The number of bytes before the first invalid one that an error about bad UTF-8 quotes.

@@ -20,9 +20,10 @@ const SYNONYMS: &[(&str, &str)] =
 /// What to list.
 #[derive(clap::Args)]
 pub(crate) struct ListArguments {
-    /// Print the keys of this algorithm, with their defaults.
+    /// Print the settings of this algorithm, with their defaults.
     algorithm: Option<String>,
-    /// Print its program in Python instead, to read or to change it.
+    /// Print the algorithm's Python source instead of its settings, so that you can read or change
+    /// it.
     #[arg(long, requires = "algorithm")]
     program: bool,
 }

@@ -54,24 +54,27 @@ struct CommandLine {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Open the page in a browser: its first lesson, or the run of a scenario or a program.
+    /// Open the page in a browser. It shows the first lesson, or the run of the given scenario or
+    /// program.
     Open(open::OpenArguments),
-    /// Print the names of the algorithms and examples, or the keys or the program of an algorithm.
+    /// List the algorithms and examples, or print the settings or the Python source of one
+    /// algorithm.
     List(list::ListArguments),
-    /// Run one scenario, or with - in its place each line of standard input.
+    /// Run a scenario and print the result. If the scenario is given as -, run each line of
+    /// standard input as a scenario.
     #[command(after_help = EXIT_CODES)]
     Run(run::RunArguments),
-    /// Search the runs that a fault model allows for one that violates a property.
+    /// Search for faults, within a fault model, that make an algorithm violate a property.
     #[command(after_help = check::EXIT_CODES)]
     Check(check::CheckArguments),
-    /// Grade programs by the cases of an assignment.
+    /// Grade Python programs against the test cases of an assignment.
     #[command(after_help = grade::EXIT_CODES)]
     Grade(grade::GradeArguments),
     /// Run scenarios with many seeds each, on all cores, and print a table of the results.
     Sweep(sweep::SweepArguments),
     /// Print the parameters, the measures and the columns of tables as JSON.
     Describe,
-    /// Print a script with which a shell completes this command.
+    /// Print a script that sets up tab completion for this command in a shell.
     #[command(after_help = "For example, in ~/.bashrc: source <(bivouac completions bash)")]
     Completions { shell: Shell },
 }

@@ -21,13 +21,14 @@ struct Site {
 }
 
 const SITE: Site = include!(concat!(env!("OUT_DIR"), "/site.rs"));
-/// The ports to try, in order. The browser stores drafts per port, so the same port is used
-/// whenever it is free.
+/// The ports to try, in order. The browser stores the user's unfinished programs per port, so the
+/// same port is used whenever it is free.
 const PORTS: std::ops::Range<u16> = 8462..8482;
 /// The URL path that redirects to the run. It is needed because the full URL may be too long for a
 /// browser's command line.
 const RUN: &str = "run";
-/// The longest scenario that is printed as an address.
+/// The maximum length of a scenario that is included in the printed URL. A longer one is reached
+/// through a redirect.
 const PRINTED_MAX: usize = 300;
 
 /// What to open.
@@ -36,10 +37,11 @@ const PRINTED_MAX: usize = 300;
 pub(crate) struct OpenArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// The port on 127.0.0.1. Without it, the first free one from 8462 on.
+    /// The port to serve the page on, at 127.0.0.1. By default, the first free port from 8462
+    /// upwards.
     #[arg(long)]
     port: Option<u16>,
-    /// Only print the address.
+    /// Print the page's address without opening a browser.
     #[arg(long)]
     no_browser: bool,
 }
@@ -87,8 +89,8 @@ fn scenario(text: &str) -> Option<String> {
     }
     let preview = preview(&REGISTRY, text, Source::File);
     let is_accepted = input::check(&preview, "");
-    // Allow two errors that the page handles well: it shows the decisions of a run that is too
-    // large, and a program's error in the editor.
+    // Let two kinds of error through, because the page handles them well: for a run that is too
+    // large it shows the predicted decisions, and it shows a program's error in the editor.
     let errors = preview.errors.iter().filter(|it| !["E_COST", "E_PROGRAM"].contains(&it.code));
     let errors: Vec<String> = errors.map(texts::error).collect();
     for error in &errors {

@@ -100,8 +100,9 @@ fn history(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 
 /// Formats the summary line of a run: rounds, messages, duration and digest.
 fn totals(report: &Report, run: &Run) -> String {
-    // For a program, show rounds only if the trace has round spans. Built-in algorithms such as
-    // OM(m) have no spans, but their report counts rounds.
+    // For a Python program, show the number of rounds only if the run really has rounds. For a
+    // built-in algorithm, rely on the report, because OM(m) counts rounds but has no time spans for
+    // them.
     let has_rounds =
         if run.scenario().has_program() { !run.rounds().is_empty() } else { report.rounds > 0 };
     let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
@@ -374,8 +375,9 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Writes the header and every change of a state or a timer. The value of a timer is the time for
-/// which it is set. A last line says if more are missing.
+/// Writes every change of a node's state or timers as CSV, with a header. For a timer that is set,
+/// the value is the time at which it is due. If the trace stopped recording changes early, a final
+/// line says so.
 pub(crate) fn changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "ms,node,kind,name,value")?;
     for (index, time) in changes.time.iter().enumerate() {

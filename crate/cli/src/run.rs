@@ -14,15 +14,16 @@ use std::path::PathBuf;
 pub(crate) struct RunArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// What to print: a table for people, a JSON object, the events as CSV, or the changes of
-    /// states and timers as CSV.
+    /// The output format: a readable summary (text), the report as JSON (json), the events as CSV
+    /// (csv), or the changes of node states and timers as CSV (states).
     #[arg(long, value_enum, default_value_t = RunFormat::Text)]
     format: RunFormat,
     /// Use a new random seed in place of the scenario's own. It is printed to standard error, so
     /// that the run can be repeated.
     #[arg(long)]
     random_seed: bool,
-    /// Write to this file instead of standard output. It must not be an input or a program.
+    /// Write to this file instead of standard output. An input file or a program is never
+    /// overwritten.
     #[arg(long)]
     out: Option<PathBuf>,
 }
@@ -98,8 +99,8 @@ fn stdin_error(error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("standard input: {error}"))
 }
 
-/// Runs one scenario, prints its result and returns the exit code. `line` is set if the scenario
-/// comes from a list on standard input, where an invalid one prints its errors in place of a
+/// Runs one scenario, prints its result and returns the exit code. `line` is the line number if the
+/// scenario was read from standard input; an invalid scenario then prints its errors in place of a
 /// report.
 fn run_one(
     text: &str,

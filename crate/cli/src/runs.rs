@@ -1,5 +1,6 @@
-//! The table of runs: a row for each run, with its cell, its seed and its result. The columns
-//! follow from the grid alone, so all shards have the same ones.
+//! The table of `bivouac sweep --each run`, which has a row for each run with its settings, its
+//! seed and its result. The columns depend only on the sweep's definition, so all parts of a sweep
+//! that is split with `--shard` have the same ones.
 
 use crate::texts;
 use bivouac::sweep::{DURATION, Grid, RunResult, SeedBlock, measures, quoted};
@@ -79,7 +80,8 @@ impl Field<'_> {
     }
 }
 
-/// The columns that identify a run. The keys that vary come after the second.
+/// The columns that identify a run. In the table, the columns of the varied settings are inserted
+/// after the second of these.
 pub(crate) fn identity_columns() -> [RunColumn; 4] {
     let cell = "The number of the cell, from 0; the last key varies fastest.";
     let run = "The number of the run within its cell, from 0.";
@@ -145,7 +147,7 @@ fn is_numeric(values: &[&str]) -> bool {
     values.iter().all(|text| text.parse().is_ok_and(|number: i64| number.to_string() == *text))
 }
 
-/// The columns of the runs of a grid.
+/// The columns of a sweep's table with one row per run.
 pub(crate) struct Schema<'a> {
     grid: &'a Grid,
     pub(crate) names: Vec<String>,
@@ -183,7 +185,8 @@ impl<'a> Schema<'a> {
         Self { grid, names, numeric, fields }
     }
 
-    /// Writes the rows of a block as JSON lines or as CSV. A run that was refused has no result.
+    /// Writes one row for each run in `block`, as JSON lines or as CSV. An entry of `results` is
+    /// `None` if that run was invalid or too large.
     pub(crate) fn write(
         &self,
         block: &SeedBlock,

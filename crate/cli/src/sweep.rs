@@ -1,6 +1,6 @@
-//! `bivouac sweep`: runs a grid of scenarios on all cores, and writes a table of its cells or of
-//! its runs. A table of runs can be computed in shards, whose outputs concatenate to the whole
-//! table.
+//! `bivouac sweep`: runs a scenario with many combinations of settings and many seeds, on all
+//! cores. It writes a table with a row for each combination or for each run. A table of runs can be
+//! computed in parts (shards), whose outputs concatenate to the whole table.
 
 use crate::error::{EXIT_INPUT, Error, Result};
 use crate::input::{self, InputArguments};
@@ -15,8 +15,8 @@ use serde_json::json;
 use std::io;
 use std::ops::Range;
 
-/// The number of blocks per thread that are computed before their results are written. This bounds
-/// the memory use.
+/// How many units of work (`SeedBlock`) per thread are computed before their results are written.
+/// This bounds the memory use.
 const BLOCKS_PER_THREAD: usize = 64;
 
 /// What to sweep.
@@ -24,26 +24,30 @@ const BLOCKS_PER_THREAD: usize = 64;
 pub(crate) struct SweepArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// A key and its values: n=4..16, loss=0,0.05 or, for keys that vary together, n-t=9-3,4-2. You
-    /// can use it several times. A list has brackets: `faulty=[0,1],[5,6]`.
+    /// A setting to vary, with its values: n=4..16 or loss=0,0.05. Write n-t=9-3,4-2 for settings
+    /// that vary together, and put values that are lists in brackets: `faulty=[0,1],[5,6]`. Repeat
+    /// the option to run every combination; each combination is called a cell.
     #[arg(long)]
     vary: Vec<String>,
-    /// How many seeds each cell runs. They follow from the scenario's seed.
+    /// The number of runs for each combination of settings. Their seeds are derived from the
+    /// scenario's seed.
     #[arg(long, default_value_t = 100, allow_negative_numbers = true)]
     seeds: u64,
-    /// Whether the table has a row for each cell or for each run.
+    /// Whether the table has a row for each combination of settings (cell) or for each run.
     #[arg(long, value_enum, default_value_t = Each::Cell, default_value_if("shard", ArgPredicate::IsPresent, "run"))]
     each: Each,
-    /// Write only part I of N of the table of runs. The parts in their order are the whole table.
+    /// Split the table of runs into N parts, and compute only part I. Concatenating all parts in
+    /// order gives the whole table.
     #[arg(long, value_name = "I/N", value_parser = Shard::parse)]
     shard: Option<Shard>,
     #[command(flatten)]
     threads: Threads,
     #[command(flatten)]
     destination: Destination,
-    /// The verdicts and measures of each cell, such as `agreement_held,rounds`. JSON has all of
-    /// them. The algorithms om, majority and neighbours have `duration_ms` only if it is named
-    /// here, also with --each run. Then they are slower.
+    /// The verdicts and measures to show for each combination of settings, such as
+    /// `agreement_held,rounds`. JSON output always has all of them. The algorithms om, majority and
+    /// neighbours report `duration_ms` only if it is listed here, even with --each run, because
+    /// computing it makes them slower.
     #[arg(long, value_delimiter = ',')]
     measures: Vec<String>,
     /// Simulate every message, even if there is a faster way to the same result.
@@ -72,7 +76,8 @@ impl Shard {
         }
     }
 
-    /// The range of the grid's block numbers that belong to this shard. It may be empty.
+    /// The range of the sweep's units of work (see `Grid::block`) that this shard computes. It may
+    /// be empty.
     fn blocks(self, grid: &Grid) -> Range<u64> {
         let all = u128::from(grid.block_count());
         let end = |part: u64| (all * u128::from(part)).div_ceil(self.of.into()) as u64;
@@ -120,7 +125,8 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
     Ok(table.finish()?)
 }
 
-/// Computes the blocks with these numbers on all threads, and adds them to the table in order.
+/// Runs the sweep's units of work with these `numbers` on all threads, and adds their results to
+/// `table` in order.
 fn compute(
     arguments: &SweepArguments,
     grid: &Grid,

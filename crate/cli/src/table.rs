@@ -1,4 +1,5 @@
-//! The table of a sweep, with a row for each cell or for each run. It is filled block by block.
+//! Writes the result table of a sweep, with a row for each combination of settings or for each run.
+//! Results are added as they are computed.
 
 use crate::cells;
 use crate::error::{EXIT_PROGRAM, Error, Result};
@@ -14,12 +15,12 @@ use std::path::{Path, PathBuf};
 /// Where a table goes, and in which format.
 #[derive(clap::Args)]
 pub(crate) struct Destination {
-    /// The format of the table. Without it, cells in a terminal are a table for people, a
-    /// file that ends in .json is json, and everything else is csv.
+    /// The format of the table. By default it is table if cells are printed to a terminal, json if
+    /// the output file ends in .json, and otherwise csv.
     #[arg(long, value_enum)]
     format: Option<TableFormat>,
-    /// Write to this file instead of standard output. It appears when it is complete, and must not
-    /// be a program.
+    /// Write to this file instead of standard output. The file appears only when it is complete. A
+    /// program is never overwritten.
     #[arg(long)]
     out: Option<PathBuf>,
 }
@@ -27,40 +28,43 @@ pub(crate) struct Destination {
 /// The format of a table.
 #[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug)]
 enum TableFormat {
-    /// The most important columns, for people.
+    /// A readable table of the most important columns.
     Table,
-    /// A line for each row.
+    /// CSV with all columns.
     Csv,
-    /// For cells one list with their histograms, for runs an object in each line.
+    /// With --each cell, one JSON list that includes histograms. With --each run, one JSON object
+    /// per line.
     Json,
 }
 
 /// What a table has a row for.
 #[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug)]
 pub(crate) enum Each {
-    /// Each cell, with the sums of its runs.
+    /// One row for each combination of settings, which summarises its runs.
     Cell,
-    /// Each run, with its seed and its result.
+    /// One row for each run, with its seed and its result.
     Run,
 }
 
-/// The processed results of a block: its sums and, for a table of runs, its formatted lines.
+/// The processed results of one unit of a sweep's work: the totals of its runs and, if the table
+/// has a row per run, those rows as text.
 pub(crate) type Formatted = (Sums, Vec<u8>);
 
-/// A sweep's table that is being written. Rows for runs are written as they come, and rows for
-/// cells at the end.
+/// A sweep's table that is being written. Rows for single runs are written as they come, and rows
+/// that summarise a combination of settings at the end.
 pub(crate) struct TableWriter<'a> {
     grid: &'a Grid,
     each: Each,
     format: TableFormat,
-    /// The sums of each cell.
+    /// The accumulated results so far for each combination of settings.
     cells: Vec<Sums>,
     out: Output,
 }
 
 impl<'a> TableWriter<'a> {
-    /// Opens the table's output. If `has_header` is `false`, no header is written, because the rows
-    /// continue another shard. The output will not overwrite any of `inputs`.
+    /// Opens the table's output, which will not overwrite any of `inputs`. If `has_header` is
+    /// false, no header is written, because the rows continue an earlier part of the table
+    /// (`--shard`).
     pub(crate) fn open(
         grid: &'a Grid,
         each: Each,
@@ -95,7 +99,8 @@ impl<'a> TableWriter<'a> {
         Ok(Self { grid, each, format, cells, out })
     }
 
-    /// A function that formats the results of a block. Any thread may call it.
+    /// Returns a function that totals and formats the results of one unit of work. Any thread may
+    /// call it.
     pub(crate) fn formatter(
         &self,
     ) -> impl Fn(&SeedBlock, &[Option<RunResult>]) -> io::Result<Formatted> + Sync + use<'a> {
@@ -110,14 +115,15 @@ impl<'a> TableWriter<'a> {
         }
     }
 
-    /// Adds the next block.
+    /// Adds the results of the next unit of work: merges its `sums` into the totals, and writes its
+    /// formatted `lines`.
     pub(crate) fn push(&mut self, block: &SeedBlock, sums: &Sums, lines: &[u8]) -> io::Result<()> {
         self.cells[block.cell].merge(sums);
         self.out.write_all(lines)
     }
 
-    /// Writes the rows if this is a table of cells. If `measures` is not empty, only those verdicts
-    /// and measures are included.
+    /// Writes one row for each combination of settings, unless the table has a row per run. If
+    /// `measures` is not empty, only those verdicts and measures are included.
     pub(crate) fn write_cells(&mut self, measures: &[String]) -> io::Result<()> {
         if self.each == Each::Run {
             return Ok(());

@@ -14,7 +14,7 @@ static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
     let resource = FluentResource::try_new(text.into()).expect("the sentences are Fluent");
     let mut bundle = FluentBundle::new_concurrent(vec!["en".parse().expect("a language tag")]);
     bundle.set_use_isolating(false);
-    // As on the page, treat a line break in a translation as a space.
+    // As on the page, treat a line break in a UI text as a space.
     bundle.set_transform(Some(|text| text.replace('\n', " ").into()));
     bundle.add_resource(resource).expect("no id is defined twice");
     bundle
@@ -113,8 +113,8 @@ pub(crate) fn help(param: &Param) -> &'static str {
     own.map_or_else(|| text("help", param.key), |own| format(own, &Value::Null).leak())
 }
 
-/// The translation of `code` in `section`, for a code without parameters. The string is leaked, so
-/// use this for headings and descriptions, not once per run.
+/// The English UI text for `code` in the Fluent message `section`, for a text without placeholders.
+/// The string is leaked, so use this for headings and descriptions, not once per run.
 pub(crate) fn text(section: &str, code: &str) -> &'static str {
     filled(section, code, &Value::Null).leak()
 }
@@ -124,15 +124,16 @@ pub(crate) fn unit(code: &str) -> &'static str {
     if code.is_empty() { "" } else { text("units", code) }
 }
 
-/// Translates `message`, whose field `tag` holds its code in `section` and whose other fields are
-/// the parameters.
+/// Turns `message` into English text. Its field named `tag` selects the UI text within the Fluent
+/// message `section`, and its other fields fill in the placeholders.
 fn sentence(section: &str, tag: &str, message: &impl Serialize) -> String {
     let given = serde_json::to_value(message).expect("a message is plain data");
     let code = given[tag].as_str().expect("a message has a code");
     filled(section, code, &given)
 }
 
-/// Formats the translation of `code` in `section`, with the fields of `record` as its variables.
+/// Formats the English UI text for `code` in the Fluent message `section`, with the fields of
+/// `record` in its placeholders.
 pub(crate) fn filled(section: &str, code: &str, record: &Value) -> String {
     format(attribute(section, code).expect("every code has a translation"), record)
 }
@@ -156,7 +157,7 @@ fn attribute(section: &str, code: &str) -> Option<FluentAttribute<'static>> {
     ENGLISH.get_message(&format!("core-{section}"))?.get_attribute(code)
 }
 
-/// Formats a JSON value as a variable for a translation. Returns `None` if it has no textual form.
+/// Formats a JSON value for a placeholder in a UI text. Returns `None` if it has no textual form.
 fn field_text(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,

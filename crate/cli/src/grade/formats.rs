@@ -13,8 +13,8 @@ pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<(
     for submission in submissions {
         for case in submission.failed() {
             writeln!(out, "{}, case {}", submission.file, case.title())?;
-            // Prefix each line with a bar, so that a submission's output cannot pass for the
-            // grader's, or for a command to a CI system.
+            // Prefix each line with `|`, so that text printed by a student's program cannot be
+            // mistaken for the grader's output, or for a command to a CI system.
             case.feedback.lines().try_for_each(|line| writeln!(out, "| {line}"))?;
             writeln!(out)?;
         }
