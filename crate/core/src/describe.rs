@@ -18,7 +18,7 @@ pub struct Description {
     pub algorithms: Vec<&'static Algorithm>,
     /// The English title of each algorithm of the library, by its name.
     pub library: BTreeMap<&'static str, &'static str>,
-    /// The parameters, in the order of the canonical text.
+    /// All parameters, in the order in which their keys appear when a scenario is written out.
     pub params: &'static [Param],
     /// The algorithm-specific measures that a report may contain.
     pub measures: &'static [Measure],

@@ -4,9 +4,10 @@
 //! A scenario, its seed included, determines the trace byte for byte, on every machine. Nothing
 //! here reads a clock, a file or the order of a hash map.
 //!
-//! Long work is done in slices. A run, a check, the grading of an assignment and a lesson's
-//! question each have a method `advance` that takes a budget, so the caller can show progress or
-//! cancel between slices. No result depends on the size of the slices or on the number of threads.
+//! Long work is done a little at a time. A run, a check, the grading of an assignment and a
+//! lesson's question each have a method `advance` that does a limited amount of work, so the caller
+//! can show progress or cancel between calls. No result depends on that amount or on the number of
+//! threads.
 //!
 //! ```
 //! use bivouac::{REGISTRY, Run};

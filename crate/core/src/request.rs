@@ -12,17 +12,20 @@ use serde::Deserialize;
 pub enum Request {
     /// All algorithms, settings and measures.
     Describe {},
-    /// Validates a scenario and returns its preview. With `file`, the text need not start with its
-    /// version.
+    /// Validates a scenario without running it, and returns its settings, errors and estimated
+    /// cost. If `file` is true, the text need not start with its version.
     Parse { text: String, file: bool },
     /// Runs a scenario and records its trace.
     Run { text: String },
-    /// Plans a check as a list of series (batches of runs), starting with the run number `from`.
+    /// Divides the random runs of a check into batches (`Series`), starting with the run number
+    /// `from`.
     CheckPlan { from: u32 },
-    /// Searches one series of a check. Different workers can search different series in parallel.
+    /// Searches one batch of a check's random runs. Different workers can search different batches
+    /// in parallel.
     CheckSeries { text: String, series: Series },
-    /// Completes a check from its searched `series` and returns the report. With `is_stopped`, it
-    /// does as little further work as possible.
+    /// Completes a check from the batches in `series`, which have already been searched, and
+    /// returns the report. If `is_stopped` is true, the user has cancelled, so it does as little
+    /// further work as possible.
     Check { text: String, series: Vec<Series>, is_stopped: bool },
     /// The assignments that come with Bivouac, each with its name.
     Assignments {},
@@ -30,15 +33,17 @@ pub enum Request {
     Assignment { source: String },
     /// Grades `program` on the case with the index `case` of the assignment `source`.
     Grade { source: String, case: usize, program: String },
-    /// The tree of reports and majorities that general `node` of the last run has at `tick`.
+    /// In the last run of OM(m), the tree of values that the general `node` has received by `tick`,
+    /// with the majority at each relay path.
     ReportTree { tick: f64, node: u32 },
     /// What the program of `node` did in its last handler call up to `tick`. A null `node` means
     /// any node.
     ProgramCall { tick: f64, node: Option<u32> },
-    /// The scenarios of the cells of a sweep. An axis is a text such as `n=4,7,10`.
+    /// Lists the scenario for each combination of settings in a sweep. Each of `axes` is a setting
+    /// to vary, such as `n=4,7,10`.
     Cells { text: String, axes: Vec<String> },
-    /// Runs the samples numbered `from..to` of a scenario, and returns the seed and the value of
-    /// `fact` for each.
+    /// Executes the runs numbered `from..to` of a scenario, each with its own seed. Returns each
+    /// seed with the run's result called `fact`, such as a property's verdict or `rounds`.
     Sample { text: String, fact: String, from: u32, to: u32 },
     /// Summarises the results of `Sample`: as the share of runs with the value `marked`, or else as
     /// their mean.

@@ -35,8 +35,8 @@ type Roots = (
     Extensions,
 );
 
-/// The extensions that algorithms add to the shared types. `EXTENDED` declares which shared type
-/// each one extends.
+/// The types of the extra fields that algorithms add to shared types such as `Report`. `EXTENDED`
+/// declares which shared type each one extends.
 type Extensions = (
     (generals::GeneralsPreview, lottery::LotteryPreview, programs::ProgramPreview),
     (gossip::PaymentsExtension, programs::ProgramExtension),
@@ -61,8 +61,8 @@ pub fn declarations() -> String {
     text.join("\n\n") + "\n"
 }
 
-/// The names and the special values in a trace, as literal types. So the type check of the page
-/// rejects a misspelt name, or a constant that differs from the core's.
+/// Declares the names and special values that occur in a trace as TypeScript literal types. The
+/// page's type check then rejects a misspelt name, or a constant that differs from the core's.
 fn codes(text: &mut Vec<String>) {
     text.extend([
         format!("export type EventName = {:?}[number];", crate::REGISTRY.event_names),
