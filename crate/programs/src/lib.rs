@@ -162,7 +162,8 @@ pub struct ProgramHeader {
     pub program: Handlers,
 }
 
-/// What a program adds to a preview.
+/// The fields that a Python program adds to the description of a scenario that is computed before
+/// it is run.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ProgramPreview {

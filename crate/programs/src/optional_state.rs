@@ -17,10 +17,10 @@ pub(crate) const MESSAGE: &str = "message";
 pub(crate) enum OptionalState {
     /// `me.now`, which the module `time` reads, too.
     Clock,
-    /// All fields of `me` at once.
+    /// The set of all fields of `me`, which a program reads with `vars(me)` or `str(me)`.
     WholeNode,
-    /// `me.input` and, in the next variant, `me.value`, unless a handler after `start` has assigned
-    /// it.
+    /// The field `me.input`. The next variant, `Value`, is the field `me.value`, unless a handler
+    /// after `start` has assigned it.
     Input,
     Value,
     /// The round and the phase of a message.
@@ -36,7 +36,8 @@ pub(crate) enum OptionalState {
     Sent,
 }
 
-/// The optional parts that are record fields, as `(record type, field name, part)`.
+/// The fields of `me` and of messages that the exhaustive search withholds until a program reads
+/// them, as `(record type, field name, kind of state)`.
 const FIELDS: [(&str, &str, OptionalState); 5] = [
     (NODE, "now", OptionalState::Clock),
     (NODE, "input", OptionalState::Input),
@@ -45,13 +46,14 @@ const FIELDS: [(&str, &str, OptionalState); 5] = [
     (MESSAGE, "phase", OptionalState::Phase),
 ];
 
-/// Tracks which optional parts a program is given, and which others it has tried to read. By
-/// default, all parts are given.
+/// Tracks which rarely used state, such as `me.now`, a program is given, and which withheld state
+/// it has tried to read. Only the exhaustive search withholds any; by default everything is given.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OptionalStateReads {
-    /// The parts that the program is given, or `None` for all of them.
+    /// The kinds of rarely used state that the program may read, or `None` if it may read all of
+    /// them.
     given: Option<BTreeSet<OptionalState>>,
-    /// The withheld parts that the program has tried to read.
+    /// The kinds of withheld state, such as `me.now`, that the program has tried to read.
     pub(crate) missed: BTreeSet<OptionalState>,
 }
 
@@ -60,8 +62,8 @@ impl OptionalStateReads {
         Self { given: Some(given), missed: BTreeSet::new() }
     }
 
-    /// The parts that a restarted search must provide: those given so far, plus those that were
-    /// missed.
+    /// The kinds of state that the exhaustive search must provide when it restarts: those given so
+    /// far, plus those that the program tried to read in vain.
     pub(crate) fn wanted(&self) -> BTreeSet<OptionalState> {
         self.given.iter().flatten().chain(&self.missed).copied().collect()
     }

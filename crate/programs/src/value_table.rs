@@ -12,8 +12,8 @@ use bivouac_sim::{NO_PROPOSAL, NOTHING, VALUES_MAX, Value};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-/// Once the table has this many values, it takes no more from messages. The remaining room is
-/// reserved for decisions.
+/// Once the run has this many distinct values, new values in messages no longer get an index. The
+/// remaining indices are reserved for decisions.
 const SENT_MAX: usize = 125;
 /// The maximum length of a value as a Python literal, in characters.
 const LENGTH_MAX: usize = 200;
@@ -108,7 +108,8 @@ impl ValueTable {
         Ok(value)
     }
 
-    /// The index of the value of a message; `None` if the message has to carry the data itself.
+    /// The index for the value `data` of a message that is being sent. Returns `None` if the value
+    /// gets no index, so that the message must carry the data in a field.
     pub fn intern_sent(&mut self, data: &Data) -> Option<Value> {
         if !is_scalar(data) {
             return self.given_index(data);
@@ -120,9 +121,9 @@ impl ValueTable {
         self.values[..self.given].iter().position(|known| known == data).map(|it| Value(it as u8))
     }
 
-    /// The value that the engine, and so a Byzantine strategy, sees for `data` that is not in the
-    /// table: the one scenario value that occurs in it. If several occur, the result is
-    /// `NO_PROPOSAL`. A collection without any gives `NOTHING`, which no strategy can change.
+    /// The value that the engine, and so a Byzantine strategy, sees for Python `data` that has no
+    /// index of its own: the one scenario value that occurs inside it. If several occur, the result
+    /// is `NO_PROPOSAL`. A collection without any gives `NOTHING`, which no strategy can change.
     pub fn within(&self, data: &mut Data) -> Value {
         if is_scalar(data) {
             return self.given_index(data).unwrap_or(NO_PROPOSAL);
@@ -293,7 +294,7 @@ pub(crate) fn letters_of(list: &[Data]) -> Option<Vec<Value>> {
 fn table_of(mut domain: Vec<Data>, inputs: &[Data]) -> Option<(ValueTable, Vec<Value>)> {
     let given = domain.len();
     domain.extend_from_slice(inputs);
-    // Liars and coins need a second value.
+    // If all values are equal, invent a second one, because lies and coin tosses need at least two.
     if domain.iter().all(|data| normalized(data) == normalized(&domain[0])) {
         domain.push(another(&domain[0]));
     }
@@ -307,7 +308,8 @@ fn table_of(mut domain: Vec<Data>, inputs: &[Data]) -> Option<(ValueTable, Vec<V
     Some((table, inputs))
 }
 
-/// The values of a program and the inputs of its `n` nodes; `None` if the values are letters.
+/// Reads the keys `values` and `inputs` as Python literals. Returns the table of values and the
+/// input of each of the `n` nodes, or `None` if the values are plain letters.
 pub(crate) fn program_values(
     reader: &mut ParamReader,
     n: u32,

@@ -1,6 +1,6 @@
-//! The clients of `problem=store` and `problem=custom`. They are nodes of the engine that run no
-//! program. Each sends one command after another to random nodes, and records its requests and
-//! their answers in the history.
+//! The simulated clients of `problem=store` and `problem=custom`. They are nodes of the engine that
+//! run no Python program. Each sends one command after another to random nodes, and records its
+//! requests and their answers in the run's history of commands.
 
 use crate::commands::encoding::{command_content, request_fields};
 use crate::commands::store;
@@ -18,7 +18,8 @@ use bivouac_sim::{NOTHING, NodeId, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The RNG stream of a command: the pause before it, its first node, and its operation.
+/// The RNG stream for a client's commands. It draws the pause before each command, the node that is
+/// asked first, and the operation.
 const COMMAND_DRAWS: Purpose = Purpose(41);
 
 /// The ids of a client's two timers: one starts the next command, and one ends the wait for an
@@ -38,7 +39,7 @@ const DOUBLINGS_MAX: u32 = 3;
 /// The command for whose answer a client waits.
 #[derive(Debug)]
 struct Awaited {
-    /// The command's index in the history.
+    /// The command's index in the list of all client commands of the run (`History`).
     index: usize,
     /// The node to which the latest request was sent.
     node: NodeId,
@@ -115,7 +116,8 @@ impl Client {
             (None, Some(python)) => python.operation(self.id, self.number, draws),
             (None, None) => None,
         };
-        // After an error in the properties, the client has no further commands.
+        // There is no operation if the Python function `operation` raised an error. The client then
+        // sends no further commands.
         let Some(operation) = operation else { return };
         let index = shared.history.commands.len();
         shared.history.begin(self.id, self.number, operation, cx.now);

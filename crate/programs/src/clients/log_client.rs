@@ -33,8 +33,8 @@ pub(crate) struct LogClient {
     commands: Vec<&'static str>,
     /// The number of commands that the client has started to request.
     begun: usize,
-    /// The tick of the latest request. It is kept because a request that no node accepts does not
-    /// advance the run's clock.
+    /// The tick of the latest request. It is stored here because the run's clock does not advance
+    /// for a request that no node accepts.
     last: Tick,
 }
 

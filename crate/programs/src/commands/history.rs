@@ -1,5 +1,5 @@
 //! The history of a run with clients: each command, when it was requested and answered, and its
-//! result. Only clients write it, so no program can change it.
+//! result. Only the simulated clients write the history, so a Python program cannot tamper with it.
 
 use crate::commands::linearizability::Interval;
 use bivouac_interpreter::{Data, shortened_at_differences};
@@ -27,7 +27,8 @@ pub struct Command {
     #[serde(rename = "requested_ms", serialize_with = "as_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub requested: Tick,
-    /// When the first reply arrived; `None` while the command is open.
+    /// The tick at which the first reply arrived, serialized in milliseconds. `None` while the
+    /// command is unanswered.
     #[serde(rename = "answered_ms", serialize_with = "as_optional_milliseconds")]
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub answered: Option<Tick>,
@@ -83,7 +84,7 @@ struct Handling {
     is_replied: bool,
 }
 
-/// The commands of a run so far, and how far the clients are.
+/// All commands that clients have issued in a run so far, and how many clients are still active.
 #[derive(Debug, Default)]
 pub(crate) struct History {
     /// All commands, in the order of their first requests.
@@ -95,7 +96,7 @@ pub(crate) struct History {
     /// A counter that increases whenever `commands` changes, used to invalidate cached property
     /// results.
     pub(crate) version: u32,
-    /// The indices of the commands whose answers were not judged yet.
+    /// The indices of the commands that have been answered since linearizability was last checked.
     pub(crate) unjudged: Vec<usize>,
 }
 

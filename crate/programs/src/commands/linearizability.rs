@@ -1,6 +1,6 @@
-//! Decides whether a history is linearizable (Herlihy, Wing 1990), using the search of Wing and
-//! Gong (1993) with the cache of Lowe (2017). The search is generic, and a [`Specification`]
-//! describes the object.
+//! Decides whether a history of client operations is linearizable (Herlihy, Wing 1990), using the
+//! search of Wing and Gong (1993) with the cache of Lowe (2017). The search works for any kind of
+//! object, which a [`Specification`] describes.
 
 use bivouac_sim::Tick;
 use std::collections::BTreeSet;
@@ -18,8 +18,9 @@ const STEPS_MAX: u32 = 100_000;
 pub struct Interval {
     /// The tick of the request.
     pub start: Tick,
-    /// The tick of the answer. A call without one is open: it may take effect at any later time, or
-    /// never. A call precedes another only if its end is less than the other's start.
+    /// The tick of the answer, or `None` if the call is unanswered. Such a call may take effect at
+    /// any later time, or never. A call precedes another only if its end is less than the other's
+    /// start.
     pub end: Option<Tick>,
 }
 
@@ -31,12 +32,13 @@ pub trait Specification {
     /// The state before the first operation.
     fn initial(&self) -> Self::State;
 
-    /// The state after the call at `index`; `None` if its result is impossible in `state`. An open
-    /// (pending) call may have any result. For an open call, `None` prunes the search: linearizing
-    /// the call here cannot help.
+    /// The object's state after applying the call at `index` to `state`, or `None` if the call's
+    /// result is impossible there. `is_open` means that the call is unanswered, so any result is
+    /// possible; return `None` for such a call only if placing it here cannot help.
     fn step(&mut self, state: Self::State, index: usize, is_open: bool) -> Option<Self::State>;
 
-    /// Whether [`Self::step`] has no memory left for new states. The search then ends undecided.
+    /// Whether the specification has no memory left for new states. If true, the search stops, and
+    /// linearizability is reported as unknown.
     fn is_full(&self) -> bool {
         false
     }
@@ -80,7 +82,8 @@ impl<S: Specification> Search<'_, S> {
                 self.steps_left.checked_sub(1).filter(|_| !self.specification.is_full())?;
             let is_open = calls[index].end.is_none();
             let next = self.specification.step(state, index, is_open);
-            // An open call that changes nothing may as well never happen.
+            // Skip an unanswered call that would not change the state, because that is the same as
+            // the call never taking effect.
             if let Some(next) = next.filter(|&next| !is_open || next != state)
                 && self.continues(done | 1 << index, next)?
             {

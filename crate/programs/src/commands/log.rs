@@ -88,7 +88,8 @@ fn command_of(entry: &Data) -> &Data {
     }
 }
 
-/// All that honest nodes have ever committed.
+/// Every log entry that an honest node has ever committed in this run, and the first violations
+/// found among them.
 #[derive(Debug, Default)]
 pub(crate) struct LogHistory {
     /// The committed entry at each index, with the node that committed it first.

@@ -1,5 +1,5 @@
-//! The commands that programs serve, and the conditions on their results: linearizability for a
-//! store, and agreement for a log.
+//! The client commands that Python programs serve, and the checks on their results: linearizability
+//! for a key-value store, and agreement for a replicated log.
 
 pub(crate) mod encoding;
 pub(crate) mod history;

@@ -19,8 +19,8 @@ choice! {
     }
 }
 
-/// The table from which keys are drawn. One key dominates, because most bugs need several
-/// operations on the same key.
+/// The keys of the key-value store that clients draw from. `x` is listed three times, because most
+/// bugs need several operations on the same key.
 const KEYS: [&str; 4] = ["x", "x", "x", "y"];
 /// The number of random letters from a to z in a written text.
 const VALUE_LETTERS: usize = 3;
@@ -42,7 +42,7 @@ pub(crate) fn draw_operation(kinds: &[OperationKind], draws: &mut Draws) -> Data
     Data::Tuple(items)
 }
 
-/// A command on the store.
+/// A client's command to the key-value store, with its result.
 #[derive(Clone, Copy)]
 struct StoreCall<'a> {
     kind: OperationKind,
@@ -75,9 +75,10 @@ impl<'a> StoreCall<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Content<'a> {
     Unwritten,
-    /// A text that is a prefix of the result of some read.
+    /// The key holds this text, which is a prefix of what some read in the history returned.
     Text(&'a str),
-    /// Any other text. No read returns it or an extension of it, so all such texts are one state.
+    /// The key holds a text that no read in the history returned, even as a prefix. The search need
+    /// not tell such texts apart, so they are one state.
     Unread,
 }
 
@@ -120,9 +121,9 @@ pub(crate) fn is_read(command: &Command) -> bool {
     StoreCall::of(command).kind == OperationKind::Get
 }
 
-/// Checks the linearizability of the commands in `history` that use the same key as the one at
-/// `index`. A violation lists indices into `history`: the unexplained commands, and each write
-/// whose text appears last, or twice, in one of those reads.
+/// Checks the linearizability of the commands in `history` that use the same key as the command at
+/// `index`. A violation lists indices into `history`: the commands whose results no order explains,
+/// and each write whose text appears last, or twice, in what one of them read.
 pub fn judge_key(history: &[Command], index: usize) -> Linearizability {
     let call = |index: usize| StoreCall::of(&history[index]);
     let key = call(index).key;

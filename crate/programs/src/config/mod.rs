@@ -55,7 +55,7 @@ pub struct ProgramConfig {
     pub signatures: Option<bool>,
     /// When the run ends.
     pub stop: Stop,
-    /// What nodes have on their disks at the start, by id.
+    /// The initial contents of each node's persistent storage (`me.disk`), by node id.
     pub(crate) disks: BTreeMap<NodeId, Data>,
     /// The properties in Python, if there are any.
     pub(crate) properties: Option<Arc<PropertyModule>>,
@@ -63,11 +63,13 @@ pub struct ProgramConfig {
     pub(crate) steps_max: u32,
     /// Which handler calls are recorded for inspection. This does not affect the run.
     pub(crate) watched: Option<Watched>,
-    /// The values and each node's input, unless the values are letters.
+    /// If the scenario's values are Python literals rather than letters: the table of those values,
+    /// and each node's input.
     pub(crate) values: Option<Arc<(ValueTable, Vec<Value>)>>,
 }
 
-/// The table of values with which a run of `scenario` starts.
+/// The table that maps the engine's numeric values to Python values, as it is at the start of a run
+/// of `scenario`.
 pub fn value_table(scenario: &Scenario) -> ValueTable {
     let given = scenario.config.get::<ProgramConfig>().and_then(|it| it.values.as_deref());
     given.map_or_else(|| ValueTable::letters(scenario.values), |(table, _)| table.clone())
@@ -94,7 +96,8 @@ impl PartialEq for ProgramConfig {
 }
 
 impl ProgramConfig {
-    /// The names of the functions that nobody calls.
+    /// The names of the program's functions that are never called, neither by other code nor by
+    /// Bivouac as a handler or property.
     pub(crate) fn uncalled(&self) -> Vec<String> {
         let is_handler = |name: &str| HANDLERS.iter().chain(RARE_HANDLERS).any(|it| it.0 == name);
         let is_property = |name: &str| PropertyModule::calls(name, self.has_custom_clients());
@@ -161,14 +164,14 @@ impl ProgramConfig {
 }
 
 choice! {
-    /// The values of the key `stop`: when the run of a program ends.
+    /// The values of the key `stop`: when the run of a Python program ends.
     Stop {
         /// The run ends when all honest nodes have decided.
         Decided = "decided",
         /// The run ends when no message or timer is left.
         Quiet = "quiet",
-        /// The run ends when an observer sees that all honest nodes hold one value. Rounds then
-        /// have a fixed length.
+        /// The run ends when all honest nodes hold the same value, which is checked from outside
+        /// after each round. Rounds then have a fixed length.
         Agreed = "agreed",
     }
 }
@@ -181,7 +184,8 @@ pub(crate) struct Workload {
     pub(crate) commands: u32,
     /// Whether a client repeats a command until it is answered.
     pub(crate) retries: bool,
-    /// The operations of a store; `None` if the function `operation` draws them.
+    /// The kinds of operation that clients of the key-value store may use. `None` if the Python
+    /// function `operation` generates the operations instead.
     pub(crate) operations: Option<Vec<OperationKind>>,
 }
 

@@ -32,7 +32,8 @@ pub const CONSTANTS_KEY: &str = "constants";
 /// The maximum length of a program, in characters.
 pub const PROGRAM_MAX: usize = 32_768;
 
-/// How many clients a store has by default, and how many commands each client.
+/// The default number of clients with `problem=store`, and the default number of commands per
+/// client.
 const STORE_CLIENTS: u32 = 3;
 const COMMANDS: u32 = 5;
 
@@ -124,8 +125,8 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         .as_ref()
         .is_some_and(|it| !allows_clients(reader, it, &program, properties.as_ref()))
     {
-        // The clients were rejected. Fall back to a problem without clients, so that the rest of
-        // the scenario is valid.
+        // The settings for clients conflict with the rest of the scenario. Fall back to a problem
+        // without clients, so that what remains is valid.
         reader
             .settings
             .put("problem", ParamValue::Word(ProblemKind::NAMES[ProblemKind::Consensus as usize]));
@@ -163,7 +164,8 @@ fn in_first_line(reader: &ParamReader, program: &str, key: &str) -> Option<Strin
     Pairs::of_first_line(program).get(key).map(String::from)
 }
 
-/// The value of `key` in the scenario, or else in the first line of `program`.
+/// The value of `key` in the scenario or, if it has none, in the `# bivouac:` line at the top of
+/// `program`.
 fn stated(reader: &mut ParamReader, program: &str, key: &'static str) -> Option<ParamValue> {
     if let Some(value) = reader.settings.get(key) {
         return Some(value);
@@ -195,8 +197,8 @@ fn is_fifo(reader: &mut ParamReader, program: &str) -> bool {
     if !reader.settings.has("channels") {
         return is_in_line;
     }
-    // Pin `channels` even if it has its default, or the program's first line would win when the
-    // canonical text is parsed again.
+    // Keep `channels` in the scenario's text even if it has its default value. If it were omitted,
+    // the program's `# bivouac:` line would take over when that text is parsed again.
     if is_in_line {
         reader.settings.pin("channels");
     }
@@ -226,7 +228,8 @@ fn workload(reader: &mut ParamReader, program: &str, problem: ProblemKind) -> Op
 }
 
 /// Rejects the keys about clients, for a problem that has no clients. If the scenario sets
-/// `problem` explicitly, the preview shows a notice about these keys instead.
+/// `problem` explicitly, they are not rejected, and the user gets a warning that they have no
+/// effect.
 fn refuse_keys_of_clients(reader: &mut ParamReader) {
     if !reader.settings.has("problem") {
         for key in ["clients", "commands", "operations", "retry"] {

@@ -27,8 +27,9 @@ pub fn write_fields(mut named: Vec<(String, Data)>) -> String {
     Arguments { values: Vec::new(), named }.to_string()
 }
 
-/// A cache of the results of [`read_fields`]. A run of the checker repeats the lies of the run that
-/// it forks from, and parsing them again would take a fifth of the time of a check of QBFT.
+/// A cache of the results of [`read_fields`]. The checker's runs often repeat the lies of an
+/// earlier run, and parsing them again would take a fifth of the time when checking the library's
+/// QBFT.
 #[derive(Default)]
 struct ParsedFields {
     by_text: BTreeMap<String, Vec<(String, Data)>>,

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 /// About how much memory an event takes while it waits in the queue.
 pub(crate) const QUEUED_BYTES: u64 = 96;
-/// The name of the field that carries a message's value if the value is not in the table of values.
+/// The name of the field that carries a message's value if that value has no index in the run's
+/// `ValueTable`, as for most lists.
 pub(crate) const VALUE: &str = "value";
 /// The built-in fields of a message that a program may not override. It may override `round` and
 /// `phase`.

@@ -17,11 +17,12 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub(crate) struct ProgramMessage {
     pub(crate) step: StepKey,
-    /// The value as the engine sees it: its index in the table of values or, if the data is stored
-    /// in the field [`VALUE`], the result of [`ValueTable::within`].
+    /// The message's value as the engine sees it, normally an index into the run's [`ValueTable`].
+    /// If the Python value has no index and is stored in the field [`VALUE`], this is the result of
+    /// [`ValueTable::within`].
     pub(crate) value: Value,
-    /// The value exactly as the sender wrote it, if the table holds an equal value of another type,
-    /// such as `1` for `1.0`.
+    /// The value exactly as the sender wrote it, if the run's `ValueTable` only has an equal value
+    /// of another type, such as `1` for `1.0`.
     pub(crate) exact: Option<Rc<Data>>,
     pub(crate) table: Rc<RefCell<ValueTable>>,
     pub(crate) fields: Rc<MessageFields>,
@@ -33,9 +34,9 @@ pub(crate) struct ProgramMessage {
     pub(crate) forged_field: bool,
 }
 
-/// Converts the `data` that a program sends into the engine's value and [`ProgramMessage::exact`].
-/// Data that does not go into the table of values is appended to the `named` fields instead. A
-/// signed value must be in the table.
+/// Converts the Python value `data` that a program sends into the message's `value` and
+/// [`ProgramMessage::exact`]. Data that gets no index in `table` is appended to the `named` fields
+/// instead. A signed value must get an index, or this fails.
 pub(crate) fn place_value(
     mut data: Data,
     is_signed: bool,
@@ -151,8 +152,8 @@ impl Message for ProgramMessage {
 /// What a program has put into a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageContent {
-    /// The message's value. If that is not in the table of values, this is `None` and the value is
-    /// in the field `value`.
+    /// The message's value. If the value has no index in the run's `ValueTable`, this is Python's
+    /// `None`, and `fields` has the value under the name `value`.
     pub value: Data,
     /// Who signed the value.
     pub signers: Vec<NodeId>,

@@ -26,7 +26,8 @@ pub(crate) fn signers_of(data: &Data) -> Option<Signers> {
 #[derive(Debug)]
 pub(crate) struct Signatures {
     made: BTreeSet<(Signers, Value)>,
-    /// The messages so far, if the model has signatures. Each counts as signed by its sender.
+    /// All messages sent so far, if the scenario has signatures. Each counts as signed by its
+    /// sender, so a Byzantine node may forward it as evidence.
     sent: Vec<(StepKey, Value, Rc<MessageFields>)>,
     /// The faulty nodes. Any signature in their name counts as genuine, because they collude.
     pub(crate) faulty: BTreeSet<NodeId>,
@@ -58,7 +59,8 @@ impl Signatures {
         data.any(&|part| matches!(part, Data::Record(_, fields) if self.verify(fields, table) != Some(true)))
     }
 
-    /// Whether a record is genuine; `None` if it is neither a signed value nor a message.
+    /// Checks whether the signed value or nested message with these `fields` is genuine. Returns
+    /// `None` if the fields describe neither.
     fn verify(&self, fields: &[(String, Data)], table: &RefCell<ValueTable>) -> Option<bool> {
         let field = |name: &str| fields.iter().find(|it| it.0 == name).map(|(_, data)| data);
         let value = table.borrow().find(field(VALUE)?).unwrap_or(NOTHING);
@@ -66,7 +68,8 @@ impl Signatures {
         let Some(sender) = field("sender") else { return Some(is_signed) };
         let sender = number(sender)?;
         let was_sent = self.sent.iter().rev().any(|(step, sent, given)| {
-            // A field of the program may take the place of the round or the phase.
+            // A program may give a message its own field `round` or `phase`, which then replaces
+            // the one that the engine supplies.
             let is_true = |(name, data): &(String, Data)| match name.as_str() {
                 _ if given.named.iter().any(|(known, _)| known == name) => true,
                 "round" => number(data) == Some(step.round.into()),

@@ -29,10 +29,11 @@ const READ_ONLY: &[&str] = &["id", "n", "f", "rounds", "input", "values", "neigh
 /// charged even if no trace is kept, so that a sweep gets the same runs as the page.
 const MESSAGE_BYTES: u64 = 160;
 const EVENT_BYTES: u64 = 64;
-/// The interpreter steps charged for a timer or a message to self. The trace's limits do not cover
-/// these events.
+/// The interpreter steps charged for a timer, or for a message from a node to itself. The run's
+/// message limit does not count these events, so the step budget has to bound them.
 const OWN_EVENT_STEPS: u64 = 100;
-/// Searching this many queued events costs one interpreter step.
+/// Cancelling a timer makes the engine search its queue. The program is charged one interpreter
+/// step for every this many events in the queue.
 const EVENTS_A_STEP: u64 = 32;
 /// Up to this many timer names are searched linearly instead of through the map.
 const FEW_TIMERS: usize = 8;
@@ -60,7 +61,8 @@ pub(crate) struct NodeRuntime {
     pub(crate) table: Rc<RefCell<ValueTable>>,
     /// The current round, which is stamped on the messages that the node sends.
     pub(crate) round: Round,
-    /// The round for which `end_round` is running. A decision in this call belongs to that round.
+    /// The round for which the program's `end_round` handler is running now, if any. A decision
+    /// made in that handler belongs to this round.
     pub(crate) ending: Option<Round>,
     /// A round, and how many messages this node has sent to each receiver in that round.
     pub(crate) sent: (Round, BTreeMap<NodeId, u8>),
@@ -97,7 +99,7 @@ pub(crate) struct RoundProgress {
     pub(crate) undecided: Vec<NodeId>,
     /// The last round whose end has been announced to any node.
     pub(crate) ended: Round,
-    /// Whether rounds go on when all have decided.
+    /// If true, `end_round` keeps being called after all honest nodes have decided.
     pub(crate) goes_on: bool,
 }
 
@@ -145,8 +147,9 @@ impl NodeRuntime {
         self.ending.unwrap_or(self.round)
     }
 
-    /// Resets the runtime for a crash that prevents the `unfinished` effects. A decision that was
-    /// made before the crash still binds the node.
+    /// Resets this node's state for a crash. `unfinished` holds the effects that the crash
+    /// prevented. A decision among them is undone, but one that took effect before the crash still
+    /// binds the node.
     pub(crate) fn crash(&mut self, unfinished: &[Effect]) {
         self.heard.clear();
         self.waiting.clear();
@@ -199,7 +202,8 @@ impl NodeRuntime {
         cx.send(to, message);
     }
 
-    /// Converts Python data to the engine's value, adding it to the table of values if it is new.
+    /// Converts Python data to the engine's numeric value, adding it to the run's `ValueTable` if
+    /// it is new.
     fn value(&self, data: &Data) -> Result<Value, Problem> {
         self.table.borrow_mut().intern(data)
     }
@@ -362,7 +366,7 @@ impl NodeHost<'_> {
         self.shared.borrow().budget.clone()
     }
 
-    /// Refuses a feature if the scenario forbids signatures.
+    /// Returns an error that names `feature` if the scenario has `signatures=off`.
     fn need_signatures(&self, feature: &'static str) -> Result<(), Problem> {
         match self.shared.borrow().config.signatures {
             Some(false) => Err(Problem::NeedsModel { feature, needs: "signatures=on" }),
@@ -498,7 +502,8 @@ impl NodeHost<'_> {
         Ok(())
     }
 
-    /// Tosses a coin. The first toss of a round uses the same RNG counters as the built-in Ben-Or.
+    /// Implements `me.toss`. The first toss of a round is derived from the seed in the same way as
+    /// in the built-in Ben-Or, so that both get the same coins.
     fn toss(&mut self) -> Data {
         self.shared.borrow_mut().uses_chance = true;
         let round = self.runtime.round;

@@ -34,7 +34,8 @@ use std::rc::Rc;
 /// field.
 const KIND_MAX: usize = 40;
 
-/// The timer that ends a round of fixed length, one tick before the observer looks.
+/// The id of the timer that ends each round with `stop=agreed`. It fires one tick before the nodes'
+/// values are checked for agreement.
 const END_OF_ROUND: Timer = Timer::MAX;
 
 /// A node that runs a Python program: its interpreter, and the state that the program cannot
@@ -48,14 +49,16 @@ pub(crate) struct ProgramNode {
     has_started: bool,
     is_byzantine: bool,
     seed: u64,
-    /// The id that the program sees as `me.id`. It differs from the true id only for a twin.
+    /// The id that the program sees as `me.id`. It differs from the true id only in a twin, which
+    /// is an extra copy of a Byzantine node that the checker runs to generate lies.
     role: NodeId,
     /// The value of `me.disk` at the last crash, or the one that the scenario gives. If it is set,
     /// the program boots with `recover` instead of `start`.
     pub(crate) disk: Option<Data>,
     pub(crate) runtime: NodeRuntime,
     config: Rc<ProgramConfig>,
-    /// How long a round takes, if an observer ends the run.
+    /// The length of a round in ticks. It is only used with `stop=agreed`, where rounds have a
+    /// fixed length.
     round_ticks: Tick,
     /// Whether a handler has run since the node's state was last recorded in the trace.
     has_run: Cell<bool>,
@@ -161,8 +164,8 @@ impl Node for ProgramNode {
         if !std::mem::take(&mut self.crashed) {
             return;
         }
-        // Rounds that the engine ends survive a restart. Rounds that the program counts itself are
-        // lost with its state.
+        // After a restart, continue with the engine's current round. A round that the program
+        // counted by itself was lost in the crash, with the rest of its state.
         self.runtime.round = self.runtime.progress.borrow().ended.saturating_add(1);
         if self.runtime.decided.is_none() {
             self.runtime.held = self.runtime.input;
@@ -295,7 +298,8 @@ impl Node for ProgramNode {
         if let Some(machine) = &self.machine {
             machine.borrow_mut().set_field("round", &now);
         }
-        // No round follows the last one, so hold back whatever is sent at its end.
+        // Messages sent at the end of the last round would belong to a round that never takes
+        // place, so hold them back.
         self.runtime.holds_back = round >= self.config.rounds && self.config.stop != Stop::Agreed;
         for (to, message) in std::mem::take(&mut self.runtime.waiting) {
             self.runtime.send(to, message, cx);
@@ -339,8 +343,8 @@ impl ProgramNode {
         self.call("request", Some(Argument::Data(command)), cx);
     }
 
-    /// Starts or restarts the program with only its disk: runs the top-level code, then `recover`
-    /// or `start`.
+    /// Starts the program, or restarts it with nothing but the contents of `me.disk`. Runs the
+    /// top-level code, and then the handler `recover` or `start`.
     fn boot(&mut self, cx: &mut Context<ProgramMessage>) {
         if self.shared.borrow().has_failed() {
             return;
@@ -371,9 +375,9 @@ impl ProgramNode {
         }
     }
 
-    /// Calls the handler `name` during a round. A message makes one hop per round, so what the
-    /// handler sends to others is held back until the next round. That does not apply with an
-    /// observer, where rounds have a fixed length.
+    /// Calls the handler `name` in the middle of a round. If the program works in rounds, a message
+    /// makes only one hop per round, so what the handler sends to others is held back until the
+    /// next round. That does not apply with `stop=agreed`, where rounds have a fixed length.
     fn call_within_round(
         &mut self,
         name: &str,

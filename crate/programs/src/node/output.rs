@@ -24,7 +24,8 @@ pub struct ProgramExtension {
 pub struct Output {
     /// The lines that the nodes printed, up to a limit.
     pub printed: Vec<Printed>,
-    /// The error that stopped the program, if any. After it, no node does anything.
+    /// The error that stopped the program, if any. After an error in one node, no node runs any
+    /// further handler.
     pub error: Option<RunError>,
     /// The fields of each message as JSON: `{"about":2}`. The list ends at the last message that
     /// has fields.

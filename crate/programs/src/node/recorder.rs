@@ -49,22 +49,25 @@ pub struct HandlerCall {
     pub tick: Tick,
     /// The name of the function.
     pub function: String,
-    /// The sender of the message, the name of the timer, the command or the round.
+    /// The handler's argument in short form, depending on the handler: the sender of the message,
+    /// the name of the timer, the command, or the round.
     pub argument: Option<Data>,
     /// The variables that the call read and changed, and the lines that it executed.
     pub effects: Effects,
-    /// The length of the trace after the engine had carried out all effects of this call.
+    /// The number of events in the trace after the engine had carried out all effects of this call.
+    /// It locates the call within the trace.
     pub events: Option<u32>,
     /// The call's replies to clients, each as the command's index in the history and the result.
     pub replies: Vec<(u32, Data)>,
 }
 
-/// Records calls of a program.
+/// Records the handler calls of a Python program, for the page and for the explanation of
+/// counterexamples.
 #[derive(Debug, Default)]
 pub(crate) struct Recorder {
     watched: Option<Watched>,
-    /// Whether every call should leave the list of its executed lines in its machine, for the
-    /// checker to read.
+    /// If true, each handler call leaves the list of the lines that it executed in the node's
+    /// interpreter. The checker uses these lists to recognise new behaviour.
     pub(crate) wants_lines: bool,
     pub(crate) call: Option<ProgramCall>,
     pub(crate) handlers: Vec<HandlerCall>,
@@ -137,8 +140,8 @@ impl Recorder {
         }
     }
 
-    /// Records the call that `machine` has just run; `before` has its fields before that.
-    /// Consecutive calls of one node at the same tick are merged.
+    /// Records the handler call that the interpreter `machine` has just run. `before` holds the
+    /// node's variables before the call. Consecutive calls of one node at the same tick are merged.
     pub(crate) fn saw(
         &mut self,
         node: NodeId,

@@ -48,7 +48,7 @@ pub(crate) struct Shared {
     pub(crate) history: History,
     /// The properties in Python, if there are any.
     pub(crate) python: Option<PythonProperties>,
-    /// Whether something that properties read has changed since the monitor saw it.
+    /// True if something that properties read has changed since they were last evaluated.
     pub(crate) has_changed: bool,
     pub(crate) optional_reads: OptionalStateReads,
 }
@@ -71,7 +71,8 @@ impl Shared {
         Rc::new(RefCell::new(shared))
     }
 
-    /// Shared state without properties or logs, as a twin needs. [`Self::of_run`] adds both.
+    /// Creates the shared state without properties or logs, which is enough for an isolated copy of
+    /// a node. [`Self::of_run`] adds both for a real run.
     pub(crate) fn new(
         config: Rc<ProgramConfig>,
         values: Rc<RefCell<ValueTable>>,
@@ -134,7 +135,8 @@ impl Shared {
         self.output.error.is_some()
     }
 
-    /// Ends the run: no node does anything after that.
+    /// Records that the program failed with `error` in `node`. This ends the run: no node runs a
+    /// handler afterwards.
     pub(crate) fn fail(&mut self, node: NodeId, tick: Tick, error: Error) {
         let error = program_error(PROGRAM_KEY, &self.config.text, error);
         self.output.error = Some(RunError { node, tick, error });

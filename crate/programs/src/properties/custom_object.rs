@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 /// The limit on the texts of all states together. A state takes about ten times the memory of its text.
 const TEXT_BYTES_MAX: usize = 4 << 20;
 
-/// The states of the object that searches have reached, and the calls of `apply` so far.
+/// The state of the linearizability check for an object that the user specifies with the Python
+/// function `apply`: the object's states reached so far, and the cached results of `apply`.
 #[derive(Debug)]
 pub(crate) struct CustomObject {
     /// All states reached so far, indexed by their number. State 0 is the initial state, Python's

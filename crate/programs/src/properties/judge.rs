@@ -1,8 +1,9 @@
-//! The supervisor of a program's run. After each handler it shows the new state to the monitor,
-//! lets the client of a log make its next request, and updates the time at which the run ends.
+//! Watches the run of a Python program. After each handler it evaluates the properties on the new
+//! state, lets the client of a replicated log make its next request, and updates the time at which
+//! the run ends.
 //!
-//! Only settings end a run, never a violation. Neither the verdicts nor the end of the run depend
-//! on the fault model.
+//! A violation never ends a run; only the scenario's settings do. The checker's fault model affects
+//! neither the verdicts nor the end of the run.
 
 use crate::clients::log_client::LogClient;
 use crate::commands::linearizability::Linearizability;
@@ -24,21 +25,24 @@ use std::rc::Rc;
 
 /// The default time limit of a program that may never stop, in message delays.
 pub const USUAL_DELAYS: Tick = 2_000;
-/// With a deadline, a run continues for this many rounds after termination, so that late violations
-/// can still show.
+/// If the scenario has a `deadline`, a run continues for this many rounds after all liveness
+/// properties are met, so that late violations can still show.
 pub const GRACE_ROUNDS: Round = 2;
-/// Without rounds, a run continues after termination for its deadline divided by this number.
+/// A run without rounds continues for a while after all liveness properties are met. That time is
+/// its `deadline` divided by this number.
 const GRACE_DIVISOR: Tick = 100;
-/// A deadline or default time limit starts counting at this multiple of the global stabilisation
-/// time (GST).
+/// A deadline or default time limit starts counting only at this multiple of the tick at which the
+/// last fault ended (the global stabilisation time).
 const STABILISATION_FACTOR: Tick = 4;
 
-/// The grace period: for how many ticks a run with this `deadline` continues after termination.
+/// For how many ticks a run with this `deadline` continues after all liveness properties are met,
+/// so that late violations can still show.
 pub fn grace(deadline: Tick) -> Tick {
     deadline.div_ceil(GRACE_DIVISOR)
 }
 
-/// The monitor of a run, with the state that it has seen last.
+/// Evaluates the properties of a Python program's run after each handler, and decides when the run
+/// ends.
 #[derive(Debug)]
 pub(crate) struct Judge {
     config: Rc<ProgramConfig>,
@@ -53,15 +57,15 @@ pub(crate) struct Judge {
     usual_time: Option<Tick>,
     /// The time of the first decision of any node.
     first_decision: Option<Tick>,
-    /// The tick since which all liveness properties have held, with no recovery or client pending.
-    /// Always `None` without liveness properties.
+    /// The tick since which all liveness properties have held, with no restart, heal or client
+    /// command outstanding. Always `None` if there are no liveness properties.
     pub(crate) terminated: Option<Tick>,
     has_begun: bool,
     /// The values of the measures written in Python. They are computed when the run is over.
     pub(crate) measures: Measures,
 }
 
-/// The engine's handle on a [`Judge`].
+/// The shared reference through which the engine calls a [`Judge`] after each step.
 #[derive(Debug)]
 pub(crate) struct JudgeHandle(pub(crate) Rc<RefCell<Judge>>);
 
@@ -125,8 +129,8 @@ impl Judge {
         judgement
     }
 
-    /// Copies the changes of the last step into the monitored state, for `node` or, with `None`,
-    /// for all nodes. Returns whether anything changed.
+    /// Copies what the last step changed into the state that properties are evaluated on, for
+    /// `node` or, with `None`, for all nodes. Returns whether anything changed.
     fn update(&mut self, engine: &Engine, node: Option<NodeId>) -> bool {
         let mut has_changed = std::mem::take(&mut self.state.shared.borrow_mut().has_changed);
         let n = self.first_roles.len() as NodeId;
@@ -184,8 +188,8 @@ impl Judge {
             engine.faults().any_so_far() || engine.trace().tally().dropped > 0;
         self.monitor.observe(engine.now(), &self.state, end);
         if self.note_property_error(engine) {
-            // Evaluate again, because the error also makes the properties before the failed one
-            // unknown.
+            // A Python property has just raised an error, which leaves all Python properties open.
+            // Evaluate again, so that this also applies to those that were evaluated before it.
             self.monitor.observe(engine.now(), &self.state, end);
         }
     }
@@ -209,10 +213,12 @@ impl Judge {
         }
     }
 
-    /// The tick `STABILISATION_FACTOR * GST + ticks`. The factor allows for time-outs that have
-    /// grown by exponential backoff before GST.
+    /// The tick at which a time limit of `ticks` expires, counting from `STABILISATION_FACTOR`
+    /// times the end of the last fault. The factor allows for timeouts that grew by exponential
+    /// backoff during the faults.
     fn after(&self, ticks: Tick, engine: &Engine) -> Tick {
-        // A faulty sender may begin its broadcast at any time.
+        // In reliable broadcast, a faulty sender may begin at any time, so count the limit from the
+        // first decision.
         let is_free =
             self.config.problem == ProblemKind::ReliableBroadcast && self.state.has_faulty_sender();
         let begin = self.first_decision.filter(|_| is_free).unwrap_or(0);
@@ -229,7 +235,8 @@ impl Judge {
         // An `eventually_` property must still hold after all faults are over, so the run may not
         // end early.
         let done = self.terminated.filter(|_| !self.config.has_eventually());
-        // A delayed request or reply may still arrive.
+        // If some client command is unanswered, keep running until the last fault is over, because
+        // a delayed request or reply may still arrive.
         let late = if has_open_commands { engine.faults().stable() } else { 0 };
         let end = match (self.config.deadline, done) {
             (Some(deadline), Some(tick)) => {
@@ -275,7 +282,8 @@ impl Judge {
             return;
         }
         self.update(engine, None);
-        // Once an observer sees all hold one value, that counts as their decision.
+        // With `stop=agreed`, once all nodes hold the same value, that value counts as their
+        // decision.
         if engine.observation().is_some_and(|seen| seen.reached.is_some()) {
             let values = self.state.decisions.values.iter_mut().zip(engine.held());
             values.for_each(|(decision, held)| *decision = decision.or(held));

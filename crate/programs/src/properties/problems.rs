@@ -1,5 +1,5 @@
-//! The properties of a program: those of its problem, then those in Python. `docs/programs.md` has the
-//! table of problems.
+//! The properties by which a Python program is judged: those of the problem that it must solve,
+//! such as consensus, followed by those written in Python. `docs/programs.md` lists the problems.
 
 use crate::clients::log_client::log_commands;
 use crate::commands::linearizability::Linearizability;
@@ -29,7 +29,8 @@ const COMMIT: Value = Value(0);
 pub(crate) struct RunState {
     pub(crate) decisions: Nodes<Value>,
     pub(crate) inputs: Vec<Value>,
-    /// The commands that the scenario gives to nodes. They count as further inputs.
+    /// The commands of the client requests in the scenario's schedule. For the validity property, a
+    /// node may decide these as well as the scenario's values.
     proposed: Vec<Data>,
     /// Whether each node is crashed now.
     pub(crate) crashed: Vec<bool>,
@@ -38,7 +39,7 @@ pub(crate) struct RunState {
     pub(crate) log: LogHistory,
     /// How many messages each node has sent to others.
     pub(crate) sent: Vec<u32>,
-    /// The verdict on the answers of clients that [`Self::judge_answers`] has seen.
+    /// Whether the clients' answers so far are linearizable. [`Self::judge_answers`] updates this.
     pub(crate) linearizability: Linearizability,
     custom_object: CustomObject,
     /// The run's shared state, which holds the logs, the Python properties and the table of values.
@@ -242,7 +243,8 @@ fn against_leader(state: &RunState, node: NodeId, value: Value) -> Option<Violat
     (!is_valid).then(|| state.wrong(ViolationReason::NotLargest, &[node], &[value, largest]))
 }
 
-/// If the sender is faulty, all correct nodes decide or none does (Bracha 1987).
+/// The termination property of reliable broadcast: all correct nodes must decide, but if the sender
+/// is faulty, it is also fine if none does (Bracha 1987).
 fn all_or_none(state: &RunState, is_over: bool) -> Finding {
     if state.has_faulty_sender() && state.decisions.correct().all(|(_, value)| value.is_none()) {
         return if is_over { Finding::Vacuous } else { Finding::Open };
@@ -250,8 +252,8 @@ fn all_or_none(state: &RunState, is_over: bool) -> Finding {
     state.decisions.all_have_one(ViolationReason::Undecided)
 }
 
-/// The properties of a replicated log. Termination only requires the client's commands to be
-/// committed, because nobody repeats other requests.
+/// The properties of a replicated log. Its termination property only requires the commands of the
+/// built-in client to be committed, because requests in the schedule are sent once and may be lost.
 fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<RunState>> {
     let agreement = Property::always("log_agreement", "log-agreement", |state: &RunState, _| {
         state.log.conflict.clone().map_or(Finding::Held, Finding::from)
@@ -310,9 +312,9 @@ fn all_answered(config: &ProgramConfig) -> Property<RunState> {
     })
 }
 
-/// Wraps the Python function `name`, at `index` in its module, as a property. An invariant receives
-/// all non-Byzantine nodes, and an `eventually_` function the correct ones. Neither is called until
-/// those nodes have started.
+/// Wraps the Python function `name`, number `index` among the properties of its source, as a
+/// `Property`. An invariant receives all non-Byzantine nodes, and an `eventually_` function the
+/// correct ones. Neither is called until those nodes have started.
 fn in_python(index: usize, name: &str) -> Property<RunState> {
     let is_eventual = is_eventual(name);
     let predicate = move |state: &RunState, is_over| {

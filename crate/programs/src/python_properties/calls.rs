@@ -1,7 +1,7 @@
 //! Calls the Python properties of a run.
 //!
-//! Each call records what it reads. Its result is cached, and invalidated when one of those reads
-//! would give a different value.
+//! Each call records which fields of the nodes it reads. The call's result is cached, and
+//! invalidated when one of those fields changes.
 
 use crate::commands::history::History;
 use crate::optional_state::{MESSAGE, OptionalState, OptionalStateReads};
@@ -23,10 +23,12 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The name of the field that counts a node's messages to others. It changes in most handlers, so a
-/// property only depends on it if it reads the field by name.
+/// The name of the node field `sent`, which counts the node's messages to others. It changes in
+/// most handlers, so a Python property is evaluated again for it only if the property reads it by
+/// name.
 const SENT: &str = "sent";
-/// The other fields of a node that the engine supplies to properties, besides `sent`.
+/// The fields of a node that Python properties get from the engine rather than from the program, in
+/// addition to `sent`.
 const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];
 /// The fields of `me` that no program changes, and that say nothing about a violation.
 pub(crate) const CONSTANT_FIELDS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
@@ -77,7 +79,8 @@ struct PropertyReads {
     history: Option<u32>,
 }
 
-/// The host during a call of a property.
+/// The interpreter's host during a call of a Python property. It supplies the nodes' fields, and
+/// records which of them are read.
 struct PropertyHost<'a> {
     /// The nodes that the property gets, by ascending id.
     nodes: &'a [NodeStatus],
@@ -99,8 +102,9 @@ impl PropertyHost<'_> {
 }
 
 impl Host for PropertyHost<'_> {
-    /// A program's variable takes precedence over an engine field of the same name. Properties that
-    /// the scenario supplies are an exception, so that a program cannot fake a decision for them.
+    /// Reads a field of a node for a Python property. The program's own variable takes precedence
+    /// over a field of the same name from the engine, such as `decision`. For properties that the
+    /// scenario supplies it is the other way round, so that a program cannot fake a decision.
     fn field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
         let nodes = self.nodes;
         let status = &nodes[nodes.partition_point(|other| other.id < node)];
@@ -155,7 +159,7 @@ pub(crate) struct PythonProperties {
     module: Arc<PropertyModule>,
     machine: Result<PropertyMachine, Error>,
     pub(crate) copies: NodeCopies,
-    /// The last call of each property, in the order of the module.
+    /// The cached last call of each Python property, in the same order as `module.names`.
     calls: Vec<Option<PropertyCall>>,
     /// The count of writes to global variables ([`PropertyMachine::writes`]) at the last
     /// [`Self::update`].
@@ -178,8 +182,8 @@ impl PythonProperties {
         }
     }
 
-    /// Called after `machine` has started or run a handler of `node`. Returns whether a property's
-    /// result may have changed.
+    /// Called after the interpreter `machine` of `node` has started or run a handler. Returns
+    /// whether the result of any Python property may have changed.
     pub(crate) fn update(&mut self, node: usize, machine: &SharedMachine) -> bool {
         if self.error.is_some() {
             return false;
@@ -227,9 +231,9 @@ impl PythonProperties {
         call.iter().flat_map(|call| &call.reads.fields).map(|read| read.name().into()).collect()
     }
 
-    /// Evaluates the property at `index` of the module on `nodes`, using the cached result if
+    /// Evaluates the Python property number `index` on `nodes`, using the cached result if
     /// possible. Before the run is over, a call of an `eventually_` property has no lasting effect:
-    /// its writes to globals and its errors are discarded.
+    /// its writes to global variables and its errors are discarded.
     pub(crate) fn judge(
         &mut self,
         index: usize,
@@ -342,7 +346,8 @@ impl PythonProperties {
         Finding::Open
     }
 
-    /// The values of the measures for `nodes`, without those that return `None`.
+    /// Calls the Python functions `measure_…` on `nodes` and returns their values. A function that
+    /// returns `None` is left out.
     pub(crate) fn measure(&mut self, nodes: &[NodeStatus], history: &History) -> Measures {
         let module = self.module.clone();
         let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
@@ -378,7 +383,8 @@ impl PythonProperties {
         self.read_result(OPERATION, result, |operation| Ok(operation.without_classes()))
     }
 
-    /// The next state and the result of `operation` in `state`; `None` after an error.
+    /// Calls the Python function `apply`, which specifies the clients' object. Returns the next
+    /// state and the result of `operation` in `state`, or `None` after an error.
     pub(crate) fn apply(&mut self, state: &Data, operation: &Data) -> Option<(Data, Data)> {
         if self.error.is_some() {
             return None;

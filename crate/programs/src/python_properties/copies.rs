@@ -7,9 +7,10 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A node's machine. Properties read it between two handlers, and after a crash.
+/// A shared reference to a node's Python interpreter. Properties read the node's variables from it
+/// between two handlers, and after a crash.
 pub(crate) type SharedMachine = Rc<RefCell<Machine>>;
-/// The copies of one node, by the name of the field.
+/// The copies of one node's variables that Python properties have read, by field name.
 pub(crate) type CopiedFields = BTreeMap<Rc<str>, Rc<FieldCopy>>;
 
 /// About how much memory an entry of [`CopiedFields`] takes beside its name and its value.
@@ -29,11 +30,12 @@ impl FieldRead {
     }
 }
 
-/// The copied fields of a node that has started, with the machine from which more can be copied.
+/// The variables that Python properties have copied from one node, with the node's interpreter from
+/// which more can be copied.
 #[derive(Debug, Default)]
 struct CopiedNode {
-    /// The machine that ran the node's last handler. `None` for a state that the exhaustive search
-    /// restored.
+    /// The interpreter that ran the node's last handler. `None` if the exhaustive search restored
+    /// these copies from a saved state.
     machine: Option<SharedMachine>,
     /// If the node has crashed, the size of `machine` in bytes, which is then charged to the
     /// properties' budget.
@@ -41,16 +43,17 @@ struct CopiedNode {
     fields: CopiedFields,
 }
 
-/// The copies of all nodes of a run.
+/// The copies of all nodes' variables that the Python properties of a run have read.
 #[derive(Debug)]
 pub(crate) struct NodeCopies {
     /// The copies of each node, indexed by id. `None` until the node has started.
     nodes: Vec<Option<CopiedNode>>,
-    /// Whether copies have only built-in types, so that no code of the program runs in a property.
+    /// If true, copies are converted to built-in Python types, so that no method of the program's
+    /// classes can run inside a property.
     is_plain: bool,
     /// The names of the fields that properties have read of any node.
     pub(crate) names: BTreeSet<Rc<str>>,
-    /// The budget of the properties.
+    /// The limits on steps and memory for Python properties, to which the copying is charged.
     pub(crate) budget: Budget,
 }
 
@@ -85,8 +88,8 @@ impl NodeCopies {
         has_changed
     }
 
-    /// Records that `node` has crashed. Its machine is kept, because a property may still read
-    /// another field.
+    /// Records that `node` has crashed. Its interpreter is kept, because a property may still read
+    /// a variable that has not been copied yet.
     pub(crate) fn crash(&mut self, node: usize) {
         let Some(CopiedNode { machine: Some(machine), crashed_bytes, .. }) = &mut self.nodes[node]
         else {
@@ -94,7 +97,8 @@ impl NodeCopies {
         };
         self.budget.free(*crashed_bytes);
         *crashed_bytes = machine.borrow().bytes();
-        // If there is no room, the next call of a property fails.
+        // Ignore a failure here. If the memory budget is exceeded, the next call of a property
+        // reports that.
         let _ = self.budget.allocate(*crashed_bytes);
     }
 
@@ -135,8 +139,8 @@ impl NodeCopies {
         names.into_iter().filter_map(value).collect()
     }
 
-    /// Copies every field in [`Self::names`] from `node`, so that the result can be used without
-    /// the node's machine.
+    /// Copies from `node` every variable that properties have read from any node, so that the
+    /// returned copies can be used without the node's interpreter.
     pub(crate) fn complete(&mut self, node: usize) -> Option<&CopiedFields> {
         if self.nodes[node].as_ref()?.fields.len() < self.names.len() {
             for name in self.names.clone() {

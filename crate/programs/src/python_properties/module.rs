@@ -1,4 +1,5 @@
-//! Finds the properties, the measures and the specification in a text of Python.
+//! Finds the functions in a Python source that Bivouac calls to judge a run: properties, measures,
+//! and `operation` and `apply` for custom clients.
 
 use crate::commands::history::History;
 use crate::parser::program_error;
@@ -15,7 +16,8 @@ pub(crate) const PROGRAM_KEY: &str = "py";
 const WORDS: [&str; 2] = ["invariant", "eventually"];
 /// The prefix that makes a function a measure.
 const MEASURE: &str = "measure_";
-/// The functions that draw the operations of clients, and that specify their results.
+/// The names of two Python functions for custom clients: `operation` generates their operations,
+/// and `apply` specifies the correct results.
 pub(crate) const OPERATION: &str = "operation";
 pub(crate) const APPLY: &str = "apply";
 
@@ -38,8 +40,8 @@ pub(crate) struct PropertyModule {
     pub(crate) names: Vec<String>,
     /// The names of the functions `measure_…`.
     pub(crate) measures: Vec<String>,
-    /// Whether the source defines [`OPERATION`] (and, in `has_apply`, [`APPLY`]) and the scenario
-    /// has clients that use it.
+    /// `has_operation` is true if the source defines [`OPERATION`] and the scenario has clients
+    /// that use it. `has_apply` says the same for [`APPLY`].
     pub(crate) has_operation: bool,
     pub(crate) has_apply: bool,
 }
@@ -73,7 +75,8 @@ impl PropertyModule {
             || (has_clients && [OPERATION, APPLY].contains(&name))
     }
 
-    /// The program's own properties; `None` if it has none. See [`Self::calls`] for `has_clients`.
+    /// Finds the properties and measures that `program` defines itself, and returns `None` if there
+    /// are none. `has_clients` is true if the scenario has `problem=custom` with clients.
     pub(crate) fn own(
         text: &str,
         program: &Arc<Program>,

@@ -27,8 +27,9 @@ fn shared(run: &dyn ProtocolRun) -> Ref<'_, Shared> {
     run.engine().nodes::<Member>()[0].node().expect("clients come last").shared.borrow()
 }
 
-/// The last call of a node's program up to `tick`, merged with its earlier calls at that tick. If
-/// no node is given, all nodes count. `None` if there was no call, or the run has no program.
+/// Replays `scenario` to find the last handler call up to `tick`, of `node` or, with `None`, of any
+/// node. Earlier calls of the same node at the same tick are merged into it. Returns `None` if
+/// there was no call, or if the algorithm is not a Python program.
 pub fn last_call(scenario: &Scenario, tick: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
     let mut run = begin(scenario, Watched::Last(tick, node), Record::Sums)?;
     while run.engine().now() <= tick && !run.advance(EVENTS_A_SLICE) {}
@@ -46,8 +47,9 @@ pub struct CallHistory {
     pub read: BTreeSet<String>,
 }
 
-/// The history of a run up to its first error or violation of safety, with the reads of the property
-/// named `property`. `None` if the run has no program.
+/// Replays `scenario` up to its first error or safety violation, and records every handler call, as
+/// well as the fields that the property named `property` read. Returns `None` if the algorithm is
+/// not a Python program.
 pub fn history(scenario: &Scenario, property: &str) -> Option<CallHistory> {
     let mut run = begin(scenario, Watched::All, Record::Events)?;
     while !run.has_failed() && !run.advance(1) {}

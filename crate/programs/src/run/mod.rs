@@ -1,4 +1,5 @@
-//! A run of a program: its nodes, its clients and its judge in one engine.
+//! The run of a Python program: its nodes and clients in one engine, with the `Judge` that
+//! evaluates the properties.
 
 pub(crate) mod handler_calls;
 pub(crate) mod member;
@@ -145,8 +146,8 @@ impl TracedRun for ProgramRun {
 pub struct LastHandler {
     /// The node that ran the handler.
     pub node: NodeId,
-    /// The distinct lines that were executed, in ascending order. They are only recorded in runs
-    /// with a fault source.
+    /// The distinct lines that the handler executed, in ascending order. They are recorded only in
+    /// runs where the checker adds faults.
     pub lines: Vec<u32>,
     /// Numeric summaries of the node's variables after the handler.
     pub gauges: Vec<Gauge>,

@@ -39,13 +39,13 @@ const TOSSES_MAX: u32 = 8;
 const SEEDS_MAX: u64 = 10_000;
 /// How many states are sampled to find the variable with the most values.
 const SAMPLE_MAX: usize = 2_000;
-/// Estimates of memory in bytes: per state summary, per cached state (without its machine), and of
-/// interned data per byte of its key.
+/// Estimates of memory use in bytes: for the summary that is kept of every state, for a cached
+/// state without its interpreter, and for stored Python data per byte of its encoding.
 const SUMMARY_BYTES: u64 = 80;
 const CACHED_BYTES: u64 = 1_000;
 const DATA_BYTES_PER_KEY_BYTE: u64 = 16;
-/// The optional parts that the exhaustive search does not support, each with the code by which a
-/// program reads it.
+/// The kinds of state that the exhaustive search cannot provide, each with the Python code that
+/// reads it. A program that uses one cannot be searched exhaustively.
 const REFUSED: [(OptionalState, &str); 3] = [
     (OptionalState::WholeNode, "vars(me), str(me)"),
     (OptionalState::Clock, "me.now"),
@@ -68,8 +68,8 @@ pub enum Trigger {
     /// A round ends.
     EndRound(Round),
     /// The node receives the messages that it sent to itself at its start or at the end of a round.
-    /// If the program has properties, this is a separate step, because the other nodes take their
-    /// turns first.
+    /// If the program defines properties, this is a separate step, because the other nodes run
+    /// their handlers in between.
     Own,
 }
 
@@ -84,8 +84,8 @@ pub enum Act {
     Set(Timer, Tick),
     /// The node cancels a timer.
     Cancel(Timer),
-    /// A handler returns after sending, deciding, or changing a field that properties read. The
-    /// payload is the new [`NodeView::fields`].
+    /// A handler returns after sending, deciding, or changing a variable that properties read. The
+    /// number is the id of those variables' new values, as in [`NodeView::fields`].
     Return(u32),
     /// A handler raises an error.
     Fail,
@@ -107,13 +107,14 @@ pub struct InternedMessage {
 pub enum Refusal {
     /// The program uses the named feature, which the exhaustive search does not support.
     Uses(&'static str),
-    /// The program or a property has read something that the states leave out. The search must begin
-    /// again, with [`Steps::reads`].
+    /// The program or a property has read something that the search had omitted from its states as
+    /// unused. The search must restart with the larger set from [`Steps::reads`].
     Inexact,
 }
 
-/// What a program and its properties are known to read. Only these parts distinguish states. It
-/// starts out empty, and the search extends it until nothing else is read.
+/// What a program and its properties are known to read. The exhaustive search treats states as
+/// equal if they differ only in other data. This set starts out empty, and is extended until
+/// nothing else is read.
 #[derive(Clone, Debug, Default)]
 pub struct KnownReads {
     optional_reads: BTreeSet<OptionalState>,
@@ -122,8 +123,9 @@ pub struct KnownReads {
 }
 
 impl KnownReads {
-    /// Every optional part that only distinguishes more states, without giving Byzantine nodes more
-    /// possible lies.
+    /// Assumes from the start that the program reads its input, its value, object identities and
+    /// the order of sets. That only makes more states distinct, and does not give Byzantine nodes
+    /// more possible lies.
     pub fn assumed() -> Self {
         let optional_reads = [
             OptionalState::Input,
@@ -183,8 +185,8 @@ struct EngineState {
     waiting: Vec<(NodeId, ProgramMessage)>,
 }
 
-/// The little that is stored for every state. The state's machine can be recomputed by replaying
-/// the step that first led to it.
+/// The small record that is kept for every node state that the search has seen. The full
+/// interpreter state can be rebuilt by replaying the step that first led to it.
 #[derive(Clone, Copy, Debug)]
 struct LocalSummary {
     node: NodeId,
@@ -203,7 +205,8 @@ struct FirstStep {
     seed: u32,
 }
 
-/// The nodes of a scenario, and all states and messages that they have had so far.
+/// Executes single steps of a scenario's nodes for the exhaustive search, and numbers all node
+/// states and messages that have occurred so far.
 #[derive(Debug)]
 pub struct Steps {
     scenario: Scenario,
@@ -223,8 +226,9 @@ pub struct Steps {
     /// The current size of the cache in bytes. `cache_bytes_max` is its limit.
     cache_bytes: u64,
     cache_bytes_max: u64,
-    /// The result of the last step, if that state was already known. It is reused to save a copy,
-    /// because most steps change nothing.
+    /// The node state after the last step, if it turned out to be a known state. The next step from
+    /// that state can use it instead of making a copy, which pays off because most steps change
+    /// nothing.
     spare: Option<(LocalStateId, LocalState)>,
     message_keys: InternTable<u8>,
     messages: Vec<(InternedMessage, Option<ProgramMessage>)>,
@@ -238,7 +242,8 @@ pub struct Steps {
     pub sent: BTreeSet<u32>,
     /// Whether a node has tossed a coin.
     pub has_tossed: bool,
-    /// A reusable run state, into which node views are copied to evaluate the properties.
+    /// A scratch `RunState`, into which the nodes' visible state is copied whenever the properties
+    /// are evaluated.
     moment: RunState,
 }
 
@@ -279,8 +284,9 @@ fn encode_copies(fields: &CopiedFields, out: &mut Vec<u8>) {
 }
 
 impl Steps {
-    /// Prepares single steps for the nodes of `scenario`. States include only the optional parts in
-    /// `reads`, and cached copies of nodes may take `cache_bytes_max` bytes.
+    /// Prepares to execute single steps of the nodes of `scenario`. Rarely used data, such as
+    /// message phases, is part of a state only if it is listed in `reads`. Cached copies of nodes
+    /// may take up to `cache_bytes_max` bytes.
     ///
     /// # Errors
     ///
@@ -351,8 +357,8 @@ impl Steps {
         }
     }
 
-    /// Checks that the steps and assessments so far have only read what the states contain. After
-    /// an error, none of their results is valid.
+    /// Checks that the program and its properties have so far read only data that the search's
+    /// states contain. If this fails, no result computed so far is valid.
     ///
     /// # Errors
     ///
@@ -380,7 +386,8 @@ impl Steps {
         }
     }
 
-    /// Whether the states have an optional part.
+    /// Whether the search's states include the rarely used data `part`, because the program is
+    /// known or assumed to read it.
     fn has(&self, part: OptionalState) -> bool {
         self.shared.borrow().optional_reads.has(part)
     }
@@ -445,7 +452,8 @@ impl Steps {
         self.nodes[node as usize].runtime.timers[timer as usize].to_string()
     }
 
-    /// Whether the next step from a state must be [`Trigger::Own`].
+    /// Whether the node in state `local` has messages from itself waiting, so that its next step
+    /// must be [`Trigger::Own`].
     pub fn has_own_messages(&self, local: LocalStateId) -> bool {
         self.summaries[local as usize].has_own
     }
@@ -676,7 +684,8 @@ impl Steps {
         }
     }
 
-    /// Swaps a state with that of the node that takes the steps.
+    /// Swaps the given state with that of the node object `id`. Call this once to load a state
+    /// before a step, and again to take the result out.
     fn exchange(&mut self, id: NodeId, LocalState { machine, rest }: &mut LocalState) {
         let node = &mut self.nodes[id as usize];
         std::mem::swap(&mut node.machine, machine);
@@ -791,8 +800,8 @@ impl Steps {
         number
     }
 
-    /// Notes the lines of the last handler, checks what it has read, and removes the fields of `me`
-    /// that the states leave out.
+    /// Called after each handler. Records which lines it executed, checks whether it read withheld
+    /// data, and removes the fields of `me` that the search omits from its states.
     fn end_handler(&mut self, id: NodeId) -> Result<(), Refusal> {
         let node = &self.nodes[id as usize];
         if node.runtime.draws > 0 {
@@ -836,8 +845,9 @@ impl Steps {
         number
     }
 
-    /// Applies the properties of the run to nodes with these inputs and views. `is_disturbed` says
-    /// whether the network may have failed. The result counts only if [`Self::check_reads`] passes.
+    /// Evaluates the properties on nodes with these `inputs` and visible states (`views`).
+    /// `is_disturbed` is true if the network may have lost or delayed messages. The result is valid
+    /// only if [`Self::check_reads`] succeeds afterwards.
     pub fn judge(
         &mut self,
         inputs: &[Value],
@@ -885,7 +895,8 @@ impl Steps {
         lines.into_iter().filter(|&line| self.lines.get(line as usize) == Some(&false)).collect()
     }
 
-    /// The field of `me` that has the most values in the latest states.
+    /// The node variable that takes the most distinct values in the recently cached states. It
+    /// hints at why a search has too many states.
     pub fn largest_variable(&self) -> Option<String> {
         let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for (local, _) in self.cached.iter().rev().take(SAMPLE_MAX) {
