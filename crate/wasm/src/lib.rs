@@ -20,7 +20,7 @@ use session::{SESSION, Session, SliceResult};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// The budget of one slice in [`call`], in events. Memory use is checked between slices.
+/// How many events [`call`] simulates at a time. Memory use is checked after each such batch.
 const AMOUNT: u32 = 100_000;
 
 /// Answers a request synchronously, blocking until a run or a search is over. This is for scripts

@@ -1,6 +1,6 @@
 //! The state of one WebAssembly instance: its last run, and the job in progress. Short requests are
-//! answered at once. A run, a check, a grading or a question is a job, which `Session::advance`
-//! drives in slices.
+//! answered at once. A run, a check, a grading or a question becomes a job, of which each call of
+//! `Session::advance` does a limited amount.
 
 use crate::messages::{Failure, RunAnswer, to_js};
 use crate::trace_buffer::TraceBuffer;
@@ -20,16 +20,16 @@ thread_local! {
     pub(crate) static SESSION: RefCell<Session> = const { RefCell::new(Session::new()) };
 }
 
-/// Whether this is the small build. Match arms after a guard on this constant are then dead code,
-/// so the compiler leaves out the analysis.
+/// True in the small WebAssembly build. Match arms that follow a guard on this constant are then
+/// dead code, so the compiler leaves out the checker and the other analyses.
 const IS_SMALL: bool = cfg!(feature = "small");
 
 /// The memory limit in bytes, above which a run is aborted. The linker's maximum is higher, so that
 /// there is room for the report.
 const MEMORY_MAX: usize = 232 << 20;
 
-/// When a slice budget is converted from events to runs of a search, one run counts as this many
-/// events.
+/// The worker measures work in events. To limit the work of a search in the same unit, one of its
+/// runs counts as this many events.
 const EVENTS_PER_RUN: u32 = 64;
 
 pub(crate) struct Session {
@@ -50,7 +50,7 @@ enum Work {
     Question(Box<Inquiry>),
 }
 
-/// The result of advancing a job by one slice.
+/// The result of doing a limited amount of work on the job in progress.
 pub(crate) enum SliceResult {
     /// How far the work has come.
     Progress(JsValue),

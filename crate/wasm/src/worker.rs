@@ -1,5 +1,5 @@
-//! The worker. A run or a search is computed in slices, so that the worker can handle other
-//! messages between two of them.
+//! The web worker's message loop. A run or a search is computed a few milliseconds at a time (a
+//! slice), so that the worker can handle other messages, such as a cancellation, in between.
 
 use crate::messages::{Failure, PageMessage, Response, to_js};
 use crate::session::{SESSION, SliceResult};
@@ -10,12 +10,13 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort, Performance};
 
-/// The target duration of a slice in milliseconds: long enough to be efficient, and short enough to
-/// cancel promptly.
+/// For how many milliseconds the worker aims to compute before it checks for messages: long enough
+/// to be efficient, and short enough to cancel promptly.
 const SLICE_MS: f64 = 8.0;
 /// The time between two reports of progress.
 const PROGRESS_MS: f64 = 40.0;
-/// The budget of the first slice, in events. Later slices are sized from the measured speed.
+/// How many events the worker simulates before it first checks for messages. Later amounts are
+/// derived from the measured speed.
 const FIRST_AMOUNT: f64 = 500.0;
 const AMOUNT_MIN: f64 = 64.0;
 
@@ -27,7 +28,8 @@ thread_local! {
 struct Worker {
     scope: DedicatedWorkerGlobalScope,
     clock: Performance,
-    /// Posting to this port schedules the next slice, behind any messages that are already waiting.
+    /// Posting to this port schedules the next piece of work on the current job, behind any
+    /// messages from the page that are already waiting.
     next_slice: MessagePort,
     work: Option<Slicing>,
 }
@@ -36,7 +38,7 @@ struct Worker {
 #[derive(Clone, Copy)]
 struct Slicing {
     id: u32,
-    /// The budget of the next slice, in events.
+    /// How many events to simulate before the worker next checks for messages.
     amount: f64,
     /// The time of the last progress report, in milliseconds on the worker's clock.
     reported: f64,
