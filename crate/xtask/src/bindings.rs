@@ -85,8 +85,8 @@ fn bind(compiled: &Path, folder: &Path, name: &str) -> Result<()> {
         .out_name(name)
         .web(true)?
         .typescript(true)
-        // The page passes the module, because a worker that is made from a Blob has no relative
-        // paths.
+        // Generate no default URL for the `.wasm` file. The page passes the module explicitly,
+        // because a worker that is created from a Blob cannot resolve relative paths.
         .omit_default_module_path(true)
         .generate(folder)
         .context("cannot generate the bindings of the core")

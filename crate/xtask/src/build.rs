@@ -34,8 +34,8 @@ pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
     Ok(())
 }
 
-/// `cargo xtask dev`: builds what the page imports, serves it from its sources and watches them
-/// until it is stopped.
+/// `cargo xtask dev`: builds the files that the page imports, then serves the page from its sources
+/// and watches them for changes until the command is stopped.
 pub(crate) fn dev(port: u16) -> Result<()> {
     let lock = lock()?;
     core(Profile::Preview)?;

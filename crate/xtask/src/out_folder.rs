@@ -9,8 +9,8 @@ use anyhow::{Result, ensure};
 /// The name of the manifest. It has one relative path in each line.
 const MANIFEST: &str = ".bivouac-files";
 
-/// Replaces the last build in `out` by the files of `site`. If another file is in the way, that is
-/// an error, and nothing changes.
+/// Replaces the files of the previous build in `out` with the files of `site`. If that would
+/// overwrite a file that no build wrote, this returns an error and changes nothing.
 pub(crate) fn update(out: &Path, site: &Path) -> Result<()> {
     let old = read_manifest(out)?;
     let new = files_below(site)?;

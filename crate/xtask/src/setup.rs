@@ -1,5 +1,6 @@
-//! Installs what a build needs beside Rust and Node: the wasm target, the locked packages and
-//! browsers. Only what is missing is installed, so a second build does not use the network.
+//! Installs what a build needs besides Rust and Node: the wasm target, the npm packages of
+//! `package-lock.json`, and browsers. Only what is missing is installed, so a second build does not
+//! use the network.
 
 use anyhow::{Context, Result, ensure};
 
@@ -7,7 +8,7 @@ use crate::shell;
 
 pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 
-/// Adds the wasm target and the locked packages if they are missing.
+/// Installs Rust's wasm target and the npm packages of `package-lock.json`, if they are missing.
 pub(crate) fn ready() -> Result<()> {
     target()?;
     packages()
@@ -26,7 +27,7 @@ pub(crate) fn target() -> Result<()> {
         .context("the page needs Rust's wasm target, which could not be added")
 }
 
-/// Installs the locked packages if they are missing or old.
+/// Installs the npm packages of `package-lock.json` if they are missing or out of date.
 pub(crate) fn packages() -> Result<()> {
     if fresh().unwrap_or(false) {
         return Ok(());

@@ -6,8 +6,8 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-/// The root of the repository. Cargo gives its path at each start, so it is also right if a
-/// checkout was moved or copied with its `target`.
+/// The root of the repository. The path is read from Cargo's environment at run time, so it is
+/// correct even if a checkout was moved or copied together with its `target` folder.
 pub(crate) fn root() -> PathBuf {
     let here = std::env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
@@ -78,8 +78,8 @@ fn cannot_start(command: &Command) -> String {
     format!("cannot start {}: is it installed?", command.get_program().display())
 }
 
-/// The entries of a folder with this ending, as sorted paths from the root. They are listed here
-/// because versions of Node find different files.
+/// The files in `folder` whose names end with `ending`, as sorted paths from the repository's root.
+/// The list is made here because different versions of Node would find different files.
 pub(crate) fn scripts(folder: &str, ending: &str) -> Result<Vec<String>> {
     let entries = root().join(folder).read_dir();
     let mut files = Vec::new();

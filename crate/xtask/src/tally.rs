@@ -30,7 +30,7 @@ impl Counts {
     }
 }
 
-/// The sum over all steps, and the names of those that failed.
+/// The test counts of all steps of a task so far, and the names of the steps that failed.
 #[derive(Default)]
 pub(crate) struct Tally {
     counts: Counts,
@@ -85,7 +85,8 @@ impl Tally {
         self.failures.extend(other.failures);
     }
 
-    /// Prints the sum. If a test failed, the sum is the error.
+    /// Prints the failed and skipped steps, and the totals. If any test failed, the totals are
+    /// returned as the error instead.
     pub(crate) fn finish(&self) -> Result<()> {
         println!();
         for name in &self.failures {
@@ -133,8 +134,8 @@ fn with_status(counts: Counts, success: bool) -> Counts {
     Counts { failed: counts.failed + u64::from(silent), ..counts }
 }
 
-/// One entry for each of the `count` tests that a runner has skipped. The runner's total decides,
-/// so a test is also counted if it is missing from `named` because it gave no reason.
+/// Returns one description for each of the `count` tests that a runner reports as skipped. `named`
+/// has those that gave a reason, and the others get a placeholder.
 fn skipped_tests(runner: &str, count: u64, mut named: Vec<String>) -> Vec<String> {
     let count = named.len().max(count as usize);
     named.resize(count, format!("a test in {runner}: see its output above"));
@@ -158,14 +159,16 @@ pub(crate) fn cargo(text: &str) -> Counts {
     Counts { passed: number("passed"), failed: number("failed"), skipped }
 }
 
-/// Reads `# pass 3` and `# fail 0` of Node's runner; its other reporter writes an i in a circle.
+/// Reads the counts from the output of Node's test runner, in lines such as `# pass 3` and
+/// `# fail 0`. Depending on the reporter, these lines start with `ℹ` instead of `#`.
 pub(crate) fn node(text: &str) -> Counts {
     let number = |word: &str| {
         let lines = text.lines().filter_map(|line| line.strip_prefix(['#', 'ℹ']));
         let number = |line: &str| line.trim().strip_prefix(word)?.trim().parse::<u64>().ok();
         lines.filter_map(number).sum()
     };
-    // The totals omit a skipped suite, but each line about a skipped test or suite has this dash.
+    // Node's totals omit skipped suites, so also collect the lines that start with `﹣`, which marks
+    // every skipped test or suite.
     let named = text.lines().filter_map(|line| line.trim().strip_prefix("﹣ ")).map(String::from);
     let skipped = skipped_tests("Node", number("skipped") + number("todo"), named.collect());
     Counts { passed: number("pass"), failed: number("fail") + number("cancelled"), skipped }
