@@ -76,8 +76,8 @@ const VOCABULARY_PERCENT: u64 = 10;
 /// memory.
 const VOCABULARY_REPLAY: u64 = 80;
 /// `WORDS_PERCENT` is the probability (%) that liars use the program's own [string
-/// constants](words) in their lies at all. If they do, they replace each string in a message with
-/// the probability `WORD_PERCENT`.
+/// constants](words) in their lies at all. If they do, each string that they may change in a
+/// message is replaced with the probability `WORD_PERCENT`.
 const WORDS_PERCENT: u64 = 10;
 const WORD_PERCENT: u64 = 50;
 

@@ -232,8 +232,9 @@ struct Planner<'a> {
     round_end: Tick,
     /// For each node, the tick of its latest step so far.
     times: Vec<Tick>,
-    /// The tick of the latest step that changed something that a property reads. Such steps must
-    /// happen in the same order as in the search.
+    /// The tick of the latest planned step, which the next step must come after. It is updated only
+    /// if an asynchronous program defines its own properties, which can see the order of steps
+    /// across nodes.
     seen: Tick,
     timers: Vec<PendingTimer>,
     sent: Vec<Sent>,
