@@ -30,7 +30,7 @@ pub(crate) struct Destination {
 enum TableFormat {
     /// A readable table of the most important columns.
     Table,
-    /// CSV with all columns.
+    /// CSV, with one line for each row.
     Csv,
     /// With --each cell, one JSON list that includes histograms. With --each run, one JSON object
     /// per line.
