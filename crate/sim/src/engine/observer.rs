@@ -45,8 +45,8 @@ pub struct Observation {
     /// The round in which the run reached its goal: all correct nodes held the same value or, if
     /// `Observer::until_decided` is set, all had decided.
     pub reached: Option<Round>,
-    /// The number of rounds in which the correct nodes had lost their agreement again, after first
-    /// agreeing in the round given by `unanimous`.
+    /// The number of rounds after the first agreement (`unanimous`) in which some correct node no
+    /// longer held the agreed value.
     pub lost: Round,
     /// Set if the nodes' values repeat without agreement, as `(period, first round of the cycle)`.
     /// With period 1 they no longer change, and with period 2 they alternate. Round 0 is the
