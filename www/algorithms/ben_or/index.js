@@ -1,5 +1,5 @@
-// The UI of Ben-Or's randomised agreement. It is a vote in rounds, so it has the stage, the diagram
-// and the Story of neighbours/.
+// The UI of Ben-Or's randomised agreement. Ben-Or is also a vote in rounds, so this UI reuses the
+// stage, the diagram and the Story from algorithms/neighbours.
 
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis, sizeControls } from '../../store/controls.js';
@@ -12,7 +12,10 @@ import { reasonOf } from './reason.js';
 
 const NODES_MAX = 25;
 const STRATEGIES = ['same', 'random', 'equivocate', 'split', 'crash', 'silent'];
-/** The minimum round limit for each run in the tab Many runs. */
+/**
+ * Runs that the tab "Many runs" starts are allowed at least this many rounds, even if the scenario
+ * sets a lower limit.
+ */
 const ROUNDS_MIN = 100;
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */

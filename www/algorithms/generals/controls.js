@@ -52,7 +52,8 @@ function withTraitors(army, traitors) {
 }
 
 /**
- * The changes that make the commander a traitor in place of the last traitor.
+ * Returns the changes to the scenario that make the commander a traitor. The traitor with the
+ * highest id becomes loyal in exchange; if there was no traitor, one is added.
  * @param {Army} army
  */
 function withTraitorCommander(army) {

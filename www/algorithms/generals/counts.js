@@ -1,6 +1,6 @@
-// The table of what each lieutenant has heard, and what it decides under the flat and the recursive
-// rule. The core can compute this without messages, so the table is available even for a scenario
-// that is too large to run.
+// A table of the orders that each lieutenant has received, and of its decision under two rules: one
+// majority over all messages (flat), and the recursive majorities of OM(m). The core can compute
+// the table without sending messages, even for a scenario that is too large to run.
 
 import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
@@ -52,7 +52,8 @@ function table(generals, heard, { flat, recursive }) {
 }
 
 /**
- * Renders the table for a run at a tick.
+ * Renders the table of how many orders each lieutenant has received up to a tick, and what each has
+ * decided by then.
  * @param {Run} run a run of OM(m)
  * @param {number} tick
  */
@@ -76,8 +77,8 @@ export function countsAt(run, tick) {
 }
 
 /**
- * Renders the table for a scenario that has too many messages to run, if the core has computed its
- * result.
+ * Renders the table of the lieutenants' received orders and decisions for a scenario that has too
+ * many messages to run. Renders nothing unless the core has computed the outcome.
  * @param {Valid | null} [valid]
  */
 export function forecast(valid) {

@@ -1,5 +1,6 @@
-// The UI of the generals: oral messages, OM(m), and the program of the two generals. The stage with
-// the camps is in stage/, the execution graph in graph/, and a general's tree of reports in tree.js.
+// The UI of the Byzantine generals, for OM(m) and for the Python program of the two generals
+// problem. stage/ draws the generals as army camps, graph/ draws the messages of each round, and
+// tree.js draws the relayed orders that one general received.
 
 import { describeValues } from '../../views/stage/frame.js';
 import { resultWithoutRun } from './stage/result.js';

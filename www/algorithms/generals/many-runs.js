@@ -23,7 +23,8 @@ export function manyRuns({ n, m, faulty }) {
       runs: 100,
     };
   }
-  // By default, m follows the number of traitors.
+  // Unless the scenario sets a different depth, m equals the number of traitors (at most n - 2),
+  // and so changes along with that number during the sweep.
   const hasOwnDepth = m !== Math.max(0, Math.min(faulty.length, n - 2));
   return {
     question: t(hasOwnDepth ? 'runs-question-generals.depth' : 'runs-question-generals', { m }),

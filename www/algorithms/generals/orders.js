@@ -27,6 +27,7 @@ export const isOral = ({ trace }) => trace.header.algorithm === 'om';
 export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
 
 /**
+ * Returns the report of a run. The function exists only to give the report a more specific type.
  * @param {Run} run
  * @returns {Report & Partial<OmReport>} the run's report, typed with the additional fields that
  *   runs of OM(m) have
@@ -74,8 +75,9 @@ export const silencesOf = ({ trace: { header, events }, index }, tick, node) =>
   );
 
 /**
- * The lieutenant whose report a lesson currently highlights on its way to the followed general, in
- * both the arrows and the tree. Null if there is none.
+ * Returns the lieutenant whose relayed order a lesson is currently tracing, or null. The stage and
+ * the tree of reports highlight how that order reaches `followedNode`, the general from whose
+ * viewpoint the lesson shows the run.
  * @param {import('../../views/stage/scene.js').Scene} scene
  * @returns {number | null}
  */

@@ -5,7 +5,7 @@ import { addStyles } from '../../draw/styles.js';
 addStyles({
   // Styles for the background.
   'ring-inner': { stroke: 'line', dash: [1, 5] },
-  // Styles for camps, their tallies and their armies.
+  // Styles for the generals' camps, the vote counts beside them, and their armies.
   canvas: { fill: 'surface', stroke: 'ink', width: 1.5 },
   furled: { stroke: 'ink-2', width: 2.6 },
   opening: { fill: 'ink', opacity: 0.82 },

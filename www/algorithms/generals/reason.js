@@ -22,7 +22,8 @@ import { tallyArguments, votesOf } from './votes.js';
 /** @import { Context } from '../../views/details/parts.js' */
 
 /**
- * Names the sources of votes in a deep run, such as "the commander and the branches 1 and 5".
+ * Names the sources of a lieutenant's votes when m > 1, such as "the commander and the branches 1
+ * and 5". A branch is everything that was relayed about one other lieutenant's order.
  * @param {Header} header
  * @param {number[]} ids
  */

@@ -1,5 +1,6 @@
-// Shows what one general heard and how it decides: as an inbox for one round of reports, or as a
-// tree for more. It appears in the tab Details, and next to the stage in lessons.
+// Shows the messages that one general received, and how it decides: as a table if m <= 1, or as a
+// tree of relayed orders if m > 1. It appears in the tab "Details", and next to the stage in
+// lessons.
 
 import { html, noChange, nothing } from 'lit';
 import { ORIGIN } from '../../draw/points.js';
@@ -82,7 +83,8 @@ export async function figure(scene, commands) {
     selection,
     trace: { header },
   } = scene;
-  // `||` also skips id 0: the commander has no tree, so a lieutenant is shown instead.
+  // Show General 1 if no lieutenant is selected or otherwise singled out. `||` deliberately skips
+  // id 0 as well, because the commander receives no reports.
   const node = selection?.id || listenerOf(run) || 1;
   const tree = await commands.query({ report_tree: { tick: now, node } });
   const hidden = tree.levels.length - shownLevels(tree, FIGURE_TREE.height).length;
@@ -125,8 +127,8 @@ export const mount = defineView((host, { commands }) => {
       const isDeep = Number(run.trace.header.settings.m) > 1;
       const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
       drawn = tree && { scene, tree };
-      // Only lessons need the result line. In the tab Details, the explanation above already gives
-      // it.
+      // Only lessons show the line with the vote counts and the decision. The tab "Details" already
+      // states both in its explanation.
       return html`<div class="inbox" ?data-deep=${isDeep}
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
         >${inboxContent(scene, node, tree, roomIn(el))}

@@ -1,4 +1,4 @@
-// The story of a run of generals, its status line, and the wording of its events.
+// The Story of a run of the generals, the status line, and the wording of event descriptions.
 
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -150,7 +150,8 @@ function endText(run) {
 }
 
 /**
- * The commander's fate, which selects the wording of the story's last sentence.
+ * Classifies the commander as `traitor`, `turned` (became one during the run), `crashed`, `obeyed`
+ * or `disobeyed`. The result selects the wording of the Story's last sentence.
  * @param {Run} run
  * @param {string | null} decision the loyal lieutenants' decision
  */

@@ -106,7 +106,8 @@ function layOut(levels, step, hasMajorities, traced) {
 const messageOf = ({ level, i, isMajority }) => (isMajority ? null : level.message[i]);
 
 /**
- * The levels to draw, the number of rows, the maximum height, and the right margin for leaf labels.
+ * Computes the size of the tree of reports: the levels to draw, the number of rows, the maximum
+ * height, and the right margin for the labels of leaves.
  * @param {ReportTree} tree
  * @param {number} height the available height
  * @param {boolean} isTraced

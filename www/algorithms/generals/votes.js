@@ -18,9 +18,9 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
   /** @type {(tick: number, node: number) => number[]} */
   const tally = (tick, node) => sums.map((sum) => sum(tick, node));
   return {
-    /** The votes of a general up to a tick, by value: for retreat, then for attack. */
+    /** Counts the votes that a general has up to a tick, as `[retreat, attack]`. */
     tally,
-    /** The greatest number in any tally. */
+    /** The most votes that any general counts for one order during the run. */
     most: Math.max(...Array.from({ length: n }, (_, node) => tally(ticks, node)).flat()),
     /**
      * The individual votes of a general up to a tick. A missing message counts with the default
@@ -39,8 +39,8 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * The arguments of a translation that reports a general's votes: the counts `a` and `r`, and the
- * names of the two orders.
+ * Returns the arguments for a UI text about a general's votes: the numbers of votes for attack
+ * (`a`) and retreat (`r`), the names of the two orders, and whether the votes are tied.
  * @param {{ trace: Trace }} run
  * @param {number} tick
  * @param {number} node

@@ -17,7 +17,7 @@ export function shareHeld(run, tick) {
 }
 
 /**
- * For how many payments a property holds.
+ * Counts the payments for which the given property, such as convergence, holds at a tick.
  * @param {Run} run
  * @param {number} tick
  * @param {string} property

@@ -1,4 +1,5 @@
-// What gossip adds to Details: the payments of a node, and those in a message. The lottery uses both.
+// What gossip adds to the tab "Details": the payments that a node has stored, and the payments in a
+// message. The lottery uses these additions too.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';

@@ -11,7 +11,10 @@ import { queriesOf } from './queries.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 
-/** An event's description mentions time spent in an inbox only from this many ticks on. */
+/**
+ * The description of an event mentions how long a message waited in the receiver's inbox only if
+ * the wait was at least this many ticks.
+ */
 const WAIT_TICKS_MIN = 100;
 
 /**
@@ -25,8 +28,8 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
   const payment = queriesOf(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
-  // The wording for conflicting versions applies only if the client has several links, because one
-  // link gets only one version.
+  // Describe a new payment as sent in two conflicting versions only if the client has several
+  // links, because the client sends just one version over each link.
   const hasSeveralLinks = kind === 'produce' && neighboursOf(header, node).length > 1;
   const waited = message === null ? 0 : tick - messages.arrived[message];
   return {

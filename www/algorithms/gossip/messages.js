@@ -39,7 +39,7 @@ export function carriedBy(trace, id) {
 }
 
 /**
- * The rows of the trace table `contents` that belong to a message.
+ * Returns the payment versions that a message lists, which the trace keeps in its table `contents`.
  * @param {Trace} trace
  * @param {number} id
  * @returns {Version[]}

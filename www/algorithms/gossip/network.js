@@ -15,9 +15,10 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 /**
  * @typedef {Object} Network
  * @property {number} nodeCount the number of nodes without clients, which have the higher ids
- * @property {number[]} correct   the honest nodes
+ * @property {number[]} correct the ids of the nodes that are never faulty, without the clients
  * @property {Links} links
- * @property {(tick: number) => Map<number, number[]>} inboxes  the messages that wait at a node
+ * @property {(tick: number) => Map<number, number[]>} inboxes for each node, the messages that have
+ *   arrived there but have not been processed yet
  * @property {(tick: number, span: number) => number[]} undelivered  the events of messages that
  *   failed to arrive in (tick - span, tick]
  */

@@ -1,6 +1,6 @@
-// The payments that clients made, and what each node stores of them: since when, from whom, and in
-// which order. A node keeps the first version that it receives, so one event is enough, and
-// each question about a tick is a binary search in lists that are built once.
+// Queries about the payments that clients made, and about which version each node has stored: since
+// when, from whom, and in which order. A node keeps the first version that it receives, so each
+// query is a binary search in lists of events that are built once.
 
 import { absent } from '../../trace/decode.js';
 import {
@@ -33,13 +33,13 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
 /**
  * @typedef {Object} Payment
- * @property {number} position its index in the order of creation
- * @property {number} id its id in events and messages
- * @property {number} client   who made it
- * @property {number} counter the client's own sequence number for it
- * @property {number} tick     when the client made it
+ * @property {number} position the payment's index in the order of creation
+ * @property {number} id the id by which events and messages refer to the payment
+ * @property {number} client the node id of the client that made the payment
+ * @property {number} counter the client's own sequence number for the payment
+ * @property {number} tick when the client made the payment
  * @property {number} record   the version that the client itself keeps, which is the last one
- * @property {Version[]} versions  one or two
+ * @property {Version[]} versions one version, or two if the client sends conflicting ones
  */
 /**
  * @typedef {{value: number, amount: number, balance: number, hash: string}} Version one version of
@@ -71,8 +71,8 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {(tick: number) => number} madeBy  the number of payments made up to the tick
  * @property {(id: number) => Payment | null} payment
  * @property {(tick: number, node: number, position: number) => Holding | null} held
- * @property {(tick: number, node: number, position: number) => Holding | null} settled  the version
- *   that a miner's chain confirms
+ * @property {(tick: number, node: number, position: number) => Holding | null} settled the version
+ *   of a payment that a miner's chain has confirmed at the tick, or null
  * @property {(id: number) => Wave | null} wave  how a payment spread
  * @property {(tick: number, node: number) => {count: number, values: Map<number, number>}} holds
  *   the number of payments that a node holds, in total and for each version
@@ -80,8 +80,8 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  *   stored a payment up to the tick, in order
  * @property {(tick: number) => number} stored  how many payments all nodes together stored up to
  *   the tick
- * @property {(event: number) => number} positionAt  the position of the payment that an event is
- *   about
+ * @property {(event: number) => number} positionAt the index in `list` of the payment that an event
+ *   is about
  */
 
 /**
@@ -221,7 +221,7 @@ function holdings({ events }, byNode, list) {
 /**
  * @param {Trace} trace
  * @param {Payment} payment
- * @param {Uint32Array} stores  the events in which a node stores it
+ * @param {Uint32Array} stores the events in which a node stores the payment
  * @param {number} nodeCount
  * @returns {Wave}
  */

@@ -26,7 +26,8 @@ export const queriesOf = ({ trace }) => prepare(trace);
 export const chosenIn = (scene) => queriesOf(scene).payments.wave(Number(scene.options.follow));
 
 /**
- * The payment whose spread the stage shows: the chosen one, or the only one of the run.
+ * The payment whose spread the stage shows: the one that the user chose, or else the run's only
+ * payment. Null if there are several and none is chosen.
  * @param {{ trace: Trace, options: StageOptions }} scene
  */
 export function followedIn(scene) {

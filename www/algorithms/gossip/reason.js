@@ -6,8 +6,8 @@ import { paymentName, versionText } from './names.js';
 import { followedIn, queriesOf } from './queries.js';
 
 /**
- * Explains how a node got its version of the followed payment, or else of the last payment that it
- * received.
+ * Explains how a node got its version of the payment whose spread the stage shows. If the stage
+ * shows no single payment, explains the last payment that the node received.
  * @param {import('../../views/details/parts.js').Context} context
  * @param {number} node
  */

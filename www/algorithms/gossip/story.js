@@ -1,4 +1,5 @@
-// The Story of gossip, and the buttons after it that let another algorithm decide a payment.
+// The Story of a gossip run, and the buttons below the Story that open a consensus algorithm to
+// decide between two conflicting versions of a payment.
 
 import { html } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
@@ -87,8 +88,9 @@ function gossipEndText(run) {
 }
 
 /**
- * Renders buttons that open another algorithm to decide between the versions of a contested
- * payment: the followed one, or else the first.
+ * Renders buttons that open a consensus algorithm to decide between the conflicting versions of a
+ * payment. They use the payment that the user is watching if it is contested, or else the first
+ * contested one.
  * @type {NonNullable<AlgorithmUi['next']>}
  */
 export function decideButtons({ report: { payments = [] } }, { stage }, commands) {

@@ -44,8 +44,9 @@ export function attackerPower({ n, faulty, values }) {
 const listsPowers = ({ power }) => listOf(power).length > 1;
 
 /**
- * The new `power` setting for a given attacker's share. A list of powers is rescaled to
- * percentages, keeping the proportions among the attackers and among the honest miners.
+ * Returns the value of the setting `power` that gives the attackers together `share` of the mining
+ * power. If the scenario lists each miner's power, the list is rescaled to percentages, keeping the
+ * proportions among the attackers and among the honest miners.
  * @param {Valid} valid
  * @param {number} share
  */

@@ -1,5 +1,6 @@
-// The UI of the lottery (Nakamoto consensus). The stage with the miners and the tree of blocks is in
-// stage/. Miners spread payments by gossip, so the table of payments and the toolbar come from there.
+// The UI of the lottery (Nakamoto consensus). stage/ draws the miners and the tree of blocks.
+// Miners spread payments by gossip, so the table of payments and the toolbar are reused from
+// algorithms/gossip.
 
 import { queriesOf } from '../gossip/queries.js';
 import { paymentTable } from '../gossip/table/view.js';

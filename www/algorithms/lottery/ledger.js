@@ -20,7 +20,8 @@ import { chainOf } from './chain.js';
  * @typedef {Object} Entry one payment in the merchant's ledger at a tick
  * @property {Payment} payment
  * @property {Moment | null} seen when the merchant first received the payment, and which version
- * @property {number} depth its confirmations now, 0 if the chain does not contain it
+ * @property {number} depth the payment's current number of confirmations; 0 if the merchant's chain
+ *   does not contain it
  * @property {Sale | null} shipped
  * @property {number} head the tip of the merchant's chain; if unpaid, of its last chain that
  *   contained the payment

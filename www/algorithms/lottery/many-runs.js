@@ -9,15 +9,15 @@ import { attackerPower } from './controls.js';
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
- * How many blocks a run mines beyond the confirmations. The formulas for attacks assume long
- * chains. With the usual 6 confirmations, an attacked run has 100 blocks, so a count of blocks is
- * also a percentage.
+ * Each run of a sweep mines this many blocks more than the confirmations that the merchant waits
+ * for, because the formulas for attacks assume long chains. With the usual 6 confirmations an
+ * attacked run has 100 blocks, so a count of blocks is also a percentage.
  */
 const FURTHER_BLOCKS = { attacked: 94, honest: 14 };
 /** The maximum number of decimal places for a fraction in a scenario. */
 const SHARE_DIGITS = 6;
 
-/** The values on the axis of confirmations. Beyond six, each is twice the previous. */
+/** The numbers of confirmations that a sweep can try. Beyond six, each is twice the previous. */
 const CONFIRMATIONS = [1, 2, 3, 4, 5, 6, 12, 24, 48, 96];
 const USUAL_CONFIRMATIONS = 6;
 

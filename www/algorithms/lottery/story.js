@@ -143,7 +143,7 @@ function publicationEntries(run, chain, secret) {
 }
 
 /**
- * The translation arguments for a chain reorganisation.
+ * Returns the arguments for the UI text that describes a chain reorganisation.
  * @param {Chain} chain
  * @param {Reorganisation} change
  */
@@ -155,8 +155,8 @@ export const switchArguments = (chain, { old, head, depth }) => ({
 
 /**
  * Story entries for reorganisations by correct miners. Miners that discard the same blocks share
- * one entry. It is placed at a violation if one coincides with a switch, and otherwise at the last
- * switch.
+ * one entry. The entry has the time of the last of these reorganisations, unless one of them
+ * coincides with the violation of a property.
  * @param {Run} run
  * @param {Chain} chain
  * @returns {Entry[]}

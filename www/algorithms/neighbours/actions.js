@@ -15,8 +15,8 @@ import { hasRoundTable } from './stage-choice.js';
 /** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
 
 /**
- * Adds or removes the edge from a node to each of some others. The scenario then lists all its
- * edges, and the positions of its nodes, so that none of them moves.
+ * Returns the edit that adds or removes the edge between one node and each of some others. The new
+ * scenario lists all edges and all node positions, so that no node moves on the stage.
  * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
  * @param {number[]} nodes the first node is toggled against each of the others
  * @returns {EditedRun | null} null if there is only one node

@@ -9,18 +9,23 @@ import { choiceControl, labelOf } from '../../ui/fields.js';
 
 const NODES_MAX = 36;
 /**
- * Beyond `NODES_MAX`, the node count of a grid or ring steps through the squares of these numbers.
+ * A grid or ring may have more than `NODES_MAX` nodes. The control for the number of nodes then
+ * offers the squares of these numbers: 49, 64, 100 and so on.
  */
 const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
 const FIELD_GRAPHS = ['grid', 'ring'];
-/** The controls limit a vote among all to this many rounds. A thousand would be slow to compute. */
+/**
+ * In a vote where every node hears all others, changing a control also limits the run to this many
+ * rounds, because a thousand rounds would be slow to compute.
+ */
 const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 const STRATEGIES = ['stubborn', 'same', 'random', 'equivocate', 'split', 'crash', 'silent'];
 
 /**
- * The control for the number of values. A change clears `inputs`, or no node would start with an
- * added value. A vote among neighbours keeps `inputs`, because the user can edit each input.
+ * The control for the number of values to vote on. Changing it clears the setting `inputs`, because
+ * otherwise no node would start with an added value. A vote among neighbours keeps `inputs`,
+ * because there the user can edit each node's input.
  * @param {Valid} valid
  * @returns {Control}
  */

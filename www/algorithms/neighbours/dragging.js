@@ -1,6 +1,6 @@
-// Drag gestures on the stage of a vote among neighbours, and the toolbar that explains them. On a
-// large field, dragging paints initial values. In a small network, it adds or removes an edge. Each
-// drag produces a new scenario, so it can be undone and shared.
+// Drag gestures on the stage of a vote among neighbours, and the toolbar that explains them. In a
+// large vote, drawn as one square per node, dragging paints initial values. In a small network, it
+// adds or removes an edge. Each drag produces a new scenario, so it can be undone and shared.
 
 import { html, nothing } from 'lit';
 import { distanceTo } from '../../draw/arrow.js';
@@ -25,15 +25,18 @@ import { neighbours } from './stage/renderer.js';
 
 /**
  * @typedef {object} Drag
- * @property {(to: Point) => StageOptions} move follows the pointer, and returns the preview for the
- *   stage
+ * @property {(to: Point) => StageOptions} move called when the pointer moves; returns the stage
+ *   options that draw the unfinished stroke or edge
  * @property {() => ((moment: RunMoment) => EditedRun | null) | null} edit the edit to apply when
  *   the drag ends, if any
  */
 
 /** A pointer that moves less than this, in px, counts as a click rather than a drag. */
 const DRAG_MIN = 5;
-/** The radius of the brush, as a fraction of the field's side. */
+/**
+ * The radius of the brush that paints values onto nodes, as a fraction of the width of the square
+ * area in which the nodes are drawn.
+ */
 const BRUSH_RADIUS = 0.04;
 /** How close to a node a dragged edge must start or end, in px. */
 const REACH = 10;
@@ -155,8 +158,8 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
     },
     pointerup() {
       const edit = drag?.edit();
-      // After an edit, the new run clears the preview. Without an edit, the gesture counts as a
-      // click.
+      // If the drag edits the scenario, the unfinished stroke or edge stays visible until the new
+      // run replaces it. Otherwise it is removed here, and the gesture counts as a click.
       if (edit) return void commands.editRun(edit);
       if (drag) show();
       drag = null;

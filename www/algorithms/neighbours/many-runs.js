@@ -30,7 +30,8 @@ export const SIZES = [4, 6, 8, 11, 16, 21];
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
 
 /**
- * Up to six numbers of faulty nodes, from none to at most half of the nodes.
+ * The numbers of faulty nodes that a sweep tries for `n` nodes: up to six evenly spaced numbers,
+ * from 0 to at most n / 2.
  * @param {number} n
  */
 export const faultyCounts = (n) =>

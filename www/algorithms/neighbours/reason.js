@@ -25,7 +25,8 @@ export const voteIn = ({ trace: { messages } }, id) => ({
 });
 
 /**
- * Describes the votes that a node counted in one turn, and which neighbours were silent.
+ * Describes the votes that a node counted when it updated its value in one round, and which
+ * neighbours were silent.
  * @param {Run} run
  * @param {number} node
  * @param {Turn} turn
@@ -43,8 +44,8 @@ function countedText(run, node, turn) {
 }
 
 /**
- * Explains a node's value by its last turn. A run without messages records only the turns that
- * changed a value.
+ * Explains a node's value by the last round in which it counted votes. If the trace has no
+ * messages, it records only the rounds in which the node's value changed.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

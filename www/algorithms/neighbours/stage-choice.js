@@ -27,7 +27,8 @@ export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or'
 export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
 
 /**
- * Whether the stage is a field of squares.
+ * Returns true if the vote has so many nodes that the stage draws each as a small square, without
+ * edges.
  * @param {Pick<Run, 'trace'>} run
  */
 export const isField = ({ trace: { header } }) =>

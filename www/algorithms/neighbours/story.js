@@ -59,7 +59,8 @@ export const story = defineStory((run) => {
 });
 
 /**
- * The translation arguments that summarize the values of some nodes at a tick.
+ * Returns the arguments for a UI text that says how many of the given nodes hold each value at a
+ * tick.
  * @param {Run} run
  * @param {number} tick
  * @param {number[]} nodes

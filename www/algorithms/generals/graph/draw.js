@@ -1,4 +1,5 @@
-// Draws the execution graph up to the playhead, and finds the messages at a point of it.
+// Draws the execution graph of OM(m), a diagram of who sent what to whom in each round, up to the
+// current tick. Also finds the messages under the pointer.
 
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
 import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
@@ -29,7 +30,10 @@ import { chosenBundle, endedIn, graphOf, outcomeOf, shortName, summaryOf } from 
 const ORDERS = ['a', 'r'];
 /** The radius of the disc for a message on an arrow. */
 const DISC = 9;
-/** The candidate positions for the discs, as fractions of their arrow, the best first. */
+/**
+ * Where along an arrow the discs that represent its messages may be placed, as fractions of the
+ * arrow's length. The first position that is free is used.
+ */
 const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
 /** How close the pointer must be to an arrow to hit it, in px. */
 const REACH = 16;
@@ -63,7 +67,8 @@ export function drawGraph(pen, graph) {
  * Whether a general is crashed or a traitor.
  * @param {Graph} graph
  * @param {number} id a general
- * @param {Round | null} round check at the end of this round; null checks at the playhead
+ * @param {Round | null} round the round at whose end the general is examined, or null for the
+ *   current tick
  */
 function faultIn({ index: { faults }, now }, id, round) {
   const tick = Math.min(now, round?.end ?? now);
@@ -206,7 +211,8 @@ function drawMatrix(pen, graph, round) {
   round.senders.forEach((id, column) => {
     const at = { x: side * (column + 0.5), y: isStaggered && column % 2 === 1 ? -LINE - 2 : -4 };
     pen.text(shortName(graph, id), at.x, at.y, nameStyle(graph, id, round));
-    // A general sends nothing to itself, so its diagonal square is free for the fault mark.
+    // A general sends nothing to itself, so its square on the matrix's diagonal is free for the
+    // symbol that marks it as crashed or a traitor.
     const row = graphOf(graph.run).receivers.indexOf(id);
     const free = row < 0 ? { x: at.x + LINE, y: at.y - 4 } : { x: at.x, y: side * (row + 0.5) };
     drawFault(pen, faultIn(graph, id, round), free);
@@ -347,6 +353,7 @@ function legendOf({ run, trace: { header, messages }, index, layout }) {
 }
 
 /**
+ * Finds the messages that the user points at in the execution graph.
  * @param {Graph} graph
  * @param {Point} point
  * @returns {Bundle | undefined} the messages of the square at the point, or of the nearest arrow

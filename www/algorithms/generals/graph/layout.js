@@ -1,5 +1,6 @@
-// Lays out the execution graph: a panel for each round, then the table of what the generals heard.
-// Panels wrap like words in a paragraph, and are as large as the space allows.
+// Lays out the execution graph, the diagram of who sent what to whom: a panel for each round, then
+// a table of what the generals heard. Panels wrap like words in a paragraph, and are as large as
+// the space allows.
 
 import { textWidth } from '../../../draw/pen.js';
 import { onCircle } from '../../../draw/points.js';
@@ -37,14 +38,20 @@ const GAP = 10;
  * direction.
  */
 const LANE = 7;
-/** The side of a matrix square in px. It shrinks below `usual` only if the width requires it. */
+/**
+ * The side of one square, in px, when a round is drawn as a matrix of senders by receivers. Squares
+ * shrink below `usual` only if the diagram would otherwise be too wide.
+ */
 const SQUARE = { most: 60, usual: 19, least: 12 };
 /**
  * The minimum size of a ring panel in px, by number of generals, at which all message discs fit.
  */
 const GRAPH_SIDE = [0, 130, 130, 170, 215, 300];
 const GRAPH_SIDE_MAX = 380;
-/** The upper half of a ring has few arrows, so its height is scaled by this factor. */
+/**
+ * When the generals of a round are drawn on a ring, the ring's upper half has few arrows. Its
+ * height is multiplied by this factor to save space.
+ */
 const FLATTENING = 0.6;
 /** The height of a table row in px, when rounds are drawn as rings. */
 const TABLE_ROW = 24;

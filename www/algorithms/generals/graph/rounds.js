@@ -1,4 +1,5 @@
-// The data of the execution graph: the messages of each round, grouped by sender and receiver.
+// The data for the execution graph, the diagram of who sent what to whom: the messages of each
+// round, grouped by sender and receiver.
 
 import { t } from '../../../i18n/index.js';
 import { groupBy, upperBoundBy } from '../../../trace/binary-search.js';
@@ -15,7 +16,8 @@ import { COMMANDER, isOral } from '../orders.js';
 /** @typedef {{ number: number, senders: number[], bundles: Bundle[], end: number }} Round */
 
 /**
- * The graph shows at most this many generals. Traitors are preferred for up to half of the places.
+ * The diagram of rounds shows at most this many generals. In a larger run it picks the commander,
+ * then traitors for up to half of the places, then the lowest ids.
  */
 const GENERALS_MAX = 40;
 /** A custom name replaces a general's id only if it has at most this many characters. */
@@ -31,7 +33,10 @@ function shownGenerals({ trace: { header } }) {
   return [...new Set(wanted)].slice(0, GENERALS_MAX).sort((a, b) => a - b);
 }
 
-/** Groups a run's messages into rounds and bundles; cached per run. */
+/**
+ * Groups a run's messages by round, and within a round into bundles of the same sender and
+ * receiver. The result is cached per run.
+ */
 export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
   const { header, messages } = run.trace;
   const { from, to, round } = messages;
@@ -75,6 +80,8 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
 });
 
 /**
+ * Selects from a bundle (the messages from one general to another in one round) those that are no
+ * longer in transit.
  * @param {Scene} scene
  * @param {Bundle} bundle
  * @returns {number[]} the bundle's messages that have arrived or been lost up to the playhead
@@ -84,6 +91,7 @@ export const endedIn = ({ run, now }, { ids }) => [
 ];
 
 /**
+ * Says how a message ended, which determines its colour and letter in the diagram of rounds.
  * @param {Pick<Run, 'trace'>} run
  * @param {number} id a message
  * @returns {string} the order in the message (`a` or `r`), or `lost` if it was not delivered
@@ -94,7 +102,8 @@ export function outcomeOf({ trace: { header, messages } }, id) {
 }
 
 /**
- * Caches each bundle's summary. A bundle can have hundreds of messages, and most frames add none.
+ * Caches the result of `summaryOf` for each bundle (the messages from one general to another in one
+ * round). A bundle can have hundreds of messages, and in most frames no further one arrives.
  */
 const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
@@ -104,7 +113,8 @@ const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
 );
 
 /**
- * Groups a bundle's messages up to the playhead by outcome, and says whether any of them is false.
+ * Summarizes the messages from one general to another in one round, as far as they have arrived or
+ * been lost: groups them into attack, retreat and lost, and says whether any is false.
  * @param {Scene} scene
  * @param {Bundle} bundle
  */
@@ -112,6 +122,7 @@ export const summaryOf = ({ run, now }, bundle) =>
   summaries(bundle)(run, upperBoundBy(bundle.ids, graphOf(run).ends, now));
 
 /**
+ * Finds the group of messages (one sender, receiver and round) that the diagram highlights.
  * @param {Scene} scene
  * @returns {Bundle | undefined} the bundle that contains the selected message
  */

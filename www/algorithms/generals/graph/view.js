@@ -1,5 +1,5 @@
-// The view of the execution graph. Below the graph it lists the messages of the selected arrow or
-// square.
+// The view of the execution graph, the diagram of who sent what to whom in each round of OM(m).
+// Below the diagram it lists the messages of the selected arrow or matrix square.
 
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
@@ -97,8 +97,8 @@ function messageList(scene) {
 }
 
 /**
- * The bundle to select after an arrow key. Left and right step through all bundles; up and down
- * step through the receivers of the same sender.
+ * Returns the bundle (the messages from one general to another in one round) that an arrow key
+ * selects. Left and right step through all bundles; up and down keep the same sender.
  * @param {Scene} scene
  * @param {string} key an arrow key
  */

@@ -58,8 +58,8 @@ export function armiesOf(frame) {
 }
 
 /**
- * The path of an attacking army. From the bottom camp it is shifted sideways to avoid that camp's
- * flag.
+ * The path of an attacking army from its general's camp to the city. From the camp at the bottom of
+ * the ring, the path is shifted sideways to avoid that camp's flag.
  * @param {Camp} camp
  * @param {Ring} layout
  * @returns {Point[]} where the march begins and ends
@@ -81,8 +81,8 @@ function towardsCity({ x, y }, { city, scale, ring }) {
 }
 
 /**
- * The path of a retreating army. It passes above the camp's tally. From the lowest camp that would
- * lead back into the ring, so its army leaves on the other side.
+ * The path of a retreating army, which passes above the vote counts beside its camp. From the
+ * bottom camp such a path would lead back into the ring, so that army leaves on the other side.
  * @param {Camp} camp
  * @param {Ring} layout
  * @returns {Point[]}

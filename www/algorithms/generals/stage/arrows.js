@@ -27,29 +27,37 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
  * @property {(string | null)[]} values in the order of sending; null for one that did not arrive
  * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
- * @property {boolean} isFaint true if the arrow is neither from the commander nor to the followed
- *   general
+ * @property {boolean} isFaint true if the arrow is dimmed, because a lesson shows the viewpoint of
+ *   one general and the arrow is neither to that general nor from the commander
  */
 /**
  * @typedef {{ text: string, value: string | null }} Word the text of a tag, and the value that
  *   gives its colour
  */
 
-/** With more generals than this, only the arrows to the followed or selected general are drawn. */
+/**
+ * With more generals than this, the stage draws only the arrows to one general: the one whose
+ * viewpoint a lesson shows, or the one that the user selected.
+ */
 const ALL_MAX = 5;
 const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
-/** Below this camp scale, tags show letters, because words would hide the arrows. */
+/**
+ * When the generals' camps are drawn at a smaller scale than this, the label on an arrow shows only
+ * the order's letter, because a whole word would hide the arrow.
+ */
 const WORDS_FROM = 0.68;
 /**
- * The candidate positions for a tag, as fractions of its arrow, the best first. Positions near the
- * sender are preferred, because the opposite arrow's tag is at the other end.
+ * Where along an arrow its label may be placed, as fractions of the arrow's length, the best first.
+ * Positions near the sender are preferred, because the label of the opposite arrow is at the other
+ * end.
  */
 const LABEL_POSITIONS = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
 
 /**
- * Whether `general` relays the commander's order in this message, or a second lieutenant forwards
- * that relay to the followed general.
+ * Returns true if a message carries what `general` claims the commander ordered: either sent by
+ * `general` itself, or forwarded by one more lieutenant to `followedNode`, the general whose
+ * viewpoint a lesson shows.
  * @param {Scene} scene
  * @param {number} id a message
  * @param {number} general
@@ -184,8 +192,9 @@ export function drawTag(pen, at, word, size) {
 export const textSize = (scale) => clamp(14 * scale, TEXT_MIN, 14);
 
 /**
- * Places a tag on each single-message arrow. A tag never covers an obstacle, and avoids other
- * arrows if possible. A tag that fits nowhere is omitted.
+ * Positions a label with the order on each arrow that represents a single message. A label never
+ * covers one of the `obstacles`, avoids other arrows if possible, and is omitted if it fits
+ * nowhere.
  * @param {Arrow[]} arrows
  * @param {number} scale the scale of the camps
  * @param {Box[]} obstacles
@@ -238,7 +247,8 @@ export function receiptsOf(arrows, scale, width) {
 }
 
 /**
- * Draws the tags that `receiptsOf` has laid out.
+ * Draws the labels that list the messages of the two generals problem, at the positions that
+ * `receiptsOf` has computed.
  * @param {Pen} pen
  * @param {ReturnType<typeof receiptsOf>} receipts
  */

@@ -1,5 +1,5 @@
-// Places the city and the camps on the stage: the city in the middle, the camps on a ring around it
-// with the commander at the top, as large as the space and their number allow.
+// Places the besieged city and the generals' camps on the stage: the city in the middle, and the
+// camps on a ring around it with the commander at the top, as large as the space allows.
 
 import { distanceBetween } from '../../../draw/points.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -13,14 +13,15 @@ import { byArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/rout
  * @property {number} id
  * @property {number} x the centre of the camp's base
  * @property {number} y
- * @property {number} side where its tally stands: 1 for right of the camp, -1 for left
+ * @property {number} side the side of the camp on which its vote counts are drawn: 1 for right, -1
+ *   for left
  */
 /**
  * @typedef {Object} Ring
  * @property {Ellipse} ring
  * @property {{x: number, y: number, scale: number}} city
  * @property {Camp[]} nodes     by id
- * @property {number} scale     of every camp
+ * @property {number} scale the factor by which every camp is enlarged or shrunk
  * @property {'tents' | 'tent' | 'disc'} figure  how a camp is drawn at this scale
  * @property {number} gap the distance between neighbouring camps, in px
  * @property {number} riderScale
@@ -28,9 +29,9 @@ import { byArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/rout
  */
 
 /**
- * The dimensions of a camp at scale 1, in px: its width including tally and queue, half its own
- * width, its height above and below the ground line, and its tally's width and offset. The numbers
- * below the tally are not scaled.
+ * The dimensions of a general's camp on the stage, in px at scale 1. `width` includes the vote
+ * counts (the tally) and the queued messages beside the tents, and `half` is half the width without
+ * them. `over` and `under` are the heights above and below the ground line.
  */
 export const CAMP = Object.freeze({
   width: 168,
@@ -67,8 +68,8 @@ export function arrangeCamps(n, { width, height }) {
 }
 
 /**
- * The largest scale at which neighbours do not overlap. The ring must leave space for the camps, so
- * it shrinks as they grow; a few iterations find the balance.
+ * Finds the largest scale at which adjacent camps do not overlap, and the ring on which they stand.
+ * Larger camps leave less room for the ring, so a few iterations find the balance.
  * @param {number} n
  * @param {number} width
  * @param {number} height
@@ -138,8 +139,8 @@ function around({ x, y, scale }) {
 }
 
 /**
- * Places the camps at equal distances along the ring, from the top. General 1 is at the left, as it
- * is in the worlds of a lesson.
+ * Places the generals' camps at equal distances along the ring, anticlockwise from the top. General
+ * 1 is thus on the left, as in the side-by-side runs of a lesson.
  * @param {number} n
  * @param {Ellipse} ring
  * @returns {Point[]}

@@ -108,8 +108,8 @@ const nameBox = ({ text, x, y, size }) =>
   scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2);
 
 /**
- * The boxes that labels must not cover: the city, the arrows' tags, and each camp's tents, flag,
- * tally, queue and name.
+ * The boxes that further labels must not cover: the city, the labels on the arrows, and each camp's
+ * tents, flag, vote counts, queued messages and name.
  * @param {CampFrame} frame
  */
 function obstacles(frame) {
@@ -191,7 +191,8 @@ function drawNodes(pen, frame) {
 const tagsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const { layout, followedNode, trace } = frame;
   const isTraced = tracedGeneral(frame) !== null;
-  // Omit the tags when the followed general's inbox already shows the values more clearly.
+  // When a lesson shows one general's viewpoint, a panel lists the orders that this general
+  // received. Omit the labels on the arrows if that panel shows the orders more clearly.
   const isInInbox = followedNode !== null && (trace.header.rounds > 2 || isFiltered(frame));
   if (!isOral(frame) || (isInInbox && !isTraced)) return [];
   const taken = [
@@ -207,8 +208,9 @@ const tagsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
 });
 
 /**
- * Whether camps show tallies. Only OM(m) with more than two generals has tallies. The inbox of a
- * followed general replaces the tallies.
+ * Returns true if vote counts are drawn beside the generals' camps. That requires OM(m) with more
+ * than two generals. They are hidden in figures without answers, and while a lesson shows the inbox
+ * of one general instead.
  * @param {Scene} scene
  */
 const hasTallies = (scene) =>

@@ -24,7 +24,8 @@ const QUEUE_BOX = Object.freeze({ x: -9, y: -32, width: 18, height: 34 });
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
 
 /**
- * How many votes one brick represents. It is the same for all camps throughout a run.
+ * Votes are drawn as a stack of bricks beside each general's camp. Returns how many votes one brick
+ * represents, which is the same for all camps throughout a run.
  * @param {Scene} scene
  * @returns {number}  1, 2, 5, 10, 20, 50, ...
  */
@@ -69,7 +70,8 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
 }
 
 /**
- * Whether a camp shows its numbers. If they would touch its neighbour, only the selected camp does.
+ * Returns true if a general's counts of votes or queued messages are written beside its camp. If
+ * the numbers would touch the next camp, only a highlighted camp shows them.
  * @param {Scene} scene
  * @param {Ring} layout
  * @param {number} id

@@ -100,8 +100,9 @@ export function hasSameInbox(here, there, node, tick) {
 }
 
 /**
- * If the commander is loyal in just one of two indistinguishable worlds, explains that the
- * lieutenant must obey there, and so acts the same in both.
+ * Renders the key step of the impossibility proof for two side-by-side runs (worlds) that a
+ * lieutenant cannot tell apart: if the commander is loyal in just one of them, the lieutenant must
+ * obey there, and so acts the same in both.
  * @param {World[]} worlds
  * @param {number} i the index of the first of the two worlds
  */
@@ -117,8 +118,9 @@ function dutyText(worlds, i) {
 }
 
 /**
- * Renders the links between identical inboxes of adjacent worlds. If the worlds are not drawn as
- * triangles, it compares the followed node.
+ * Renders a note for each node that receives identical messages in two adjacent side-by-side runs
+ * (worlds). In the triangle picture both lieutenants are compared; otherwise only the node
+ * `follow`.
  * @param {World[]} worlds
  * @param {number | null} follow
  */

@@ -21,7 +21,10 @@ import { straightRoute } from '../../../views/stage/route.js';
 /** @typedef {{ run: Run, tick: number, groupSize: number }} Moment */
 /** @typedef {Moment & ReturnType<typeof layOut>} Triangle */
 
-/** The tents of a group have merged after this fraction of the run. */
+/**
+ * When several generals act as one group, their tents move together during playback. They have
+ * arrived after this fraction of the run.
+ */
 const MERGE = 0.3;
 /** The distance between the tents of a group, in px at scale 1. */
 const SPACING = 50;
@@ -132,7 +135,8 @@ export function drawTriangle(pen, moment, size) {
 }
 
 /**
- * The first message from one corner to another, if it has arrived.
+ * Returns the first message from one corner of the triangle (a general, or a group acting as one)
+ * to another, or null if that message has not been delivered yet.
  * @param {Moment} moment
  * @param {number} from
  * @param {number} to like `from`, a corner of the triangle

@@ -1,5 +1,5 @@
-// The lines between the nodes of gossip: who listens to whom, how the followed payment has spread,
-// and where messages were just lost.
+// Draws the lines between the nodes of gossip: who listens to whom, how the payment that the user
+// is watching has spread, and where messages were just lost.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { cross } from '../../../draw/figures.js';
@@ -33,8 +33,8 @@ export function connectionStyle(scene, ends) {
 }
 
 /**
- * Draws the links along which the followed payment has spread. In a small network they are arrows,
- * and rejected copies are shown too.
+ * Draws the links along which the payment that the user is watching has spread so far. In a small
+ * network they are arrows, and copies that a node rejected are shown too.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -58,9 +58,9 @@ export function drawSpread(pen, frame) {
 }
 
 /**
+ * Finds the rejected copies of the payment whose spread the stage shows.
  * @param {Scene} scene
- * @returns {number[]} the messages with the followed payment that were rejected so far; empty in a
- *   large network
+ * @returns {number[]} the ids of the messages rejected so far; empty in a large network
  */
 export function rejectedCopies(scene) {
   const { header, events, messages } = scene.trace;

@@ -1,5 +1,6 @@
-// How gossip's nodes are drawn: each shows its version of the followed payment, or else how many
-// payments it holds. The tally bar summarizes the same data.
+// Draws the nodes of gossip. If the user is watching one payment, each node shows its version of
+// that payment; otherwise it shows how many payments it holds. A bar below the nodes sums up the
+// same data.
 
 import { textAt } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
@@ -64,7 +65,7 @@ function countVersions(scene, ids) {
 export function contentOf(scene, id) {
   const { payments } = queriesOf(scene);
   const followed = followedIn(scene);
-  // Leave a client's disc empty, unless it made exactly one version of the followed payment.
+  // Leave a client's disc empty, unless the stage shows a single payment that has only one version.
   if (id >= payments.nodeCount && followed?.versions.length !== 1) return {};
   if (followed) return { value: versionAt(scene, followed, id) };
   return { parts: countVersions(scene, [id]) };
@@ -161,7 +162,8 @@ function drawInbox(pen, r, count) {
 }
 
 /**
- * The title and segments of the tally bar under the nodes.
+ * The title and the coloured segments of the bar below the nodes, which shows how many of the
+ * correct nodes hold each version.
  * @param {Scene} scene
  * @returns {{title: string, segments: Segment[]}}
  */

@@ -1,5 +1,5 @@
-// The data of the table of nodes by payments: the visible cells, the totals, and the differences
-// between the payment stores of two nodes.
+// The data for the table with a row per node and a column per payment: the visible cells, the
+// totals, and the differences between the payments that two nodes have stored.
 
 import { VERSION } from '../payments.js';
 import { versionLetter } from '../names.js';
@@ -15,7 +15,8 @@ import { sum } from '../../../views/stage/scene.js';
  * @property {'versions' | 'balances' | 'stores'} show
  * @property {'before' | 'after'} stage whether to show the versions as first received, or as
  *   confirmed by the chain
- * @property {[number, number] | null} stores the two nodes whose stores are compared
+ * @property {[number, number] | null} stores the two nodes whose stored payments are compared side
+ *   by side, or null for the default pair
  * @property {number} column
  * @property {number} row with `column`, the first visible cell of a table that is too large to show
  *   at once
@@ -214,12 +215,14 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
 /** @typedef {{rank: number, payment: Payment, value: number, since: number}} Entry */
 /** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
 /**
- * @typedef {Entry & {differs: Difference, there: number | null}} Marked a store entry with how it
- *   differs from the other store. `there` is its rank in that store
+ * @typedef {Entry & {differs: Difference, there: number | null}} Marked a payment that one node has
+ *   stored, and how it differs at the node being compared. `there` is its place in that other
+ *   node's order of arrival
  */
 /**
- * The comparison of two nodes' stores. `both` counts the payments in both; `versions` and `places`
- * count those that differ in version and in rank; `missing` counts those in only one.
+ * A comparison of the payments that two nodes have stored. `both` counts the payments that both
+ * have; of these, `versions` counts those held in different versions, and `places` those at
+ * different places in the order of arrival. `missing` counts payments that only one node has.
  * @typedef {object} Stores
  * @property {[Marked | null, Marked | null][]} lines the entries of both stores, paired by rank
  * @property {number} both
@@ -267,7 +270,7 @@ function marked(store, other) {
 }
 
 /**
- * Compares the payment stores of two nodes.
+ * Compares the payments that two nodes have stored, by version and by order of arrival.
  * @param {Entry[]} one
  * @param {Entry[]} other
  * @returns {Stores}
@@ -289,8 +292,8 @@ export function compareStores(one, other) {
 }
 
 /**
- * The two nodes whose stores are compared. The default is nodes 3 and 17, or the first and the last
- * if those do not exist.
+ * Returns the two nodes whose stored payments are compared side by side. Until the user chooses,
+ * these are nodes 3 and 17, or the first and the last node if those do not exist.
  * @param {{table: TableSettings, names: string[]}} state
  * @param {number} nodes
  * @returns {[number, number]}

@@ -1,6 +1,6 @@
-// The table of nodes by payments: which node holds which version of each payment at the playhead.
-// If the algorithm confirms payments, the table can show the confirmed versions. Otherwise it can
-// show balances, or the stores of two nodes side by side.
+// A table that shows which node holds which version of each payment at the current tick. If the
+// algorithm confirms payments, the table can show the confirmed versions. Otherwise it can show
+// balances, or the stored payments of two nodes side by side.
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -110,7 +110,7 @@ function legend(run, model, { table }) {
 }
 
 /**
- * Whether the stage follows a payment.
+ * Returns true if the user has chosen this payment as the one whose spread the stage shows.
  * @param {State} state
  * @param {Payment} payment
  */
@@ -177,7 +177,8 @@ function details(state, run) {
 }
 
 /**
- * Renders the table, or the comparison of two stores, with its controls and legend.
+ * Renders the table of nodes by payments, or the stored payments of two nodes side by side, with
+ * the controls and the legend.
  * @param {State} state
  * @param {Run} run
  */
@@ -243,7 +244,8 @@ export const paymentTable = (confirms) =>
       return id === null ? null : { kind: 'node', id };
     });
     /**
-     * Handles a click. Clicking a payment makes the stage follow it.
+     * Handles a click in the table. Clicking a payment makes the stage show how that payment
+     * spreads.
      * @param {Event} event
      */
     function onClick(event) {

@@ -18,8 +18,8 @@ import { shop } from './figures.js';
 /** @import { Placed } from './layout.js' */
 
 /**
- * The values whose colours are used for miners and branches. A and B come last, because the
- * versions of payments use them.
+ * The letters of the values whose colours are borrowed to tell miners and branches apart. A and B
+ * come last, because their colours already mark the two versions of a payment.
  */
 const HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
 /** The least height in px at which a block has a second line below its name. */
@@ -28,7 +28,8 @@ const TWO_LINES_FROM = 30;
 const SIGN = 11;
 
 /**
- * The value whose colour a miner has. If there is an attacker, all honest miners share one colour.
+ * Returns the letter of the value whose colour is used to draw a miner. If there is an attacker,
+ * all honest miners share one colour.
  * @param {Placed} tree
  * @param {number} miner
  */

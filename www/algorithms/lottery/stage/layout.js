@@ -32,7 +32,10 @@ const RING_DOTS_MAX = 40;
 const RING_FROM = 540;
 /** The least height of a miner in the ring, and of the whole row, in px. */
 const MINER_HEIGHT = { ring: 64, row: 104 };
-/** The miners' fraction of the stage height: by default, when there is a merchant, and at most. */
+/**
+ * The fraction of the stage's height that the miners get, above the block tree: normally, when
+ * there is a merchant, and at most.
+ */
 const SHARE = { usual: 0.52, merchant: 0.42, most: 0.56 };
 /**
  * Sizes in px: the heights of a label line and of the merchant's row, and the long and short widths
@@ -161,7 +164,8 @@ export function layOut(scene, size) {
 }
 
 /**
- * The dimensions of the block tree's grid, which stay the same throughout a run.
+ * Computes the dimensions for drawing the block tree, such as the size of a block and the distance
+ * between columns. They stay the same throughout a run.
  * @param {Scene} scene
  * @param {Size} size
  * @param {number} start the y at which the miners' part of the stage ends
@@ -180,8 +184,8 @@ function gridOf(scene, { width, height }, start) {
   const between = Math.min(0.36 * row, 2 * NOTE.line);
   const side = Math.min(0.78 * pitch, 76);
   /**
-   * The y of a lane. If there are secret lanes, the public lanes are reversed, so that the main one
-   * is next to them.
+   * The y coordinate of a lane, the row in which one branch is drawn. If there are secret branches,
+   * the public lanes are in reverse order, so that the main chain is next to the secret ones.
    * @param {number} lane
    */
   const y = (lane) => top + row * (0.5 + (secret > 0 ? publicLanes - 1 - lane : lane));

@@ -58,7 +58,8 @@ export function drawMiners(pen, tree) {
 }
 
 /**
- * Draws a miner's disc. In the form `dots`, the disc has the colour of the block being extended.
+ * Draws a miner's disc. When there are so many miners that they are drawn as dots, the disc has the
+ * colour of the block that the miner is extending.
  * @param {Pen} pen
  * @param {Placed} tree
  * @param {number} node

@@ -1,5 +1,5 @@
-// What the block tree shows at a tick, independent of pixel sizes: the lane of each block, the
-// miners grouped by the block that they extend, the merchant's payment, and which blocks are
+// What the block tree shows at a tick, independent of pixel sizes: the row (lane) of each block,
+// the miners grouped by the block that they extend, the merchant's payment, and which blocks are
 // visible.
 
 import { groupBy, upperBound } from '../../../trace/binary-search.js';
@@ -31,7 +31,10 @@ import { sum } from '../../../views/stage/scene.js';
  * flicker.
  */
 const FLICKER_MS = 50;
-/** The latest reorganisation of at least this many blocks is kept visible. */
+/**
+ * When the block tree is too long to show in full, it keeps showing the discarded tip of the latest
+ * reorganisation that dropped at least this many blocks.
+ */
 const DEEP = 4;
 
 /**
@@ -148,8 +151,9 @@ function teamsOf(scene) {
 }
 
 /**
- * The payment to highlight: the one that the user follows, or else one that was lost, the next to
- * be shipped, or the last.
+ * Chooses the payment to the merchant that the block tree highlights: the one that the user chose,
+ * or else one that was reversed after the goods were shipped, or else the first whose goods are not
+ * shipped yet, or else the last.
  * @param {Scene} scene
  * @returns {Purchase | null}
  */
@@ -237,7 +241,8 @@ export function fold({ chain, lanes, mined, pinned }, capacity) {
   const addAll = (height) =>
     height === 0 ? add(GENESIS) : lanes.byHeight.get(height)?.forEach((one) => add(one.position));
   pinned.forEach(add);
-  // Fill gaps of a single height first, if there is room.
+  // Where only one block height is hidden between two visible ones, show that height first, if
+  // there is room.
   for (const height of [-1, ...heights]) if (heights.has(height + 2)) addAll(height + 1);
   const top = Math.max(...heights);
   for (let height = top; height > top - capacity; height--) addAll(height);

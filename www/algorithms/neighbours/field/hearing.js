@@ -30,7 +30,7 @@ const FIGURE_SIDE = 2 * DISTANCE + 2.4;
 const RADIUS = { least: 6, most: 19 };
 
 /**
- * How a node appears in the field at a tick.
+ * Returns the state that determines the colour of a node's square at a tick.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

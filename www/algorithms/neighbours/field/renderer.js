@@ -133,8 +133,8 @@ function layOut({ trace: { header } }, size) {
 }
 
 /**
- * Draws the field, merging adjacent equal squares of a row into one rectangle, which is several
- * times faster.
+ * Draws one coloured square per node. Adjacent squares of the same colour in a row are merged into
+ * one rectangle, which is several times faster to draw.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */

@@ -38,8 +38,8 @@ import { drawVote } from './figures.js';
 /** @typedef {{node: number, turn: Turn}} Focus */
 
 /**
- * The minimum size of the network's area, in px, for the speech bubble. Otherwise a caption above
- * the network is used.
+ * The speech bubble that explains one node's vote needs the network's area to be at least this
+ * large, in px. In a smaller area, a caption above the network is used instead.
  */
 const BUBBLE_FROM = { width: 520, height: 280 };
 /** If the table would leave the network less room than this, in px, it is left out. */
@@ -117,10 +117,10 @@ function layOut(scene, size) {
   // fit.
   const lines = isNeighbourVote(scene) ? 2 : 0;
   const top = LINE * lines + 4;
-  // The table takes the place of the tally.
+  // Omit the usual bar that counts the nodes by value, because the table of rounds replaces it.
   const network = layOutDots(scene, rest, { top, hasTally: false });
-  // Limit the flags in a vote among neighbours, because they would hide the arrows of what one node
-  // hears.
+  // In a vote among neighbours, draw only a few messages as flags, because more would hide the
+  // arrows that show which votes one node has heard.
   const figuresMax = isNeighbourVote(scene) ? FLAGS_MAX : network.figuresMax;
   return { ...network, figuresMax, size, rest, table, lines, hasBubble };
 }
@@ -169,7 +169,8 @@ function focusOf(scene) {
 const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
 /**
- * The texts that explain a node's turn: a heading, the votes that it heard, the result, and notes.
+ * The texts that explain how a node updated its value in one round: a heading, the votes that it
+ * heard, the result, and notes.
  * @param {Scene} scene
  * @param {Focus} focus
  */
