@@ -1,5 +1,6 @@
-// The caption above each side of a comparison: the settings in which its run differs from the
-// other, its verdict, and its status at the playhead. views/worlds.js draws the captions.
+// When two runs are compared side by side, each has a caption: the settings in which it differs
+// from the other run, its verdict, and its status at the current tick. This module computes the
+// captions, and views/worlds.js draws them.
 
 import { capitalize, t } from '../i18n/index.js';
 import { worldRuns } from '../store/state.js';
@@ -20,7 +21,10 @@ import { badges, summaryOf } from './verdicts.js';
 
 /** @typedef {{ valid: Valid, run: Run }} Side */
 
-/** Limits for a caption's title: the number of list items, and the length of a value. */
+/**
+ * The title above a compared run names the settings that differ. It lists at most `ITEMS_MAX` items
+ * of a list, and cuts a value off after `VALUE_MAX` characters.
+ */
 const ITEMS_MAX = 3;
 const VALUE_MAX = 40;
 /**
@@ -28,12 +32,15 @@ const VALUE_MAX = 40;
  * too slow.
  */
 const COMPLETE_MAX = 100;
-/** A caption shows at most this many sentences of the story's last entry. */
+/**
+ * Once a compared run has ended, its caption quotes at most this many sentences from the last entry
+ * of its Story.
+ */
 const SENTENCES_MAX = 2;
 
 /**
- * The settings that are long lists, each with a function that lists its items. A caption names only
- * the items that the other run lacks.
+ * For each setting that is a long list, a function that returns the list's items as texts. The
+ * caption of a compared run names only the items that the other run lacks.
  * @type {Record<string, (side: Side) => string[]>}
  */
 const LISTS = {
@@ -130,7 +137,7 @@ const titlesOf = memoizeLast(
 );
 
 /**
- * The caption of one side of a comparison.
+ * Computes the caption above one of two runs that are compared side by side.
  * @param {State} state must have a comparison with both runs computed
  * @param {number} side 0 for the run before the change, and 1 for the run on the page
  * @returns {import('./worlds.js').Caption}

@@ -1,5 +1,5 @@
 // The row above the stage: the algorithm's controls, the button for another seed, the menu of
-// examples, and the button that opens All settings.
+// examples, and the button that opens the dialog "All settings".
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -24,8 +24,8 @@ import { defineView, onValue } from '../ui/view.js';
 /** @import { Mount } from '../ui/view.js' */
 
 /**
- * @typedef {(control: Control) => string | undefined} Choice picks the position to move a control
- *   to, given its current value
+ * @typedef {(control: Control) => string | undefined} Choice a function that picks a control's new
+ *   value from the values that the control offers, given its current value
  */
 /** @typedef {(control: Control, move: (choice: Choice, notice?: string) => void) => unknown} Form */
 
@@ -36,8 +36,9 @@ const STEPS = {
 };
 
 /**
- * Renders a number field with minus and plus buttons, which move to the adjacent position. A typed
- * number may lie between two positions. If it is out of range, it is clamped and a notice says so.
+ * Renders a number field with minus and plus buttons, which step through the values in
+ * `control.positions`. The user may also type a number between two of these. A number that is out
+ * of range is clamped, and a notice says so.
  * @type {Form}
  */
 function stepper(control, move) {
@@ -78,7 +79,8 @@ function select({ name, value, positions, textOf = String }, move) {
 }
 
 /**
- * Renders a slider. For a value between two positions, the knob is at the lower one.
+ * Renders a slider that steps through the values in `positions`. If the current value lies between
+ * two of them, the knob is at the lower one.
  * @type {Form}
  */
 function slider({ name, value, positions, textOf = String }, move) {
@@ -117,8 +119,8 @@ function examples({ preview, scenario }, { openRun }) {
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ store, update }, { commands }) => {
   /**
-   * The positions that the user has chosen, by control name. They are displayed until the new run
-   * arrives.
+   * The values that the user has just chosen, by control name. The controls display these values
+   * until the run with the new settings has been computed.
    * @type {Map<string, string>}
    */
   const chosen = new Map();
@@ -143,9 +145,9 @@ export const mount = defineView(({ store, update }, { commands }) => {
   }
 
   /**
-   * Moves a control. The new position is displayed immediately. When the edit's turn in the queue
-   * comes, the choice is evaluated again against the latest scenario, so that three quick clicks on
-   * plus add three.
+   * Changes a control's value and displays the new value immediately. Edits wait in a queue, so
+   * `choice` is evaluated again against the latest scenario when this edit is applied. Three quick
+   * clicks on plus therefore add three.
    * @param {Control} shown
    * @param {Choice} choice
    * @param {string} [notice] shown with the new run

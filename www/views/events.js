@@ -77,7 +77,8 @@ function currentEvent(store, match = null) {
 }
 
 /**
- * Goes to the next match.
+ * Searches the events for the next or previous match of the query, moves the playhead to that
+ * event, and returns the new state of the search.
  * @param {Store} store
  * @param {Search} last
  * @param {1 | -1} step

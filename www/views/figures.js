@@ -24,8 +24,9 @@ import { stageFigure } from './stage/view.js';
 const SIDE = { height: 400, line: 18 };
 
 /**
- * A copy of a run for exam figures, whose index hides decisions, lies, and all values after the
- * start. Drawing code hides any other answers when `scene.hasAnswers` is false.
+ * Returns a copy of a run for figures in exam questions. Its queries hide decisions, lies, and all
+ * values after the start. The drawing code hides any other answers when `scene.hasAnswers` is
+ * false.
  * @param {Run} run
  * @returns {Run}
  */
@@ -60,8 +61,8 @@ function figureScene(run, state, hasAnswers) {
 }
 
 /**
- * The stage as a figure. In a vote, every value after the start is an answer, so a figure without
- * answers shows the start.
+ * Returns the stage as a printable figure. If the figure must not give away answers, as in an exam,
+ * a vote is shown at tick 0, because every later value of a node would be an answer.
  * @param {Scene} scene
  * @param {Size} size
  */

@@ -9,7 +9,8 @@ import { defineView } from '../ui/view.js';
 /** @import { Commands } from '../store/commands/index.js' */
 
 /**
- * The same button starts and stops the search, so that it keeps the keyboard focus.
+ * One button both starts and stops the checker's search for a failing run, so that the keyboard
+ * focus is not lost when the search starts.
  * @type {import('../ui/view.js').Mount<Commands>}
  */
 export const mount = defineView(({ store }, commands) => {

@@ -44,13 +44,15 @@ const editor = lazy(async ({ programs }) => {
 const lazyWorlds = lazy(() => import('./worlds.js'));
 
 /**
- * The view of side-by-side runs, which replaces the stage in a comparison and in some lesson steps.
+ * The view that shows several runs side by side. It replaces the stage while the user compares two
+ * runs, and in some lesson steps.
  */
 export const worlds = switchView(({ lesson, comparison }) =>
   lesson?.show.worlds.length || comparison ? lazyWorlds : null,
 );
 
 /**
+ * Returns the view for the tab "Diagram" that is specific to the current algorithm.
  * @param {Pick<Store, 'run'>} store
  * @returns {View | null} the algorithm's own diagram for the current run, if it has one
  */
@@ -60,8 +62,8 @@ export function ownDiagram(store) {
 }
 
 /**
- * All views by name. The name is used in URLs (`?view=name`) and in the title's translation key
- * (`view-name`).
+ * All views of the side panel, by name. The name appears in URLs (`?view=name`) and in the key of
+ * the UI text for the view's title (`view-name`).
  * @type {Record<string, { tab: string, mount: View }>}
  */
 export const VIEWS = {

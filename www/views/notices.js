@@ -37,7 +37,8 @@ export function reportOf({ scenario, opened, description }, notice, agent) {
 }
 
 /**
- * What the user can do about a notice.
+ * Renders the buttons that belong to a notice: to stop or keep waiting for an unresponsive worker,
+ * or to copy a bug report.
  * @param {Notice} notice
  * @param {Store} store
  * @param {Commands} commands

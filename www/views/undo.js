@@ -1,4 +1,5 @@
-// The buttons that undo and redo the user's changes, and Compare.
+// The buttons "Undo" and "Redo" for the user's changes to the scenario, and the button "Compare",
+// which shows the runs before and after the last change side by side.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -16,8 +17,8 @@ export const mount = defineView((_, { commands }) => ({
   render({ history, comparison }) {
     const compare = html`<button data-action="compare" aria-pressed=${comparison !== null}
       @click=${commands.toggleComparison}>${t('comparison-toggle')}</button>`;
-    // Show the buttons only once the user has made an edit. The keyboard shortcut can also undo
-    // opening a scenario.
+    // Show the undo and redo buttons only once the user has edited a scenario. Opening a scenario
+    // can be undone too, but only with the keyboard shortcut.
     const hasChanges = current(history)?.madeHere || redoStep(history);
     /** @type {(action: 'undo' | 'redo', step: unknown, keys: string) => unknown} */
     const move = (action, step, keys) =>

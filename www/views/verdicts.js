@@ -23,7 +23,7 @@ const BADGE = { size: 13, frame: 40 };
 
 /**
  * Explains a violation, with values written as on the stage. An algorithm can override the wording
- * with a translation `violation.<reason>`.
+ * by defining a UI text with the key `violation.<reason>`.
  * @param {Header} header
  * @param {Violation} violation
  * @returns {string} text with markup for `coloredText`
@@ -41,9 +41,9 @@ export function reasonText(header, violation) {
 }
 
 /**
- * A neutral label for a violation that is a normal outcome in a run without faulty nodes, or false.
- * An algorithm opts in with a translation `neutral.<reason>`. The verdict is unchanged, but nothing
- * is shown in red.
+ * Some violations are a normal outcome in a run without faulty nodes. For these, returns a neutral
+ * label to show instead of a red one; otherwise returns false. An algorithm opts in by defining a
+ * UI text with the key `neutral.<reason>`. The verdict itself is unchanged.
  * @param {Header} header
  * @param {Violation} violation
  * @returns {string | false}
@@ -54,6 +54,7 @@ export function neutralLabel(header, { reason }) {
 }
 
 /**
+ * Explains what a property such as agreement requires, for the tooltip of its badge.
  * @param {PropertyInfo} property
  * @returns {string} the definition of the property in words
  */
@@ -105,7 +106,8 @@ export function summaryOf(all) {
 }
 
 /**
- * The badges: one for each property of a run, and one for each error up to this tick.
+ * Returns the verdict badges of a run at a tick: one for each property, and one for each error that
+ * the Python code has raised by then.
  * @param {Run} run
  * @param {number} tick
  * @returns {Badge[]}

@@ -33,7 +33,8 @@ import { definitionText, reasonText } from './verdicts.js';
  * @typedef {object} WorldParts
  * @property {(world: World, size: Size) => Picture['draw'] | null} [draw] a drawing that replaces
  *   the stage
- * @property {(world: World) => string | null} [property] the property to show if none is violated
+ * @property {(world: World) => string | null} [property] the name of the property whose verdict is
+ *   shown above a run in which no property is violated
  * @property {(world: World) => unknown} [below] content below one run's picture
  * @property {(worlds: World[], show: Show) => unknown} [footer] content below all runs
  */
@@ -42,6 +43,7 @@ import { definitionText, reasonText } from './verdicts.js';
 const DESCRIBED_MAX = 12;
 
 /**
+ * Finds a property that a run has violated by the given tick.
  * @param {Run} run
  * @param {number} tick
  * @returns {string | null} the first violated property
@@ -50,8 +52,8 @@ export const violationIn = ({ trace, index }, tick) =>
   trace.header.properties.find(({ name }) => index.verdict(tick, name).violation)?.name ?? null;
 
 /**
- * The runs to show side by side. While a question is open they are shown at tick 0, because the
- * playhead may still be that of the previous step.
+ * Returns the runs to show side by side. While a lesson waits for the answer to a question they are
+ * shown at tick 0, because the playhead may still be where the lesson's previous step left it.
  * @param {State} state
  * @returns {World[]}
  */
@@ -59,7 +61,8 @@ function worldsOf(state) {
   const { lesson } = state;
   const tick = lesson?.phase === 'asking' ? 0 : state.now;
   return worldRuns(state).map((run, i) => {
-    // Only the second run of a comparison has a selection, because the panel shows only that run.
+    // When two runs are compared, only the second can have a selected node or message, because the
+    // side panel describes only that run.
     const selection = !lesson && i === 1 ? state.selection : null;
     const picked = selection && state.picked;
     const scene = sceneOf(run, { ...state, now: tick, selection, picked, hover: null });
@@ -121,7 +124,8 @@ function card(state, world, i) {
 
 /** @type {import('../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store, update, signal }) => {
-  // On a narrow stage, the user chooses which world is shown.
+  // A narrow stage has room for only one of the side-by-side runs, so repaint when the user chooses
+  // another.
   el.closest('.stage')?.addEventListener('change', update, { signal });
   const layoutOf = layoutCache();
   /** @type {(world: World, size: Size) => Frame} */

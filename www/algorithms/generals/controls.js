@@ -16,8 +16,8 @@ import { COMMANDER } from './orders.js';
 /** @import { Changes } from '../../trace/scenario.js' */
 
 /**
- * The limits of the controls. OM(4) with 13 generals has 108,384 messages; a larger run would not
- * appear instantly.
+ * The largest army and depth that the controls offer. OM(4) with 13 generals has 108,384 messages;
+ * a larger run would not appear instantly.
  */
 const GENERALS_MAX = 13;
 const DEPTH_MAX = 4;
@@ -29,8 +29,8 @@ const MESSENGERS_MAX = 12;
 /** @typedef {{ n: number, traitors: number, m: number, valid: Valid }} Army */
 
 /**
- * The scenario changes for an army. The depth m is capped at n - 2, and omitted if it equals its
- * default.
+ * Returns the changes to the scenario's settings that give `n` generals, `traitors` traitors and
+ * the depth `m`. The depth is capped at n - 2, and omitted if it equals its default.
  * @param {Army} army
  * @returns {Changes}
  */
@@ -141,8 +141,8 @@ const ruleControl = ({ n, m }, { values }) => ({
 });
 
 /**
- * The controls for the two generals problem, which is a Python program with one messenger per
- * round.
+ * The controls for the two generals problem, which is implemented as a Python program that sends
+ * one message per round.
  * @param {Valid} valid
  */
 const messengerControls = (valid) => [

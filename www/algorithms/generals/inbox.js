@@ -1,5 +1,6 @@
-// The inbox of a general: a row for each message received, and the resulting votes. It is used when
-// there is at most one round of reports (m <= 1); tree.js draws deeper runs.
+// Renders a general's inbox: a row for each message that it received, and the resulting vote
+// counts. The inbox is used when orders are relayed at most once (m <= 1); for larger m, tree.js
+// draws a tree instead.
 
 import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';

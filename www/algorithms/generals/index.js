@@ -47,6 +47,7 @@ export default {
     lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
   world,
   resultWithoutRun,
-  // Lessons play on after the run ends, to show the armies marching.
+  // In a lesson, playback continues after the last event for this fraction of the run's duration,
+  // to show the armies marching.
   epilogue: 0.25,
 };

@@ -1,5 +1,5 @@
-// The options of the tab Many runs for the generals. The initial chart shows how many generals are
-// needed to tolerate how many traitors.
+// The charts that the tab "Many runs" offers for the generals. The initial chart shows how many
+// generals are needed to tolerate how many traitors.
 
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis } from '../../store/controls.js';

@@ -48,8 +48,8 @@ const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * The value code of the order that a general holds at a tick: its decision, or before that the
- * order that it gave or received. Null if it has none yet.
+ * Returns the order that a general holds at a tick, as an index into `header.values`: its decision,
+ * or before that the order that it gave or received. Null if it has none yet.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

@@ -73,7 +73,8 @@ export function inboxContent(scene, node, tree, height) {
 }
 
 /**
- * The report tree of the selected lieutenant, as a printable figure.
+ * Returns the tree of the relayed orders that the selected lieutenant received, as a printable
+ * figure.
  * @type {import('../../views/figures.js').Figure}
  */
 export async function figure(scene, commands) {

@@ -26,8 +26,8 @@ const INNER_ROW = 54;
 const ROOT_Y_MAX = 60;
 const MARGIN = { x: 24, y: 4, right: 76 };
 /**
- * The layout when a lesson highlights one branch: three levels, with more space for the longer
- * labels.
+ * The layout of the tree while a lesson highlights how one lieutenant's order is relayed: three
+ * levels, with more space for the longer labels.
  */
 const TRACED = { levels: 3, row: 36, right: 96 };
 
@@ -44,6 +44,7 @@ function heightOf(levels, row) {
 }
 
 /**
+ * Chooses how much of a general's tree of relayed orders can be drawn.
  * @param {ReportTree} tree
  * @param {number} height
  * @returns {Level[]} the top levels of the tree that fit into the height
@@ -128,8 +129,8 @@ function extentOf(tree, height, isTraced) {
 }
 
 /**
- * The report tree as a picture. While a lesson highlights one general's report, the other branches
- * are collapsed.
+ * Returns the tree of the relayed orders that a general received, as a picture. While a lesson
+ * highlights one lieutenant's branch, the other branches are collapsed.
  * @param {Scene} scene
  * @param {ReportTree} tree
  * @param {Size & { isWhole?: boolean }} most the maximum size. `isWhole` is true if the picture is

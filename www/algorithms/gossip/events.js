@@ -18,7 +18,8 @@ import { queriesOf } from './queries.js';
 const WAIT_TICKS_MIN = 100;
 
 /**
- * The wording of a gossip event. In gossip, a message's "value" is the version of a payment.
+ * Chooses the wording and the arguments for the description of a gossip event. Where other
+ * algorithms name a message's value, gossip names the version of a payment.
  * @type {NonNullable<AlgorithmUi['event']>}
  */
 export function event(run, { kind, tick, node, message, about, letter, held }) {

@@ -1,5 +1,5 @@
-// The options of the tab Many runs for gossip. The initial chart shows how long a payment takes to
-// spread.
+// The charts that the tab "Many runs" offers for gossip. The initial chart shows how long a payment
+// takes to spread.
 
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis } from '../../store/controls.js';

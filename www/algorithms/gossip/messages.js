@@ -23,6 +23,7 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
 );
 
 /**
+ * Lists the payments that travel in a gossip message.
  * @param {Trace} trace
  * @param {number} id  a message
  * @returns {Version[]} the payment versions that the message carries; none if it only lists payment

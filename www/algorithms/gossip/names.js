@@ -36,7 +36,8 @@ export const versionLabel = (value) => letterLabel(versionLetter(value));
 export const formatAmount = (amount) => formatNumber(amount).replace('-', '−');
 
 /**
- * A version in the markup of `coloredText`.
+ * Returns a payment version's letter, marked up so that `coloredText` shows it in the version's
+ * colour.
  * @param {string | null} letter
  */
 export const versionMarkup = (letter) =>

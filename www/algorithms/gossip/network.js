@@ -19,8 +19,8 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  * @property {Links} links
  * @property {(tick: number) => Map<number, number[]>} inboxes for each node, the messages that have
  *   arrived there but have not been processed yet
- * @property {(tick: number, span: number) => number[]} undelivered  the events of messages that
- *   failed to arrive in (tick - span, tick]
+ * @property {(tick: number, span: number) => number[]} undelivered the ids of the events in which a
+ *   message failed to arrive, during the `span` ticks up to and including `tick`
  */
 
 /**

@@ -20,7 +20,7 @@ const prepare = memoizeWeak((/** @type {Trace} */ trace) => {
 export const queriesOf = ({ trace }) => prepare(trace);
 
 /**
- * The payment that the user has chosen to follow, or null.
+ * The payment that the user has chosen to watch spreading on the stage, or null.
  * @param {{ trace: Trace, options: StageOptions }} scene
  */
 export const chosenIn = (scene) => queriesOf(scene).payments.wave(Number(scene.options.follow));

@@ -14,7 +14,9 @@ import { reasonOf } from './reason.js';
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 /** @import { Run } from '../../trace/run.js' */
 
-/** The kinds of events and the types of messages that are about a block. */
+/**
+ * The event kinds and message types whose field `about` refers to a block rather than a payment.
+ */
 const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
 
 /**
@@ -45,7 +47,8 @@ export const details = {
     const block = ABOUT_BLOCK.includes(type)
       ? fact(t(`details-content.${type}`), blockText(run, present(run.trace.messages.about, id)))
       : undefined;
-    // Hide the raw fields, which would call a block 3_1 where the stage calls it 5a.
+    // Hide the message's raw fields, because they identify a block by its internal id, such as 3_1,
+    // whereas the stage names it by its height, such as 5a.
     return { ...messageDetails(context, id, block), hidesFields: true };
   },
 };

@@ -12,8 +12,9 @@ import { chainOf } from './chain.js';
 
 /** @typedef {{tick: number, value: number}} Moment a tick, and the version of a payment */
 /**
- * A change in a sale: the merchant shipped the goods, or its chain lost or regained the payment.
- * `head` is the tip of the merchant's last chain that contained the payment.
+ * A change in one sale: the merchant shipped the goods, or a reorganisation removed the payment
+ * from the merchant's chain or brought it back. `head` is the tip of the merchant's last chain that
+ * contained the payment.
  * @typedef {Moment & {payment: number, isPaid: boolean, head: number}} Sale
  */
 /**
@@ -25,13 +26,14 @@ import { chainOf } from './chain.js';
  * @property {Sale | null} shipped
  * @property {number} head the tip of the merchant's chain; if unpaid, of its last chain that
  *   contained the payment
- * @property {boolean} unpaid goods were shipped, and their payment was reversed and is not
- *   back in the chain
+ * @property {boolean} unpaid true if the goods were shipped, and the payment has since been removed
+ *   from the merchant's chain
  */
 /**
  * @typedef {Object} Ledger
  * @property {number} shop the merchant's node id
- * @property {number} confirmations  how many the merchant waits for before shipping
+ * @property {number} confirmations how many confirmations the merchant waits for before shipping
+ *   the goods
  * @property {Sale[]} sales  by time
  * @property {(tick: number) => Entry[]} entries  every payment made up to the tick
  */

@@ -1,5 +1,5 @@
-// The options of the tab Many runs for the lottery. With an attacker, the initial chart shows the
-// attack's success against the attacker's mining power.
+// The charts that the tab "Many runs" offers for the lottery. With an attacker, the initial chart
+// plots the attack's success against the attacker's mining power.
 
 import { formatPercent, t } from '../../i18n/index.js';
 import { axis } from '../../store/controls.js';

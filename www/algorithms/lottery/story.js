@@ -277,7 +277,7 @@ function chainsText(run) {
   const ledger = ledgerOf(run);
   if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
   if (chain.blocks.length === 0) return t('story-chains.no-blocks');
-  // The best tip is the one that most correct nodes have; on a tie, the highest.
+  // Report the chain tip that most correct nodes have; on a tie, the highest of those tips.
   const [[best, { length: same }]] = [
     ...groupBy(network.correct, (node) => chain.head(ticks, node)),
   ].sort(

@@ -57,8 +57,8 @@ const graphControl = ({ n, values, faulty }) => ({
     graph,
     edges: null,
     positions: null,
-    // When leaving a large grid or ring, shrink the network, because a large dense graph would be
-    // slow.
+    // When the user switches from a large grid or ring to another network graph, reduce the number
+    // of nodes, because a large dense graph would be slow to simulate.
     ...(!FIELD_GRAPHS.includes(graph) &&
       FIELD_GRAPHS.includes(values.graph) &&
       n > NODES_MAX && {
@@ -118,7 +118,8 @@ function controlsAmongNeighbours(valid) {
 }
 
 /**
- * Makes each of the controls also limit the rounds to `ROUNDS_MAX`.
+ * Wraps controls so that changing any of them also limits the scenario's setting `rounds` to
+ * `ROUNDS_MAX`.
  * @param {Valid} valid
  * @param {Control[]} controls
  * @returns {Control[]}

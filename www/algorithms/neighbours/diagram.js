@@ -46,7 +46,8 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const { n } = run.trace.header;
   const { rounds } = run.index.votes;
   const left = labelWidth(rounds);
-  // Larger votes need no column of counts, because their stage shows the counts as a bar or chart.
+  // Only small votes get a column that counts each round's values. For larger votes the stage
+  // already shows these counts as a bar or chart.
   const beside = hasRoundTable(run) ? 'counts' : null;
   const free = Math.max(60, width - left - (beside ? COUNTS + 6 : 14));
   const stride = Math.ceil((n * COLUMN_MIN) / free);
@@ -95,9 +96,9 @@ export function noteText(run, width, hasAnswers = true) {
 }
 
 /**
- * The table up to the playhead, as a printable figure. If there are too many rounds it shows the
- * latest, or for a figure without answers the earliest, because the exercise needs the initial
- * values.
+ * Returns the table of each node's value by round, up to the current tick, as a printable figure.
+ * If there are too many rounds it shows the latest. A figure for an exam (`hasAnswers` is false)
+ * shows the earliest instead, because the exercise needs the initial values.
  * @param {Scene} scene
  */
 export function figure(scene) {

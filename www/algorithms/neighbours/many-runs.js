@@ -1,5 +1,5 @@
-// The options of the tab Many runs for votes. The initial chart shows whether agreement lasts
-// despite liars, or, if the nodes decide by themselves, how many rounds they need.
+// The charts that the tab "Many runs" offers for votes. The initial chart shows whether agreement
+// lasts despite liars, or, if the nodes decide by themselves, how many rounds they need.
 
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis } from '../../store/controls.js';

@@ -31,7 +31,8 @@ export const story = defineStory((run) => {
   const { header, events } = run.trace;
   const { algorithm, settings } = header;
   const kinds = byKind(run.trace);
-  // Whether nodes decide by themselves. If not, an observer ends the vote.
+  // True if the nodes decide by themselves. Otherwise the simulation, as an outside observer, ends
+  // the vote once the nodes agree.
   const decides = settings.stop !== 'agreed';
   const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
@@ -107,8 +108,8 @@ function roundEntries(run) {
 }
 
 /**
- * The wording of a vote's events. They use the observer's round numbers, even for a node that has
- * missed rounds.
+ * Supplies the arguments for the descriptions of a vote's events. Rounds are numbered as an outside
+ * observer counts them, even for a node that has missed some.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['event']>}
  */
 export const event = (run, { kind, tick }) => ({

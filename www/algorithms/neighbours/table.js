@@ -1,6 +1,6 @@
-// The table of nodes by rounds: a column for each node, and a row with the values after each round.
-// It names how the run ends: in agreement, in a fixed point, or in a cycle. The stage has the
-// latest rounds, and the diagram has more.
+// Draws the table of a vote, with a column for each node and a row with the nodes' values after
+// each round. The table also says whether the run ends in agreement, in a fixed point or in a
+// cycle. The stage shows only the latest rounds, and the tab "Diagram" shows more.
 
 import { cross, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -26,21 +26,31 @@ import { lastSaid, lastTurn, roundsOver } from './turns.js';
  * @property {number} left
  * @property {number} top the y of the first cell, in px
  * @property {number} width the width of the whole picture
- * @property {'note' | 'counts' | null} beside what stands to the right of the cells
+ * @property {'note' | 'counts' | null} beside what is shown to the right of the cells: a note on
+ *   how the run ends, the counts of each round's values, or nothing
  * @property {boolean} [showsLater] true to also show the rounds after the playhead, faded
  */
 /** @typedef {ReturnType<typeof stateAfter> & { box: Box }} Cell */
 
-/** The width of the column of counts, in px. */
+/**
+ * The width, in px, of the column that says how many nodes hold the two most common values in each
+ * round.
+ */
 export const COUNTS = 90;
-/** The width of the note beside the table, and its height under the table, in px. */
+/**
+ * The space for the note that says how the vote ended, in px: `width` if the note is beside the
+ * table of rounds, and `height` if it is below.
+ */
 export const NOTE = { width: 170, height: 32 };
 /**
  * The room for the labels of the rows, in px.
  * @param {number} rounds
  */
 export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
-/** The note goes beside the table only if the columns remain at least this wide, in px. */
+/**
+ * The note on how the vote ended is placed beside the table of rounds only if each node's column
+ * remains at least this wide, in px.
+ */
 const COLUMN_MIN = 20;
 const LATER_OPACITY = 0.25;
 /** The minimum stage height, in px, for placing the table below the network. */
@@ -65,8 +75,8 @@ export function layOutTable(scene, { width, height }) {
   const { n } = scene.trace.header;
   const { rounds } = scene.index.votes;
   const label = labelWidth(rounds);
-  // Use the default label width here, so that the layout does not jump when a fault changes the
-  // number of rounds.
+  // Assume the narrow row labels of a short run here. Otherwise the table could jump from beside
+  // the network to below it when an added fault changes the number of rounds.
   const margins = labelWidth(0) + 20;
   const isBeside =
     height < TABLE_BELOW_FROM && width >= TABLE_BESIDE_FROM && margins + 12 * n <= 0.56 * width;
@@ -101,6 +111,7 @@ function roundOf({ run, index, now }, node) {
 }
 
 /**
+ * Returns the number of the newest round that the table of rounds shows as finished.
  * @param {Scene} scene
  * @param {number[]} [nodes]
  * @returns {number} the latest round that one of the nodes has finished
@@ -109,7 +120,8 @@ export const currentRound = (scene, nodes = [...Array(scene.trace.header.n).keys
   Math.max(...nodes.map((node) => roundOf(scene, node)));
 
 /**
- * The rounds in the table, and the current one.
+ * Returns the numbers of the rounds that have a row in the table, and the latest round that a node
+ * has finished.
  * @param {Scene} scene
  * @param {Table} table
  */

@@ -1,7 +1,7 @@
-// Looks up the turns of a majority vote. In a turn, a node counts the votes that it has heard and
-// updates its value. The core records turns in the trace; see
-// crate/algorithms/src/neighbours/trace_tables.rs. A run without messages records only the turns
-// that change a value, without the individual votes.
+// Queries about the turns of a majority vote. In a turn, one node counts the votes that it has
+// heard and updates its value. The core records turns in the trace
+// (crate/algorithms/src/neighbours/trace_tables.rs). A trace without messages has only the turns
+// that change a value, and no individual votes.
 
 import { t } from '../../i18n/index.js';
 import { groupBy, groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
@@ -48,11 +48,12 @@ export function roundsOver({ index: { votes }, report: { limit } }, tick) {
 }
 
 /**
- * The last turn of a node up to a tick.
+ * Returns the last occasion up to a tick on which a node counted its neighbours' votes and updated
+ * its value.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
- * @returns {Turn | null} null before the first
+ * @returns {Turn | null} null if the node has not counted any votes yet
  */
 export function lastTurn({ trace, index }, tick, node) {
   const { turns, ballots } = trace;
@@ -86,8 +87,8 @@ export function flawOf({ trace: { messages }, index }, turn, id) {
 }
 
 /**
- * Sentences about anything unusual in a turn: the node's own vote, a tie, too few votes, senders
- * that were down, and flawed votes, such as "Late vote from node 2."
+ * Returns sentences about anything unusual when a node counted votes: its own vote, a tie, too few
+ * votes, senders that were down, and false or late votes, such as "Late vote from node 2."
  * @param {Run} run
  * @param {Turn} turn
  */
@@ -99,8 +100,9 @@ export function notesOn(run, turn) {
     const args = { who: nodesText(header, senders), count: ids.length };
     return flaw && t(`neighbours-flaw.${flaw}`, args);
   });
-  // Check the tick before the turn, except at the end of the run, where later turns are recorded
-  // with the last event's tick.
+  // Look for senders that were down one tick before the node counted the votes. At the end of the
+  // run use the recorded tick itself, because later counts are recorded with the tick of the last
+  // event.
   const before = turn.tick < header.ticks ? turn.tick - 1 : turn.tick;
   const down = turn.heard
     .map((id) => messages.from[id])

@@ -1,4 +1,5 @@
-// The types and building blocks for the cards of the tab Details: facts, sections and links.
+// Types and building blocks for the tab "Details", which describes one node or message on a card:
+// facts (a label with a value), sections and links.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -11,11 +12,11 @@ import { listenerOf } from '../../trace/run.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @typedef {{ state: State, store: Store, run: Run, commands: Commands }} Context */
 /**
- * What an algorithm's UI adds to the card of a node or message.
+ * What an algorithm's UI adds to the description of a node or message in the tab "Details".
  * @typedef {object} Additions
  * @property {string} [subtitle]
  * @property {string} [reason] why a node has its value, with the markup of `coloredText`
- * @property {unknown[]} [facts]
+ * @property {unknown[]} [facts] additional label-value pairs, each rendered with `fact`
  * @property {boolean} [hidesFields] true if `facts` replace the message's kind and raw fields
  * @property {unknown} [sections] shown after the facts
  */
@@ -23,13 +24,14 @@ import { listenerOf } from '../../trace/run.js';
  * @typedef {object} Details
  * @property {(context: Context, node: number) => Additions} node
  * @property {(context: Context, id: number) => Additions} message
- * @property {import('../../store/algorithm-ui.js').View} [view] shown above the facts, even while
- *   the scenario has no run
+ * @property {import('../../store/algorithm-ui.js').View} [view] a view that is shown above the list
+ *   of facts in the tab "Details", even while the scenario has no run
  */
 
 /**
- * The node that the tab Details shows: the followed or selected node, or the receiver of the
- * selected message. Without a selection it is an honest node.
+ * Returns the node that the tab "Details" describes: the one whose viewpoint a lesson shows, or
+ * else the selected node or the receiver of the selected message. Without a selection it is an
+ * honest node.
  * @param {State} state
  * @param {Run} run
  */
@@ -68,7 +70,8 @@ export const section = (title, ...content) =>
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
 
 /**
- * A message's round as the subtitle of its card; empty if the run has no rounds.
+ * Returns the subtitle that names a message's round in the tab "Details", or no subtitle if the run
+ * has no rounds.
  * @param {Context} context
  * @param {number} id
  */

@@ -20,6 +20,7 @@ import { valueText } from '../../ui/values.js';
 export const NAME_MAX = 32;
 
 /**
+ * Groups votes by the value that they are for.
  * @param {Vote[]} votes
  * @returns {[number, Vote[]][]} the votes grouped by value, the largest group first
  */

@@ -39,10 +39,13 @@ import { NAME_MAX } from './reason.js';
 
 /** @typedef {Parameters<typeof liesSection>[2]} PickedLies */
 
-/** The maximum numbers of neighbours and timers that a card lists. */
+/** The tab "Details" lists at most this many of a node's neighbours and timers. */
 const NEIGHBOURS_MAX = 40;
 const TIMERS_MAX = 8;
-/** A field's value is truncated to this many characters. */
+/**
+ * The displayed value of a message's field or a node's variable is truncated to this many
+ * characters.
+ */
 const VALUE_MAX = 1000;
 
 /**
@@ -156,7 +159,8 @@ function fieldFact([name, data]) {
 }
 
 /**
- * The variables and timers of a program.
+ * Renders the variables and pending timers of a node that runs a Python program, at the current
+ * tick.
  * @param {Context} context
  * @param {number} node
  */
@@ -218,7 +222,10 @@ function messageValue({ run: { trace, index } }, id) {
     ${index.isFalse(id) ? html`<p class="lie">${coloredText(t(`details-message.${kind}`, args))}</p>` : nothing}`;
 }
 
-/** The outcomes of a message that has reached its receiver. */
+/**
+ * The outcomes that mean that a message got as far as its receiver, whether or not the receiver
+ * accepted it.
+ */
 const REACHED = ['delivered', 'missed', 'refused', 'rejected'];
 
 /**

@@ -1,6 +1,6 @@
-// Finds the step of the algorithm that a run has reached at a tick. That is the step of the last
-// event that belongs to any step, unless a step with more weight occurred shortly before. The core
-// declares each algorithm's steps, and the translations describe them.
+// Finds the step of the algorithm that the view "How it works" highlights at a tick. That is the
+// step of the last event that belongs to any step, unless a step with a higher `weight` occurred
+// shortly before. The core declares each algorithm's steps.
 
 import { upperBound } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
@@ -12,8 +12,8 @@ import { kindOf } from '../../trace/fields.js';
 /** How many events before the playhead are searched for the current step. */
 const REACH = 600;
 /**
- * How long a step with more weight takes precedence over later steps, as a fraction of the run's
- * duration.
+ * A step of the algorithm with a higher `weight` stays highlighted for this fraction of the run's
+ * duration, even if events of less important steps follow.
  */
 const LASTING = 1 / 250;
 

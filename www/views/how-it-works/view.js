@@ -17,14 +17,14 @@ import { withParams } from '../../trace/scenario.js';
 /** @import { ViewServices } from '../index.js' */
 
 /**
- * Lists the translations whose key starts with a prefix.
+ * Lists the UI texts whose key starts with a prefix.
  * @param {string} prefix
  * @returns {string[][]} pairs of the rest of the key and the translated text
  */
 const sentencesOf = (prefix) => suffixesOf(prefix).map((name) => [name, t(prefix + name)]);
 
 /**
- * @param {string} prefix selects the translations whose key starts with it
+ * @param {string} prefix selects the UI texts whose key starts with this prefix
  * @param {Store} store
  */
 const bulletList = (prefix, store) =>

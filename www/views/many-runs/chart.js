@@ -28,8 +28,9 @@ import {
 /** @import { Plan } from './plan.js' */
 
 /**
- * @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell a finished cell of
- *   the sweep. `x` and `y` are indices on the axes
+ * @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell the finished runs
+ *   for one combination of settings in a sweep. `x` and `y` are indices into the values of the
+ *   chart's axes
  */
 
 /**
@@ -43,7 +44,8 @@ const LOGARITHMIC_FROM = 100;
 const LOGARITHMIC_AXIS_FROM = 8;
 
 /**
- * The Plot scale for a setting's axis: linear, or logarithmic with a label that says so.
+ * Returns the Observable Plot scale for the axis of a setting that the sweep varies. The scale is
+ * linear, or logarithmic with a label that says so.
  * @param {Axis} axis
  */
 export function scaleOf(axis) {
@@ -69,8 +71,8 @@ const shortFormat = ({ sweep }) =>
     : (value) => formatNumber(value, { notation: 'compact', maximumSignificantDigits: 3 });
 
 /**
- * The line segments that separate cells within the algorithm's fault-tolerance bound from cells
- * beyond it.
+ * Returns the line segments that divide a sweep's chart into the settings within the algorithm's
+ * fault-tolerance bound and the settings beyond it.
  * @param {Cell[]} cells
  */
 function bordersOf(cells) {
@@ -91,7 +93,7 @@ function bordersOf(cells) {
 /**
  * The vertical Plot scale for the results of a sweep.
  * @param {Plan} plan
- * @param {number[]} figures the result of each cell
+ * @param {number[]} figures the number that the chart shows for each combination of settings
  * @returns {ScaleOptions}
  */
 export function figureScale(plan, figures) {
@@ -156,9 +158,9 @@ function points(plan, cells) {
 }
 
 /**
- * The symbol that a cell shows instead of a number. A cell with more faulty nodes than the
- * algorithm tolerates gets "?" rather than a check mark even without a violation, because the lies
- * that were tried may just have been harmless.
+ * Returns the symbol that the chart shows instead of a number for one combination of settings. With
+ * more faulty nodes than the algorithm tolerates, runs without a violation get "?" rather than a
+ * check mark, because the lies that were tried may just have been harmless.
  * @param {Pick<Cell, 'runs' | 'value'>} cell
  * @returns {string | null} null if the cell shows its number
  */
@@ -250,9 +252,11 @@ function legendOf({ axes, baseline, sweep }, cells) {
 }
 
 /**
- * The finished cells of a sweep, with their positions and numbers.
+ * Returns the data points of a sweep's chart: one for each combination of settings whose runs have
+ * finished, with its position and its number.
  * @param {Plan} plan
- * @param {(RunSet | undefined)[]} results one for each cell; undefined while it is pending
+ * @param {(RunSet | undefined)[]} results the runs for each combination of settings; undefined
+ *   while they are being computed
  * @returns {Cell[]}
  */
 const cellsOf = ({ axes }, results) =>
@@ -277,9 +281,9 @@ const LINES = {
 };
 
 /**
- * The chart with its legend, as a figure for export.
+ * Returns the chart of a sweep with its legend, as a figure that can be saved as a file.
  * @param {Plan} plan
- * @param {(RunSet | undefined)[]} results by cell
+ * @param {(RunSet | undefined)[]} results the runs for each combination of settings
  */
 export function chartFigure(plan, results) {
   const cells = cellsOf(plan, results);
@@ -294,8 +298,8 @@ export function chartFigure(plan, results) {
 /**
  * Renders the interactive chart and its legend.
  * @param {Plan} plan
- * @param {(RunSet | undefined)[]} results by cell
- * @param {number} chosen the index of the selected cell
+ * @param {(RunSet | undefined)[]} results the runs for each combination of settings
+ * @param {number} chosen the index in `results` of the combination that the user selected
  * @param {(index: number) => void} choose
  */
 export function chart(plan, results, chosen, choose) {

@@ -17,7 +17,8 @@ import { TEXT_MIN } from '../../draw/text-layout.js';
  * @typedef {object} Choice
  * @property {string} label
  * @property {boolean} isChosen
- * @property {(() => void) | null} choose null if it cannot be chosen
+ * @property {(() => void) | null} choose called when the user selects this point, cell or bar; null
+ *   if it cannot be selected
  */
 
 /**
@@ -30,7 +31,7 @@ const SAVED_WIDTH = 560;
 const AXIS_CHARACTERS = 52;
 
 /**
- * Renders the radio button for one choice.
+ * Renders the radio button through which the user selects one point, cell or bar of a chart.
  * @param {string} name the name of the radio group
  * @param {Choice} choice
  */
@@ -39,9 +40,9 @@ export const radio = (name, { label, isChosen, choose }, style = '') =>
     .checked=${live(isChosen)} @click=${choose}>`;
 
 /**
- * The Plot scale for an axis with discrete steps. Marks are given by step index, and the scale
- * moves each to its position. A step extends halfway to its neighbours. A label is omitted if it
- * would overlap the next one.
+ * Returns the Observable Plot scale for an axis with a few discrete values (steps). Data is plotted
+ * by the index of its step, and the scale maps each index to its entry in `places`. A step extends
+ * halfway to its neighbours. A label that would overlap the next one is omitted.
  * @param {string[]} labels one for each step
  * @param {string} label the title of the axis
  * @param {number[]} places the position of each step, from 0 to the last index
@@ -73,7 +74,8 @@ export function steps(labels, label, places = [...labels.keys()]) {
 }
 
 /**
- * Estimates the width of a label, in units of one evenly spaced step.
+ * Estimates the width of a label on a chart's axis. The unit is the axis's length divided by
+ * `count`.
  * @param {string} text
  * @param {number} count the number of steps on the axis
  * @returns {number}
@@ -81,7 +83,8 @@ export function steps(labels, label, places = [...labels.keys()]) {
 export const widthOf = (text, count) => (text.length * count) / AXIS_CHARACTERS;
 
 /**
- * The width of a step of a scale, in units of one evenly spaced step.
+ * Returns the width that one value occupies on a chart's axis, where 1 is the width that it would
+ * have if the values were evenly spaced.
  * @param {PlotOptions['x']} scale
  * @param {number} step
  * @returns {number}

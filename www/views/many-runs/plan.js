@@ -1,5 +1,5 @@
-// Plans the work of the tab Many runs: turns the options that the algorithm's UI offers, and the
-// user's choice among them, into a sweep.
+// Plans the sweep for the tab "Many runs", from the charts that the algorithm's UI offers and the
+// user's choice among them.
 
 import { withoutLies } from '../../store/fault-schedule.js';
 import {
@@ -17,9 +17,15 @@ import { MS } from '../../trace/time.js';
 
 /** @typedef {ReturnType<typeof planOf>} Plan */
 
-/** These settings can end a run before its result is known, so a chart always names them. */
+/**
+ * These settings can end a run before its result is known, so the caption under a sweep's chart
+ * always states their values.
+ */
 const LIMITS = ['until', 'rounds', 'blocks'];
-/** Keys that apply only to the displayed run, and are removed from the sweep's scenario. */
+/**
+ * The scenario keys that apply only to the displayed run, such as its seed and its title. They are
+ * removed from the scenario that the sweep repeats.
+ */
 const UNSHARED = ['c', 'seed', ...keysOf('label')];
 
 /**
@@ -49,7 +55,7 @@ export function choiceOf(offer, valid, chosen) {
 }
 
 /**
- * The scenario's current value on an axis.
+ * Returns the value that the displayed scenario has for the setting that a chart axis varies.
  * @param {Axis} axis
  * @param {Valid} valid
  * @returns {number} NaN if the scenario has none
@@ -77,9 +83,9 @@ function withCurrentValue(axis, valid) {
 const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values[0]) ?? {})];
 
 /**
- * Prepares a scenario for a sweep over the number of nodes or of faulty nodes, by removing settings
- * that fit only one size. If the number of faulty nodes varies and they were not simply the last
- * nodes, they are chosen at random.
+ * Prepares a scenario for a sweep that varies the number of nodes or of faulty nodes, by removing
+ * the settings that fit only one size. If the number of faulty nodes varies, each run picks them at
+ * random, unless the scenario's faulty nodes are simply those with the highest ids.
  * @param {string} scenario
  * @param {Valid} valid
  * @param {string[]} keys the keys that the sweep varies
@@ -153,8 +159,9 @@ export function planOf(scenario, valid, offer, choice) {
 }
 
 /**
+ * Lists the combinations of settings in a sweep over one or two axes, row by row.
  * @param {Axis[]} axes
- * @returns {number[][]} for each cell, its position on each axis
+ * @returns {number[][]} for each combination, its index on each axis
  */
 export function positionsOf([across, up]) {
   const row = (/** @type {number[]} */ ...y) => across.values.map((_, x) => [x, ...y]);
@@ -162,9 +169,11 @@ export function positionsOf([across, up]) {
 }
 
 /**
+ * Finds the combination of settings in a sweep that matches the displayed scenario.
  * @param {Axis[]} axes
  * @param {Valid} valid
- * @returns {number} the index of the cell with the scenario's own settings, or of the first cell
+ * @returns {number} an index into `positionsOf(axes)`. On an axis that lacks the scenario's value,
+ *   the first value is used
  */
 export function currentCell(axes, valid) {
   const [x, y = 0] = axes.map((axis) =>

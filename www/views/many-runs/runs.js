@@ -1,6 +1,6 @@
-// Shows a set of runs of one scenario with different seeds: a summary, and the individual runs as
-// squares or a histogram. Clicking a square or bar opens a run. The tab Many runs uses this for the
-// selected cell, and lessons use it for questions about many runs.
+// Shows runs of one scenario with different seeds: a summary, and the individual runs as squares or
+// a histogram. Clicking a square or bar opens a run. The tab "Many runs" shows this for the
+// selected point of its chart, and lessons show it for questions about many runs.
 
 import { rectY, ruleY } from '@observablehq/plot';
 import { html, nothing } from 'lit';
@@ -28,6 +28,7 @@ const BARS_MAX = 10;
 const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
 
 /**
+ * Decides whether one run of a sweep is drawn in red.
  * @param {RunSet} runs
  * @param {string} value
  * @returns {boolean} whether a run with this result counts as a failure
@@ -140,8 +141,9 @@ function figures(runs) {
 const FORMS = { squares, bars: histogram, same: sameRuns };
 
 /**
- * How to display a run set: as squares for a fraction of runs, as bars for varying numbers, or as a
- * single link if all results are the same.
+ * Chooses how to display runs that differ only in their seed: as one square each if the chart shows
+ * a fraction of runs, as a histogram if their results are varying numbers, or as a single link if
+ * all results are the same.
  * @param {RunSet} runs
  * @returns {keyof typeof FORMS}
  */
@@ -151,7 +153,8 @@ export function formOf({ statistic, values }) {
 }
 
 /**
- * Renders a run set with its heading, its squares or histogram, and its summary.
+ * Renders runs that differ only in their seed: a heading, one square per run or a histogram, and a
+ * summary of their results.
  * @param {string} title
  * @param {RunSet} runs
  * @param {Watching} watching

@@ -41,9 +41,11 @@ export function resultText(fact, value) {
 }
 
 /**
- * The name of the quantity that a chart shows.
+ * Returns the name of the quantity that a sweep's chart shows, such as a property or the number of
+ * messages.
  * @param {string} fact
- * @param {string | null} [marked] the counted value
+ * @param {string | null} [marked] if the chart shows the fraction of runs with a certain result,
+ *   such as `held`, that result
  */
 export const shownName = (fact, marked) =>
   !marked || marked === 'held' ? factName(fact) : resultText(fact, marked);
@@ -60,7 +62,7 @@ export function axisValue({ values, unit }, position) {
 }
 
 /**
- * Names a cell by its settings, such as "Generals: 7, traitors: 2".
+ * Names one combination of settings in a sweep, such as "Generals: 7, traitors: 2".
  * @param {Axis[]} axes
  * @param {number[]} position
  * @returns {string}
@@ -93,6 +95,7 @@ export function settingsText(plan) {
 }
 
 /**
+ * Returns the number that a sweep's chart shows for one combination of settings.
  * @param {RunSet} runs
  * @returns {number | null} the set's summary statistic: a fraction, a mean or a maximum
  */
@@ -102,12 +105,14 @@ export function figureOf({ statistic, share, mean, marked }) {
 }
 
 /**
+ * Counts the runs for one combination of settings that a mean cannot include.
  * @param {RunSet} runs
  * @returns {number} how many runs have a result that is not a number
  */
 export const withoutNumber = ({ values }) => values.filter((value) => isNaN(Number(value))).length;
 
 /**
+ * Counts the runs for one combination of settings whose result is `open`.
  * @param {RunSet} runs
  * @returns {number} how many runs were cut off before their result was known; 0 unless the
  *   statistic is a fraction
@@ -116,7 +121,7 @@ export const openCount = ({ share, values, marked }) =>
   share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
 
 /**
- * Summarizes a run set in words.
+ * Summarizes in words the results of the runs for one combination of settings.
  * @param {RunSet} runs
  * @returns {[string, string]} the formatted number, and a text that says what it measures
  */
@@ -153,9 +158,10 @@ export function expectedText({ formula, statistic }) {
 }
 
 /**
+ * Describes why the algorithm guarantees nothing for a sweep's combination of settings.
  * @param {RunSet} runs
- * @returns {string} the fault-tolerance bound that the runs exceed; empty if there is none or it
- *   has no translation
+ * @returns {string} the fault-tolerance bound that the runs exceed; empty if they exceed none, or
+ *   there is no UI text for it
  */
 export function boundText({ beyond }) {
   const id = `runs-bound-${beyond?.replace(/\W+/g, '-')}`;

@@ -1,5 +1,6 @@
-// The tab Many runs: charts a property or measure against one or two settings, and shows the runs
-// of the selected cell. The sweep starts automatically, and restarts when the scenario changes.
+// The tab "Many runs" charts a property or a measurement against one or two settings, and shows the
+// individual runs of the selected point. The sweep starts automatically, and restarts when the
+// scenario changes.
 
 import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';
@@ -36,14 +37,18 @@ import { cellName, settingsText, shownName } from './texts.js';
  */
 const SHOW_MS = 200;
 
-/** State that survives switching to another tab. */
+/**
+ * The chosen chart and its sweep. They are kept outside the view, so that they survive switching to
+ * another tab.
+ */
 const kept = {
   algorithm: '',
   choice: /** @type {ManyRunsChoice | null} */ (null),
   plan: /** @type {Plan | null} */ (null),
   work: /** @type {Work | null} */ (null),
   /**
-   * The scenario that was opened from the chart. While it is displayed, the sweep is not replanned.
+   * The scenario of the run that the user opened from the chart. While that run is displayed, the
+   * chart stays as it is instead of starting a new sweep.
    */
   opened: '',
 };
@@ -132,7 +137,10 @@ function start({ sweep }, commands, update) {
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ update }, { commands }) => {
-  /** The cell that the user chose, and the scenario that was shown then. */
+  /**
+   * The index of the chart point that the user selected, and the scenario that was displayed at
+   * that time. The selection is ignored once the scenario changes.
+   */
   let picked = { index: 0, scenario: '' };
 
   /** @param {ManyRunsChoice} choice */

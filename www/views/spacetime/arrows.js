@@ -23,13 +23,19 @@ import { focused, lastDrawn } from './scene.js';
 
 /** @typedef {{ start: Point, end: Point }} Line */
 
-/** The maximum number of arrows in the visible window. More could not be told apart. */
+/**
+ * The space-time diagram draws no message arrows if more than this many would be visible at once,
+ * because they could not be told apart.
+ */
 export const ARROWS_MAX = 700;
-/** The minimum lane width, in px, for drawing lifelines and arrows. */
+/**
+ * The space-time diagram draws lifelines and arrows only if the strip (lane) that each node gets is
+ * at least this wide, in px.
+ */
 export const LANE_MIN = 3;
 /**
- * With more than `MANY` arrows, they are drawn thin. With more than `FEW`, their width does not
- * scale with the picture.
+ * With more than `MANY` arrows in view, all are drawn thin. With more than `FEW`, they no longer
+ * get thicker in an enlarged picture.
  */
 const MANY = 150;
 const FEW = 40;
@@ -37,8 +43,8 @@ const WITHHELD_MAX = 200;
 const LABELS_MAX = 24;
 const LABEL_HEIGHT = 16;
 /**
- * The positions at which to try labelling an arrow in an excerpt, as fractions of its length, the
- * best first.
+ * Where along a message's arrow its label may be placed when a lesson shows part of the space-time
+ * diagram, as fractions of the arrow's length, the best first.
  */
 const LABEL_SHARES = [0.5, 0.65, 0.35, 0.8, 0.2];
 /** The minimum distance in px between two labels with the same message kind. */
@@ -54,6 +60,7 @@ const END = { lost: 0.3, other: 0.9, withheld: 0.82 };
 const TWIN_GAP = 5;
 
 /**
+ * Estimates, without listing them, how many arrows the visible part of the space-time diagram has.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @returns {number} roughly how many messages are in flight during the visible window
@@ -65,6 +72,7 @@ export const countIn = (scene, layout) =>
   );
 
 /**
+ * Lists the messages in the visible part of the space-time diagram.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @returns {number[] | null} the messages to draw as arrows; null if there are too many or the
@@ -88,13 +96,15 @@ export function lineOf({ trace }, layout, id) {
   const { messages } = trace;
   const departed = messages.departed[id];
   const arrived = messages.arrived[id];
-  // Several counterexample steps can share a tick. Attach the message to the step that mentions it.
+  // When the diagram shows a run that the checker found, several of its numbered steps can share a
+  // tick, but are drawn at different positions. Attach the message to the step that mentions it.
   const stepAt = (/** @type {number} */ tick) =>
     layout.steps.find((step) => step.message === id && step.tick === tick)?.along;
   const start = stepAt(departed) ?? layout.along(departed);
   const beyond = isUnfinished(trace, id) ? layout.padding : 0;
   const end = stepAt(arrived) ?? layout.firstAlong(arrived) + beyond;
-  // A client's messages start and end at the edge of its command bars, not on its lifeline.
+  // A client's requests are drawn as bars on its lifeline, so its messages start and end at the
+  // edge of those bars.
   const across = (/** @type {number} */ node) =>
     layout.across(node) - (isClient(trace.header, node) ? halfThickness(layout) : 0);
   return {
@@ -157,7 +167,8 @@ function isNear(scene, id) {
 }
 
 /**
- * Whether a lesson's excerpt focuses on a node that neither sends nor receives this message.
+ * Returns true if a lesson emphasizes one node in the space-time diagram, and that node neither
+ * sends nor receives this message.
  * @param {SpacetimeScene} scene
  * @param {number} id
  */
@@ -220,7 +231,8 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
 }
 
 /**
- * Where to put an arrow's head so that it stops short of a tally box, as a fraction of the line.
+ * Returns where to put an arrow's head, as a fraction of its line, so that the head is not hidden
+ * by a box with a vote count at the receiver.
  * @param {Line} line
  * @param {Box[]} tallies
  * @param {number} r the radius of the head
@@ -305,8 +317,9 @@ export function drawWithheld(pen, scene, layout) {
 }
 
 /**
- * Labels the messages that a counterexample mentions, or else those of the selection. In a
- * counterexample, other messages are also labelled with their kind where there is room.
+ * Labels the message arrows that matter most: those that the steps of the checker's counterexample
+ * mention, or else those of the selected node or message. In a counterexample, other messages are
+ * also labelled with their kind where there is room.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -337,12 +350,13 @@ export function drawLabels(pen, scene, layout, ids) {
 }
 
 /**
- * Labels the arrows in a lesson's excerpt: first the key messages that the focused node receives,
- * then the values that it sends. Each distinct label is drawn only once.
+ * Labels arrows when a lesson emphasizes one node in the space-time diagram: first the important
+ * messages that the node receives, such as proofs, then the values that it sends. Each distinct
+ * label is drawn only once.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
- * @param {Box[]} taken the boxes that notes already occupy
+ * @param {Box[]} taken the boxes that vote counts and captions already occupy
  */
 export function drawKeyLabels(pen, scene, layout, taken) {
   const { run, trace, now, excerpt } = scene;

@@ -77,7 +77,8 @@ export function drawSpacetime(pen, scene, layout) {
 }
 
 /**
- * The extent across all lanes, including the rows for the names of phases.
+ * Returns the range of px, perpendicular to the time axis, that all nodes' lifelines and the names
+ * of the phases occupy.
  * @param {SpacetimeLayout} layout
  * @returns {Span}
  */
@@ -122,7 +123,7 @@ function drawBands(pen, scene, layout) {
 }
 
 /**
- * The candidate positions for a band's name, the best first.
+ * Returns the boxes in which the name of a phase or round may be written, the best first.
  * @param {Phase} band
  * @param {SpacetimeLayout} layout
  * @returns {Box[]}
@@ -283,8 +284,8 @@ function drawNode(pen, scene, layout, node) {
 }
 
 /**
- * The message that explains why no arrows are drawn: the lanes are too narrow, or there are too
- * many messages.
+ * Returns the UI text that explains why the space-time diagram shows no arrows: the lifelines are
+ * too close together, or there are too many messages.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */

@@ -13,16 +13,20 @@ import { phasesOf } from './phases.js';
  * @typedef {object} Excerpt
  * @property {Phase[]} phases
  * @property {number | null} node the emphasized node
- * @property {import('./layout.js').Span} span the visible period, in steps of the time scale
- *   "events"
+ * @property {import('./layout.js').Span} span the visible period, measured on the time scale that
+ *   spaces the run's events evenly
  * @property {(id: number) => boolean} has whether a message is drawn
  */
 
-/** When a new phase begins, the excerpt scrolls to it during this fraction of the phase. */
+/**
+ * When a lesson shows only the latest phases of a run and a new phase begins, the diagram scrolls
+ * to it during this fraction of the new phase's duration.
+ */
 const SLIDE_SHARE = 0.25;
 
 /**
- * The excerpt to show at the playhead.
+ * Chooses the part of the run that a lesson's space-time diagram shows at the current tick: the
+ * last few phases that have begun.
  * @param {Run} run
  * @param {number} now
  * @param {number | null} node
@@ -32,7 +36,8 @@ const SLIDE_SHARE = 0.25;
 export function excerptOf(run, now, node, most) {
   const all = phasesOf(run).filter(({ ids }) => ids?.some((id) => !isUnfinished(run.trace, id)));
   if (all.length === 0) return undefined;
-  // Do not extend the excerpt into phases that the end of the run has cut off.
+  // If the run ends in the middle of some phases, the visible period stops at the end of the last
+  // complete phase.
   const latest = all.length < phasesOf(run).length ? Math.min(now, all[all.length - 1].until) : now;
   const { height } = timeScaleOf(run, 'events');
   /** @param {number} tick */

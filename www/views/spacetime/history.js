@@ -19,7 +19,10 @@ const TEXT = { size: 12, line: 13 };
  * enough for its text.
  */
 const THICKNESS = { sideways: 20, downward: 84 };
-/** The fraction of its lane's width that a bar may fill. */
+/**
+ * A client's command is drawn as a bar on its lifeline. The bar may fill at most this fraction of
+ * the distance between two lifelines.
+ */
 const LANE_SHARE = 0.94;
 const CORNER = 4;
 /** A bar narrower than this, in px, is drawn without text. */
@@ -69,7 +72,7 @@ export function drawHistory(pen, scene, layout) {
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {Command} command
- * @param {number} covered the tick from which another bar lies over it
+ * @param {number} covered the tick from which the bar of the client's next command hides this one
  */
 function drawCommand(pen, scene, layout, command, covered) {
   const known = scene.isOnStage ? scene.now : scene.trace.header.ticks;

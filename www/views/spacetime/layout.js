@@ -1,6 +1,6 @@
-// The layout of the space-time diagram, with one lane per node. Time runs from left to right in a
-// wide picture, and downward otherwise. Positions are therefore given *along* time and *across* the
-// lanes, in px. The run may be much longer than the picture, so only a window of it is laid out.
+// The layout of the space-time diagram, in which each node has a strip (lane) with its lifeline.
+// Time runs from left to right in a wide picture, and downward otherwise. Positions are therefore
+// given *along* time and *across* the lanes, in px. Only the visible window of the run is laid out.
 
 import { stretched, timeScaleOf } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
@@ -15,7 +15,8 @@ import { phasesOf } from './phases.js';
 /** @typedef {ReturnType<typeof layOutSpacetime>} SpacetimeLayout */
 /**
  * @typedef {object} LayoutRequest
- * @property {TimeScaleKind} by
+ * @property {TimeScaleKind} by whether the time axis spaces events evenly, spaces rounds evenly, or
+ *   is proportional to time
  * @property {number} zoom in powers of two
  * @property {number} scrolled how much of the whole run lies before the window, in px
  * @property {number} [foot] the height that stays free for a caption
@@ -27,8 +28,9 @@ import { phasesOf } from './phases.js';
 /** The maximum zoom, as a power of two. */
 export const ZOOM_MAX = 7;
 /**
- * The length in px of one step of each time scale, without zoom. The scale "time" has a single
- * step, twice as long as the window.
+ * The length in px of one unit of the time axis, without zoom. The unit is one event, one round,
+ * or, if the axis is proportional to time, the whole run, which then is twice as long as the
+ * visible window.
  * @type {Record<TimeScaleKind, (window: number) => number>}
  */
 export const STEP = { events: () => 15, rounds: () => 300, time: (window) => 2 * window };
@@ -49,8 +51,8 @@ const LANE_MAX = 140;
 const DOWNWARD = { head: 54, padding: 18, gutter: 60, phaseGutter: 88, end: 12 };
 const SIDEWAYS = { head: 46, padding: 36 };
 /**
- * Marks and text are enlarged, up to `most` times, when the lanes and the picture exceed these
- * widths in px.
+ * Marks and text are enlarged, up to `most` times, when each node's strip is wider than `lane` px
+ * and the picture is wider than `width` px.
  */
 const SCALE = { lane: 70, width: 620, most: 1.4 };
 
@@ -122,7 +124,10 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
     size,
     foot,
     isSideways,
-    /** The width of a lane. */
+    /**
+     * The width in px of the strip that each node gets, which is also the distance between two
+     * lifelines.
+     */
     lane,
     /** The lengths of the visible window and of the whole run along the time axis, in px. */
     window,
@@ -132,8 +137,8 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
     /** The position of a tick along the time axis. It may lie outside the window. */
     along,
     /**
-     * Like `along`, but where several counterexample steps share the tick, this gives the position
-     * of the first rather than the last.
+     * The position of a tick along the time axis, like `along`. If several steps of the checker's
+     * counterexample share the tick, this is the position of the first step rather than the last.
      */
     firstAlong: (/** @type {number} */ tick) =>
       placed.find((one) => one.tick === tick)?.along ?? along(tick),
@@ -176,6 +181,7 @@ export function boxAt(layout, along, across) {
 }
 
 /**
+ * Computes the zoom level for the button that shows the whole run in the space-time diagram.
  * @param {Run} run
  * @param {Size} size
  * @param {TimeScaleKind} by

@@ -25,10 +25,15 @@ import { formatOf, lastDrawn } from './scene.js';
 /** The radius of the circle around a step's number, in px. */
 const STEP_RADIUS = 11;
 const FUTURE_OPACITY = 0.3;
-/** The dimensions of a tally and of a caption at scale 1, in px. */
+/**
+ * The dimensions of a box with a vote count, and of a caption beside a lifeline, in px at scale 1.
+ */
 const TALLY = { size: TEXT_MIN, height: 18, padding: 5 };
 const CAPTION = { size: TEXT_MIN, height: 13, gap: 10 };
-/** The minimum lane width for showing tallies and captions, in px. */
+/**
+ * Vote counts and captions are drawn on the lifelines only if these are at least this far apart, in
+ * px.
+ */
 const NOTE_LANE_MIN = 36;
 
 /**
@@ -59,7 +64,8 @@ export function drawMarks(pen, scene, layout) {
       if (!scene.hasAnswers && !isGiven) continue;
       if (!holdsValues && kind !== 'decide' && kind !== 'toss') continue;
       if (kind === 'decide' && scene.index.faults.byzantine(tick, node)) continue;
-      // If a step's number occupies the lifeline here, draw the mark beside it.
+      // If the number of a counterexample's step is drawn at this point of the lifeline, draw the
+      // mark beside that number.
       const step =
         layout.steps.find((one) => one.event === event) ??
         layout.steps.findLast((one) => one.node === node && one.tick === tick);
@@ -98,7 +104,8 @@ function drawMark(pen, kind, value, r) {
 }
 
 /**
- * Writes the numbers of a counterexample's steps.
+ * Draws the number of each step of the checker's counterexample, in a circle on the lifeline of the
+ * step's node.
  * @param {Pen} pen
  * @param {SpacetimeLayout} layout
  */
@@ -112,8 +119,8 @@ export function drawSteps(pen, layout) {
 }
 
 /**
- * Positions the tallies and captions up to the playhead. If two would overlap, only the later one
- * is kept.
+ * Positions the vote counts and captions on the nodes' lifelines, up to the current tick. If two
+ * would overlap, only the later one is kept.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */
@@ -143,9 +150,9 @@ export function placeNotes({ run, now, excerpt }, layout) {
 }
 
 /**
- * Filters a node's notes for a lesson's excerpt. Only the final count of each tally of the focused
- * node is kept, prefixed with the tally's name. A decision from before the excerpt is repeated at
- * its start.
+ * Reduces the vote counts and captions on a node's lifeline when a lesson shows only the latest
+ * phases. Only the emphasized node keeps counts, and only the final value of each, with its name. A
+ * decision from before these phases is repeated at their start.
  * @param {SpacetimeScene['run']} run
  * @param {Excerpt} excerpt
  * @param {number} node
@@ -158,7 +165,7 @@ function inExcerpt({ trace, index }, excerpt, node, notes) {
   const shown = notes.map((note) => {
     const { tally, tick } = note;
     const isLast = note === notes.findLast((other) => other.tally?.name === tally?.name);
-    // Hide a tally of one vote, because it would look like the node's own vote.
+    // Hide a count of just one vote, because it would look like the node's own vote.
     const isShown = hasTallies && isLast && tick > start && tally?.total !== 1;
     if (!tally || !isShown) return { ...note, tally: null };
     return { ...note, tally: { ...tally, text: `${tally.name}: ${tally.text}` } };
@@ -221,7 +228,8 @@ export function drawTally(pen, { text, value, isReached }, box) {
 }
 
 /**
- * Draws the tallies and captions that `placeNotes` has positioned.
+ * Draws the vote counts and captions on the lifelines, at the positions that `placeNotes` has
+ * computed.
  * @param {Pen} pen
  * @param {ReturnType<typeof placeNotes>} notes
  * @param {SpacetimeLayout} layout

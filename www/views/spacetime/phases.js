@@ -80,8 +80,8 @@ const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
 });
 
 /**
- * Whether phase names include their epoch, such as a term or view number. They do if the run has
- * more than one epoch.
+ * Returns true if the names of a run's phases need their epoch (a term, view or ballot number),
+ * because the run has more than one epoch.
  */
 export const namesEpochs = memoizeWeak(
   (/** @type {Run} */ run) => new Set(kindsOf(run).flatMap(({ epoch }) => epoch ?? [])).size > 1,

@@ -32,7 +32,10 @@ import { formatOf } from './scene.js';
 const FLIGHT_MIN = { length: 36, share: 1 / 14 };
 /** The width of a lane in a figure, in px. */
 const FIGURE_LANE = 70;
-/** The median transit time is computed from this many messages. */
+/**
+ * The typical transit time of a message, which determines the diagram's zoom, is the median over
+ * the first this many messages.
+ */
 const SAMPLE = 200;
 /** The playhead's position in the window while it scrolls, as a fraction of the window's length. */
 const PLAYHEAD_AT = 0.85;
@@ -56,14 +59,16 @@ export const spacetime = {
 const onStage = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
   const { run, now, focus, selection } = frame;
   const node = selection?.kind === 'node' ? selection.id : (focus?.node ?? null);
-  // Runs with clients get no excerpt, because client requests belong to no phase.
+  // In a lesson, show only the latest phases of the run, unless it has clients: their requests
+  // belong to no phase and would disappear.
   const isExcerpt = focus && run.trace.header.clients === 0;
   const excerpt = isExcerpt ? excerptOf(run, now, node, focus.phases) : undefined;
   return { ...frame, isOnStage: true, excerpt };
 });
 
 /**
- * The median transit time of a message, in steps of the time scale "events".
+ * The median transit time of a message, measured on the time scale that spaces the run's events
+ * evenly.
  * @param {Run} run
  */
 function usualFlight(run) {

@@ -16,10 +16,11 @@
  * @property {Target | null} hover
  * @property {boolean} hasAnswers false in a figure for an exam
  * @property {number | null} [remarked] the node that the current story entry is about
- * @property {Set<number>} [told] the messages that the steps of a counterexample mention
+ * @property {Set<number>} [told] the ids of the messages that the steps of the checker's
+ *   counterexample mention; they are highlighted
  * @property {import('./excerpt.js').Excerpt} [excerpt] if set, only this part of the run is drawn
- * @property {boolean} [isOnStage] true on the stage, where only the past is drawn and the legend is
- *   separate
+ * @property {boolean} [isOnStage] true if the diagram replaces the nodes on the stage. It then
+ *   draws nothing after the current tick, and leaves the legend to the stage
  */
 /**
  * What to show on a node's lifeline at one tick: a vote count and captions. Each `value` selects
@@ -34,8 +35,8 @@
  * @typedef {object} SpacetimeParts
  * @property {(trace: Trace, id: number) => { value: string | null, hue: string,
  *   epoch: number | null }} messageOf
- * @property {(run: Run, node: number, from: number, until: number) => Note[]} notesOf the notes of
- *   a node in a period, sorted by time
+ * @property {(run: Run, node: number, from: number, until: number) => Note[]} notesOf the vote
+ *   counts and captions to draw on a node's lifeline between two ticks, sorted by time
  * @property {(run: Run, id: number, tick: number) => string | null} keyLabel a special label for a
  *   message that carries a proof or arrives too late
  * @property {(run: Run, tick: number, node: number) => boolean} isLeader
@@ -63,6 +64,7 @@ export const formatOf = (run) =>
   };
 
 /**
+ * Lists what the space-time diagram highlights because the user points at it or has selected it.
  * @param {SpacetimeScene} scene
  * @param {Target['kind']} kind
  * @returns {number[]} the nodes or messages that are selected or under the pointer

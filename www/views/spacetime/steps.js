@@ -1,5 +1,6 @@
-// Lists the steps of a counterexample next to the space-time diagram. The browser lays out the text
-// first, and the diagram then stretches its time axis so that each event lines up with its step.
+// Lists the steps of a counterexample (a violating run that the checker found) next to the
+// space-time diagram. The browser lays out the text first, and the diagram then stretches its time
+// axis so that each event lines up with its step.
 
 import { html, nothing } from 'lit';
 import { storyText } from '../../i18n/core.js';
@@ -16,10 +17,14 @@ import { currentEntry, storyOf } from '../story/shown.js';
 
 /** @typedef {import('../story/entries.js').Entry & { isCurrent: boolean }} Step */
 
-/** The gap between two steps in px: per event between them, and at most. */
+/**
+ * The vertical gap between two steps of a counterexample in the list, in px: `event` for each event
+ * between the steps, but no more than `most`.
+ */
 const GAP = { event: 14, most: 130 };
 
 /**
+ * Returns the steps of the checker's counterexample, with the one at the current tick marked.
  * @param {State} state
  * @param {Run | null} run
  * @returns {Step[]} empty unless the displayed run is the counterexample of a Python program

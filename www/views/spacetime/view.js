@@ -32,7 +32,10 @@ const FIRST_SIZE = { width: 900, height: 1200 };
  * longer run, time moves faster than the scroll position.
  */
 const SCROLL_LENGTH_MAX = 8_000_000;
-/** The diagram scrolls when the playhead leaves this range, given as fractions of the window. */
+/**
+ * The diagram scrolls to follow the playhead once the playhead is outside this part of the visible
+ * window (0 is the window's start, 1 its end).
+ */
 const IN_SIGHT = { start: 0.08, end: 0.85 };
 /** The diagram is not painted in an element narrower than this, in px. */
 const WIDTH_MIN = 40;

@@ -37,8 +37,8 @@ import { defineView } from '../../ui/view.js';
 /** @import { Menu } from '../../ui/fault-menus.js' */
 
 /**
- * An action on several picked nodes, such as a partition. Its translations have the key
- * `pick-<name>`.
+ * An action for which the user first picks several nodes on the stage, such as a partition. Its UI
+ * texts have the key `pick-<name>`.
  * @typedef {object} GroupAction
  * @property {string} name
  * @property {(moment: RunMoment, nodes: number[]) => EditedRun | null} edit null if it would
@@ -65,8 +65,8 @@ const SPLIT = {
 };
 
 /**
- * The button that makes a node faulty or honest for the whole run. The tab Details has one that
- * does so from the playhead on.
+ * Renders the button that makes a node faulty or honest for the whole run. A similar button in the
+ * tab "Details" does so only from the current tick on.
  * @param {Menu} menu
  * @param {number} node
  */
@@ -88,7 +88,8 @@ function nodeButtons(menu, node, isInLesson) {
   const { run, now } = menu;
   const { header } = run.trace;
   const own = run.ui.actions?.(menu, node);
-  // The clients of a program never fail.
+  // Offer no fault buttons in a trace without messages, or for the clients of a Python program,
+  // which never fail.
   const canFail = header.has_messages && !(header.program && isClient(header, node));
   if (!canFail || (own && isInLesson)) return [own];
   const isUp = !run.index.faults.crashed(now, node);

@@ -21,8 +21,9 @@ import { faultOf, isCrashed } from './scene.js';
 const REACH = { message: 9, node: 20 };
 
 /**
- * @typedef {{ renderer: Renderer<any>, layout: Layout }} Arrangement a renderer with its layout. It
- *   does not depend on the playhead, so it can be cached
+ * @typedef {{ renderer: Renderer<any>, layout: Layout }} Arrangement a renderer together with the
+ *   layout that it computed. Neither depends on the current tick, so they can be reused for many
+ *   frames
  */
 
 /**
@@ -77,8 +78,9 @@ export function drawFrame(pen, frame) {
     (renderer.drawLinks ?? drawLinks)(pen, frame);
   }
   drawFollowed(pen, frame);
-  // Draw message dots below small nodes, which they would hide, but above large nodes, which would
-  // hide them.
+  // Messages that are drawn as dots go below the nodes, so that they do not hide small nodes. A
+  // `detailed` renderer has large nodes that would hide the dots, so its dots are drawn after the
+  // nodes.
   if (!renderer.detailed) (renderer.drawDots ?? drawDots)(pen, frame);
   renderer.drawNodes(pen, frame);
   if (!renderer.showsCrashes) drawCrashes(pen, frame);
@@ -119,8 +121,8 @@ function drawCrashes(pen, frame) {
 }
 
 /**
- * Finds what is at a point: first a message's figure, then a node, then the nearest message or node
- * within `REACH`.
+ * Finds the node or message at a point of the stage. In order of preference: a message's full
+ * picture, a node, or the nearest message or node within `REACH`.
  * @param {Frame} frame
  * @param {number} x
  * @param {number} y
@@ -153,6 +155,7 @@ export function hitTest(frame, x, y) {
 }
 
 /**
+ * Finds the item with the smallest `distanceOf`, among those for which it is at most 1.
  * @template T
  * @param {Iterable<T>} items
  * @param {(item: T) => number} distanceOf

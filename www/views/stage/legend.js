@@ -47,8 +47,8 @@ const ROW = 18;
 export const entry = (text, draw, more) => ({ text, draw, ...more });
 
 /**
- * Creates a legend entry from the translation `id`, with the attribute `.short` as its short text
- * if there is one.
+ * Creates a legend entry whose text is the UI text with the key `id`. If that key has an attribute
+ * `.short`, the legend uses it where space is short.
  * @param {Run['trace']['header']} header
  * @param {string} id
  * @param {Entry['draw']} draw
@@ -205,8 +205,8 @@ function captionsOf({ trace: { header }, form, inFlight }) {
 }
 
 /**
- * The translation key for a run's false messages: "lie" if all are lies, or a broader term if
- * faults have altered some.
+ * Returns the key of the UI text that names a run's false messages in the legend: "lie" if all of
+ * them are lies, or a broader term if faults have altered some.
  * @param {Run['index']} index
  */
 export const falseKeyOf = ({ lies, falseMessages }) =>

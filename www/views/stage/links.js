@@ -1,5 +1,5 @@
-// Draws the lines between nodes: links, cuts, the routes of messages, and the hops of a relayed
-// message.
+// Draws the lines between nodes on the stage: network links, links that a fault has cut, the routes
+// of messages, and the hops of a relayed message.
 
 import { groupBy } from '../../trace/binary-search.js';
 import { FAINT_MAX, reachOf } from './messages.js';

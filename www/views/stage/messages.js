@@ -20,17 +20,18 @@ import { highlightOf, isMessageShown } from './scene.js';
  * @property {number} x
  * @property {number} y
  * @property {number} angle
- * @property {string} content `value` for a message with a value, `other` for one that is drawn
- *   faintly, or else the style name of its dot
+ * @property {string} content how the message is drawn: `value` shows its value, `other` draws it
+ *   faintly, and any other string is the style name of its dot
  * @property {string} value
- * @property {boolean} isFalse it is a lie, or was altered or injected
- * @property {boolean} isHighlighted it is selected or hovered
- * @property {boolean} isRelated it, its sender or its receiver is highlighted
- * @property {Box | null} box the box of its figure; null if it is drawn as a dot
+ * @property {boolean} isFalse true if the message is a lie, or a fault altered or injected it
+ * @property {boolean} isHighlighted true if the message is selected or under the pointer
+ * @property {boolean} isRelated true if the message, its sender or its receiver is highlighted
+ * @property {Box | null} box the box of the message's full picture, such as a flag; null if the
+ *   message is drawn as a dot
  */
 /**
  * @typedef {object} Messages
- * @property {number[]} inFlight ids
+ * @property {number[]} inFlight the ids of the messages in transit
  * @property {'figures' | 'dots' | 'counted' | 'hidden'} form
  * @property {Message[]} messages the messages in flight, if they are drawn individually
  * @property {Message[]} withheld the messages that a faulty node withheld a moment ago
@@ -40,13 +41,20 @@ const DOTS_MAX = 20_000;
 /** A message that is sent over a cut link stops after this fraction of its route. */
 const CUT_AT = 0.35;
 const WITHHELD_MAX = 120;
-/** With more messages in flight than this, unimportant ones are drawn as specks without a route. */
+/**
+ * With more messages in flight than this, the unimportant ones (those with the content `other`)
+ * shrink to specks, and their routes are not drawn.
+ */
 export const FAINT_MAX = 600;
-/** How many messages travel side by side at most, and how far apart, in px. */
+/**
+ * Messages that share sender, receiver and departure are drawn side by side, at most `count`
+ * abreast. The other values are their distances in px.
+ */
 const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
 
 /**
- * How to draw a given number of messages in flight.
+ * Chooses how the stage shows `count` messages in flight: as full pictures (`figures`), as dots,
+ * only as a number (`counted`), or not at all.
  * @param {number} count
  * @param {Layout} layout
  * @returns {Messages['form']}
@@ -150,7 +158,8 @@ const contentOf = ({ trace: { header, messages } }, id) => ({
 });
 
 /**
- * Gives a box to each message that has space for its figure.
+ * Sets `box` on each message that has room to be drawn as a full picture, such as a flag. The other
+ * messages are drawn as dots.
  * @param {Scene} scene
  * @param {Layout} layout
  * @param {Frame['renderer']} renderer
@@ -197,7 +206,7 @@ function moveToLane({ trace }, message, isWide) {
 }
 
 /**
- * Draws the messages that have no figure.
+ * Draws a dot for each message in flight that is not drawn as a full picture, such as a flag.
  * @param {Pen} pen
  * @param {Frame} frame
  */

@@ -9,7 +9,10 @@ import { boxAround, TEXT_MIN } from '../../draw/text-layout.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
-/** The values whose colours are used for the groups, in order. */
+/**
+ * The letters of the values whose colours are borrowed to tint the groups of a network partition,
+ * in order.
+ */
 const HUES = ['g', 'd', 'e', 'c', 'h', 'f'];
 const ROMAN_UNITS = ['', 'I', 'II', 'III', 'IV', 'V', 'VI', 'VII', 'VIII', 'IX'];
 /** How far the tint reaches beyond a node, and the radius of a mark, in px. */
@@ -25,6 +28,7 @@ const NUMERAL_FROM = 9;
 const hueOf = (group) => HUES[group % HUES.length];
 
 /**
+ * Lists the sets of nodes into which a network partition currently divides the run.
  * @param {Scene} scene
  * @returns {number[][]} the groups of the partition at the playhead, the largest first; empty
  *   without a partition

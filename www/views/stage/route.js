@@ -88,7 +88,8 @@ export function bentRoute(from, bend, to) {
 }
 
 /**
- * Routes that point downward by less than this sine of their angle do not cross the camp's name.
+ * A general's name is written below its camp. A route can cross the name only if the sine of its
+ * downward angle is at least this value.
  */
 const FLAT = 0.15;
 

@@ -1,6 +1,6 @@
-// The types and selectors for the stage, the main animation of nodes, links and messages. A scene
-// says what is shown at one moment. A renderer, chosen by the algorithm's UI, decides where the
-// nodes are and how nodes and messages look.
+// The types and selectors for the stage. A `Scene` holds the run, the current tick, the selection
+// and whatever else determines the picture. A `Renderer`, chosen by the algorithm's UI, decides
+// where the nodes are and how nodes and messages look.
 
 import { followedNode, isFiltered, stepShows, subjectNode } from '../../store/lesson-state.js';
 import { namesIn } from '../../ui/names.js';
@@ -19,12 +19,14 @@ import { shownEntry } from '../story/shown.js';
  * may add its own properties.
  * @typedef {object} Layout
  * @property {Size} size
- * @property {Point[]} nodes by id
+ * @property {Point[]} nodes the position of each node, indexed by node id
  * @property {number} [columns] set if the nodes are arranged in a grid in the order of their ids
  * @property {Ellipse & {isBox?: boolean}} outline the outline of a node, relative to its position
  * @property {(from: number, to: number) => Route} route
- * @property {boolean} nodesOnly there is no space for links and messages
- * @property {number} figuresMax more messages than this are drawn as dots
+ * @property {boolean} nodesOnly true if the renderer draws only the nodes, without the usual links
+ *   and messages
+ * @property {number} figuresMax with more messages in flight than this, they are drawn as dots
+ *   instead of full pictures such as flags
  */
 /**
  * Everything needed to draw one frame: the scene, the located messages, the layout and the
@@ -37,21 +39,26 @@ import { shownEntry } from '../story/shown.js';
  * flag or a rider, as opposed to a dot.
  * @template {Layout} [L=Layout]
  * @typedef {object} Renderer
- * @property {boolean} detailed Every figure is drawn, with its route, and every lie has a label.
- *   Otherwise a figure that would cover something becomes a dot, and only selected routes are
- *   drawn.
+ * @property {boolean} detailed if true, messages are drawn as full pictures with their routes even
+ *   where they overlap, and every lie has a label. If false, a picture that would cover something
+ *   becomes a dot, and only selected routes are drawn
  * @property {(scene: Scene, size: Size) => L} layOut
- * @property {(frame: Frame<L>) => Box[]} obstacles what labels must not cover
- * @property {(scene: Scene, layout: L) => Box[]} [reserved] what figures must not cover, besides
- *   nodes
- * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox the box of a message's
- *   figure
+ * @property {(frame: Frame<L>) => Box[]} obstacles the boxes that the labels of messages must not
+ *   cover
+ * @property {(scene: Scene, layout: L) => Box[]} [reserved] the boxes, besides those of the nodes,
+ *   that the pictures of messages must not cover
+ * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox the bounding box of a
+ *   message when it is drawn as a full picture
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
- * @property {(scene: Scene, id: number) => boolean} [isShown] replaces `isMessageShown`
- * @property {boolean} [showsCrashes] it draws crashes itself
- * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] replaces the usual links and routes
- * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] replaces the usual dots
+ * @property {(scene: Scene, id: number) => boolean} [isShown] decides whether a message is drawn;
+ *   the default is `isMessageShown`
+ * @property {boolean} [showsCrashes] true if the renderer marks crashed nodes itself, so that the
+ *   stage must not cross them out
+ * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] draws the links and the routes of
+ *   messages, instead of the default in links.js
+ * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] draws the messages that have no room
+ *   for a full picture, instead of the default in messages.js
  * @property {(scene: Scene, layout: L, id: number) => number} [shareOf] how far along its route a
  *   message is (0 to 1), if that is not proportional to time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
@@ -59,8 +66,9 @@ import { shownEntry } from '../story/shown.js';
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
  *   false)[], isWhole?: boolean}} legend explains what only this renderer draws. With `isWhole`, its
  *   captions replace the usual ones.
- * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] finds what
- *   only this renderer draws
+ * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] returns the
+ *   node or message to select for a click on something that only this renderer draws; tried before
+ *   the default hit test
  * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
  *   message carries, if that is not simply its value
  */
@@ -116,7 +124,8 @@ export function sceneOf(run, state) {
 }
 
 /**
- * Whether a message is drawn. When a lesson follows one node, only the messages to that node are.
+ * Returns true if the stage draws a message. While a lesson shows the viewpoint of one node, only
+ * the messages to that node are drawn.
  * @param {Scene} scene
  * @param {number} id a message
  */
@@ -132,7 +141,8 @@ export const isMessageShown = (scene, id) =>
  */
 export function highlightOf({ selection, hover, remarked, picked }, kind, id) {
   if (kind === 'node' && picked?.includes(id)) return 'selected';
-  // While the user picks nodes, the selection only acts as the keyboard cursor.
+  // While the user picks several nodes for an action such as a partition, the selected node is only
+  // the keyboard cursor, so it gets the weaker highlight.
   if (selection?.kind === kind && selection.id === id) return picked ? 'hovered' : 'selected';
   const isHovered = hover?.kind === kind && hover.id === id;
   return isHovered || (kind === 'node' && id === remarked) ? 'hovered' : null;

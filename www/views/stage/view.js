@@ -92,7 +92,8 @@ function currentScene(store) {
 }
 
 /**
- * Selects what was clicked, or picks it while an action waits for more nodes.
+ * Handles a click on the stage. It selects the target, or, while the user is picking nodes for an
+ * action such as a partition, toggles the clicked node in that set.
  * @param {Store} store
  * @param {State['selection']} target
  */

@@ -15,7 +15,10 @@ import { eventEntry, firstEvent, participantsText } from './entries.js';
 
 /** The story reports the first decision for at most this many different values. */
 const VALUES_MAX = 3;
-/** The story reports at most this many lies that were chosen individually in the schedule. */
+/**
+ * If the lies of a run are listed one by one in its schedule, rather than produced by a strategy,
+ * the Story reports at most this many of them.
+ */
 const CHOSEN_LIES_MAX = 6;
 
 /**
@@ -33,9 +36,10 @@ export function inputsText(run) {
 }
 
 /**
- * Story entries for lies: the first lie of a strategy, or the first few lies of the schedule.
+ * Returns Story entries for lies: only the first lie if a strategy produces them, or the first few
+ * if the schedule lists them one by one.
  * @param {Run} run
- * @param {Uint32Array} lies messages, by departure
+ * @param {Uint32Array} lies the ids of the messages that are lies, in order of departure
  * @returns {Entry[]}
  */
 export function lieEntries(run, lies) {
@@ -67,6 +71,7 @@ export const silenceEntries = (run) =>
   firstEvent(run, byKind(run.trace).events('withhold'), ['first-silence']);
 
 /**
+ * Lists the decisions that the Story may report.
  * @param {Run} run
  * @returns {number[]} the decision events of nodes that are not Byzantine
  */
@@ -83,7 +88,7 @@ export function decisionsOf({ trace, index }) {
  * Story entries for the first decision on each value, and for the last decision. The story's final
  * entry summarizes all decisions.
  * @param {Run} run
- * @param {number[]} decisions events
+ * @param {number[]} decisions the ids of the decision events
  * @param {(event: number) => string} [textOf]
  * @returns {Entry[]}
  */
@@ -103,8 +108,8 @@ export function decisionEntries(run, decisions, textOf = (event) => eventText(ru
 /**
  * A sentence that counts the decisions by value.
  * @param {Run} run
- * @param {number[]} decisions events
- * @returns {string} empty if there is none
+ * @param {number[]} decisions the ids of the decision events
+ * @returns {string} empty if there are no decisions
  */
 export function decidedText({ trace: { header, events } }, decisions) {
   const values = decisions.map((event) => events.value[event]);

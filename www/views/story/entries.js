@@ -2,8 +2,8 @@
 // algorithm's UI supplies its own events once per run, and `defineStory` adds the faults, the
 // violations and the ending in the same way for all algorithms.
 //
-// The headline above the stage, the tab Story, the marks on the timeline and the playback speed all
-// follow the story. shown.js decides which story is displayed.
+// The sentence above the stage, the tab "Story", the marks on the timeline and the playback speed
+// are all derived from the Story. views/story/shown.js decides which Story is displayed.
 
 import { errorText, limitText, violationText } from '../../i18n/core.js';
 import { t, tFor } from '../../i18n/index.js';
@@ -27,17 +27,21 @@ import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
  * @property {number} [round] the round of its event, for runs in which rounds overlap so that the
  *   tick does not determine the round
  * @property {string} [wrong] the violation at this moment, shown in red after the text
- * @property {string} [wrongBefore] violations that earlier entries reported. Only the headline
- *   repeats them
+ * @property {string} [wrongBefore] the violations that earlier entries have reported. The sentence
+ *   above the stage repeats them, but the list in the tab "Story" does not
  * @property {string[]} [names] the names by which a link can refer to this moment, as in
  *   `at=first-lie`
  * @property {number | null} [node] the node that the stage highlights during this entry
  * @property {number | null} [event] the trace event that the space-time diagram marks
  * @property {number | null} [message] the message that the space-time diagram highlights
- * @property {boolean} [isRemark] true for a lesson's remark. Playback pauses while it is read
+ * @property {boolean} [isRemark] true if the entry is a comment that a lesson adds to the run.
+ *   Playback pauses so that the user can read it
  */
 
-/** The name of the first violation's moment in links. */
+/**
+ * The name by which a link refers to the moment of a run's first violation, as in
+ * `at=first-wrong-decision`.
+ */
 const VIOLATION = 'first-wrong-decision';
 /** A story reports at most this many faults of one kind. */
 const FAULTS_MAX = 6;
@@ -45,16 +49,19 @@ const FAULTS_MAX = 6;
 const JOINED_MAX = 150;
 
 /**
- * What an algorithm's UI narrates about a run.
+ * The part of a run's Story that the algorithm's UI supplies. `defineStory` adds the faults, the
+ * violations and the ending.
  * @typedef {object} Narrative
  * @property {string} start the text of the first entry
  * @property {Entry[]} events in any order; entries with the same tick keep their order
- * @property {string} end the text of the last entry, without the violations and the limit
+ * @property {string} end the text of the last entry. `defineStory` adds the violations, and any
+ *   limit that cut the run off
  */
 
 /**
- * Makes the `story` of an algorithm's UI. The story adds the faults, the violations and the limit to
- * the algorithm's narrative, is sorted by time, and is cached for each run.
+ * Creates the function `story` of an algorithm's UI. That function takes the entries that `narrate`
+ * returns for a run, adds the faults, the violations and any limit that cut the run off, and sorts
+ * them by time. The result is cached per run.
  * @param {(run: Run) => Narrative} narrate
  */
 export const defineStory = (narrate) =>
@@ -115,7 +122,8 @@ function joined(entries) {
 /**
  * @param {Run} run
  * @returns {{ tick: number, wrong: string, labels: string[] }[]} the violations grouped by tick.
- *   `wrong` names all of a tick, but explains only the first
+ *   The text `wrong` names every property that is violated at that tick, but explains only the
+ *   first violation
  */
 function violationsOf(run) {
   const { header } = run.trace;
@@ -132,7 +140,7 @@ function violationsOf(run) {
 }
 
 /**
- * What is violated, and why.
+ * Returns the sentences that say which property a violation breaks, and why.
  * @param {Header} header
  * @param {Violation} violation
  */
@@ -163,7 +171,8 @@ function lastEntry(run, end, violations) {
   const wrong = violations.find((one) => one.tick === ticks)?.wrong;
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
   if (error) return { tick: ticks, text: '', wrongBefore, wrong: sentences(wrong, error) };
-  // Do not mention the limit twice if the first violation's reason already names it.
+  // If a limit, such as the maximum time, cut the run off, say so, unless the explanation of the
+  // first violation already names that limit.
   const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
   const text = sentences(
     end,
@@ -186,7 +195,8 @@ const assumptionsText = ({ broken_assumptions: broken }) =>
   );
 
 /**
- * The faults to report. Client requests count only if they come from the schedule.
+ * Returns the faults that the Story reports. The trace lists client requests among the faults too;
+ * these are reported only if the schedule asked for them.
  * @param {Run} run
  */
 function faultsOf({ index, report }) {
@@ -200,7 +210,8 @@ function faultsOf({ index, report }) {
  * @returns {Entry[]}
  */
 function faultEntries(run, faults) {
-  // Skip alterations that are lies, because the algorithm's own entries report those.
+  // Skip altered messages that count as lies of their sender, because the algorithm's UI already
+  // supplies Story entries for lies.
   const others = faults.filter(
     ({ kind, message }) => !(kind === 'alter' && message !== null && run.index.isLie(message)),
   );

@@ -75,6 +75,7 @@ export function entriesSoFar() {
 }
 
 /**
+ * Selects the position in the Story, so that a view can re-render only when that position changes.
  * @param {Store} store
  * @returns {number} the index of the current story entry, for use in a view's `reads`
  */

@@ -37,7 +37,8 @@ export const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}“„])(?![^{]*\})/u;
 export function sentenceOf(state, run) {
   if (!run || state.phase !== 'ready') return { text: whyNoRun(state) };
   const entry = shownEntry(state, run);
-  // With side-by-side runs, skip these texts, because they would describe only one of the runs.
+  // While several runs are shown side by side, do not describe the last edit, the current event or
+  // the run's status, because each would describe only one of the runs.
   const text =
     worldRuns(state).length === 0 &&
     (newEditText(state, run) ?? stepText(state, run) ?? statusText(state, run, entry));
@@ -46,8 +47,8 @@ export function sentenceOf(state, run) {
 }
 
 /**
- * Describes the user's last edit while the playhead is paused at it. Null if a scheduled fault had
- * no effect.
+ * Describes the user's last edit of the scenario, while playback is paused at the tick of that
+ * edit. Returns null otherwise, and also if a fault in the schedule had no effect.
  * @param {State} state
  * @param {Run} run
  */
@@ -58,7 +59,8 @@ function newEditText({ edit, now, playing, entry }, run) {
 }
 
 /**
- * Describes the event at the playhead after a single step.
+ * Describes the event at the current tick if the user got there with a step button or key;
+ * otherwise returns null.
  * @param {State} state
  * @param {Run} run
  */
@@ -68,16 +70,18 @@ function stepText({ isStep, now }, run) {
 }
 
 /**
- * Two caches of the run's status: at the entry's tick and at the playhead. Computing it for 10,000
- * nodes takes a noticeable part of a frame.
+ * Two caches for the algorithm's one-line status text: one for the tick of the current Story entry,
+ * and one for the current tick. Computing the status of 10,000 nodes takes a noticeable part of a
+ * frame.
  */
 const STATUS_CACHES = [0, 1].map(() =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ tick) => run.ui.status?.(run, tick)),
 );
 
 /**
- * The run's status, if it has changed since the story entry. During playback, `state.entry` stays
- * set until the user has had time to read the entry, and the status waits for that.
+ * Returns the algorithm's one-line status text if it has changed since the current Story entry, and
+ * otherwise null. During playback the status does not replace an entry that the user is still
+ * reading, which `state.entry` indicates.
  * @param {State} state
  * @param {Run} run
  * @param {Entry} [entry]

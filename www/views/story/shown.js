@@ -1,5 +1,6 @@
-// Selects the story to display, and its entry at the playhead. It is the story of the run, of a
-// counterexample, or of side-by-side runs. A lesson's remarks replace parts of it.
+// Selects the Story to display, and its entry at the current tick. The Story describes the run, or
+// the checker's counterexample, or several runs shown side by side. A lesson can replace parts of
+// it with its own comments (remarks).
 
 import { storyText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -37,8 +38,8 @@ export function storyOf(state, run) {
   if (!lesson && worldRuns(state).length > 0) return ofComparison(worldRuns(state));
   const report = showsCounterexample(state) ? check.report : null;
   const followed = followedNode(state, run);
-  // Hide a lesson's remarks while its question is open (they would answer it), and after an edit
-  // (they describe the original run).
+  // Hide the comments that a lesson adds to the Story while its question is open (they would give
+  // the answer away), and after the user edits the run (they describe the original run).
   const hasRemarks = lesson?.phase !== 'asking' && !edit && !state.isOpening;
   return compose(
     run,
@@ -62,8 +63,8 @@ const compose = memoizeLast(
    * @param {number} lastTick
    */
   (run, scenario, report, worlds, remarks, followed, lastTick) => {
-    // A program's counterexample uses the checker's steps. A built-in algorithm keeps its own
-    // story.
+    // If the checker found this run for a Python program, the checker's list of steps becomes the
+    // Story. A built-in algorithm keeps its usual Story.
     if (report && run.trace.header.program) return ofCounterexample(run, report);
     if (worlds?.length) return withRemarks(ofWorlds(worlds), remarks || [], worlds, lastTick);
     const [start, ...rest] = run.ui.story(run);
@@ -124,7 +125,10 @@ function ofWorlds(worlds) {
   ];
 }
 
-/** The story of a comparison has only a start and an end, because each side has its own caption. */
+/**
+ * When the user compares two runs side by side, the Story has only a start and an end entry,
+ * because each run is described by its own caption.
+ */
 const ofComparison = memoizeLast(
   /**
    * @param {readonly Run[]} runs
@@ -137,8 +141,8 @@ const ofComparison = memoizeLast(
 );
 
 /**
- * Merges a lesson's remarks into a story. A remark replaces the entries in its period. Where
- * remarks overlap, the last one in the lesson's text wins.
+ * Merges a lesson's comments on a run (remarks) into the Story. A remark replaces the entries in
+ * its period. Where remarks overlap, the last one in the lesson's text wins.
  * @param {Entry[]} entries
  * @param {readonly Remark[]} remarks
  * @param {readonly Run[]} runs
@@ -160,8 +164,8 @@ function withRemarks(entries, remarks, runs, lastTick) {
 }
 
 /**
- * The entries that the list and the timeline show, each with its index in the story. In a lesson
- * with remarks, these are only the remarks.
+ * Returns the entries that the tab "Story" and the timeline show, each with its index in the whole
+ * Story. If a lesson has added its own comments (remarks), only those are shown.
  * @param {Entry[]} story
  */
 export function listedEntries(story) {

@@ -75,6 +75,7 @@ function adjacentEntry(state, story, by) {
 }
 
 /**
+ * Picks the most interesting of the events at a tick, according to `TOLD_FIRST`.
  * @param {Run} run
  * @param {number} tick
  * @returns {number | undefined} the event to describe after stepping to this tick

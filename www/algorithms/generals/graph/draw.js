@@ -42,7 +42,8 @@ const REACH = 16;
 const letterOf = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
 
 /**
- * Draws the execution graph: a panel for each round, the table of results, and the legend.
+ * Draws the execution graph of a run of the generals: a panel with the messages of each round, a
+ * table of what each general received and decided, and the legend.
  * @param {Pen} pen
  * @param {Graph} graph
  */
@@ -172,7 +173,8 @@ function drawDiscs(pen, graph, bundle, taken) {
 }
 
 /**
- * The matrix cell for one sender and receiver.
+ * Returns the square for one sender (column) and one receiver (row), when a round is drawn as a
+ * matrix.
  * @param {Graph} graph
  * @param {Round} round
  * @param {Bundle} bundle
@@ -279,7 +281,8 @@ function drawTable(pen, graph) {
   /**
    * @param {'heard' | 'votes'} name
    * @param {number} left
-   * @param {(number[] | null)[]} rows for each row, the counts by value code
+   * @param {(number[] | null)[]} rows for each general, how often it has each order, indexed by the
+   *   order's position in `header.values`
    */
   function drawCounts(name, left, rows) {
     pen.text(t(`graph-column.${name}`), left + COLUMN[name], -LINE - 4, 'graph-name');

@@ -17,8 +17,8 @@ import { graphOf } from './rounds.js';
 
 /** @typedef {ReturnType<typeof layOutGraph>} GraphLayout */
 /**
- * One panel of the graph. Its box excludes the headings and the row names. `round` is null for the
- * table.
+ * One panel of the diagram of rounds: the messages of one round, or, if `round` is null, the final
+ * table of results. The box excludes the headings and the row names.
  * @typedef {Box & { round: Round | null, hasNames: boolean }} Panel
  */
 
@@ -44,7 +44,8 @@ const LANE = 7;
  */
 const SQUARE = { most: 60, usual: 19, least: 12 };
 /**
- * The minimum size of a ring panel in px, by number of generals, at which all message discs fit.
+ * When a round is drawn as a ring of generals, its panel must be at least this large, in px, so
+ * that the discs of all messages fit. Indexed by the number of generals.
  */
 const GRAPH_SIDE = [0, 130, 130, 170, 215, 300];
 const GRAPH_SIDE_MAX = 380;
@@ -88,7 +89,10 @@ function wrapPanels(run, width, side) {
   const { rounds, receivers } = graphOf(run);
   const isMatrix = run.trace.header.n > ARROWS_MAX;
   const row = isMatrix ? side : TABLE_ROW;
-  /** The names of narrow columns alternate between two lines. */
+  /**
+   * If the matrix's columns are narrow, the names of the senders above them alternate between two
+   * lines so that they do not overlap.
+   */
   const isStaggered = isMatrix && side < SQUARE.usual;
   const head = LINE * (2 + Number(isMatrix) + Number(isStaggered)) + 6;
   const tableWidth = 2 * COLUMN.heard + (hasVotes(run) ? 2 * COLUMN.votes : 0) + COLUMN.decision;
@@ -107,7 +111,8 @@ function wrapPanels(run, width, side) {
     const last = panels.at(-1);
     const needsNames = !isMatrix && !round;
     const next = last ? last.x + last.width + GAP + (needsNames ? NAMES : 0) : Infinity;
-    // In a matrix, round 2 always shares a line with round 1, which has only one column.
+    // When rounds are drawn as matrices, round 2 is always placed beside round 1, whose matrix has
+    // only the commander's column.
     const fits = last && (next + size.width <= width - MARGIN || (isMatrix && round?.number === 2));
     const hasNames = needsNames || (isMatrix && !fits);
     const x = fits ? next : MARGIN + (hasNames ? NAMES : 0);

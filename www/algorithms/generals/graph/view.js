@@ -46,7 +46,8 @@ function graphIn(store, { width, height }) {
 }
 
 /**
- * The execution graph of the current run as a picture; null if there is no run.
+ * Returns the diagram of who sent what to whom in each round of the current run, as a picture; null
+ * if there is no run.
  * @param {Store} store
  * @param {Size} room
  * @returns {Picture | null}
@@ -57,7 +58,7 @@ export function picture(store, room) {
 }
 
 /**
- * The execution graph as a printable figure.
+ * Returns the diagram of who sent what to whom in each round, as a printable figure.
  * @param {Scene} scene
  * @returns {Picture}
  */
@@ -67,7 +68,7 @@ export function figure(scene) {
 }
 
 /**
- * Renders one message in the list below the graph, with its relay path and value.
+ * Renders one message, with its relay path and its value, for the list below the diagram of rounds.
  * @param {Scene} scene
  * @param {number} id
  */

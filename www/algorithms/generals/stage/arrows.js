@@ -1,6 +1,6 @@
-// The arrows that remain on the stage after the messengers have arrived, showing who told whom
-// what. One arrow represents all messages from one general to another. If that is a single message,
-// a tag shows its value.
+// The arrows that remain on the stage after messages have arrived, showing which general told which
+// other general what. One arrow represents all messages from one general to another. If that is a
+// single message, a small label (tag) on the arrow shows its order.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
@@ -24,7 +24,8 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
  * @typedef {object} Arrow
  * @property {Route} route
  * @property {{ arrow: string }} data the sender and receiver, for a `data-arrow` attribute
- * @property {(string | null)[]} values in the order of sending; null for one that did not arrive
+ * @property {(string | null)[]} values the order in each message, in the order of sending; null for
+ *   a message that did not arrive
  * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
  * @property {boolean} isFaint true if the arrow is dimmed, because a lesson shows the viewpoint of
@@ -144,6 +145,7 @@ export function trailStyle(values, hasFalse) {
 }
 
 /**
+ * Chooses the colour of an arrow that represents several messages.
  * @param {Arrow['values']} values
  * @returns {string} the common value of the messages that arrived, or `u` if they differ
  */
@@ -153,7 +155,8 @@ export function hueOf(values) {
 }
 
 /**
- * The text of an arrow's tag.
+ * Returns the text and colour of the label on an arrow: the order that the message carried, or
+ * "lost".
  * @param {string | null} value null for a message that did not arrive
  * @param {boolean} isWhole true for the whole word, false for its letter
  * @returns {Word}
@@ -220,8 +223,8 @@ export function placeTags(arrows, scale, obstacles, hasLetters) {
 }
 
 /**
- * Lays out the messages of the two generals problem as a list of tags next to each arrow. A lost
- * last message is placed apart, at the end of its own arrow.
+ * Lays out the messages of the two generals problem as a list of labels next to each of the two
+ * arrows. If the last message was lost, its label is placed apart, at the end of a separate arrow.
  * @param {Arrow[]} arrows
  * @param {number} scale the scale of the camps
  * @param {number} width the width of the stage

@@ -1,5 +1,5 @@
-// The figures of the camps: tents, banner, messenger, army and city. Each is drawn at scale 1 with
-// its feet at the origin; a group moves it to its position.
+// The drawings for the stage of the generals: tents, banner, messenger, army and city. Each is
+// drawn at scale 1 with its base at the origin; the caller moves it into position with `pen.group`.
 
 import { flag } from '../../../draw/figures.js';
 

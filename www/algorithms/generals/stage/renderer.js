@@ -39,7 +39,10 @@ import { drawQueue, drawScrolls, drawTally, nameWidth, votesPerBrick } from './t
 const CITY_BOX = { x: -125, y: -97, width: 250, height: 124 };
 const CAMP_BOX = { x: -62, y: -101, width: 124, height: 124 };
 const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
-/** The stage area that one rider needs at scale 1, in px². It limits how many riders are drawn. */
+/**
+ * The stage area, in px² at scale 1, that one message needs when it is drawn as a rider on
+ * horseback. It limits how many riders are drawn.
+ */
 const RIDER_AREA = 16_000;
 /** The minimum city scale for showing its name, which would otherwise be wider than the city. */
 const CITY_NAME_FROM = 0.6;
@@ -76,8 +79,9 @@ function layOut(scene, size) {
 }
 
 /**
- * Places the generals' names under their camps, or only their ids unless all names fit and are
- * distinct. The commander's name goes above its crown, because its messengers all leave downwards.
+ * Places the generals' names under their camps. If any name does not fit, or two look the same, all
+ * lieutenants show their ids instead. The commander's name goes above its camp, because all its
+ * messengers leave downwards.
  * @param {Scene} scene
  * @param {Ring} arranged
  */

@@ -15,9 +15,15 @@ import { votesOf } from '../votes.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
 const BRICKS = 16;
-/** The minimum camp scale for showing the counts as numbers. */
+/**
+ * The counts of votes and queued messages are written beside the generals' camps only if the camps
+ * are drawn at least at this scale.
+ */
 const NUMBERS_FROM = 0.5;
-/** The distance of the scrolls from the camp's centre, in px at scale 1. */
+/**
+ * Messages that wait for a general's messenger are drawn as scrolls, this far from the centre of
+ * the camp, in px at scale 1.
+ */
 const QUEUE_AT = 66;
 /** The box around five scrolls, at scale 1. */
 const QUEUE_BOX = Object.freeze({ x: -9, y: -32, width: 18, height: 34 });
@@ -32,7 +38,8 @@ const BRICK = { width: 14, height: 4.4, gap: 1.3 };
 export const votesPerBrick = ({ trace }) => niceStep(votesOf(trace).most / BRICKS);
 
 /**
- * Draws a camp's vote tally: a column of bricks for each order, with the counts below.
+ * Draws the votes that a general has counted, beside its camp: a column of bricks for each order,
+ * with the numbers below.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout
@@ -132,7 +139,8 @@ function drawScore(pen, { x, y }, [first, second], decided) {
 }
 
 /**
- * Draws the messages that wait for a camp's messenger, on the side opposite its tally.
+ * Draws the messages that a general has not sent yet because its messenger is away, as scrolls on
+ * the side of the camp opposite the vote counts.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout

@@ -30,11 +30,17 @@ const MERGE = 0.3;
 const SPACING = 50;
 /** The minimum picture width, in px, for writing names and values as words. */
 const WORDS_FROM = 250;
-/** If groups are closer than this to the middle, in px, the arrows between them run below them. */
+/**
+ * If the two lower groups of generals are closer than this to the middle of the picture, in px, the
+ * arrows between them are drawn below the groups.
+ */
 const ARROW_ROOM_MIN = 26;
 /** An arrow up to this length, in px, gets a letter instead of a word. */
 const SHORT_ARROW_MAX = 80;
-/** The arrows of the triangle, as pairs of sending and receiving corner. */
+/**
+ * The arrows of the triangle, as pairs of sender and receiver. Corner 0 is the commander, and
+ * corners 1 and 2 are the lieutenants.
+ */
 const SIDES = [
   [0, 1],
   [0, 2],
@@ -212,8 +218,8 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
   pen.group({ x, y, scale, data: { node: id } }, () => {
     tents(pen, 'tent');
     if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));
-    // In the commander's group only the commander has a flag, because that group just gives the
-    // order.
+    // Of the generals that together act as the commander, only the real commander has a flag,
+    // because that group just gives the order.
     else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value), scale);
     if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
   });

@@ -24,8 +24,8 @@ import { followedIn, queriesOf } from '../queries.js';
 /** @import { Wave } from '../payments.js' */
 
 /**
- * How long a ripple is shown around a node that has just received the payment, in real milliseconds
- * at speed 1x.
+ * When a node receives the payment that the stage shows, a ring spreads around it for this long, in
+ * real milliseconds at speed 1x.
  */
 const RIPPLE_MS = 900;
 /** How many straight lines approximate a circle. */

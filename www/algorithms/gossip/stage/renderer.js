@@ -64,8 +64,8 @@ export const network = {
 };
 
 /**
- * Chooses how a message is drawn. While the user follows a payment, messages without that payment
- * are drawn faintly.
+ * Chooses how a gossip message is drawn. While the stage shows the spread of one payment, messages
+ * without that payment are drawn faintly.
  * @param {Scene} scene
  * @param {number} id
  */

@@ -61,8 +61,8 @@ export const ROWS_MAX = 120;
  */
 /**
  * @typedef {object} TableModel
- * @property {Head[]} heads       of the visible columns
- * @property {Row[]} rows         of the visible nodes
+ * @property {Head[]} heads the totals and the payment of each visible column
+ * @property {Row[]} rows the rows of the visible nodes
  * @property {Cell[]} record the client's own versions, for the visible columns
  * @property {number} falses
  * @property {number} nones
@@ -144,7 +144,8 @@ export const balanceAt = (payments, tick, node, start) =>
   );
 
 /**
- * The amount that a version of a payment transfers; 0 for a tampered or missing one.
+ * Returns the amount that one version of a payment transfers, or 0 if the version is tampered or
+ * missing.
  * @param {Payment} payment
  * @param {number} [value]
  */

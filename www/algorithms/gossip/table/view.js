@@ -199,8 +199,9 @@ export function view(state, run) {
 }
 
 /**
- * A value that changes whenever the table's content does, to avoid re-rendering on every tick. In
- * gossip that is when a payment is made or stored, or a fault happens.
+ * Returns a value that changes whenever the content of the payment table does, so that the table is
+ * not re-rendered on every tick. In gossip the content changes when a payment is made or stored, or
+ * a fault happens.
  * @param {{ now: number }} state
  * @param {Store} store
  * @param {boolean} confirms

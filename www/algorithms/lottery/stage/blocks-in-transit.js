@@ -22,7 +22,7 @@ const ARROW = 23;
 const SPECK = 4.5;
 
 /**
- * The position of the block that a message carries.
+ * Returns the block that a message carries, as its index in the order of mining.
  * @param {Scene} scene
  * @param {number} id
  */

@@ -78,6 +78,7 @@ export function drawChip(pen, tree, position, box) {
 }
 
 /**
+ * Classifies a block, which determines how the block tree draws it.
  * @param {Placed} tree
  * @param {number} position
  * @returns {string} `honest`, `stale`, `secret` or `attacker`, which is the suffix of the block's
@@ -185,7 +186,8 @@ function subtitlesOf({ scene }, block) {
 }
 
 /**
- * Whether the run is a double-spend attack, in which a payment's second version pays the attacker.
+ * Returns true if the run is a double-spend attack, in which the attacker secretly mines a second
+ * version of its payment that pays the attacker itself.
  * @param {{ trace: import('../../../trace/decode.js').Trace }} scene
  */
 export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === 'private';

@@ -194,8 +194,8 @@ function gridOf(scene, { width, height }, start) {
 }
 
 /**
- * Chooses the visible blocks and their columns. During playback, the columns slide smoothly from
- * their positions before the latest block.
+ * Chooses the blocks that the block tree shows, and the column of each block height. During
+ * playback, when a new block changes the columns, they slide smoothly to their new positions.
  * @param {Scene} scene
  * @param {Tree} tree
  * @param {number} capacity

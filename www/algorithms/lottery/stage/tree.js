@@ -27,8 +27,8 @@ import { sum } from '../../../views/stage/scene.js';
 /** @typedef {ReturnType<typeof treeOf>} Tree */
 
 /**
- * During playback, a state that would last less than this in real time is skipped, to avoid
- * flicker.
+ * During playback, a state of the block tree that would be visible for less than this many real
+ * milliseconds is skipped, to avoid flicker.
  */
 const FLICKER_MS = 50;
 /**
@@ -209,8 +209,9 @@ function columnsOf(heights) {
 }
 
 /**
- * Chooses the blocks to show in `capacity` columns: the pinned ones first, then the latest. A block
- * is shown only together with the fork point of its branch.
+ * Chooses the blocks that the tree shows in `capacity` columns: first those in `pinned`, which must
+ * stay visible, and then the latest. A block is shown only together with the block at which its
+ * branch forks off.
  * @param {Tree} tree
  * @param {number} capacity
  * @returns {{ shown: number[], columns: Map<number, number> }} the blocks in the order of mining

@@ -1,5 +1,6 @@
-// The panel that shows the neighbours of one node in a large field, as a picture and a sentence. It
-// uses their current values, because the trace of a large vote has no messages.
+// When a large vote is drawn as one square per node, this panel shows the neighbours of one node,
+// as a picture and a sentence. It uses the neighbours' current values, because the trace of a large
+// vote has no messages.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { cross } from '../../../draw/figures.js';

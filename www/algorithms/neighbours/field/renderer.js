@@ -168,7 +168,8 @@ function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
 }
 
 /**
- * Draws a frame around the node whose neighbours the panel shows.
+ * Draws a frame around the square of the node whose neighbours are shown in the panel beside the
+ * squares.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  * @param {number} node

@@ -48,7 +48,7 @@ const NETWORK_HEIGHT_MIN = 100;
 const BUBBLE_NODES_MAX = 12;
 /** The distance between two votes in the bubble, in px. */
 const VOTE = 28;
-/** The height of a line of the bubble's notes. */
+/** The height in px of a line of notes in the speech bubble that explains a node's vote. */
 const NOTE_HEIGHT = 16;
 /** The height of a line of the caption. */
 const LINE = 14;
@@ -113,8 +113,8 @@ function layOut(scene, size) {
   const rest = table?.rest ?? size;
   const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
   const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
-  // Always reserve lines for the caption, because it is also the fallback when the bubble does not
-  // fit.
+  // Always reserve lines above the network for the caption that explains a node's vote, because the
+  // caption is also used when the speech bubble finds no free place.
   const lines = isNeighbourVote(scene) ? 2 : 0;
   const top = LINE * lines + 4;
   // Omit the usual bar that counts the nodes by value, because the table of rounds replaces it.
@@ -138,9 +138,9 @@ const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
 const isNeighbourVote = ({ trace }) => trace.header.algorithm === 'neighbours';
 
 /**
- * The node whose vote is explained on the stage. In order of preference: the selected node, the
- * node whose turn it is, a node that changes its value, or the node that hears the most differing
- * votes.
+ * Chooses the node whose vote the stage explains. In order of preference: the selected node; the
+ * node that voted last, if nodes vote one after another; a node that changed its value; or the node
+ * that heard the most votes for other values.
  * @param {Scene} scene
  * @returns {Focus | null}
  */

@@ -15,7 +15,10 @@ const RADIUS_MIN = 4;
 /** The smallest radius at which a node shows its name below it. */
 export const LABEL_RADIUS_MIN = 9;
 const FORCE_STEPS = 240;
-/** The centre coordinate in the setting `positions`, which ranges from 0 to 1000. */
+/**
+ * The scenario setting `positions` gives node coordinates from 0 to 1000, so this value is the
+ * centre.
+ */
 const HALF = 500;
 
 /**
@@ -116,6 +119,7 @@ function lattice(n, edges) {
 }
 
 /**
+ * Moves and stretches points so that they fit a square around the origin.
  * @param {Point[]} points
  * @returns {Point[]} the points scaled to fill the range from -1 to 1 on both axes
  */

@@ -1,5 +1,6 @@
-// The layout for the `dots` renderer: places the nodes, reserves space for the tally bar, and finds
-// a free position for each node's name.
+// The layout for `dots`, the default renderer, which draws nodes as discs. It places the nodes,
+// reserves space for the bar that counts the nodes by value, and finds a free position for each
+// node's name.
 
 import { textWidth } from '../../../draw/pen.js';
 import { angleBetween } from '../../../draw/points.js';
@@ -33,8 +34,8 @@ const SHORT_NAME = 64;
 const TURNS = [0, 2, -2, 4, -4, 6, -6, 8, 1, -1, 3, -3, 5, -5, 7, -7];
 const DISTANCES = [1.5, 1.15];
 /**
- * A name should be 1.35 times, and must be 1.15 times, as far from every other node as from its
- * own.
+ * A node's name must be clearly closest to that node. Positions that are 1.35 times as far from
+ * every other node are tried first, and then those that are 1.15 times as far.
  */
 const CLEARANCES = [1.35, 1.15];
 
@@ -43,10 +44,11 @@ const CLEARANCES = [1.35, 1.15];
  * @param {Scene} scene
  * @param {Size} size
  * @param {object} [options]
- * @param {number} [options.top] the height of the captions
+ * @param {number} [options.top] the height in px to keep free above the network, for captions
  * @param {boolean} [options.hasTally]
- * @param {(node: Point, r: number) => Box[]} [options.marks] further boxes around a node that names
- *   must not cover
+ * @param {(node: Point, r: number) => Box[]} [options.marks] returns the boxes of extra symbols
+ *   that are drawn around a node. The names of the nodes are placed so that they do not cover these
+ *   boxes
  */
 export function layOut(scene, size, { top = 0, hasTally = true, marks } = {}) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;

@@ -28,7 +28,8 @@ const BASELINES = { up: 0.52, down: 0.14 };
 const SQUARE_LETTER_FROM = 7.5;
 
 /**
- * How to draw a node that is not Byzantine. An algorithm's UI can supply its own.
+ * Functions that draw a node that is not Byzantine. An algorithm's UI can pass its own to
+ * `drawNodes`, to show something other than the node's value.
  * @typedef {object} NodeLook
  * @property {(pen: Pen, frame: DotFrame, id: number) => void} disc
  * @property {(pen: Pen, frame: DotFrame, id: number) => void} marks draws marks around the disc

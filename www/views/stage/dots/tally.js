@@ -19,14 +19,20 @@ import { sum } from '../scene.js';
 /** The minimum stage height, in px, for showing the bar. */
 const SHOWN_FROM = 170;
 const HEIGHT = { bar: 22, title: 20 };
-/** A segment shows its text only if this much padding remains, in px. */
+/**
+ * A coloured part of the bar shows its label only if at least this many px remain on each side of
+ * the label.
+ */
 const TEXT_PADDING_MIN = 4;
-/** A segment also shows its value's shape if more padding than this remains, in px. */
+/**
+ * A coloured part of the bar also shows the symbol of its value, if more than this many px remain
+ * on each side of its label.
+ */
 const SHAPE_WIDTH = 17;
 
 /**
- * Reserves space for the bar. Returns the bar's box (null if hidden), and `top`, where the nodes'
- * area ends.
+ * Reserves space below the nodes for the bar that counts them by value. Returns the bar's box (null
+ * if the bar is hidden), and `top`, the y at which the nodes' area ends.
  * @param {Size} size
  * @param {boolean} hasTally
  */
@@ -72,7 +78,7 @@ export function segmentsOf(counts, total) {
 }
 
 /**
- * Draws the tally bar with its title.
+ * Draws the bar that shows how many nodes hold each value, with its title.
  * @param {Pen} pen
  * @param {Box} box
  * @param {string} title
