@@ -3,10 +3,11 @@
 
 /**
  * @typedef {object} Scheduler
- * @property {(task: (now: number) => void) => void} update run once in the next frame, before all
- *   paints
- * @property {(task: () => void) => void} paint run once in the next frame, however often asked
- * @property {() => void} flush run the paints now
+ * @property {(task: (now: number) => void) => void} update runs a task that changes the state once
+ *   in the next frame, before all drawing tasks
+ * @property {(task: () => void) => void} paint runs a drawing task once in the next frame, even if
+ *   it is requested several times
+ * @property {() => void} flush runs all pending `paint` tasks immediately
  */
 
 /**

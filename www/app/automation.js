@@ -59,7 +59,8 @@ export function automation(store, commands) {
     png: async (svg) => (await asPng(svg))?.toDataURL(),
 
     /**
-     * Opens a run at the start of an animation, and returns the ticks of `start` and `end`.
+     * Opens a run with the playhead where an animation begins. Returns `start` and `end`, which may
+     * be times or named moments, converted to ticks.
      * @param {{ scenario: string, start: string, end: string | null }} request
      */
     async prepare({ scenario, start, end }) {

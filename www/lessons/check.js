@@ -1,5 +1,6 @@
 // Validates a lesson with the core: every run can be computed, every question's answer is among its
-// choices, and every goal is reached by its solution but not already at the start.
+// choices, and every task in which the user changes settings (a goal) is solved by the author's
+// solution but not already at the start.
 
 import { t } from '../i18n/index.js';
 import { typeset } from '../markdown/parse.js';
@@ -22,12 +23,15 @@ import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from '.
 
 /** @typedef {(line: number, ...problems: string[]) => void} Report records the problems of a line */
 
-/** The cost bands of runs that the page computes without asking for confirmation. */
+/**
+ * The core sorts scenarios into bands by their estimated cost. The page computes runs in these
+ * bands without asking the user for confirmation.
+ */
 const QUICK = ['draw', 'run'];
 
 /**
- * Notices that are only warnings for a link but errors in a lesson, which would otherwise show a
- * different run than its author meant.
+ * The codes of the scenario parser's warnings that count as errors in a lesson, because the lesson
+ * would show a different run than its author meant. In a link they are only warnings.
  */
 const MISTAKES = ['UNKNOWN', 'MISSPELT', 'E_CUT'];
 
@@ -42,7 +46,8 @@ const mistakenKeys = ({ notices }) =>
 const mistakesIn = (preview) => [...preview.errors.map(errorText), ...mistakenKeys(preview)];
 
 /**
- * The problem of an attribute that names a node that a run with `n` nodes does not have.
+ * Returns the error text for a lesson attribute whose value is not the id of one of the run's `n`
+ * nodes.
  * @param {string} name
  * @param {number} node
  * @param {number} n
@@ -82,7 +87,8 @@ export async function problemsOfRuns({ steps }, { preview }) {
 }
 
 /**
- * Checks that the settings and the nodes that a remark names exist in its run.
+ * Checks each comment that a lesson step makes on its run (`::remark`): the settings and the node
+ * that the comment names must exist.
  * @param {Step} step
  * @param {Core['preview']} preview
  * @param {Report} report
@@ -98,8 +104,8 @@ async function checkRemarks({ scenario, remarks }, preview, report) {
 }
 
 /**
- * Checks that the node that a step follows exists, and that the step's side-by-side runs are valid
- * and small enough.
+ * Checks a lesson step's `::show` and `::world` directives: the node whose viewpoint is shown must
+ * exist, and the side-by-side runs must be valid and small enough.
  * @param {Step} step
  * @param {Core['preview']} preview
  * @param {Report} report
@@ -126,7 +132,8 @@ async function checkShow({ scenario, show, trial }, preview, report) {
 }
 
 /**
- * Checks that the keys that a goal lets the student change, and those of its solution, exist.
+ * Checks that the settings that a lesson's task (`:::goal`) lets the user change, and those in its
+ * solution, are known scenario keys.
  * @param {Step} step
  * @param {Core['preview']} preview
  * @param {Report} report
@@ -238,8 +245,8 @@ async function problemOfGoal(goal, scenario, core) {
 }
 
 /**
- * Checks with the core that each question's answer is among its choices, and that each goal's
- * solution works.
+ * Checks with the core that the answer to each of a lesson's questions is among its choices, and
+ * that the author's solution of each task works.
  * @param {Lesson} lesson
  * @param {Core} core
  * @returns {Promise<Problem[]>}

@@ -31,8 +31,8 @@ import { parseTime } from '../trace/time.js';
 /** @typedef {ReturnType<typeof createOpener>} Opener */
 
 /**
- * The step's remarks that apply to the displayed runs. A remark is written for one particular run,
- * and may be false for any other.
+ * Returns the comments of a lesson step (its remarks) that apply to the displayed runs. Each
+ * comment is written for one particular scenario, and may be false for any other.
  * @param {Step} step
  * @param {string[]} shown the scenarios on the stage
  */
@@ -136,7 +136,8 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
   }
 
   /**
-   * Opens a parsed custom lesson, or shows its errors.
+   * Opens a lesson that is not built in, after it has been parsed and validated. If it has errors,
+   * shows those instead.
    * @param {string} text
    * @param {number} at
    * @param {Reading} reading
@@ -182,7 +183,8 @@ function replay(store, { scenario }) {
 }
 
 /**
- * Whether the run that shows the answer has ended, or cannot be shown.
+ * Returns true once the run that demonstrates the answer to a lesson's task has played to its end,
+ * or if that run cannot be displayed.
  * @param {State} state
  */
 const isShown = ({ lesson, phase, now, ticks }) =>
@@ -196,7 +198,8 @@ const isShown = ({ lesson, phase, now, ticks }) =>
 const hasSkipped = ({ now, ticks }, from) => now !== from && now >= ticks;
 
 /**
- * Records an attempt at a goal, unless the user has already tried the same lies.
+ * Adds the lies that the user has just chosen to the list of attempts at a lesson's task, unless
+ * the user has already tried the same lies.
  * @param {LessonState['attempts']} attempts
  * @param {Record<string, string>} settings
  */
@@ -237,8 +240,9 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', now: Infinity });
   }
   /**
-   * Whether the step or its settings have changed since `before`. Every such change creates a new
-   * `settings` object, so identity is enough.
+   * Returns true if the user has gone to another lesson step or changed a setting since the lesson
+   * state `before`, so that a pending result is stale. Every such change creates a new `settings`
+   * object, so comparing identity is enough.
    * @param {LessonState} before
    */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
@@ -253,7 +257,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
   }
 
   /**
-   * Takes a guess, and plays the run that shows the answer.
+   * Records the user's guess for the current lesson question, and plays the run that shows the
+   * correct answer.
    * @param {string | null} guess null if the presenter reveals the answer without a guess
    */
   async function answer(guess) {
@@ -269,7 +274,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
     // If the user answered before the step's run was ready, it must be opened again.
     const isComputed = state().runs.length === step().show.worlds.length;
     const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
-    // After a question about many runs, the step's run stays until the user picks one of them.
+    // If the question is about many runs, keep showing the step's own run until the user clicks one
+    // of the others in the chart.
     if (found.runs.length > 0) await showAnswer(scenario, found.runs);
     else if (!isOpen && found.scenario !== null) await showAnswer(found.scenario, found.runs);
     else if (isOpen && !hasSkipped(store.state(), now)) replay(store, step());
@@ -279,7 +285,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
   }
 
   /**
-   * Runs the step with changed settings.
+   * Applies the user's changes to the settings of a lesson's task, asks the core whether they solve
+   * the task, and shows the resulting run.
    * @param {Record<string, string>} changes
    */
   async function change(changes) {
@@ -303,7 +310,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
   }
 
   /**
-   * Checks whether the user's actions on the stage reach the goal. The run keeps playing meanwhile.
+   * Asks the core whether the user's actions on the stage, such as crashing a node, solve the
+   * lesson's task. The run keeps playing meanwhile.
    * @param {string} scenario
    */
   async function judgeActions(scenario) {
@@ -341,8 +349,9 @@ export function createControl(store, { commands, progress, opener, names, firstR
   }
 
   /**
-   * Reveals the solution: tries the next choice of a trial, applies a goal's solution, or ends a
-   * goal that has none.
+   * Reveals the solution of the current lesson step. In a task that compares several choices, it
+   * plays the next untried choice. Otherwise it applies the author's solution, or ends a task that
+   * is deliberately unsolvable.
    */
   function showSolution() {
     const tried = state().attempts.map(({ value }) => value);
@@ -367,7 +376,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     answer,
     change,
     /**
-     * Plays one of the runs behind an answer.
+     * Plays one of the many runs from which the answer to a lesson's question was computed.
      * @param {string} scenario
      */
     watch: (scenario) => showRun(scenario, true),

@@ -1,5 +1,5 @@
-// The lesson task “Be the traitor”. Unlike in the tab Details, each button here only toggles its
-// message between a lie and the truth.
+// The lesson task "Be the traitor", in which the user chooses the traitors' lies. Each button
+// toggles one message between a lie and the truth, whereas the tab "Details" offers more choices.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -16,6 +16,7 @@ import { listOf } from '../trace/scenario.js';
 /** @import { Goal } from './parse.js' */
 
 /**
+ * Creates the buttons with which the user chooses a traitor's lies in a lesson.
  * @param {Store} store
  * @param {LessonControl} control
  * @returns {(state: State, goal: Goal) => unknown} renders the toggle buttons and the number of

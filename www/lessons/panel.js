@@ -276,8 +276,9 @@ function goalPart(goal, store, lesson, control, tools) {
 }
 
 /**
- * Renders a trial: a row for each choice, with its button and its result in each side-by-side run.
- * The latest result appears only when its run has ended.
+ * Renders a lesson task in which the user tries several choices on side-by-side runs: a row for
+ * each choice, with its button and its result in each run. The latest result appears only when its
+ * runs have played to the end.
  * @param {Trial} trial
  * @param {Store} store
  * @param {LessonState} lesson
@@ -346,7 +347,8 @@ function foot({ step, phase, guess }, steps, control, store) {
 }
 
 /**
- * Renders the runs behind an answer about many runs. The chart code is loaded lazily.
+ * If a lesson's question is about many runs, renders the chart of those runs. The chart code is
+ * loaded lazily.
  * @param {LessonState['runSets']} sets
  * @param {State} state
  * @param {LessonControl} control
@@ -360,7 +362,8 @@ function runsPart([runs], { opened }, { watch }) {
 }
 
 /**
- * Lists the remarks so far, if there are several. A single remark is already shown above the stage.
+ * Lists the lesson's comments on the run up to the playhead, if there are several. A single comment
+ * is already shown above the stage.
  * @param {import('../views/story/entries.js').Entry[]} story
  * @param {Store} store
  */

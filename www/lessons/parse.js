@@ -17,7 +17,7 @@ import { numberIn, stepsOf } from './tasks.js';
 /**
  * @typedef {object} Lesson
  * @property {string} title
- * @property {string} hook one or two sentences for the list of lessons
+ * @property {string} hook one or two sentences that describe the lesson in the list of lessons
  * @property {Step[]} steps
  * @property {Formula[]} formulas all formulas in the lesson's texts
  */
@@ -27,7 +27,7 @@ import { numberIn, stepsOf } from './tasks.js';
  * @property {string} heading
  * @property {number} line the source line of the heading
  * @property {RootContent[]} text
- * @property {string} scenario the run that it shows
+ * @property {string} scenario the scenario of the run that the step shows
  * @property {number} runLine the source line of the `::run` directive
  * @property {Show} show
  * @property {Remark[]} remarks
@@ -38,9 +38,11 @@ import { numberIn, stepsOf } from './tasks.js';
 /**
  * A question that the core answers on the step's run, or whose answer the author gives.
  * @typedef {object} Question
- * @property {string} ask in the core's grammar of questions; empty if the author gives the answer
+ * @property {string} ask the question for the core, in the syntax of docs/lessons.md; empty if the
+ *   author gives the answer
  * @property {string} right the author's answer: a number, or the index of a choice, counted from 1
- * @property {number} tolerance by how much a number may differ from the correct one
+ * @property {number} tolerance by how much a typed number may differ from the correct answer and
+ *   still count as right
  * @property {number} line
  * @property {RootContent[]} text
  * @property {Choice[]} answers the choices; empty if the user types a number
@@ -48,19 +50,20 @@ import { numberIn, stepsOf } from './tasks.js';
  */
 /** @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[] }} Choice */
 /**
- * A task in which the user changes settings, or acts on nodes, until the core answers `want` with
- * yes.
+ * A lesson task in which the user changes settings, or acts on nodes, until the core answers the
+ * question `want` with yes.
  * @typedef {object} Goal
- * @property {string} want the question, in the core's grammar
+ * @property {string} want a yes-or-no question about the run, in the syntax of docs/lessons.md
  * @property {number} line
  * @property {string} solution settings that reach the goal; used for validation and to reveal the
  *   solution
- * @property {RootContent[]} text the task
+ * @property {RootContent[]} text the description of the task
  * @property {Setting[]} settings
- * @property {RootContent[]} reached shown when the goal is reached
+ * @property {RootContent[]} reached the text that is shown once the user has solved the task
  * @property {string} against the property that the user must violate by choosing the traitors'
  *   lies; empty for a goal with settings
- * @property {number} [until] only messages sent up to this tick can be made lies
+ * @property {number} [until] the user can turn only those messages into lies that are sent up to
+ *   this tick
  * @property {number} [tries] set for a goal that is deliberately unreachable: the step ends after
  *   this many attempts
  */
@@ -69,12 +72,13 @@ import { numberIn, stepsOf } from './tasks.js';
  * @typedef {{ text: RootContent[], choices: Choice[], reached: RootContent[] }} Trial
  */
 /**
- * A setting that the user can change in a goal: a number in a range, one of several choices, or the
- * missing line of the run's program (which has neither range nor choices).
+ * A setting that the user can change in a lesson's task: a number in a range, one of several
+ * choices, or a line of code that is missing from the run's program. For the line of code, `range`
+ * is null and `choices` is empty.
  * @typedef {object} Setting
  * @property {string} key
- * @property {string[] | null} range the selectable values of a number
- * @property {PhrasingContent[]} label the label of a number
+ * @property {string[] | null} range the values that the user can choose, if the setting is a number
+ * @property {PhrasingContent[]} label the label that is shown if the setting is a number
  * @property {Choice[]} choices
  */
 
@@ -249,7 +253,8 @@ function numberAttribute(node, name, report) {
 }
 
 /**
- * The choices of a question whose answer the author gives: `[x]` marks it, `[ ]` the others.
+ * Parses the choices of a question whose answer the lesson's author gives. In the Markdown list,
+ * `[x]` marks the right choice and `[ ]` the others.
  * @param {ContainerDirective} node
  * @param {Report} report
  */
@@ -367,8 +372,9 @@ function choiceOf(item, report) {
 }
 
 /**
- * Converts a goal's list items to settings: `n=3..7` is a number in a range, `rule=flat` is one
- * choice for that key, and `line` is a line of code to write.
+ * Converts the list items of a `:::goal` directive to the settings that the user can change:
+ * `n=3..7` is a number in a range, `rule=flat` is one choice for that key, and `line` is a line of
+ * code to write.
  * @param {Choice[]} items
  * @returns {Setting[]}
  */

@@ -16,7 +16,7 @@ import { parseTime } from '../trace/time.js';
 /** @import { Step } from './parse.js' */
 
 const WORLDS_MAX = 3;
-/** The maximum length of a remark, in characters. */
+/** The maximum length, in characters, of a lesson's comment on a run (`::remark`). */
 const REMARK_MAX = 200;
 /** The views that a step can show, which are those about a single run. */
 const STEP_VIEWS = VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 'code');
@@ -127,8 +127,9 @@ export function withDirective(step, node, report) {
 }
 
 /**
- * The scenario of one side-by-side run: the step's scenario with the user's settings and the
- * world's changes. An empty value removes a setting.
+ * Returns the scenario of one of a lesson's side-by-side runs: the step's scenario, with first the
+ * user's `settings` and then that run's own `changes` applied. An empty value in `changes` removes
+ * a setting.
  * @param {string} scenario the step's scenario
  * @param {Pick<World, 'changes'>} world
  * @param {Record<string, string>} [settings] the settings that the user has changed

@@ -17,8 +17,9 @@ import { violationIn } from '../views/worlds.js';
 const ON_STAGE = ['stage', 'spacetime'];
 
 /**
- * The name of the view to show, `beside`, or empty for the stage alone. While a question is open,
- * diagrams are withheld, because they would reveal the answer.
+ * Returns the name of the view that the lesson step shows instead of the stage, or `beside` if the
+ * algorithm's UI adds a view next to the stage, or an empty string for the stage alone. While a
+ * question is unanswered, no view replaces the stage, because a diagram would reveal the answer.
  * @param {State} state
  */
 function chosenView(state) {
@@ -45,14 +46,16 @@ function pictureNames(state) {
   const { lesson, ui } = state;
   if (chosenView(state) === 'beside')
     return [t('lesson-picture.stage'), t(`lesson-picture-${ui?.name}`)];
-  // Two side-by-side runs fit when stacked, so only three need a switch.
+  // On a narrow screen, two side-by-side runs still fit above each other. Only three runs need
+  // buttons to switch between them.
   const worlds = lesson?.show.worlds ?? [];
   return worlds.length > 2 ? worlds.map((_, i) => t('worlds-number', { world: i + 1 })) : [];
 }
 
 /**
- * The picture to show by default on a narrow stage: the first side-by-side run that has failed, or
- * the followed node's inbox once the run has ended.
+ * A narrow screen shows only one of a lesson step's pictures. Returns the default: the first
+ * side-by-side run that has violated a property, or, once the run has ended, the messages received
+ * by the node whose viewpoint the step shows.
  * @param {Store} store
  * @returns {number} an index into `pictureNames`
  */
@@ -73,7 +76,10 @@ function mainPicture(store) {
  * that are not chosen.
  */
 export const choice = defineView(({ el, store, update }) => {
-  /** The user's own choice, which lasts until the step or its main picture changes. */
+  /**
+   * The picture that the user chose. The choice is reset when the lesson step or its default
+   * picture changes.
+   */
   let chosen = { key: '', picture: '' };
   return {
     reads: ['lesson', chosenView, () => mainPicture(store)],

@@ -1,4 +1,5 @@
-// The tasks of a lesson: the settings of a goal, and whether an answer is right.
+// Logic for the tasks of a lesson: applying the settings that the user changes, and deciding
+// whether an answer is right.
 
 import { amountOf, listOf, withParams, paramsOf } from '../trace/scenario.js';
 import { programIn } from '../programs/library.js';
@@ -10,8 +11,8 @@ import { parseTime, writeTime } from '../trace/time.js';
 /** @import { Core } from './check.js' */
 
 /**
- * A pseudo-setting that is not a scenario key. Its value replaces the first `pass` in the run's
- * program.
+ * The key under which a lesson's task stores a line of code that the user types. It is not a
+ * scenario key: `withSettings` puts the line in place of the first `pass` in the run's program.
  */
 export const MISSING_LINE = 'line';
 const GAP = /^( *)pass$/m;
@@ -42,13 +43,18 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
 }
 
 /**
+ * Lists the moments at which the author's solution of a lesson task intervenes in the run. Playback
+ * pauses at these moments so that the user can act.
  * @param {Goal | null} goal
  * @returns {(number | null)[]} the tick of each entry in the schedule of its solution, if it has one
  */
 export const solutionTicksOf = (goal) =>
   listOf(paramsOf(goal?.solution ?? '').schedule).map(tickIn);
 
-/** A range is divided into at most this many steps. */
+/**
+ * When a lesson lets the user choose a number from a range such as `0%..50%`, the range is divided
+ * into at most this many steps.
+ */
 const STEPS_MAX = 20;
 
 /**
@@ -78,7 +84,8 @@ export function stepsOf(text) {
 }
 
 /**
- * Whether the user can set every value of a goal's solution with the controls that the goal offers.
+ * Returns true if the user can enter the author's solution of a lesson task with the controls that
+ * the task offers.
  * @param {Pick<Goal, 'solution' | 'settings'>} goal
  */
 export function isWithinReach({ solution, settings }) {

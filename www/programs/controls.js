@@ -12,8 +12,8 @@ import {
 /** @import { Valid } from '../pkg/types.js' */
 
 /**
- * The maximum number of nodes in the control. With more, a program with exponentially many messages
- * runs out of steps.
+ * The control offers at most this many nodes. With more, a program that sends exponentially many
+ * messages would exceed the interpreter's limit on steps.
  */
 const NODES_MAX = 7;
 const FAULTY_MAX = 3;

@@ -1,5 +1,5 @@
-// The UI of runs of Python programs, both the library's and the user's. The editor, the checker,
-// assignments and drafts are reached through services.js.
+// The `AlgorithmUi` for runs of Python programs, both ours and the user's. The editor, the checker,
+// assignments and saved programs are reached through services.js.
 
 import { commandsOf, commandText, isClient } from '../trace/clients.js';
 import { timeText } from '../ui/names.js';

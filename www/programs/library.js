@@ -29,6 +29,7 @@ export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */
 export const libraryAlgorithm = (name) => LIBRARY.find((algorithm) => algorithm.name === name);
 
 /**
+ * Returns the Python program that a scenario runs.
  * @param {string} scenario
  * @returns {string} the Python source that the scenario contains, or that of its library algorithm;
  *   otherwise empty

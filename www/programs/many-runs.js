@@ -1,5 +1,5 @@
-// The options of the tab Many runs for a program. The initial chart shows how many nodes are needed
-// to tolerate how many faulty ones.
+// The charts that the tab "Many runs" offers for a Python program. The initial chart shows how many
+// nodes are needed to tolerate how many faulty ones.
 
 import { t } from '../i18n/index.js';
 import { axis, lossAxis } from '../store/controls.js';
@@ -8,8 +8,9 @@ import { axis, lossAxis } from '../store/controls.js';
 /** @import { ManyRuns } from '../store/algorithm-ui.js' */
 
 /**
- * Replaces default strategies with harder ones for sweeps. A crash at a random moment often comes
- * too late to matter, and telling everybody the same lie is harmless.
+ * In a sweep, a default strategy of the faulty nodes is replaced with a more harmful one. A crash
+ * at a random moment often comes too late to matter, and telling everybody the same lie is
+ * harmless.
  * @type {Record<string, string | undefined>}
  */
 const HARDER = { crash: 'silent', random: 'equivocate' };
@@ -33,8 +34,8 @@ export function manyRuns({ properties, values, given }) {
       lossAxis(),
       axis('delay', [1, 10, 50, 100, 200], { unit: 'ms' }),
     ],
-    // A log needs requests to have any entries, and a deadline for lateness to count as a
-    // violation.
+    // If the program implements a replicated log, the sweep must send it requests, or the log stays
+    // empty, and must set a deadline, or a late commit would not count as a violation.
     fixed: values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
     runs: 20,
   };

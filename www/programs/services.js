@@ -1,6 +1,6 @@
 // Everything that the page does with Python programs apart from showing their runs: the editor, the
-// checker, assignments and drafts. The shell gets these from `commands.programs()`, which loads this
-// module when a scenario has a program or the user asks for one of them.
+// checker, assignments and the user's saved programs. The rest of the page gets these services from
+// `commands.programs()`, which loads this module on first use.
 
 import { createAssignments } from './assignments/commands.js';
 import { assignmentList } from './assignments/list.js';
@@ -44,7 +44,8 @@ export function createPrograms({ store, client, pool, queue }, storage) {
 }
 
 /**
- * Starts the services in a browser, with the drafts that the browser has stored.
+ * Starts the editor, checker and assignment services in a browser, with the programs that the user
+ * has saved there.
  * @param {ProgramParts} parts
  * @param {Documents} documents
  * @param {HTMLElement} warning where drafts that could not be stored are offered as files

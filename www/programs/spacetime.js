@@ -23,7 +23,10 @@ const contentsOf = memoizeWeak((/** @type {Run['trace']} */ trace) =>
   memoize((/** @type {number} */ id) => contentOf(trace, id)),
 );
 
-/** For each node: the ticks at which its card changes, and the memoized note for each tick. */
+/**
+ * For each node: the ticks at which its state changes, and a memoized function that returns the
+ * captions and vote count to draw on its lifeline at such a tick.
+ */
 const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
   Array.from({ length: trace.header.n }, (_, node) => {
     const changes = changesOf(trace, Infinity, node)
@@ -42,8 +45,8 @@ const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
 );
 
 /**
- * The first tally on a card that has gained an answer, and that has answers from other nodes than
- * its own.
+ * Compares a node's card before and after a tick, and returns the first vote count that has gained
+ * an answer, for the space-time diagram. A count that holds only the node's own answer is ignored.
  * @param {Card} card
  * @param {Card} before
  * @param {number} node
@@ -69,8 +72,9 @@ function changedTally(card, before, node) {
 }
 
 /**
- * Captions for what changed on a card: fields with a value, and a decision. If there are none, one
- * changed numeric field, or any changed field in a run with clients.
+ * Returns captions for the space-time diagram about how a node's state changed: fields that now
+ * hold a value such as A, and a decision. If there are none, it describes one changed numeric
+ * field, or any one changed field in a run with clients.
  * @param {Card} card
  * @param {Card} before
  * @param {number} tick
@@ -86,15 +90,16 @@ function changedLines(card, before, tick, hasClients) {
     const value = card.value ?? 'u';
     captions.push({ text: t('spacetime-decides', { value: valueStyle(value).letter }), value });
   }
-  // Skip the epoch, because the names of the phases already show it.
+  // Do not caption a change of the term, view or ballot, because the names of the diagram's phases
+  // already show it.
   const line = changed.find(({ text, isEpoch }) => (hasClients || /^\d+$/.test(text)) && !isEpoch);
   if (captions.length > 0 || !line || tick === 0) return captions;
   return [{ text: `${line.name} ${line.text}`, value: 'u' }];
 }
 
 /**
- * The note for a node's lifeline at a tick. A Byzantine node gets only its role, because its state
- * says nothing about its behaviour.
+ * Returns the captions and the vote count to draw on a node's lifeline at a tick. A Byzantine node
+ * gets only a change of role, because its state says nothing about what it sends.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} node
  * @param {number} tick
@@ -121,8 +126,9 @@ function noteAt({ trace, index }, node, tick) {
 const messageOf = (trace, id) => contentsOf(trace)(id);
 
 /**
- * The special label for a message that carries a proof or is outdated. A message is outdated if its
- * receiver has already sent one of a later epoch, and does not answer it.
+ * Returns a label for a message that a lesson should point out, or null: one that carries a proof
+ * (signed messages), or one that is outdated. A message is outdated if its receiver has already
+ * sent a message of a later term, view or ballot, and does not answer it.
  * @type {SpacetimeParts['keyLabel']}
  */
 function keyLabel({ trace, index }, id, tick) {

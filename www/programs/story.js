@@ -32,9 +32,12 @@ import { committedBy, isReplicatedLog } from './cards/logs.js';
 
 /** The summary of a replicated log names at most this many leaders. */
 const LEADERS_MAX = 2;
-/** How many changes of one kind the story reports, at the start and again after each fault. */
+/**
+ * For each kind of state change (a new term, a new role, a commit), the Story reports this many at
+ * the start of the run, and this many again after each fault.
+ */
 const CHANGES_MAX = 2;
-/** The story reports at most this many of the commands involved in a violation. */
+/** If a violation involves client commands, the Story reports at most this many of them. */
 const COMMANDS_MAX = 6;
 /** Roles, operations and results are truncated to this many characters. */
 const TEXT_MAX = 32;
@@ -155,8 +158,8 @@ function commitEntries(run) {
 }
 
 /**
- * Story entries for the requests and answers of the commands involved in a violation. Without a
- * violation, for the first few answers.
+ * Returns Story entries for client commands: the request and the answer of each command that is
+ * involved in a violation, or, without such a violation, the first few answers.
  * @param {Run} run
  * @returns {Entry[]}
  */

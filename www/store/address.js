@@ -28,8 +28,8 @@ export function readLink(href) {
 }
 
 /**
- * Query parameters that say how the page displays a run: the open tab, the options of the stage,
- * and the selected node. They do not affect the run itself.
+ * Query parameters that say how the page displays a run: the open tab, the stage's layout, the
+ * payment that the stage shows, and the selected node. They do not affect the run itself.
  */
 const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow', 'node']);
 /** Keys of the query that do not belong to a scenario. */
@@ -151,15 +151,15 @@ export function lessonIn(text) {
 /**
  * Extracts the assignment from a fragment such as `assignment=floodset`.
  * @param {string} text a fragment
- * @returns {string | undefined} the address of the assignment
+ * @returns {string | undefined} the name of a built-in assignment, or a compressed assignment file
  */
 export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
 
 /** @typedef {{ view?: string, layout?: string, follow?: string, node?: string }} ViewOptions */
 
 /**
- * The view options for the URL: the open tab, the stage's options and the selected node. Defaults
- * are omitted.
+ * Returns the URL query parameters that describe how the run is displayed: the open tab, the
+ * stage's options and the selected node. Defaults are omitted.
  * @param {State} state
  * @returns {ViewOptions}
  */

@@ -18,8 +18,8 @@
 
 /**
  * @typedef {{ id: string, file: string, change?: Record<string, string> }} Question a question in
- *   the tab “How it works”. Its text has the translation key `question-<id>`, and its button opens
- *   the example in `file`
+ *   the tab "How it works". Its UI text has the key `question-<id>`, and its button opens the
+ *   example scenario named `file`
  */
 /** @typedef {{ text: string, picture: (size: Size) => Picture }} ShownResult */
 /** @typedef {Mount<{ commands: Commands }>} View */
@@ -28,13 +28,13 @@
  * Everything that the page needs to present one algorithm. `valid` is the validated scenario from
  * the core, and a tick is a microsecond of simulated time.
  * @typedef {object} AlgorithmUi
- * @property {string} name a prefix or suffix of the translation keys for lessons
+ * @property {string} name the UI's name, which is part of the keys of some UI texts in lessons
  * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]}
  *   controls the controls above the stage: at most seven, not counting switches and the seed
  * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
  * @property {(valid: import('../pkg/types.js').Valid) => string | false} [firstStrategy] the
- *   strategy to set when the user makes the first node faulty on the stage, if it differs from the
- *   default
+ *   strategy to set when the user makes a node faulty on the stage and no other node is faulty;
+ *   false keeps the default strategy
  * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
  *   the page offers no search for a failing run
  * @property {(scene: Scene) => Renderer<any>} renderer draws the stage of a run
@@ -43,23 +43,24 @@
  * @property {(run: Run) => Entry[]} story the main events of a run, sorted by time. Must return the
  *   same array for the same run
  * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
- *   sentence, such as how many nodes have decided. The headline shows it once the state has changed
- *   since the last story entry
+ *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it
+ *   has changed since the last Story entry
  * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
- *   belongs, if the rounds of the run overlap
- * @property {(property: string, run: Run) => boolean} [hasBadge] false hides the badge of a
- *   property that says nothing about a run
+ *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
+ * @property {(property: string, run: Run) => boolean} [hasBadge] returns false to hide the verdict
+ *   of a property that is irrelevant to this run
  * @property {Details} details the content of the tab Details for a node and for a message
  * @property {(run: Run) => View | null} diagram the algorithm's own diagram; null if the run has
  *   only the space-time diagram
  * @property {(run: Run) => Record<string, import('../views/figures.js').Figure>} [figures]
  *   additional printable figures, by name
- * @property {boolean} [showsOnlyResults] true if, after the start, the stage shows only the results
- *   of votes
+ * @property {boolean} [showsOnlyResults] true if every value that the stage shows after tick 0 is
+ *   the result of a vote. A figure for an exam then shows the stage at tick 0, so as not to give
+ *   away answers
  * @property {(run: Run, event: number) => string} [blockName] the name of the block that an event
  *   mines
  * @property {string[]} sources the papers about the algorithm
- * @property {Question[]} [questions] that “How it works” answers
+ * @property {Question[]} [questions] the questions that the tab "How it works" lists and answers
  * @property {View} [toolbar] a view that is shown next to the legend of the stage
  * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
  *   [actions] additional buttons for a selected node. In a lesson they replace the standard buttons
@@ -67,9 +68,10 @@
  *   space-time diagram
  * @property {(run: Run, event: RunEvent) => EventWords} [event] algorithm-specific wording for the
  *   description of an event
- * @property {(run: Run, state: State, commands: Commands) => unknown} [next] buttons at the end of
- *   the tab Story
- * @property {(state: State) => View | null} [beside] what a lesson shows beside the stage
+ * @property {(run: Run, state: State, commands: Commands) => unknown} [next] renders buttons that
+ *   appear below the Story once playback has reached the end
+ * @property {(state: State) => View | null} [beside] returns the view that a lesson shows beside
+ *   the stage, if any
  * @property {(valid: import('../pkg/types.js').Valid) => ShownResult | null} [resultWithoutRun] the
  *   result of a scenario that has too many messages to simulate, if the core can compute it
  *   directly
@@ -79,15 +81,18 @@
  */
 
 /**
- * Configures the tab Many runs for a scenario. Besides `measures`, the tab can chart any property.
+ * The charts that the tab "Many runs" offers for a scenario. Besides the measurements in
+ * `measures`, the tab can chart how often any property holds.
  * @typedef {object} ManyRuns
  * @property {string} question the question that the initial chart answers
  * @property {ManyRunsChoice} first the initial chart
  * @property {{ label: string, at: (value: number) => number }} [baseline] a reference line in the
  *   initial chart
- * @property {string[]} measures `name` for its mean, `name=1` for the share of runs with this value
+ * @property {string[]} measures the measurements of a run that can be charted: `name` charts the
+ *   mean, and `name=1` the fraction of runs in which the measurement is 1
  * @property {Axis[]} axes
- * @property {import('../trace/scenario.js').Changes} [fixed] settings that all runs get
+ * @property {import('../trace/scenario.js').Changes} [fixed] scenario settings that apply to all
+ *   runs of the sweep
  * @property {number} runs the number of runs for each data point
  */
 /**
@@ -103,13 +108,15 @@
  * @property {'share' | 'ms'} [unit]
  * @property {(value: number) => string} [written] converts a value to the scenario's syntax, if
  *   that is not a plain number
- * @property {string} [note] what is known about the result without running anything
- * @property {number} [current] the value for the displayed run, if it cannot be read from the
- *   setting `key`
- * @property {(value: number) => Record<string, number>} [tied] other settings that vary together
- *   with this one. An axis with tied settings cannot be combined with a second axis
- * @property {import('../trace/scenario.js').Changes} [needs] settings without which this axis has
- *   no effect
+ * @property {string} [note] a text that says what theory predicts for this axis; shown with the
+ *   chart
+ * @property {number} [current] the displayed run's value on this axis, if it cannot be read
+ *   directly from the setting `key`
+ * @property {(value: number) => Record<string, number>} [tied] returns the values of other settings
+ *   that change along with this one, such as n = 3m + 1. Such an axis cannot be combined with a
+ *   second axis
+ * @property {import('../trace/scenario.js').Changes} [needs] changes that the sweep makes to the
+ *   scenario when it uses this axis, because the axis would otherwise have no effect
  */
 
 export {};

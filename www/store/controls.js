@@ -28,10 +28,14 @@ import { MS, SECOND } from '../trace/time.js';
 const NODES_MIN = 3;
 const LOSSES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
 const DELAYS = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '500ms'];
-/** The placeholder value of the delay control when delays depend on the nodes' regions. */
+/**
+ * The value that the delay control shows when there is no single delay, because delays depend on
+ * the nodes' geographic regions.
+ */
 const BY_REGION = 'regions';
 
 /**
+ * Lists a range of integers as strings, for example as the positions of a control.
  * @param {number} first
  * @param {number} last
  * @returns {string[]} the integers from `first` to `last` inclusive
@@ -154,8 +158,8 @@ export const delayControl = ({ values }) => ({
 export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
 
 /**
- * An axis for the tab Many runs. Its label is the translation `runs-setting-KEY`, unless `more`
- * has another.
+ * Describes a setting that the tab "Many runs" can vary along a chart axis. The axis is labelled
+ * with the UI text `runs-setting-<key>`, unless `more.label` is given.
  * @param {string} key
  * @param {number[]} values
  * @param {Partial<Axis>} [more]
@@ -168,6 +172,9 @@ export const axis = (key, values, more) => ({
   label: more?.label ?? t(`runs-setting-${key}`),
 });
 
-/** The message loss rate as an axis for the tab Many runs. */
+/**
+ * Returns the chart axis along which the tab "Many runs" varies the probability that a message is
+ * lost.
+ */
 export const lossAxis = (values = [0, 0.1, 0.2, 0.3, 0.4]) =>
   axis('loss', values, { unit: 'share' });

@@ -15,6 +15,7 @@ export const baseScenario = ({ scenario: shown, check: { opened } }, scenario = 
   opened && sameRun(opened.scenario, scenario) ? opened.base : scenario;
 
 /**
+ * Checks whether the user is looking at the violating run that the checker found.
  * @param {State} state
  * @returns {boolean} whether the displayed run is the checker's counterexample. Always false during
  *   a comparison

@@ -1,6 +1,7 @@
-// The examples: ready-made scenarios that each show one idea. The build collects the scenarios from
-// crate/cli/examples and the program library. A scenario is listed only if it has a translation
-// `example-<name>`, and the order of the English translations is the order of the list.
+// The examples: ready-made scenarios that each show one idea. The build collects them from
+// crate/cli/examples and the program library. A scenario is listed only if there is a UI text with
+// the key `example-<name>`, and the order of those keys in the English file is the order of the
+// list.
 
 import { inEnglish, suffixesOf, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
@@ -11,7 +12,8 @@ import { sameRun, withParams } from '../trace/scenario.js';
  * @typedef {object} Example
  * @property {string} name
  * @property {string} algorithm
- * @property {string} family the group of algorithms that the core reports, which selects the UI
+ * @property {string} family the group to which the core assigns the algorithm, such as `generals`
+ *   or `programs`; used to choose the algorithm's UI
  * @property {string} title
  * @property {string} sentence a sentence that says what to look for in the run
  * @property {string} text the scenario

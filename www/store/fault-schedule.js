@@ -92,8 +92,9 @@ export function lieIn(entry) {
 }
 
 /**
- * Removes the lies from a schedule. Once no lie is left, `strategy=honest` is removed too, so that
- * the faulty nodes follow their default strategy again.
+ * Returns the changes that remove from a scenario's schedule the lies that the user chose for
+ * individual messages. Once no such lie is left, `strategy=honest` is removed too, so that the
+ * faulty nodes follow their default strategy again.
  * @param {string} text
  * @param {number} [node] removes only the lies of this node
  * @returns {Changes} empty if the schedule has no such lie
@@ -133,7 +134,10 @@ const keptEntries = ({ run, now }) =>
     )
     .map(({ text }) => text);
 
-/** Faults that extend a finished run when added at its end, instead of applying from the start. */
+/**
+ * A fault that the user adds at the end of a run normally applies from the start. These kinds
+ * instead apply at the end, and make the run continue.
+ */
 const CONTINUING = ['heal', 'restart', 'request'];
 
 /**
@@ -143,7 +147,9 @@ const CONTINUING = ['heal', 'restart', 'request'];
 export const isOver = ({ run, now }) => now >= run.trace.header.ticks;
 
 /**
- * The tick at which a new fault applies. A message can be changed only while it is in transit.
+ * Returns the tick at which a fault that the user adds takes effect. That is normally the playhead.
+ * For a message that is not in transit, it is the tick at which the message is sent; at the end of
+ * the run, it is 0 for most kinds of fault.
  * @param {RunMoment} moment
  * @param {Fault} fault
  */
@@ -222,8 +228,9 @@ export function removeFault({ run, scenario }, entry) {
 }
 
 /**
- * A name for the next client request that has not been used yet: x, y, z, p, q, r, s, t, then x2
- * and so on. The first letters of the alphabet are skipped, because they name inputs and decisions.
+ * Returns an unused name for the command in the next client request: x, y, z, p, q, r, s, t, then
+ * x2 and so on. The letters from a on are avoided, because they name the values that nodes start
+ * with and decide.
  * @param {RunMoment} moment
  * @returns {string}
  */
@@ -267,8 +274,8 @@ export function toggleFaulty({ run, scenario, valid }, node) {
   const first = others.length === 0 && run.ui.firstStrategy?.(valid);
   const strategy = first && { strategy: wasFaulty ? null : first };
   const text = withParams(scenario, { m, f, faulty, t: null, schedule, ...strategy });
-  // A single number is the combined mining power of the faulty nodes, so it is removed with the
-  // last of them.
+  // If `power` is a single number, it is the combined mining power of the faulty nodes, so remove
+  // it when no faulty node is left.
   const isPowerUnused = faulty.length === 0 && listOf(power).length === 1;
   return {
     text: withParams(text, { ...withoutLies(text, node), ...(isPowerUnused && { power: null }) }),
@@ -345,7 +352,8 @@ export function setLies({ run, scenario }, node, targets, value) {
  * @property {Set<string>} kinds the message kinds that a Python program gave them
  * @property {number} round
  * @property {number} phase
- * @property {number[]} path the nodes that pass it on, from the origin to the sender
+ * @property {number[]} path the nodes that have relayed these messages, from the origin to the
+ *   sender
  * @property {FaultyMessage[]} lines
  */
 

@@ -30,6 +30,7 @@ const STEPS_MAX = 60;
 export const current = ({ steps, at }) => steps[at] ?? null;
 
 /**
+ * Returns the scenario of the current step in the undo history.
  * @param {{ history: History }} state
  * @returns {string} the scenario with all edits so far. The stage may still show an earlier run
  */
@@ -50,7 +51,8 @@ export const undoStep = ({ steps, at }) => steps[at - 1] ?? null;
 export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
 
 /**
- * The step that Compare shows next to the current run.
+ * Returns the step of the undo history whose run the button "Compare" shows next to the current
+ * run.
  * @param {History} history
  * @returns {Step | null} the undo step before the user's last change, or null if there is none or
  *   it ran another algorithm
@@ -63,9 +65,9 @@ export function comparableStep(history) {
 }
 
 /**
- * Removes the digest and the title from an edited scenario, because they describe the original run.
- * A title that the user typed is kept; it is recognized by not having arrived with an opened
- * scenario.
+ * Removes the digest (`d`) and the title from an edited scenario, because they describe the
+ * original run. A title that the user typed is kept. Such a title is recognized in the undo
+ * history: it did not first appear in a scenario from a link, file or example.
  * @param {History} history
  * @param {string} text
  * @returns {string}
@@ -77,7 +79,7 @@ export function withoutStaleLabels({ steps }, text) {
 }
 
 /**
- * Changes the current step.
+ * Returns the undo history with `change` merged into its current step.
  * @param {History} history
  * @param {Partial<Step>} change
  * @returns {History}

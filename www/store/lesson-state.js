@@ -16,10 +16,12 @@ import { listOf, paramsOf } from '../trace/scenario.js';
  * @typedef {object} Show
  * @property {string} view the name of a view. While a question is unanswered, the stage is shown
  *   instead
- * @property {number | null} follow the node whose messages are shown
+ * @property {number | null} follow the node from whose viewpoint the step shows the run, or null
  * @property {number} phases how many of the latest phases the space-time diagram shows
- * @property {readonly string[]} parts the visible ones among `STEP_PARTS`
- * @property {readonly World[]} worlds runs side by side, in place of the view
+ * @property {readonly string[]} parts the optional elements of the page that are visible, from
+ *   `STEP_PARTS`
+ * @property {readonly World[]} worlds variants of the run that are shown side by side instead of
+ *   `view`; empty for a single run
  * @property {number} line the line of the directive in the lesson's source
  */
 /**
@@ -27,7 +29,8 @@ import { listOf, paramsOf } from '../trace/scenario.js';
  * @typedef {object} World
  * @property {string} label
  * @property {string} changes settings that replace those of the step's run, as in `faulty=0&n=4`
- * @property {number} groupSize the number of nodes that are drawn as one group
+ * @property {number} groupSize how many nodes together act as one general in the picture; normally
+ *   1
  * @property {number} line
  */
 
@@ -36,14 +39,19 @@ import { listOf, paramsOf } from '../trace/scenario.js';
  * @typedef {object} Remark
  * @property {string} text
  * @property {number | null} node the node that the stage highlights while the remark is shown
- * @property {string} changes the remark belongs to the step's run with these settings changed, as
- *   in a `World`
- * @property {number | null} from the tick from which it is shown; null: the end of the run
- * @property {number | null} until the tick at which the run's own story resumes
+ * @property {string} changes the settings, such as `faulty=0`, by which the run that this comment
+ *   describes differs from the step's scenario
+ * @property {number | null} from the tick from which the comment is shown; null means the end of
+ *   the run
+ * @property {number | null} until the tick at which the run's normal Story entries resume; null
+ *   means never
  * @property {number} line
  */
 
-/** The optional parts of the page, which a lesson step can show or hide. */
+/**
+ * The optional elements of the page that a lesson step can show with `::show{parts="…"}`, such as
+ * the nodes' ids, the program's source, or the buttons for faults.
+ */
 export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'timeouts', 'diagram'];
 
 /**
@@ -76,13 +84,15 @@ export const SHOW_ALL = {
  * @property {string | null} answer the correct answer, computed by the core
  * @property {readonly import('../pkg/types.js').RunSet[]} runSets the runs behind the answer, if
  *   the question is about many runs
- * @property {Record<string, string>} settings that were changed to reach the goal
- * @property {string} problem why the core has no answer
+ * @property {Record<string, string>} settings the settings that the user has changed to solve the
+ *   step's task
+ * @property {string} problem the error to show if the core could not answer the step's question;
+ *   otherwise empty
  * @property {Show} show what the current step displays
- * @property {readonly Remark[]} remarks the step's remarks that apply to the open run
+ * @property {readonly Remark[]} remarks the lesson's comments that apply to the displayed run
  * @property {readonly (number | null)[]} solutionTicks the tick of each schedule entry in the
  *   step's solution
- * @property {readonly Run[]} runs the run of each `World` of the step, once computed
+ * @property {readonly Run[]} runs the step's side-by-side runs, once they are computed
  * @property {readonly Attempt[]} attempts the choices that the user has tried, the newest last
  */
 
@@ -111,15 +121,16 @@ const OPENING = Object.freeze({
 });
 
 /**
- * Whether the current lesson step shows an optional part of the page.
+ * Returns true if the current lesson step shows an optional element of the page, such as the nodes'
+ * ids. Outside a lesson, the defaults in `SHOW_ALL` apply.
  * @param {Pick<State, 'lesson'>} state
  * @param {string} part one of `STEP_PARTS`
  */
 export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
 
 /**
- * The step parts that let the user act on nodes: `actions` allows every action, and `timeouts` only
- * allows firing timers.
+ * The entries of `STEP_PARTS` with which a lesson step lets the user act on nodes: `actions` allows
+ * every action, and `timeouts` only allows firing a node's timer early.
  */
 export const ACTING_PARTS = ['actions', 'timeouts'];
 
@@ -144,8 +155,9 @@ export function nextActionTick({ lesson, scenario, now }) {
 }
 
 /**
- * The node named by the most recent remark of the lesson step. This reads the remarks rather than
- * the story, because the story omits them while a question is open and after the user has acted.
+ * Returns the node named by the lesson's most recent comment on the run (`::remark`), or null. It
+ * reads the comments directly rather than from the Story, because the Story omits them while a
+ * question is open and after the user has acted.
  * @param {State} state
  * @returns {number | null}
  */
@@ -170,7 +182,8 @@ export function followedNode({ lesson, selection }, run) {
 const FEW_NODES = 4;
 
 /**
- * Whether only the messages to the followed node are shown.
+ * Returns true if the stage shows only the messages to one node. That is the case when a lesson
+ * shows that node's viewpoint and the run has more than `FEW_NODES` nodes.
  * @param {{ followedNode: number | null, trace: Run['trace'] }} scene
  */
 export const isFiltered = ({ followedNode: node, trace }) =>

@@ -14,7 +14,8 @@ import {
 /** @import { Action, Target, State } from './state.js' */
 
 /**
- * The selection and the picked nodes to keep when a new run replaces the old one.
+ * Returns the parts of the selection that survive when a new run replaces the old one: the selected
+ * node or message, and the nodes picked for an action such as a partition.
  * @param {State} state
  * @param {import('../pkg/types.js').Preview} next
  */
@@ -78,8 +79,8 @@ const CHANGES = {
     notices,
     ...keptSelection(state, preview),
     edit: current(state.history)?.edit ?? null,
-    // `stage.follow` refers to one particular run, so reset it, except on the first run, where it
-    // comes from the URL.
+    // `stage.follow` is the id of the payment that the stage shows, which is valid only in one run.
+    // Reset it for a new run, except for the page's first run, where it comes from the URL.
     stage: state.preview ? { layout: state.stage.layout } : state.stage,
   }),
   phase: (_, { phase }) => ({ phase, progress: null }),

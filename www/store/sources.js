@@ -1,17 +1,19 @@
-// Where a scenario can come from, and how the page treats each source. This is also the one place
-// that decides where a run starts after an edit, and whether it plays.
+// The ways in which a scenario can be opened, such as a link, an example or a control, and how the
+// page treats each. This is also the one place that decides at which tick a run starts after an
+// edit, and whether it plays.
 
 /** @import { OpenRequest, Opened, State, Target } from './state.js' */
 
 /**
  * @typedef {object} Source
- * @property {boolean} [isExternal] somebody else may have written the text, so the page checks the
- *   run against its digest and warns of differences
- * @property {boolean} [isEdit] the scenario is an edit of the displayed run. Consecutive edits
- *   share one browser history entry, and keep a comparison open
- * @property {boolean} [isMadeHere] the user made the scenario, so Undo is offered
- * @property {boolean} [isSeamless] the old run stays on the stage while the new one is computed,
- *   unless that takes long
+ * @property {boolean} [isExternal] true if somebody else may have written the scenario, so the page
+ *   checks the run against the scenario's digest and warns of differences
+ * @property {boolean} [isEdit] true if the scenario is an edit of the displayed run. Consecutive
+ *   edits share one browser history entry, and do not end a side-by-side comparison
+ * @property {boolean} [isMadeHere] true if the user made the scenario on this page, so that the
+ *   button "Undo" is offered
+ * @property {boolean} [isSeamless] true if the old run stays on the stage while the new one is
+ *   computed, unless that takes long
  * @property {Target['kind'][]} [keeps] the kinds of selection that carry over to the new run
  * @property {(request: OpenRequest, state: State) => Pick<Opened, 'at' | 'play'>} [start] where
  *   the run starts. By default, the run starts at the scenario's `at`, and plays if `request.play`

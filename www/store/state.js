@@ -35,9 +35,11 @@ import { clamp } from '../trace/clamp.js';
 /**
  * The options that the user chose in the toolbar of the stage. The algorithm's UI interprets them.
  * @typedef {object} StageOptions
- * @property {string} [layout] saved in the URL
- * @property {string} [follow] saved in the URL
- * @property {{ nodes: number[], value: string }} [stroke] the inputs that the user is painting
+ * @property {string} [layout] `nodes` or `spacetime`, if the user has switched the stage from its
+ *   default picture; saved in the URL
+ * @property {string} [follow] the id of the payment whose spread the stage shows; saved in the URL
+ * @property {{ nodes: number[], value: string }} [stroke] the nodes over which the user is dragging
+ *   the brush, and the initial value that they will get
  * @property {import('../draw/pen.js').Point[]} [edge] the ends of the edge that the user is drawing
  */
 /** @typedef {{ code: string, key?: string | null, message: string, detail?: string }} Notice */
@@ -49,16 +51,17 @@ import { clamp } from '../trace/clamp.js';
  * @property {import('./sources.js').SourceName} from
  * @property {number | null} at the tick at which the playhead starts; null to use the scenario's
  *   own `at`
- * @property {boolean} play start playing as soon as the run is ready
+ * @property {boolean} play true if playback starts as soon as the run is ready
  * @property {FaultEdit | null} edit the fault edit that produced the scenario
  */
 /**
  * @typedef {object} OpenRequest
  * @property {boolean} [play]
  * @property {FaultEdit | null} [edit]
- * @property {number} [step] the position in the history to which undo or redo goes
+ * @property {number} [step] for undo and redo, the index of the step in the undo history to go to
  * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
- * @property {boolean} [reducesMotion] the user has asked the system for less animation
+ * @property {boolean} [reducesMotion] true if the user has asked the operating system for less
+ *   animation
  */
 
 /**
@@ -74,8 +77,8 @@ import { clamp } from '../trace/clamp.js';
 /**
  * @typedef {object} EditedProgram
  * @property {string} text
- * @property {boolean} isRestored true if the text was restored from a draft and has not been run
- *   since
+ * @property {boolean} isRestored true if the editor's text was restored from the user's saved
+ *   programs and has not been run since
  * @property {InputError | null} error the error that prevents the program from running
  * @property {OpenAssignment | null} assignment the most recently loaded assignment
  */
@@ -94,24 +97,27 @@ import { clamp } from '../trace/clamp.js';
  * @property {CheckReport | null} report
  * @property {(Grade | null)[]} grades one for each case of an assignment; null until the case is
  *   graded
- * @property {{ scenario: string, base: string } | null} opened the counterexample that was opened
- *   last, and the scenario that it replaced
+ * @property {{ scenario: string, base: string } | null} opened the scenario of the last violating
+ *   run from the checker that was opened, and (`base`) the user's scenario that it replaced
  */
 
 /**
  * @typedef {object} State
  * @property {Phase} phase
  * @property {Opened | null} opened
- * @property {boolean} isOpening true while `now` still refers to the run before `opened`
- * @property {string} scenario canonical text of what is shown, without the playhead
+ * @property {boolean} isOpening true from the moment a scenario is opened until its run is ready.
+ *   Meanwhile `now` may still refer to the previous run
+ * @property {string} scenario the normalised text of the displayed scenario, without the playhead
+ *   position (`at`)
  * @property {FaultEdit | null} edit the fault edit that produced `scenario`
  * @property {Preview | null} preview the result of parsing `scenario`
- * @property {import('./algorithm-ui.js').AlgorithmUi | null} ui the UI of its algorithm
+ * @property {import('./algorithm-ui.js').AlgorithmUi | null} ui the UI of the scenario's algorithm
  * @property {number} now the playhead, in ticks (microseconds of simulated time)
- * @property {number} ticks the last tick
+ * @property {number} ticks the last tick that the playhead can reach
  * @property {number | null} entry the index of the chosen story entry, which matters when several
  *   share the playhead's tick
- * @property {boolean} isStep true if the playhead was last moved by a single step
+ * @property {boolean} isStep true if the playhead was last moved with a step button or key, so the
+ *   event at that tick is described above the stage
  * @property {boolean} playing
  * @property {Stop | null} stop where playing pauses, after a presenter has pressed Page Down
  * @property {number} speed
@@ -120,10 +126,11 @@ import { clamp } from '../trace/clamp.js';
  * @property {number[] | null} picked the nodes that the user is picking for an action, such as a
  *   partition. The first is the node on which the action was started
  * @property {StageOptions} stage
- * @property {string} view the name of the view that was chosen
+ * @property {string} view the name of the view that is open in the side panel, such as `story`
  * @property {Theme} theme
  * @property {DialogName} dialog
- * @property {Description | null} description the core's table of parameters, once loaded
+ * @property {Description | null} description the core's description of all algorithms and their
+ *   settings, once loaded
  * @property {Progress | null} progress the progress of the run being computed
  * @property {import('./commands/index.js').Programs | null} programs the services for Python
  *   programs, once they are loaded
@@ -131,7 +138,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {Notice[]} notices
  * @property {Check} check
  * @property {History} history the undo history
- * @property {LessonState | null} lesson the one that is open
+ * @property {LessonState | null} lesson the open lesson, or null
  * @property {Comparison | null} comparison
  */
 
@@ -224,7 +231,8 @@ export const INITIAL_STATE = Object.freeze({
 const NO_WORLDS = [];
 
 /**
- * The runs that are shown side by side, for a lesson step or a comparison; empty otherwise.
+ * Returns the runs that are shown side by side, in a lesson step or because the user compares two
+ * runs. Otherwise the array is empty.
  * @param {State} state
  * @returns
  */
@@ -251,9 +259,10 @@ export const programOf = ({ preview }) =>
   preview?.valid?.has_program ? decodeValue(preview.valid.values.py ?? '') : '';
 
 /**
+ * Returns the validated settings of the current scenario, for the controls and other views.
  * @param {Pick<State, 'phase' | 'preview'>} state
- * @returns the validated settings; null if the program has an error, because the settings are then
- *   only the core's fallback
+ * @returns null if the scenario is unusable or its Python program has an error. In the latter case
+ *   the core has only substituted default settings
  */
 export const usableSettings = ({ phase, preview }) =>
   (phase !== 'invalid' && preview?.valid) || null;

@@ -105,7 +105,7 @@ export function lastUpTo({ start, items }, group, key, limit) {
  * Precomputes prefix sums, so that the total weight of a group's items up to a limit takes only one
  * binary search.
  * @param {Groups} groups
- * @param {Numbers} key by item
+ * @param {Numbers} key the key of each item, indexed by item
  * @param {(item: number) => number} weight
  * @returns {(limit: number, group: number) => number} the sum over `itemsUpTo`
  */

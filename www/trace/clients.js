@@ -65,6 +65,7 @@ export const commandsOf = (run, client, tick) =>
   historyOf(run).filter((command) => command.client === client && command.requested <= tick);
 
 /**
+ * Formats the answer to a client's command as it is known at a tick.
  * @param {Command} command
  * @param {number} tick
  * @returns {string} such as `→ None`, or `→ ?` if the command is unanswered at the tick

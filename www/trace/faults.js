@@ -95,8 +95,8 @@ export function faultsOf(trace, kinds) {
     const last = lastSide(tick, node);
     return last ? last === 'corrupt' : traitors.has(node);
   };
-  // With the strategy `crash`, a faulty node counts as Byzantine only if a message of it is
-  // altered.
+  // With the strategy `crash`, faulty nodes only crash. Such a node counts as Byzantine only if one
+  // of its messages carries another value than an honest sender would have sent.
   const liars =
     header.settings.strategy === 'crash'
       ? new Set(messages.from.filter((_, id) => messages.value[id] !== messages.held[id]))

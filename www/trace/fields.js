@@ -24,15 +24,15 @@ export function kindOf({ header, messages }, id) {
 }
 
 /**
- * Whether the messages of a run carry values, such as votes. Otherwise each message kind has a
- * class instead, such as `control`.
+ * Returns true if the messages of a run carry values, such as votes. In other runs, such as gossip,
+ * each kind of message is instead assigned a class, such as `control`.
  * @param {Pick<Trace, 'header'>} trace
  */
 export const hasValues = ({ header }) => header.message_kinds.every((kind) => !kind.class);
 
 /**
- * The kind that a Python program gave to a message. Built-in kinds are excluded, because they have
- * their own translations and symbols.
+ * Returns the kind that a Python program gave to a message, such as `vote`. The kinds of built-in
+ * messages are excluded, because the page has its own UI texts and symbols for them.
  * @param {Trace} trace
  * @param {number} id
  * @returns {string} empty if there is none
@@ -43,6 +43,7 @@ export function programKindOf({ header, messages }, id) {
 }
 
 /**
+ * Reads the named fields that a message carries.
  * @param {Trace} trace
  * @param {number} id a message
  * @returns {Field[]} the message's fields, except for its kind

@@ -9,21 +9,24 @@ import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.j
 
 /**
  * @typedef {Object} Knowledge
- * @property {(tick: number, node: number) => number[]} heard  how often a node heard each value up
- *   to the tick
+ * @property {(tick: number, node: number) => number[]} heard how many messages with each value a
+ *   node has received up to the tick, indexed like `header.values`
  * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
  *   received something up to the tick, in order
- * @property {(tick: number, node: number) => number | null} decision  a value, or null before the
- *   decision
- * @property {(node: number) => number | null} decidedAt  the tick of its decision
+ * @property {(tick: number, node: number) => number | null} decision the value that a node has
+ *   decided by the tick, as an index into `header.values`; null before its decision
+ * @property {(node: number) => number | null} decidedAt the tick at which a node decides; null if
+ *   it never does
  * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the events
  *   with from <= time <= until in which a node takes a value, tosses a coin, decides, misses a
  *   message or mines a block
- * @property {number} mostHeard  the largest count of one value at any node, at the end
+ * @property {number} mostHeard the most messages with one value that any node receives during the
+ *   run
  */
 
 /**
- * Builds the `Knowledge` part of a run's index.
+ * Builds the queries about what each node has received and decided up to a tick. They become part
+ * of `run.index`.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @returns {Knowledge}

@@ -14,13 +14,15 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
 
 /**
  * @typedef {Object} InTransit
- * @property {(tick: number) => number[]} inFlight  messages in transit, by departure
+ * @property {(tick: number) => number[]} inFlight the ids of the messages in transit at the tick,
+ *   in order of departure
  * @property {(from: number, until: number) => number[]} inFlightDuring  messages in transit at any
  *   moment of a period, by departure
- * @property {(tick: number) => number[]} returning  messages whose messenger is on the way back;
- *   none if every message has its own messenger
- * @property {(tick: number, node: number) => {count: number, ids: Uint32Array}} waiting  messages
- *   that wait for the messenger of a node, the next one first
+ * @property {(tick: number) => number[]} returning if each node has a single messenger, the ids of
+ *   the delivered messages whose messenger is still on the way back; otherwise empty
+ * @property {(tick: number, node: number) => {count: number, ids: Uint32Array}} waiting if each
+ *   node has a single messenger, the messages that are queued at a node until that messenger
+ *   returns, the next one first
  * @property {(tick: number, span: number) => Uint32Array} withheld  messages that a faulty node did
  *   not send in (tick - span, tick]
  * @property {(tick: number) => {departed: number, arrived: number}} counts  how many messages
@@ -65,7 +67,7 @@ export function indexMessages(trace, kinds, faults) {
  * Builds the queries for messenger queues. Queues are first in, first out, so a sender's waiting
  * messages are a contiguous range of its messages, right after the one that departed last.
  * @param {number} n
- * @param {Uint32Array} sent  in the order of time
+ * @param {Uint32Array} sent the ids of all messages, in the order of sending
  * @param {Trace['messages']} messages
  * @returns {Pick<InTransit, 'waiting' | 'returning'>}
  */
@@ -114,8 +116,10 @@ function isReturning(tick, departed, arrived, never) {
  *   would have sent: it is a lie, or a fault has altered or injected it
  * @property {(id: number) => boolean} isLie whether a message differs from the value that its
  *   sender held, and the sender was faulty at the time
- * @property {Uint32Array} falseMessages  by departure
- * @property {Uint32Array} lies  by departure
+ * @property {Uint32Array} falseMessages the ids of the messages for which `isFalse` holds, in order
+ *   of departure
+ * @property {Uint32Array} lies the ids of the messages for which `isLie` holds, in order of
+ *   departure
  * @property {(id: number) => number[]} path the nodes that relayed a message, from its origin to
  *   its sender; only the sender if the algorithm has no relay paths
  * @property {(id: number) => number[]} signers the nodes that signed a message, in order
@@ -123,8 +127,8 @@ function isReturning(tick, departed, arrived, never) {
 
 /**
  * @param {Trace} trace
- * @param {Uint32Array} departures  messages, by departure
- * @param {Set<number>} injected  messages
+ * @param {Uint32Array} departures the ids of all messages that depart, in order of departure
+ * @param {Set<number>} injected the ids of the messages that a fault injected
  * @param {Faults} faults
  * @returns {Provenance}
  */
@@ -137,8 +141,9 @@ function provenance({ header, messages, hops, signatures }, departures, injected
   const differs = (/** @type {number} */ id) =>
     outcome[id] !== silent && value[id] !== held[id] && canDiffer(id);
   const isFalse = (/** @type {number} */ id) => differs(id) || injected.has(id);
-  // A node turns faulty or honest after all other events of a tick (except at tick 0), so check the
-  // previous tick. If no fault touched the message, the difference must be the sender's lie.
+  // A message is a lie if it differs from the honest one and either its sender was faulty or no
+  // fault altered it in transit. Look at the sender one tick earlier, because within a tick (except
+  // tick 0) a node turns faulty or honest after all other events.
   const isLie = (/** @type {number} */ id) =>
     differs(id) && (faulty(Math.max(queued[id] - 1, 0), from[id]) || to(id).length === 0);
   const falseMessages = departures.filter(isFalse);

@@ -136,6 +136,7 @@ export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
+ * Finds how many of the given state fields a node's card may have to show at once.
  * @param {Trace} trace
  * @param {string[]} fields
  * @returns {number} the largest number of these fields that one node has set at the same time
@@ -153,6 +154,7 @@ export function mostAtOnce(trace, fields) {
 }
 
 /**
+ * Reads the value of a Python field as an array.
  * @param {Data} data
  * @returns {Data[]} the items of a list or tuple; any other value is wrapped in an array
  */

@@ -33,8 +33,9 @@ const IDLE_MS = 700;
 /** The longest real time to wait for the next event while only slow messages are in flight. */
 const WAITING_MS = 2500;
 /**
- * Periods without state changes, such as a series of heartbeats, play `speed` times as fast. The
- * speed-up starts `after` message delays after a change, and ends `before` delays before the next.
+ * During periods without state changes, such as a series of heartbeats, playback is `speed` times
+ * as fast. Such a period starts `after` message delays after one change, and ends `before` message
+ * delays before the next.
  */
 const ROUTINE = { speed: 3, after: 5, before: 3 };
 
@@ -113,6 +114,7 @@ export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
+ * Finds where the interesting part of a run begins.
  * @param {Trace} trace
  * @returns {number} the tick of the first payment, before which nodes only connect to each other; 0
  *   if the run has no payments

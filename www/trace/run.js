@@ -9,6 +9,7 @@
 /** @typedef {{ trace: Trace, index: Index, report: Report, ui: AlgorithmUi }} Run */
 
 /**
+ * Lists the nodes to which a node has a link in the network graph.
  * @param {Trace['header']} header
  * @param {number} node
  * @returns {number[]} the ids of the node's neighbours, ascending

@@ -17,6 +17,8 @@ import { parseTime, writeTime } from './time.js';
  */
 
 /**
+ * Looks up scenario keys by the role that the core declares for them. For example, the role `graph`
+ * selects the settings that define the network graph.
  * @param {...ParamRole} roles
  * @returns {string[]} the scenario keys whose parameter has one of these roles
  */
@@ -135,6 +137,7 @@ export const withoutParams = (text, keys) =>
 export const scenarioWith = (params) => withParams('v=2', params);
 
 /**
+ * Sets the tick at which a scenario opens.
  * @param {string} text
  * @param {number} tick
  * @returns {string} the scenario with its initial playhead (`at`) set to the tick
@@ -142,8 +145,8 @@ export const scenarioWith = (params) => withParams('v=2', params);
 export const atTick = (text, tick) => withParams(text, { at: tick > 0 ? writeTime(tick) : null });
 
 /**
- * Removes a named moment, such as `at=first-lie`, from a scenario, because the core accepts only
- * times for `at`.
+ * Separates a named moment, such as `at=first-lie`, from a scenario, because the core accepts only
+ * times for `at`. The page looks the name up in the Story once the run is computed.
  * @param {string} text
  * @returns {{ plain: string, moment: string | null }} the text for the core, and the name
  */
@@ -171,6 +174,7 @@ const runKey = (text) =>
 export const sameRun = (one, other) => runKey(one) === runKey(other);
 
 /**
+ * Abbreviates a scenario for bug reports and other displays.
  * @param {string} text
  * @returns {string} the scenario for display, with program code replaced by an ellipsis
  */
@@ -197,8 +201,9 @@ export function withoutSize(text) {
     ({ key, type, formula = '', overriddenBy }) =>
       ABOUT_NODES.includes(type) ||
       /\bt\b/.test(formula) ||
-      // A list of weights has one item per node, unless the weights are an alternative to `inputs`
-      // (one per value). A single weight is a fraction, which fits any size.
+      // Settings of the type `weights`, such as `power`, depend on the number of nodes only if they
+      // list one weight per node. A single fraction fits any size, and so does an alternative to
+      // `inputs`, which has one weight per value.
       (type === 'weights' && !overriddenBy && given[key]?.includes(',')),
   );
   return withoutParams(

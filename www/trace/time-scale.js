@@ -13,14 +13,18 @@ import { clamp } from './clamp.js';
 /** @typedef {'events' | 'rounds' | 'time'} TimeScaleKind */
 /**
  * @typedef {Object} TimeScale
- * @property {number} length  the height of the whole run in steps
- * @property {(tick: number) => number} height the position of a tick, in steps
- * @property {(height: number) => number} moment the inverse of `height`
+ * @property {number} length the length of the whole run on this scale, in steps
+ * @property {(tick: number) => number} height the position of a tick on the time axis, in steps
+ * @property {(height: number) => number} moment the tick at a position on the time axis; the
+ *   inverse of `height`
  */
 
 /** @type {readonly TimeScaleKind[]} */
 export const TIME_SCALES = Object.freeze(['events', 'rounds', 'time']);
-/** The height of the time before the first round and after the last one, in steps. */
+/**
+ * On the time axis that gives one step to each round, the periods before the first round and after
+ * the last each get this fraction of a step.
+ */
 const MARGIN = 0.12;
 
 /** @type {(trace: Trace) => Partial<Record<TimeScaleKind, TimeScale>>} */

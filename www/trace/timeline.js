@@ -12,8 +12,9 @@ import { tickOf } from './time.js';
  * @property {(tick: number) => number | null} nextTick      the next tick with an event
  * @property {(tick: number) => number | null} previousTick the previous tick with an event
  * @property {() => Band[]} roundBands  the rounds, if there are any
- * @property {(tick: number, property: string, subject?: number | null) => Judged} verdict  without
- *   a subject, the verdict is about the whole run
+ * @property {(tick: number, property: string, subject?: number | null) => Judged} verdict the
+ *   verdict on a property as of the tick. `subject` restricts it to one item, such as a payment;
+ *   without it, the verdict is about the whole run
  */
 /** @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'verdict' | 'violation'>} Judged */
 
@@ -21,8 +22,9 @@ import { tickOf } from './time.js';
 const OPEN = { verdict: 'open' };
 
 /**
- * Whether the playhead `tick` has reached a moment of the report. A moment after the last event,
- * such as a deadline, counts as reached at the end of the run, because the playhead stops there.
+ * Returns true if the playhead `tick` has reached the time of an item in the run's report. A time
+ * after the last event, such as a deadline, counts as reached at the end of the run, because the
+ * playhead stops there.
  * @param {{ ticks: number }} header
  * @param {{ ms: number }} moment
  * @param {number} tick

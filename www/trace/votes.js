@@ -14,28 +14,38 @@ import { withoutClients } from './clients.js';
  * @property {number[]} deciders the correct nodes that have to decide: all but the sender of a
  *   broadcast
  * @property {number} rounds          the number of rounds
- * @property {boolean} hasRounds      if not, charts show the whole run as one round
+ * @property {boolean} hasRounds false if the algorithm has no rounds; the whole run then counts as
+ *   one round
  * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
  * @property {(tick: number) => number} roundAt    the number of rounds that are over at the tick
  * @property {(tick: number) => number} roundOf    the round to which a tick belongs, 0 for tick 0
- * @property {(tick: number, node: number) => number | null} held  the value of a node
+ * @property {(tick: number, node: number) => number | null} held the value that a node holds at the
+ *   tick, as an index into `header.values`
  * @property {(round: number, node: number) => number | null} heldAfter the value of a node after a
  *   round; round 0 gives the initial value
- * @property {(round: number, node: number) => number | null} proposal  what the node proposed in
- *   phase 2
- * @property {(round: number, node: number) => number | null} toss      the result of its coin toss
+ * @property {(round: number, node: number) => number | null} proposal the value that a node
+ *   proposed in the second phase of a round, as in Ben-Or
+ * @property {(round: number, node: number) => number | null} toss the result of a node's coin toss
+ *   in a round; null if it tossed none
  * @property {(node: number) => number | null} decidedIn  the round in which a node decided
  * @property {number} phases          the number of phases in a round: 2 if there are proposals,
  *   else 1
  */
 
-/** @type {import('../pkg/types.js').NoProposal} the value code of an empty proposal */
+/**
+ * @type {import('../pkg/types.js').NoProposal} the number that stands in a trace's value columns
+ *   for a Ben-Or proposal without a value
+ */
 export const UNSURE = 254;
-/** @type {import('../pkg/types.js').Tampered} the value code of a forged message */
+/**
+ * @type {import('../pkg/types.js').Tampered} the number that stands in a trace's value columns for
+ *   a payment that a relay has forged
+ */
 export const TAMPERED = 253;
 
 /**
- * Converts a value code of the trace to the text that reports use.
+ * Converts a value as the trace stores it (a number) to the text that the core's reports use, such
+ * as `a`.
  * @param {{values: string[]}} header
  * @param {number | null} value an index into `header.values`, `UNSURE` or `TAMPERED`
  * @returns {string | null} "u" for an empty proposal, "t" for an altered payment, null for no value
@@ -52,7 +62,8 @@ export const LETTERS = 'abcdefgh';
  * The name by which views refer to a value. It is normally a letter. For a Python literal it is the
  * letter that determines the colour, a colon, and the literal: `c:(1, 2)`.
  * @param {{values: string[]}} header
- * @param {number | null} value a value code of the trace
+ * @param {number | null} value the value as the trace stores it, normally an index into
+ *   `header.values`
  */
 export function valueName(header, value) {
   const text = reportedValue(header, value);
@@ -61,6 +72,7 @@ export function valueName(header, value) {
 }
 
 /**
+ * Lists the values that nodes can hold in a run, by the names that views use, such as `a` and `b`.
  * @param {{values: string[]}} header
  * @returns {string[]} the `valueName` of each value of a run, indexed by value code
  */
@@ -74,7 +86,9 @@ export const valueNames = (header) => header.values.map((_, i) => valueName(head
 export const literalOf = (name) => name.slice(2);
 
 /**
- * The code for a value in the fault schedule: the letter for its position among the run's values.
+ * Converts a value's name, as views use it, to the way a schedule entry writes the value. For a
+ * Python program that is the letter of the value's position among the run's values: `a` for the
+ * first, `b` for the second.
  * @param {import('../pkg/types.js').Header} header
  * @param {string} name
  */
@@ -142,8 +156,9 @@ export const runningHonest = ({ trace, index: { faults } }, tick) =>
   );
 
 /**
- * The events that give nodes their values in a broadcast from node 0, where deciding also sets a
- * node's value. Such decision events have no round, so the round is derived from their time.
+ * For algorithms in which node 0 broadcasts a value, such as OM(m): returns the events that set a
+ * node's value, which include its decision, and the round of each event. Decision events record no
+ * round, so theirs is derived from their time.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @param {number[]} ends

@@ -1,6 +1,7 @@
 // Identifies the programming assignment of the displayed run. The scenario key `assignment` holds
-// its address: the name of a built-in assignment, or a compressed file with the suffix `.toml`.
-// Because the address is part of the scenario, it survives reloading, Back and drafts.
+// the assignment's address: the name of a built-in assignment, or the compressed text of an
+// assignment file followed by `.toml`. As part of the scenario, the address survives a reload and
+// the Back button, and is saved with the user's code.
 
 import { language } from '../../i18n/index.js';
 import { pack, unpack } from '../../platform/packed-text.js';
@@ -16,14 +17,16 @@ import { decodeValue, withParams } from '../../trace/scenario.js';
 const SOURCE_BYTES_MAX = 1024 * 1024;
 
 /**
- * The address of an assignment file: its compressed text with the suffix `.toml`.
+ * Encodes the text of an assignment file as an address, the value for the scenario key
+ * `assignment`: the compressed text followed by `.toml`.
  * @param {string} source
  * @returns {string}
  */
 export const addressOfSource = (source) => `${pack(source)}.toml`;
 
 /**
- * Resolves an assignment's address.
+ * Converts the value of the scenario key `assignment` to what the core needs in order to load that
+ * assignment.
  * @param {string} address
  * @param {string[]} names the names of the built-in assignments
  * @returns {Promise<string | null>} a built-in name or the file's text, for the core; null if the
@@ -33,13 +36,15 @@ export const sourceAt = async (address, names) =>
   names.includes(address) ? address : unpack(address.replace(/\.toml$/, ''), SOURCE_BYTES_MAX);
 
 /**
- * The address of the displayed run's assignment.
+ * Returns the displayed scenario's value for the key `assignment`: the name of a built-in
+ * programming assignment, or a compressed assignment file.
  * @param {State} state
  * @returns {string} empty if the run has no assignment
  */
 export const addressInRun = ({ preview }) => decodeValue(preview?.valid?.values.assignment ?? '');
 
 /**
+ * Returns the programming assignment that the user is working on.
  * @param {State} state
  * @returns {OpenAssignment | null} the loaded assignment, if it belongs to the displayed run
  */
@@ -47,6 +52,7 @@ export const assignmentOf = (state) =>
   addressInRun(state) === state.program.assignment?.address ? state.program.assignment : null;
 
 /**
+ * Picks one language from a text that an assignment file gives in several.
  * @param {Assignment['title']} texts by language
  * @returns {string} the text in the user's language, or else in English or any other
  */

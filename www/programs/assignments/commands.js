@@ -1,4 +1,5 @@
-// Opens assignments: with their starting code, or with the user's draft.
+// Commands that open a programming assignment, either with its starting code or with the code that
+// the user saved earlier (a draft).
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -48,8 +49,8 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
   /** @param {Error} error */
   const report = ({ message }) => store.dispatch(showNotice('E_ASSIGNMENT', message));
 
-  // Load the assignment that a newly opened scenario names, as after a reload or from a draft or
-  // link.
+  // When a newly opened scenario names an assignment that is not loaded yet, load it. This happens
+  // after a reload, and when the user opens a link or a saved program.
   store.subscribe((state, before) => {
     const address = state.preview !== before.preview && addressInRun(state);
     if (!address || address === state.program.assignment?.address) return;
@@ -61,7 +62,8 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
   });
 
   /**
-   * Opens the assignment's starting code as a new draft.
+   * Opens the assignment's starting code in the editor. The user's earlier attempt stays in the
+   * list of saved programs.
    * @param {OpenAssignment} assignment
    * @param {Opened['from']} [from]
    */

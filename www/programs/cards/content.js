@@ -1,6 +1,6 @@
-// Derives the content of node cards and message labels from the states and fields that a Python
-// program recorded. It knows no particular algorithm, only the conventional field names that
-// docs/programs.md lists, such as `role`, `term` and `log`.
+// Works out what the stage shows of a Python program: the card that displays each node's state, and
+// the label of each message. This module knows no particular algorithm, only the conventional field
+// names that docs/programs.md lists, such as `role`, `term` and `log`.
 
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -19,28 +19,43 @@ import { countValues } from '../../views/stage/dots/tally.js';
 /** @typedef {ReturnType<typeof cardOf>} Card */
 /** @typedef {ReturnType<typeof tallyOf>} Tally */
 /**
- * @typedef {string | boolean | null | undefined} Answer a node's answer in a tally: a value, yes or
- *   no, null for an answer without content, or undefined for none yet
+ * @typedef {string | boolean | null | undefined} Answer what one node has answered to another that
+ *   collects votes: a value, yes or no, null for an answer without content, or undefined for no
+ *   answer yet
  */
 
-/** The usual names of an epoch: the number that grows with each new leader. */
+/**
+ * The field names under which programs usually keep their epoch, the number that grows with each
+ * new leader.
+ */
 const EPOCHS = ['term', 'view', 'ballot'];
-/** The usual names of the role of a leader. */
+/** The values of a node's field `role` that mark the node as a leader. */
 const LEADERS = ['leader', 'primary', 'coordinator'];
-/** Fields that have a dedicated place on a card, rather than an ordinary line. */
+/**
+ * The fields of a node's state that have their own place on the node's card. Other fields are
+ * listed as ordinary lines of name and value.
+ */
 const PLACED = ['role', 'value', 'log', 'committed', 'quorum'];
-/** A card shows at most this many tallies. */
+/**
+ * A node's card shows at most this many tallies, which are fields that collect other nodes'
+ * answers, such as votes.
+ */
 export const TALLIES_MAX = 2;
 /**
  * The maximum length of a timer's name on a card. A longer one would overlap the field beside it.
  */
 const TIMER_MAX = 9;
-/** The values whose colours are used for successive epochs. */
+/**
+ * The letters of the values whose colours are borrowed for successive epochs (terms, views or
+ * ballots).
+ */
 const HUES = 'abcdeg';
 
 /**
+ * Chooses the colour for an epoch (a term, view or ballot number).
  * @param {number | null} epoch
- * @returns {string} the value whose colour represents the epoch
+ * @returns {string} the letter of the value that has this colour; `u` (neutral) if there is no
+ *   epoch yet
  */
 export const hueOf = (epoch) =>
   epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
@@ -90,8 +105,9 @@ export function entryOf(data) {
 export const entryText = ({ epoch, command }) => `${epoch ?? ''} ${command}`.trim();
 
 /**
- * Interprets a field as a tally: a dictionary from nodes to their answers, or, if the program has a
- * field `quorum`, a set of nodes.
+ * Tries to read a field of a node's state as a tally, a record of other nodes' answers such as
+ * votes. A tally is a dictionary from node ids to answers or, if the program has a field `quorum`,
+ * a set of node ids.
  * @param {Trace} trace
  * @param {Data} data
  * @returns {Map<Data, Data> | null} null if the field is not a tally
@@ -111,8 +127,9 @@ function answersIn(trace, data) {
 }
 
 /**
- * Summarizes a tally field. Its `count` includes only the most common value, because different
- * values do not add up to a quorum.
+ * Summarizes a field in which a node collects other nodes' answers, such as votes. If the answers
+ * name different values, `count` includes only the most common one, because different values do not
+ * add up to a quorum.
  * @param {Trace} trace
  * @param {Map<string, Data>} fields
  * @param {string} name
@@ -131,7 +148,8 @@ function tallyOf(trace, fields, name) {
 }
 
 /**
- * The log entry that a tally's name refers to, as in `copies of entry 3`; null if there is none.
+ * A field that counts answers can name a log entry, as in `copies of entry 3`. Returns the colour
+ * and status of that entry, or null if the name refers to none.
  * @param {string} name
  * @param {Map<string, Data>} fields
  */
@@ -144,13 +162,17 @@ function entryNamed(name, fields) {
   return {
     hue: hueOf(epoch),
     isCommitted: index <= Number(fields.get('committed')),
-    /** The entry's epoch, such as “term 1”, if the node is in a later one. */
+    /**
+     * If the entry is from an earlier epoch than the node's current one, the entry's epoch as text,
+     * such as "term 1".
+     */
     earlier: epochName && `${epochName} ${epoch}`,
   };
 }
 
 /**
- * Formats a field as a line of a card. A pair such as `(3, 'a')` is read as an epoch and a value.
+ * Formats a field of a node's state as one line of the node's card. If the program has epochs
+ * (terms, views or ballots), a pair such as `(3, 'a')` is read as an epoch and a value.
  * @param {Trace} trace
  * @param {string} name
  * @param {Data | undefined} data
@@ -166,8 +188,8 @@ function lineOf(trace, name, data) {
 }
 
 /**
- * The format that all cards of a run share, derived from the whole run so that the cards' layout
- * does not change during playback.
+ * Determines which fields the node cards of a run show, and in which form. The result is derived
+ * from the whole run, so that the cards' layout does not change during playback.
  */
 export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const history = fieldHistory(trace);
@@ -187,17 +209,23 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     .reduce((a, b) => (b.length > a.length ? b : a));
   const entries = itemsOf(JSON.parse(longestLog ?? '[]')).map(entryOf);
   return {
-    /** The fields that get a line, the epoch first. */
+    /**
+     * The names of the fields that a card lists as ordinary lines, starting with the term, view or
+     * ballot.
+     */
     names: others.sort((a, b) => Number(EPOCHS.includes(b)) - Number(EPOCHS.includes(a))),
     epochName: others.find((name) => EPOCHS.includes(name)),
     /**
-     * How many of `names` need a line. Lists that appear only later, such as a leader's
-     * bookkeeping, do not count.
+     * How many of the fields in `names` a card reserves a line for. Lists that a node does not have
+     * at the start, such as a leader's bookkeeping, are not counted.
      */
     needed: others.filter((name) => first.has(name) || history.get(name)?.[0].json[0] !== '[')
       .length,
     tallies,
-    /** How many tallies a card has space for. */
+    /**
+     * How many tallies (fields that collect other nodes' answers, such as votes) each card reserves
+     * space for.
+     */
     slots: Math.min(TALLIES_MAX, mostAtOnce(trace, tallies)),
     /** The name of a timer that is too long for the cards, and is shown in the legend instead. */
     longTimer: Array.from({ length: trace.header.n }, (_, id) => stateAt(trace, 0, id))
@@ -207,7 +235,10 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     hasRole: history.has('role'),
     /** The role in which most nodes start. Other roles are emphasized. */
     usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
-    /** If the nodes have logs, colours represent epochs. Otherwise they represent values. */
+    /**
+     * True if the nodes have a field `log`. Colours then represent terms, views or ballots;
+     * otherwise they represent values.
+     */
     hasLog: history.has('log'),
     hasFoot:
       history.has('log') || (history.has('value') && trace.header.settings.problem !== 'custom'),
@@ -216,7 +247,8 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * The content of a node's card at the playhead.
+ * Returns what a node's card shows at the tick `now`: its role, fields, collected votes, value, log
+ * and next timer.
  * @param {Pick<Scene, 'trace' | 'index' | 'now'>} scene
  * @param {number} id
  */
@@ -254,7 +286,8 @@ export function cardOf({ trace, index, now }, id) {
 }
 
 /**
- * If a field contains signed messages that all have the same value (a proof), returns that value.
+ * If a message's field is a proof, that is, a list of signed messages that all have the same value,
+ * returns that value. Otherwise returns null.
  * @param {Trace} trace
  * @param {Field} field
  */

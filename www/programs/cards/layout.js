@@ -1,5 +1,6 @@
-// Lays out the node cards on an ellipse, in two rows or in two columns, whichever lets them show
-// the most. Ids increase clockwise. Routes curve around the cards between their ends.
+// Lays out the cards that show the nodes' states on an ellipse, in two rows or in two columns,
+// whichever lets them show the most. Node ids increase clockwise. The route of a message curves
+// around any cards between its sender and its receiver.
 
 import { distanceBetween, onCircle, pointBetween } from '../../draw/points.js';
 import { boxAround, centerOf, overlap } from '../../draw/text-layout.js';
@@ -38,12 +39,21 @@ const MEDIUM = {
 };
 const SMALL = { ...MEDIUM, width: 140, gap: { x: 36, y: 20 } };
 const TINY = { ...MEDIUM, width: 112, gap: { x: 16, y: 14 } };
-/** The height of a tally in px, with and without its row of chips. */
+/**
+ * The height in px that a card gives to a count of votes or similar answers: `full` with a row that
+ * shows each node's answer, and `short` without.
+ */
 export const TALLY = { full: 38, short: 17 };
-/** With more nodes than this, the stage uses the `dots` renderer instead of cards. */
+/**
+ * With more nodes than this, the stage draws the nodes of a Python program as plain discs instead
+ * of cards that show their state.
+ */
 export const CARDS_MAX = 9;
 const LINES = { least: 2, most: 5 };
-/** The room for the tags on the upper and the lower edge of a card, in px. */
+/**
+ * The height in px to keep free above and below a node's card, for small labels such as "restart"
+ * or a client's command.
+ */
 export const TAG = 15;
 /**
  * The sideways offsets in px to try for a route's control point, from the straightest to the most
@@ -171,10 +181,10 @@ function routeBetween(from, to, nodes, card, size) {
 }
 
 /**
- * The numbers of lines and tallies that a card has (`own`), and that the layout reserves space for
- * (`room`). A fault can prevent some fields from ever appearing. To keep the cards from moving
- * then, a program with a quorum always gets the maximum space, or space for one tally if it has a
- * log.
+ * Returns how many lines of fields and how many vote counts (`slots`) a node's card has (`own`),
+ * and how many the layout reserves space for (`room`). An added fault can prevent some fields from
+ * ever appearing. So that the cards do not move then, a program with a field `quorum` always gets
+ * the maximum space, or space for at least one vote count if it has a log.
  * @param {Scene['trace']} trace
  */
 function contentsOf(trace) {
@@ -215,8 +225,8 @@ function formsOf(most) {
 }
 
 /**
- * Chooses the most detailed card format that fits the area. Content is dropped rather than text
- * shrunk.
+ * Chooses the most detailed format in which all node cards fit the area, and positions the cards.
+ * In a small area the cards show less, rather than using smaller text.
  * @param {Scene['trace']} trace
  * @param {Box} area
  */

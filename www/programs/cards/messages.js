@@ -27,15 +27,23 @@ import { drawEntry, tagBoxes } from './nodes.js';
 /** The dimensions of a message label, in px. */
 const LABEL = { height: 22, size: 12, start: 5, answer: 14, entry: 29 };
 const ENTRIES_MAX = 2;
-/** The minimum stage width, in px, for writing the epoch's name in a label, as in "term 2". */
+/**
+ * On a stage at least this wide, in px, a message's label spells out "term 2" (or view, or ballot)
+ * instead of only the number.
+ */
 const WORDS_FROM = 800;
 /** The radius of the mark of a lost message. */
 const LOSS = 7.5;
-/** The offsets to try when placing a loss mark, as fractions of its route. */
+/**
+ * If the mark of a lost message would overlap something, it is moved along the message's route by
+ * these fractions of the route, in order.
+ */
 const LOSS_SHIFTS = [0, 0.04, -0.04, 0.08, -0.08, 0.16, -0.16, 0.3];
 const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
 /**
- * The minimum fraction of its route that a label travels. On less, it would seem to stand still.
+ * A message's label normally moves only along the part of its route where it covers no card. If
+ * that part is a smaller fraction of the route than this, the label would seem to stand still, so
+ * it uses the whole route.
  */
 const SPAN_MIN = 0.1;
 /** With more messages in flight than this, arrows are drawn faintly. */
@@ -44,8 +52,8 @@ const ARROWS_MAX = 12;
 const LOSS_MS = 600;
 
 /**
- * Computes the text and width of a message's label. If the nodes have logs, the epoch is omitted,
- * because the colour already shows it.
+ * Computes the text and width of a message's label. If the nodes have logs, the label omits the
+ * term, view or ballot number, because its colour already shows that.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @param {number} id
@@ -76,7 +84,8 @@ function createLabel({ trace, index, names }, { size }, id) {
 }
 
 /**
- * The cached label and free span of each message, per layout.
+ * For each layout, caches two things by message id: the message's label, and the part of its route
+ * on which the label covers no card.
  * @type {(layout: CardLayout) => {labels: ReturnType<typeof createLabel>[], spans: number[][]}}
  */
 const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
@@ -105,7 +114,8 @@ export function messageBox(scene, layout, { id, x, y }) {
 }
 
 /**
- * The part of its route on which a label covers no card, or else the whole route.
+ * Returns the start and end, as fractions, of the part of a message's route on which its label
+ * covers no card. If that part is too short, returns the whole route.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @param {number} id

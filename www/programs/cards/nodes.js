@@ -1,6 +1,6 @@
-// Draws a node as a card: its name inside a ring that shows its next timer, then its role and other
-// fields, and at the bottom its log or its value. Coordinates are relative to the card's upper left
-// corner.
+// Draws a node of a Python program as a card: its name inside a ring that shows its next timer,
+// then its role and other fields, and at the bottom its log or its value. Coordinates are relative
+// to the card's upper left corner.
 
 import { crown, glyph, mask, roundedRect, textAt } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -35,7 +35,10 @@ const CELL = { short: 32, long: 46 };
 const LOG_TITLE = 24;
 /** How many straight lines approximate a circle. */
 const SEGMENTS = 48;
-/** How long a card shows a tag for a scheduled event, such as a restart, in real ms at speed 1x. */
+/**
+ * After an event from the schedule, such as a restart, the node's card shows a small label for this
+ * long, in real milliseconds at speed 1x.
+ */
 const EVENT_MS = 2500;
 const EVENTS = ['request', 'fire_early', 'restart'];
 
@@ -89,7 +92,8 @@ function drawCard(pen, frame, id) {
     drawLowerPart(pen, frame, card);
   });
   if (crashed) {
-    // If cards have no role, their first line holds a field, so put the "crashed" label above it.
+    // If the program has no field `role`, the card's first line shows another field, so put the
+    // label "crashed" above that line instead of over it.
     const y = formatOf(frame.trace).hasRole ? 0 : -form.line;
     pen.group({ y, data: { crashed: id } }, () =>
       drawRole(pen, form, t('stage-crashed'), 'plate.t'),
@@ -102,7 +106,8 @@ function drawCard(pen, frame, id) {
 }
 
 /**
- * Draws the tallies, and below them the log or the value.
+ * Draws the lower part of a node's card: the answers that the node has collected, such as votes,
+ * and below them its log or its value.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {Card} card
@@ -119,7 +124,8 @@ function drawLowerPart(pen, frame, card) {
       drawTally(pen, one, width, tally === TALLY.full),
     );
   });
-  // If the card has no footer, a decision is drawn on its lower edge.
+  // If the card has no room at the bottom for a log or value, a decision is drawn across the card's
+  // lower edge.
   const isInside = hasFoot && foot > 0;
   const size = { width, height: isInside ? foot - 4 : 18 };
   pen.group({ x: padding, y: isInside ? bottom + 4 : height - 8 }, () => {
@@ -242,7 +248,8 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
 }
 
 /**
- * Draws a log entry in its epoch's colour: filled if committed, and outlined otherwise.
+ * Draws a log entry in the colour of its term, view or ballot: filled if the entry is committed,
+ * and outlined otherwise.
  * @param {Pen} pen
  * @param {Box} box
  * @param {LogEntry} entry
@@ -324,8 +331,8 @@ const requestTo = ({ trace, index, now }, id) =>
   index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.tick <= now);
 
 /**
- * The boxes of the tags that the cards currently show: scheduled events above a card, and client
- * commands or decisions below it.
+ * Returns the boxes of the small labels that currently stick out of the node cards: events such as
+ * a restart above a card, and client commands or decisions below it.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @returns {Box[]}
@@ -366,8 +373,8 @@ function drawClient(pen, frame, id) {
 }
 
 /**
- * The scheduled event that has just affected a node, for its upper tag. Requests to a replicated
- * log are excluded, because the lower tag shows them.
+ * Returns the request, early timer or restart that has just affected a node, for the label above
+ * its card. Requests to a replicated log are excluded, because the label below the card shows them.
  * @param {Scene} scene
  * @param {number} id
  */

@@ -123,7 +123,8 @@ function legend(frame) {
 }
 
 /**
- * What a card shows besides its value, for screen readers.
+ * Describes a node's card for screen readers: its role, fields, collected votes and log. The node's
+ * value is described separately.
  * @param {Scene} scene
  * @param {number} id
  * @returns {(string | false)[]}

@@ -10,11 +10,15 @@ import { t } from '../../i18n/index.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Answer, Tally } from './content.js' */
 
-/** A chip up to this width, in px, omits the colon between the node and its answer. */
+/**
+ * Each node's answer, such as a vote, is drawn as a small box (chip). In a chip up to this width,
+ * in px, the colon between the node id and the answer is omitted.
+ */
 const NARROW_CHIP_MAX = 28;
 
 /**
- * A tally's counts as text, such as "2×A 1×B", or "3" for answers without a value.
+ * Formats the answers that a node has collected, such as votes, as text: "2×A 1×B", or "3" for
+ * answers without a value.
  * @param {Tally} tally
  * @returns {string}
  */
@@ -24,7 +28,8 @@ export function countText({ values, count }) {
 }
 
 /**
- * A tally's counts with its quorum, such as "2×A 1×B, needs 3".
+ * Formats the answers that a node has collected together with the quorum that it needs, such as
+ * "2×A 1×B, needs 3".
  * @param {Tally} tally
  * @returns {string}
  */
@@ -38,7 +43,8 @@ export function tallyText(tally) {
 }
 
 /**
- * Draws a tally: its name and count, and optionally a chip for each node's answer.
+ * Draws the answers that a node has collected, such as votes: the name of the field, the count,
+ * and, if `hasChips` is true, a small box with each node's answer.
  * @param {Pen} pen
  * @param {Tally} tally
  * @param {number} width
@@ -50,8 +56,9 @@ export function drawTally(pen, tally, width, hasChips) {
   const fits = (/** @type {string} */ text) => spaceBeside(text) >= textWidth(name, TEXT_MIN);
   const needed = quorum === null ? '' : ` ${count < quorum ? '<' : '≥'} ${quorum}`;
   const short = (fits(countText(tally) + needed) ? countText(tally) : count) + needed;
-  // Prefer the explanation of why enough copies do not commit an entry, even if that truncates the
-  // tally's name.
+  // An uncommitted log entry from an earlier term can have enough copies and still not be
+  // committed. Show the long text, which explains this, even if the field's name must then be
+  // truncated.
   const isExplained = entry?.earlier && !entry.isCommitted;
   const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : short;
   const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
@@ -65,8 +72,8 @@ export function drawTally(pen, tally, width, hasChips) {
 }
 
 /**
- * Draws one node's answer as a chip. In a tally about a log entry, the chip is styled like that
- * entry.
+ * Draws one node's answer, such as a vote, as a small box. If the answers concern a log entry, the
+ * box has that entry's colour and style.
  * @param {Pen} pen
  * @param {number} node
  * @param {Answer} answer

@@ -29,7 +29,8 @@ import { latest } from '../../store/commands/task.js';
  * Runs the search for a counterexample, and stores its report.
  * @param {Work} work
  * @param {string} text
- * @param {Series[]} series the series (batches of random runs) so far; the new ones are appended
+ * @param {Series[]} series the batches of random runs that earlier searches have tried; this search
+ *   appends its own
  * @param {number} from the number of the first new run
  */
 async function search({ pool, signal, update }, text, series, from) {
@@ -45,7 +46,8 @@ async function search({ pool, signal, update }, text, series, from) {
 }
 
 /**
- * Grades a program on all cases of an assignment. The report is that of the first failing case.
+ * Grades a program on all test cases of an assignment. The checker's report for the first failing
+ * case is put into the state, so that its counterexample can be shown.
  * @param {Work} work
  * @param {OpenAssignment} assignment
  * @param {string} program
@@ -102,7 +104,7 @@ export function createCheck(
   /** @param {Partial<Check>} change */
   const set = (change) => dispatch({ type: 'check', change });
 
-  /** Opens the counterexample at its violation. */
+  /** Opens the violating run that the checker found, and moves the playhead to the violation. */
   async function showCounterexample() {
     const { scenario, story = [], violation } = state().check.report ?? {};
     if (!scenario || !violation) return;
@@ -112,8 +114,8 @@ export function createCheck(
     }
     const last = story.findLast(({ node }) => violation.nodes.includes(node));
     const id = last?.node ?? violation.nodes.at(-1);
-    // For a program, the story is the checker's steps followed by the violation, so select that
-    // last entry.
+    // For a Python program, the Story consists of the checker's steps followed by one entry for the
+    // violation, so `story.length` is the index of that entry.
     const entry = state().preview?.valid?.has_program ? story.length : undefined;
     dispatch({ type: 'seek', now: tickOf(violation), entry });
     // In the tab Code, also select the violating node, so that the editor shows its lines and

@@ -1,7 +1,8 @@
-// Builds the scenario for the checker. For a Python program, it uses the text in the editor and the
-// fault model in that text's first line, such as `# bivouac: n=3 f=1 faults=crash timing=sync
-// problem=consensus`. Other settings, such as the graph, come from the displayed run. A built-in
-// algorithm has its fault model among those settings.
+// Builds the scenario for the checker, with its fault model: the faults and timing that the checker
+// may try. For a Python program, the fault model is the first line of the editor's text, such as `#
+// bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`, and other settings, such as the
+// network graph, come from the displayed run. For a built-in algorithm, the fault model is part of
+// the displayed run's settings too.
 
 import { libraryAlgorithm } from '../library.js';
 import {
@@ -19,12 +20,14 @@ import { programOf } from '../../store/state.js';
 /** @import { State } from '../../store/state.js' */
 
 /**
- * Matches the first line with the fault model. The page parses it itself, so that the menus can
- * follow the editor without waiting for the core.
+ * Matches a program's first line if it is a `# bivouac:` comment, which tells the checker which
+ * faults to try. The page parses this line itself, so that the menus above the editor follow the
+ * typing without waiting for the core.
  */
 export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
 
 /**
+ * Parses the comment in a program's first line that tells the checker which faults to try.
  * @param {string} program
  * @returns {Record<string, string> | null} the settings in the program's `# bivouac:` line; null if
  *   it has none
@@ -52,6 +55,7 @@ function statedModel(state) {
 }
 
 /**
+ * Returns the settings that say which faults, timing and channels the checker will try.
  * @param {State} state
  * @returns {Record<string, string>} the fault model, with defaults filled in
  */
@@ -71,8 +75,9 @@ export function modelOf(state) {
 }
 
 /**
- * The editor change that writes new settings into the program's first line. A new `f` also removes
- * `t`.
+ * Returns the CodeMirror change that writes new settings for the checker into the program's
+ * `# bivouac:` line. Changing `f`, the number of tolerated faults, also removes any explicit number
+ * of faulty nodes (`t` and `t_max`).
  * @param {State} state
  * @param {Record<string, string>} changes
  */
@@ -94,7 +99,7 @@ export function firstLineEdit(state, changes) {
  * @returns {string}
  */
 export function checkText(state) {
-  // An assignment defines its own fault models, so only the program matters.
+  // An assignment's test cases say which faults to try, so only the program is taken from the page.
   if (addressInRun(state)) return scenarioWith({ py: state.program.text });
   const given = paramsOf(baseScenario(state));
   const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};
@@ -111,8 +116,8 @@ export function checkText(state) {
       : choosesInputs
         ? ['inputs']
         : [];
-  // A single `power` number refers to the faulty nodes, which the checker has yet to choose, so
-  // drop it.
+  // If `power` is a single number, it is the mining power of the faulty nodes. The checker has yet
+  // to choose those nodes, so remove the setting.
   if (!power.includes(',')) chosen.push('power');
   const ofOneRun = keysOf('faulty', 'fault', 'seed', 'label', 'model');
   const settings = withoutParams(base, [
@@ -127,6 +132,7 @@ export function checkText(state) {
 }
 
 /**
+ * Decides whether the checker's last result may still be shown.
  * @param {State} state
  * @returns {boolean} whether the last check applies to the current scenario and program
  */
@@ -134,6 +140,8 @@ export const isChecked = (state) =>
   state.check.text !== '' && sameRun(state.check.text, checkText(state));
 
 /**
+ * Lets the checker continue with new random runs if its last search for this scenario was
+ * inconclusive.
  * @param {State} state
  * @returns {number} the number of the run at which the next check starts: 0, or where an undecided
  *   check left off

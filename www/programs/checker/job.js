@@ -13,8 +13,9 @@ const PROGRESS_MS = 500;
  * Runs the series (batches of random runs) of a check in parallel, then asks the core for the final
  * report. If aborted, it returns the result so far.
  * @param {Pick<Pool, 'request'>} pool
- * @param {string} text a scenario with a fault model
- * @param {Series[]} series each is replaced in place as it advances
+ * @param {string} text the scenario to check, including the faults that the checker may try
+ * @param {Series[]} series the batches of random runs. Each array element is replaced by its
+ *   updated state as the batch advances
  * @param {AbortSignal} signal
  * @param {(progress: CheckProgress) => void} onProgress
  * @returns {Promise<CheckReport>}
@@ -44,7 +45,8 @@ export async function runCheck(pool, text, series, signal, onProgress) {
     series[index] = await pool.request({ check_series: { text, series: one } }, options);
     return series[index].finding;
   });
-  // The series after the first finding are aborted, so swallow their rejections.
+  // Once one batch of runs has found a violation, the later batches are aborted. Mark their
+  // rejected promises as handled.
   Promise.allSettled(findings);
   try {
     for (const finding of findings) if (await finding) break;

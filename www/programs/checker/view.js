@@ -32,7 +32,8 @@ export const resultLine = (isGood, text) =>
   } ${text}</b>`;
 
 /**
- * Describes the fault model of a check in words.
+ * Describes in words what the checker was allowed to try, such as the kinds of fault and the
+ * timing, and which properties it checked.
  * @param {ModelReport} model
  * @returns {string}
  */
@@ -104,13 +105,14 @@ export function result({ report, message }) {
 /**
  * The label of the button that starts, continues or stops a check.
  * @param {State} state
- * @param {string} start the translation key for starting a new check
+ * @param {string} start the key of the UI text to show when the button would start a new check
  */
 export const buttonText = (state, start) =>
   t(state.check.isBusy ? 'check-stop' : nextRun(state) ? 'check-go-on' : start);
 
 /**
- * What “Find a run that fails” shows beside its button.
+ * Renders the checker's result beside the button "Find a run that fails", unless a search is
+ * running or the result is for another scenario.
  * @param {State} state
  */
 export const searchStatus = (state) =>

@@ -1,5 +1,5 @@
-// Migrates drafts that version 1 stored. The core converts their scenario, and the settings in
-// their program's first line.
+// Converts the user's saved programs (drafts) from the format of Bivouac's version 1. The core
+// converts each draft's scenario, and the settings in its `# bivouac:` line.
 
 import { FIRST_LINE } from '../checker/fault-model.js';
 import { DEFAULT_SCENARIO } from '../library.js';
@@ -15,8 +15,8 @@ import { decodeValue, encodeValue, isEditable } from '../../trace/scenario.js';
  * @returns {Promise<Draft>}
  */
 async function converted(draft, client) {
-  // Convert the first line with a stub program, because the core would reject a draft that has
-  // errors.
+  // Let the core convert the `# bivouac:` line together with a trivial program, because it would
+  // reject the user's own program if that has errors.
   const py = `${FIRST_LINE.exec(draft.text)?.[0] ?? ''}\ndef start(me):\n    pass\n`;
   const [{ valid }, ofLine] = await Promise.all(
     [draft.base, `v=1&alg=program&n=1&py=${encodeValue(py)}`].map((text) => client.parse(text)),
@@ -30,7 +30,8 @@ async function converted(draft, client) {
 }
 
 /**
- * Converts and saves all old drafts. If the worker is broken, they are left for the next visit.
+ * Converts the programs that the user saved with version 1, and saves them again. If the worker is
+ * broken, they are left for the next visit.
  * @param {Draft[]} drafts
  * @param {Documents} documents
  * @param {Pick<Client, 'parse'>} client

@@ -1,4 +1,5 @@
-// Stores the programs that the user types, as drafts.
+// Saves the programs that the user types into the editor in the browser's storage. Each saved
+// program is called a draft.
 
 import { attempt } from '../../platform/browser.js';
 
@@ -6,7 +7,7 @@ import { attempt } from '../../platform/browser.js';
 
 /**
  * @typedef {object} Draft a program that the user typed
- * @property {string} id changes whenever the draft is saved
+ * @property {string} id a random id, which changes whenever the program is saved
  * @property {string} text
  * @property {string} base the scenario that was displayed when the draft was saved
  * @property {boolean} [isFromLink] true if it began as the program in a link, which may be somebody
@@ -15,7 +16,7 @@ import { attempt } from '../../platform/browser.js';
  */
 /** @typedef {ReturnType<typeof createDrafts>} Drafts */
 
-/** The key in `sessionStorage` that has the id of this tab's draft. */
+/** The key in `sessionStorage` for the id of the saved program that this browser tab is editing. */
 const SELECTED_KEY = 'bivouac/python';
 
 /**
@@ -30,9 +31,9 @@ const draftsOf = (documents, ids = documents.ids('python')) =>
     .sort((one, other) => other.time - one.time);
 
 /**
- * Creates the draft storage for this tab. `localStorage` has no locks, so a draft is never
- * overwritten: each version gets a new id, and the previous one is removed. If two tabs edit the
- * same version, both results are kept as separate drafts.
+ * Creates this browser tab's access to the user's saved programs (drafts). `localStorage` has no
+ * locks, so a draft is never overwritten: each version gets a new id, and the previous one is
+ * removed. If two tabs edit the same version, both results are kept as separate drafts.
  * @param {Pick<Window, 'sessionStorage'> | null} scope
  * @param {Documents} documents
  */
@@ -40,7 +41,7 @@ export function createDrafts(scope, documents) {
   const kind = 'python';
   let id = attempt(() => scope?.sessionStorage.getItem(SELECTED_KEY)) ?? '';
   /**
-   * The draft in this tab's editor. It is remembered across reloads.
+   * Returns the saved program that this browser tab is editing. The choice survives a reload.
    * @returns {Draft | null}
    */
   const current = () => draftsOf(documents, [id])[0] ?? null;
@@ -48,7 +49,7 @@ export function createDrafts(scope, documents) {
   let isFromLink = current()?.isFromLink;
 
   /**
-   * Makes a draft the current one in this tab.
+   * Makes a saved program the one that this browser tab edits, so that the next `save` replaces it.
    * @param {Draft | null} draft null makes the next saved text a new draft
    */
   function select(draft, fromLink = false) {
@@ -69,7 +70,8 @@ export function createDrafts(scope, documents) {
   }
 
   /**
-   * Finds a matching draft: this tab's if it matches, or else the newest.
+   * Finds a saved program that satisfies `matches`: the one that this browser tab is editing if it
+   * matches, or else the newest.
    * @param {(draft: Draft) => boolean} matches
    */
   const find = (matches) =>
@@ -77,13 +79,17 @@ export function createDrafts(scope, documents) {
 
   return {
     all: () => draftsOf(documents),
-    /** The drafts that the browser refused to store. */
+    /**
+     * Returns the user's programs that the browser refused to store, and that would be lost when
+     * the page closes.
+     */
     unsaved: () => draftsOf(documents, documents.unsavedIds(kind)),
     select,
     save,
     find,
     /**
-     * Updates the scenario that is stored with the current draft, if there is one.
+     * Each saved program is stored with a scenario to run it in. Replaces that scenario for the
+     * program that is being edited, if there is one.
      * @param {string} base
      */
     rebase(base) {
@@ -91,7 +97,8 @@ export function createDrafts(scope, documents) {
       if (draft && draft.base !== base) save(draft.text, base);
     },
     /**
-     * Like `find`, but prefers drafts that did not come from a link.
+     * Finds a saved program like `find`, but prefers those that did not start from a link, which
+     * may hold somebody else's code.
      * @param {(draft: Draft) => boolean} [matches]
      */
     findOwn: (matches = () => true) =>

@@ -19,8 +19,8 @@ import { paramsOf } from '../../trace/scenario.js';
 const TITLE_MAX = 80;
 
 /**
- * A draft's title: that of its assignment, or else its first line after the fault model, which is
- * usually a comment.
+ * Returns the title of a saved program: the title of its assignment, or else its first line after
+ * the `# bivouac:` line, which is usually a comment.
  * @param {Draft} draft
  */
 function titleOf({ text, base }) {
@@ -40,7 +40,8 @@ const nameOf = (draft) => `${fileName(titleOf(draft))}.py`;
 const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
 
 /**
- * Creates the dialog that lists the drafts, with buttons to open, save and delete them.
+ * Creates the dialog that lists the user's saved programs, with buttons to open, download and
+ * delete them.
  * @param {Store} store
  * @param {DraftServices} services
  * @param {(draft: Draft) => void} openDraft
@@ -99,8 +100,8 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
 }
 
 /**
- * Shows a warning when the browser refuses to store drafts, and offers them as files. Until the
- * user has downloaded them, the browser asks for confirmation before leaving the page.
+ * Shows a warning when the browser refuses to store the user's programs, and offers them as files.
+ * Until the user has downloaded them, the browser asks for confirmation before leaving the page.
  * @param {HTMLElement} el
  * @param {DraftServices} services
  */

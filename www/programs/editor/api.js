@@ -46,7 +46,8 @@ export const API = {
 /** @typedef {{ name: string, parameters: string, code: string, help: string }} Member */
 
 /**
- * The members of an API group, with their signatures and translated help texts.
+ * Lists the handlers that a Python program can define, or the attributes of `me` or `message`, each
+ * with its signature and its help text in the user's language.
  * @param {Group} group
  * @returns {Member[]}
  */

@@ -1,6 +1,6 @@
-// The commands for the program editor. The editor's text follows the program of the displayed run.
-// What the user types is saved as a draft, which is restored whenever that program is displayed
-// again.
+// The commands for the program editor. The editor normally shows the program of the displayed run.
+// What the user types is saved in the browser as a draft, which is restored whenever that program
+// is displayed again.
 
 import { unpack } from '../../platform/packed-text.js';
 import { baseScenario } from '../../store/counterexample.js';
@@ -20,7 +20,10 @@ import { DEFAULT_SCENARIO, programIn } from '../library.js';
 /** @import { Draft, Drafts } from '../drafts/storage.js' */
 /** @import { EditQueue } from '../../store/commands/edit-queue.js' */
 
-/** The scenario of the introductory exercise, which a user without a draft starts with. */
+/**
+ * The scenario of the introductory exercise, which the editor opens for a user who has no saved
+ * program yet.
+ */
 export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 
 /**
@@ -30,8 +33,9 @@ export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 export const isExercise = (program) => program.includes(programIn(EXERCISE).split('\n')[1]);
 
 /**
- * Puts a program into a scenario. A changed program loses an example's title. If its first line
- * states a new `problem`, the scenario's is removed, unless an assignment sets it.
+ * Returns the scenario with `py` as its program. If the program changed, the title of a built-in
+ * example is removed. If the program's `# bivouac:` line names a different `problem` than before,
+ * the scenario's own `problem` is removed, unless an assignment sets it.
  * @param {string} scenario
  * @param {string} py
  */
@@ -74,8 +78,8 @@ function withSizeOf(scenario, text) {
 }
 
 /**
- * Keeps the editor's text in step with the displayed run, restoring a matching draft when the
- * program changes.
+ * Subscribes to the store so that the editor shows the program of the displayed run. When that
+ * program changes, the user's saved edits of it (a draft) are restored, if there are any.
  * @param {Store} store
  * @param {Drafts} drafts
  */
@@ -87,7 +91,8 @@ function followRuns(store, drafts) {
   let openedByEditor = null;
 
   /**
-   * Replaces the editor's text with a draft, or with the run's program if `draft` is null.
+   * Replaces the editor's text with one of the user's saved programs. If `draft` is null, shows
+   * `text`, which by default is the displayed run's program.
    * @param {Draft | null} draft
    */
   function show(draft, text = draft?.text ?? program, isFromLink = false) {
@@ -182,7 +187,8 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
   }
 
   /**
-   * Opens a program as a new draft, and runs it unless it has an error.
+   * Puts a program into the editor, as a new entry among the user's saved programs, and runs it
+   * unless it has an error.
    * @param {string} text
    * @param {string} [scenario]
    * @param {Opened['from']} [from]
@@ -199,7 +205,8 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
     openProgramDraft,
     openProgramText,
     /**
-     * Opens a scenario with the user's latest draft, if any.
+     * Opens a scenario with the user's most recently saved program in place of the scenario's own,
+     * if there is such a program, and shows the editor.
      * @param {string} scenario
      * @param {Opened['from']} from
      */
@@ -208,7 +215,10 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       await (draft ? openProgramText(draft.text, scenario, from) : openRun(scenario, { from }));
       showEditor();
     },
-    /** Opens the program that a lesson shows, else the user's draft, else the exercise. */
+    /**
+     * Opens the editor with the program that the current lesson shows, or else with the user's most
+     * recently saved program, or else with the introductory exercise.
+     */
     async openProgram() {
       const state = store.state();
       const draft = drafts.findOwn();
@@ -218,7 +228,10 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       showEditor();
     },
     showEditor,
-    /** Shows the run's program instead of the draft. The draft remains stored. */
+    /**
+     * Makes the editor show the displayed run's own program instead of the user's saved edits. The
+     * edits remain stored.
+     */
     closeProgramDraft: () => runs.show(null),
     /** @param {string} text what the editor holds now */
     typeProgram(text) {
@@ -240,8 +253,8 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       return error;
     },
     /**
-     * Runs the editor's text. If the size in its first line gives an invalid scenario, the current
-     * size is kept.
+     * Runs the editor's text. If the `n` and `f` in its `# bivouac:` line would make the scenario
+     * invalid, the current numbers are kept.
      */
     runProgram() {
       const { text } = store.state().program;

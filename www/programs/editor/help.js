@@ -1,4 +1,5 @@
-// The reference below the editor: what a program can use, and what the fault model means.
+// The reference below the editor: the API that a program can use, and the meaning of the settings
+// that tell the checker which faults to try.
 
 import { html } from 'lit';
 import { suffixesOf, t } from '../../i18n/index.js';
@@ -22,7 +23,8 @@ const members = (group) =>
   );
 
 /**
- * Renders the meanings of the values of one setting of the fault model.
+ * Renders the help for one of the checker's settings, such as `timing`: each possible value with
+ * its meaning.
  * @param {string} key
  */
 const meanings = (key) =>

@@ -1,4 +1,5 @@
-// A row of menus for the fault model. They display and edit the program's first line.
+// A row of menus above the editor for choosing which faults the checker tries. The menus display
+// and edit the `# bivouac:` comment in the program's first line.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';

@@ -19,6 +19,7 @@ import { hasCome } from '../../trace/timeline.js';
 /** @import { Editor } from './editor.js' */
 
 /**
+ * Finds where in the Python source an error occurred.
  * @param {InputError | null | undefined} error
  * @returns the line, column and traceback of an error in a program; null for other errors
  */
@@ -77,8 +78,8 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
 }
 
 /**
- * Whether a variable of `me` belongs to the API. `me.disk` counts as the program's own, because it
- * holds its data.
+ * Returns true if an attribute of `me` is provided by Bivouac rather than created by the program.
+ * `me.disk` counts as the program's own, because it holds the program's data.
  * @param {{ name: string }} variable
  */
 const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);

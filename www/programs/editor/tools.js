@@ -1,5 +1,5 @@
-// The area above the editor: the task, the fault model, the buttons Run and Check, and the check's
-// result.
+// The area above the editor: the task, the menus for the faults that the checker tries, the buttons
+// "Run" and "Check", and the check's result.
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
@@ -25,7 +25,8 @@ import { modelRow } from './model.js';
 /** @import { Editor } from './editor.js' */
 
 /**
- * “How it works”, with the papers that the library names for the program.
+ * Renders the section "How it works" for a Python program. For one of our own programs, it cites
+ * the papers listed in that program's library folder.
  * @param {Store} store
  * @param {ViewServices} services
  */
@@ -54,7 +55,8 @@ function task(store, services, programs) {
 }
 
 /**
- * Whether an assignment has full marks, or the exercise has passed with its own fault model.
+ * Returns true if the program has passed all test cases of its assignment, or if it solves the
+ * introductory exercise without changing the `# bivouac:` line that says which faults are checked.
  * @param {State} state
  */
 function isSolved(state) {

@@ -96,7 +96,8 @@ export const mount = defineView(({ store, update, signal }, services) => {
     if (!editor || state.program.text !== programOf(state)) return;
     const report = store.run()?.report;
     const error = (report?.output?.error ?? report?.property_error)?.error;
-    // Mark only errors in the program. An assignment's properties are a separate source text.
+    // Mark the error's line only if the error is in the program. It may also be in an assignment's
+    // Python property functions, which are a separate source text.
     const failed = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
     const lines = { ran: call?.lines ?? [], failed };
     if (JSON.stringify(lines) === marks) return;
@@ -107,8 +108,8 @@ export const mount = defineView(({ store, update, signal }, services) => {
   }
 
   /**
-   * Shows or hides the counterexample's space-time diagram, which replaces the stage while the
-   * editor is open.
+   * Shows or hides the space-time diagram of the violating run that the checker found. The diagram
+   * replaces the stage while the editor is open.
    * @param {boolean} isShown
    */
   function showCounterexample(isShown) {
@@ -121,8 +122,9 @@ export const mount = defineView(({ store, update, signal }, services) => {
   }
 
   /**
-   * Asks the core for the last handler call before the playhead: of the selected node, or else of
-   * any node.
+   * Asks the core for the last call of one of the program's handlers, such as `receive`, before the
+   * playhead: in the selected node, or else in any node. The editor highlights the lines that this
+   * call ran.
    * @param {State} state
    */
   function loadCall({ now, ticks, selection }) {

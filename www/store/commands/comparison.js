@@ -1,6 +1,7 @@
-// Parses and computes the earlier of the two runs in a comparison (`state.comparison`). The current
-// run is always the second one. open-run.js calls these functions while it opens the current run,
-// so both runs share the progress bar, Stop and Run again. views/worlds.js draws the pair.
+// The user can compare the runs before and after a change side by side. This module parses and
+// computes the earlier run (`state.comparison`). open-run.js calls it while opening the current
+// run, so both runs share the progress bar and the buttons "Stop" and "Run again". views/worlds.js
+// draws the pair.
 
 import { errorText, noticeText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -24,12 +25,13 @@ const resultOf = (comparison, message) => ({
 });
 
 /**
- * Checks that a comparison is still possible when its second scenario changes: the first scenario
- * must be valid and use the same algorithm. Otherwise the result has a notice with the reason.
+ * When the current run of a side-by-side comparison changes, checks that the earlier run can still
+ * be compared with it: the earlier scenario must be valid and use the same algorithm. Otherwise the
+ * result has no comparison, and a notice with the reason.
  * @param {Pick<Client, 'parse'>} client
  * @param {Comparison | null} comparison
  * @param {Preview} second
- * @returns {Promise<Result>} without the second run, which is about to be replaced
+ * @returns {Promise<Result>} the comparison without the current run, which is about to be replaced
  */
 export async function readComparison(client, comparison, second) {
   if (!comparison) return resultOf(null);
@@ -49,8 +51,8 @@ export async function readComparison(client, comparison, second) {
 }
 
 /**
- * Computes the first run of a comparison unless it is cached. Adds a notice if the run does not
- * match the digest in its link.
+ * Computes the earlier of two runs that are compared side by side, unless it is cached. Adds a
+ * notice if that run does not match the digest in its link.
  * @param {Comparison | null} comparison
  * @param {(scenario: string) => Promise<Run>} compute
  * @returns {Promise<Result>}

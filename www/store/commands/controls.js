@@ -29,8 +29,8 @@ const BY_NODE = ['inputs', 'power', 'regions'];
 /** The settings that are hand-made lists, apart from the fault schedule. */
 const LISTS = [...BY_NODE, 'edges', 'shares', 'names', 'latency'];
 /**
- * How many seeds are tried to get a connected random graph. After that, the density of the graph is
- * reset to its default.
+ * If a change of a control leaves a random network graph disconnected, up to this many other seeds
+ * are tried. After that, the graph's density is reset to its default.
  */
 const SEEDS_MAX = 30;
 const REPAIRS_MAX = 2 * SEEDS_MAX;
@@ -69,7 +69,8 @@ function resizedLists(valid, n) {
  */
 function removalNotice(before, after) {
   const [old, changed] = [before, after].map(paramsOf);
-  // A single number is not a list: it is the attacker's mining power, which has its own control.
+  // Skip a setting that is a single number rather than a list, such as `power` when it gives only
+  // the attacker's share.
   const gone = LISTS.filter((key) => old[key] && isNaN(+old[key]) && !changed[key]);
   const count = listOf(old.schedule).length - listOf(changed.schedule).length;
   if (count > 0) gone.push('schedule');
@@ -90,7 +91,8 @@ function connect(valid, tries) {
 }
 
 /**
- * Finds one further change that resolves an error or a notice of the core about a changed scenario.
+ * After the user has changed a control, other settings may conflict with the change. Returns one
+ * further change that resolves an error or warning that the core reports.
  * @param {string} text the changed scenario
  * @param {Preview} preview the result of parsing `text`
  * @param {Changes} wanted the changes that the user asked for
@@ -120,7 +122,10 @@ function repairOf(text, { errors, notices, valid }, wanted, tries) {
  * @param {EditQueue} queue
  */
 export function createChangeControl(store, client, { afterEdits }) {
-  /** The last scenario whose run the user saw. A quick series of changes is compared with it. */
+  /**
+   * The scenario of the last run that the user saw. After a quick series of changes, the notice
+   * about removed settings compares with this scenario.
+   */
   let lastSeen = '';
 
   /**

@@ -1,9 +1,9 @@
 // Serializes all edits of the run: controls, actions on the stage, settings, the editor, undo and
 // redo. A run is never modified; an edit produces a new scenario text and opens it.
 //
-// Each task reads the store only when its turn comes, so it builds on the previous edit, and fast
-// input gives the same result as slow input. `afterEdits` waits only until the previous scenario is
-// parsed, whereas `afterRun` waits until its run has been computed.
+// A queued task reads the store only when it starts, so it builds on the previous edit, and fast
+// input gives the same result as slow input. `afterEdits` starts a task as soon as the previous
+// scenario is parsed, whereas `afterRun` waits until that scenario's run has been computed.
 
 /** @import { createOpenRun, OpenRun } from './open-run.js' */
 
@@ -15,15 +15,15 @@
  */
 export function createEditQueue(runs) {
   /**
-   * `end` resolves when the last queued task has had its turn. Replacing this object drops all
-   * waiting tasks.
+   * `end` resolves once the last task in the queue has opened its scenario or finished, so that the
+   * next task may start. Replacing this object drops all waiting tasks.
    */
   let queue = { end: Promise.resolve() };
   const clear = () => (queue = { end: Promise.resolve() });
 
   /**
-   * Appends a task to the queue. The task's turn ends as soon as it opens a scenario, so the next
-   * edit can cancel a slow run instead of waiting for it.
+   * Appends a task to the queue of edits. The following task may start as soon as this one opens a
+   * scenario, so that a further edit cancels a slow run instead of waiting for it.
    * @param {() => Promise<unknown>} isReady awaited after the earlier tasks, before this one starts
    * @param {(open: OpenRun) => unknown} task
    * @returns {Promise<void>} resolves when the task has finished, or was dropped

@@ -1,5 +1,5 @@
-// The commands for editing the run on the stage, undo, redo and Compare. All go through the edit
-// queue.
+// The commands for editing the run on the stage, for undo and redo, and for comparing the runs
+// before and after a change. They all wait for earlier edits (see edit-queue.js).
 
 import { comparableStep, newestScenario, withoutStaleLabels } from '../history.js';
 import { errorText } from '../../i18n/core.js';
@@ -22,7 +22,10 @@ export function momentOf(store) {
   return run && preview?.valid ? { run, scenario, valid: preview.valid, now } : null;
 }
 
-/** A notice that an edit was skipped, because an earlier edit removed its target. */
+/**
+ * Returns the action that tells the user that an edit was skipped, because an earlier edit removed
+ * the control or run that it referred to.
+ */
 export const outdatedEdit = () => showNotice('OUTDATED', t('notice-outdated-edit'));
 
 /**

@@ -85,7 +85,10 @@ export function createCommands(parts) {
      *   `v=2`
      */
     preview: (text, isTyped) => client.parse(text, isTyped),
-    /** Gives an unresponsive worker more time before it is reported again. */
+    /**
+     * Called when the user chooses to keep waiting for an unresponsive worker. Restarts the timer
+     * after which the page warns about that worker.
+     */
     waitForEngine: () => client.resetWatchdog(),
     stopEngine: () => client.stop(),
   };

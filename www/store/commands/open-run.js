@@ -49,7 +49,10 @@ import { sleep } from '../../platform/browser.js';
  * a progress indicator replaces it.
  */
 const SEAMLESS_MS = 300;
-/** The codes of notices that are only advice: the run is still the one that the link describes. */
+/**
+ * The codes of the parser's notices that are only advice. Any other notice about a link makes the
+ * page warn that the run may differ from the one that was shared.
+ */
 const HARMLESS = [
   'UNKNOWN',
   'MISSPELT',
@@ -68,8 +71,8 @@ const HARMLESS = [
 const mismatch = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
 
 /**
- * The sentence that tells the user which value is used instead of an invalid setting, in an array
- * that is empty if there is nothing to say.
+ * Returns a sentence that tells the user which value is used instead of an invalid setting. The
+ * sentence is wrapped in an array, which is empty if there is nothing to say.
  * @param {string} key
  * @param {Preview['valid']} valid
  */
@@ -103,7 +106,8 @@ function noticesOf({ errors, notices, valid }) {
 }
 
 /**
- * Whether the user may have changed the scenario, in which case its digest no longer applies.
+ * Returns true if the user may have changed the scenario since it was shared. The digest in its
+ * parameter `d` then no longer describes its run, and is not checked.
  * @param {Request} request
  */
 const isEdited = ({ from, confirmed }) => !SOURCES[from].isExternal && !confirmed;
@@ -115,7 +119,8 @@ const isEdited = ({ from, confirmed }) => !SOURCES[from].isExternal && !confirme
  */
 function parsedAction(request, preview) {
   const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
-  // An error in the program means that there is no run at all, so no mismatch is reported.
+  // An error in the Python program (`py`) does not trigger the warning that the run differs from
+  // the shared one, because there is no run at all in that case.
   const isIntact = notices.every(({ code, key }) => HARMLESS.includes(code) || key === 'py');
   const matchesLink = isIntact || (!SOURCES[request.from].isExternal && !request.notice);
   const scenario = withParams(preview.valid?.scenario ?? '', {
@@ -232,8 +237,9 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   const { dispatch } = store;
 
   /**
-   * Loads the table of parameters and its translations, which the Settings dialog needs. A broken
-   * worker is ignored here, because the run reports it.
+   * Loads the core's description of all scenario settings, and the UI texts for them, which the
+   * dialog "All settings" needs. A broken worker is ignored here, because computing the run reports
+   * it.
    */
   async function describe({ isAwaited = true } = {}) {
     const load = () => loadTranslations('later');
@@ -256,9 +262,11 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   }
 
   /**
-   * Parses a text, loads its UI, and adds the scenario to the history.
+   * Has the core parse a scenario, loads the UI of its algorithm, and adds the scenario to the undo
+   * history.
    * @param {Request} request
-   * @param {string} text without a named moment
+   * @param {string} text the scenario. A named moment such as `at=first-lie` must already be
+   *   removed, because the core rejects it
    * @param {AbortSignal} signal
    */
   async function record(request, text, signal) {
@@ -302,13 +310,14 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       const result = await computeRun(client, scenario, { signal, onProgress });
       return /** @type {Run} */ ({ ...result, ui });
     }
-    // The worker answers queries about its most recent run, so compute the current run last.
+    // The worker answers later queries about the run that it computed last. So if two runs are
+    // compared, compute the earlier run first and the current run second.
     const computing = withFirstRun(parsed.comparison, compute).then(async (first) => ({
       ...first,
       result: await compute(parsed.scenario),
     }));
-    // A failed run also replaces the old one, so that Run again and the controls refer to the
-    // failed scenario.
+    // Keep showing the old run for up to `SEAMLESS_MS`. A run that fails also replaces the old one,
+    // so that the button "Run again" and the controls refer to the failed scenario.
     const isDone = () => Promise.race([computing.catch(() => null), wait(SEAMLESS_MS)]);
     if (replaces && !(await isDone()) && !signal.aborted) begin();
     const { result, comparison, notices } = await computing;

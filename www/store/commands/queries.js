@@ -6,7 +6,10 @@ import { latest } from './task.js';
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Store } from '../store.js' */
 
-/** The minimum interval between two requests of one view, which matters during playback. */
+/**
+ * The minimum interval between two queries that one view sends to the worker. Without it, a view
+ * would send one in every frame during playback.
+ */
 const THROTTLE_MS = 120;
 
 /**

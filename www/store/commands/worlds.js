@@ -5,8 +5,9 @@ import { computeRun } from './open-run.js';
 /** @import { Client } from '../../worker/client.js' */
 
 /**
- * Lessons draw a three-node program for the generals problem with the generals' UI, so this
- * overrides the header's `family` for such a run.
+ * In a lesson's side-by-side runs, a Python program that solves the generals problem with three
+ * nodes is drawn like OM(m). Returns the trace header with the `family` that selects the generals'
+ * UI for such a run.
  * @param {import('../../pkg/types.js').Header} header
  */
 const drawnAs = (header) =>
