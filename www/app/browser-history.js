@@ -29,8 +29,9 @@ const WRITE_MS = 500;
 const WAITS_MAX = 5;
 
 /**
- * Identifies the lesson of a history entry. All custom lessons share the key `text`, so that
- * editing a lesson's text adds no entries.
+ * Returns the key by which a browser history entry is matched to a lesson: the lesson's name, or
+ * `text` for every lesson that is not built in, so that editing such a lesson's text adds no
+ * entries.
  * @param {{ name: string, packed: string } | null} lesson
  */
 const keyOf = (lesson) => lesson && (lesson.packed ? 'text' : lesson.name);
@@ -73,7 +74,10 @@ export function syncHistory(store, { href, write, setTimer }) {
   let { opened } = store.state();
   /** The scenario that was last written to the URL. */
   let written = '';
-  /** Whether the current history entry came from an edit. Consecutive edits share one entry. */
+  /**
+   * True if the browser's current history entry came from an edit of the scenario. Consecutive
+   * edits share one entry.
+   */
   let isChanged = false;
 
   /**

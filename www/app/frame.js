@@ -22,7 +22,8 @@ const FRAME_PARAMETERS = {
   slide: ['play', 'hold'],
 };
 /**
- * The embedding parameters plus `view`, which also works outside a frame.
+ * The allowed values of the URL parameters for embedding, plus those of the parameter `view`, which
+ * also works outside an iframe.
  * @type {Record<string, string[]>}
  */
 export const FRAME_CHOICES = { ...FRAME_PARAMETERS, view: VIEW_NAMES };
@@ -128,7 +129,10 @@ const CLICKER_KEYS = new Map([
 function followSlide(store, lessons, holds) {
   const { dataset } = document.documentElement;
   let isShown = false;
-  /** Whether the run should play when it is ready. */
+  /**
+   * True if the slide has started while the run was still being computed, so playback must begin
+   * once the run is ready.
+   */
   let isDue = false;
   store.subscribe(({ phase }) => {
     if (!isDue || phase !== 'ready') return;

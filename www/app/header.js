@@ -47,10 +47,16 @@ const GROUPS = {
   crashes: ['floodset', 'ben-or', 'two-generals', 'two-phase-commit', 'three-phase-commit'],
 };
 const LISTED = [...MAIN, ...Object.values(GROUPS).flat()];
-/** These algorithms are not in the menu, because they are reached through "Write your own". */
+/**
+ * These algorithms are left out of the header's menu, because the user reaches them through the
+ * button "Write your own".
+ */
 const OWN = ['program', 'missing-line'];
 
-/** The first example of each algorithm, in the order of the header. */
+/**
+ * For each algorithm, in the order of the header, the example that opens when the user chooses that
+ * algorithm.
+ */
 const OPENINGS = [...new Set([...LISTED, ...EXAMPLES.map(({ algorithm }) => algorithm)])]
   .filter((name) => !OWN.includes(name))
   .flatMap((name) => EXAMPLES.find(({ algorithm }) => algorithm === name) ?? []);
@@ -148,8 +154,8 @@ function tools(state, store, { commands, languageMenu, href }) {
 }
 
 /**
- * The playhead, if in a frame. The link to the full page contains it, and so must be re-rendered
- * when it moves.
+ * Returns the playhead if the page is in an iframe, and otherwise false. The header's link to the
+ * full page contains the playhead, so the header must be re-rendered when it moves.
  * @param {State} state
  */
 const linkedTick = (state) => isFramed() && state.now;
@@ -169,7 +175,8 @@ export const mount = defineView(({ store }, services) => ({
 }));
 
 /**
- * The link to the full page for frames with reduced controls, which have no header.
+ * A link that opens the full page in a new tab. It is for iframes whose URL parameter `controls`
+ * hides the header, where that link normally is.
  * @type {Mount<Services['href']>}
  */
 export const frameLink = defineView((_, href) => ({

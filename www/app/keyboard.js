@@ -36,7 +36,8 @@ const SHORTCUTS = {
 /** @typedef {keyof typeof SHORTCUTS} Shortcut */
 const NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
 /**
- * Shortcuts that are disabled in a frame with reduced controls, because their targets are hidden.
+ * The shortcuts that are disabled when the URL parameter `controls` hides parts of an embedded
+ * page, because the tabs and buttons that they stand for are hidden.
  */
 const NEED_ALL_CONTROLS = ['tab', 'undo', 'redo', 'settings', 'share', 'help'];
 

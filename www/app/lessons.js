@@ -13,8 +13,10 @@ import { withRetry } from '../platform/loading.js';
 const FIRST = 'three-generals';
 
 /**
+ * Chooses the lesson to open when the URL names no scenario.
  * @param {import('../platform/documents.js').Documents} documents
- * @returns {string | null} the lesson that was left open, or the first one on a first visit
+ * @returns {string | null} the name of the lesson that the user left open, or of the first lesson
+ *   on a first visit; null if the user closed the lesson
  */
 export const currentLesson = (documents) =>
   (documents.read('visit', 'last') ?? { open: FIRST }).open;

@@ -136,11 +136,13 @@ export function createPage(options) {
   client.onStall = (stalled) => store.dispatch({ type: stalled ? 'notice' : 'dismiss', notice });
   applyTheme(store);
   allowTranslation();
-  // Prefetch the full core, because the small one cannot answer the questions of a lesson.
+  // While a lesson is open, download the full WebAssembly module in the background, because the
+  // small one cannot answer the lesson's questions.
   store.subscribe(({ lesson, phase }, before) => {
     if (lesson && phase === 'ready' && before.phase !== 'ready') whole.prefetch();
   });
-  // The pool runs checks, whose results need translations from the lazily loaded group `later`.
+  // The worker pool runs the checker, whose results need UI texts from the lazily loaded group
+  // `later`. So load those texts before the pool's core.
   const loadCore = () => withRetry(() => loadTranslations('later')).then(whole.loadCore);
   const documents = createDocuments(window);
   const commands = createCommands({

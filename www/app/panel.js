@@ -1,4 +1,5 @@
-// The panel next to the stage: five tabs, the switch between the two diagrams, and the active view.
+// The panel next to the stage: five tabs, the buttons that switch between the algorithm's own
+// diagram and the space-time diagram, and the active view.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -59,7 +60,8 @@ function diagramChoice(store, active) {
 }
 
 /**
- * Toggles the Enlarge button. While it is pressed, style/layout.css lays the panel over the stage.
+ * Toggles the button "Enlarge". While it is pressed, style/layout.css lays the side panel over the
+ * stage.
  * @param {Event} event
  */
 function toggleEnlarged({ currentTarget }) {

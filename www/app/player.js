@@ -50,7 +50,10 @@ export function startPlayer(store, scheduler, reducedMotion) {
   let last = 0;
   /** The playhead, not rounded to a tick. */
   let exact = 0;
-  /** The index of the shown entry, and the time that is left to read it, in ms at 1x. */
+  /**
+   * The index of the Story entry that is shown above the stage, and the time that the user has left
+   * to read it, in ms at speed 1x.
+   */
   let reading = { index: -1, left: 0 };
 
   /**
@@ -81,8 +84,8 @@ export function startPlayer(store, scheduler, reducedMotion) {
     if (reducedMotion() && wanted > exact + distance) return;
     const share = reading.left > 0 && !reducedMotion() ? ms / left : 1;
     exact = Math.min(wanted, exact + distance * share);
-    // Once the entry has been read, release it, so that the headline can show the run's status
-    // instead.
+    // Once the user has had time to read the Story entry, stop setting `state.entry`, so that the
+    // sentence above the stage can show the run's current status instead.
     const isShown = next && (reading.left > 0 || exact < entry?.tick + 1);
     store.dispatch({ type: 'tick', now: exact, entry: isShown ? index : undefined });
   }

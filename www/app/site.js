@@ -74,7 +74,7 @@ async function openAddress({ openRun, programs }, lessons) {
 export function startSite(engine, query) {
   if (!isSupported()) return;
   /**
-   * The address of what is shown now, with its view options.
+   * Returns the URL of what the page shows now, including the open tab and the selected node.
    * @returns {string}
    */
   function currentAddress() {

@@ -1,5 +1,6 @@
-// The Vite plugin that gives browsers the translations. It replaces www/i18n/catalogs.js, which reads
-// the disk. Each language becomes one module for each `Part`.
+// The Vite plugin that gives browsers the UI texts. It replaces www/i18n/catalogs.js, which reads
+// them from the disk. Each language is split into four modules that are downloaded separately:
+// `first`, `later`, `programs` and `lessons`.
 
 import { basename, dirname } from 'node:path';
 import { catalogFiles, LANGUAGES, readCatalog } from '../i18n/catalogs.js';
@@ -9,15 +10,16 @@ const PREFIX = 'virtual:catalog/';
 const ON_DEMAND = ['programs', 'lessons'];
 
 /**
- * Matches the translation keys of the part `later`: those of All settings, How it works and checks.
- * The part `first` has only their values (titles and labels), without their attributes.
+ * Matches the keys of the UI texts that are downloaded after the first render: those for "All
+ * settings", "How it works" and the checker. The first download has only the main value of each (a
+ * title or label), without its Fluent attributes.
  */
 const LATER =
   /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|exhaustive|unfinished|grade|story)$)/;
 
 /**
- * The lazy loaders for all parts of all languages, except English `first`, which is bundled with
- * the page.
+ * The source code of one dynamic import for each language and each separately downloaded group of
+ * UI texts. The English group `first` needs none, because it is bundled with the page.
  */
 const loaders = Object.keys(LANGUAGES)
   .flatMap((tag) => ['first', 'later', ...ON_DEMAND].map((part) => `${tag}_${part}`))
@@ -33,9 +35,10 @@ const FOR_BROWSERS = `
   export const reportBug = (message) => console.error(message);`;
 
 /**
- * The parsed Fluent messages of one part of a language's catalog.
+ * Returns the parsed Fluent messages of one language that belong to one separately downloaded
+ * group.
  * @param {string} language
- * @param {string} part a `Part`
+ * @param {string} part the group: `first`, `later`, `programs` or `lessons`
  */
 export function messagesOf(language, part) {
   const folderOf = (/** @type {string} */ path) => basename(dirname(path));

@@ -21,7 +21,10 @@ import ${name}_url from './${name}_bg.wasm?url';
 import ${name}_worker from './${name}.worker.js?raw';
 const ${name} = { url: ${name}_url, worker: ${name}_worker, bytes: ${statSync(moduleOf(name)).size} };`;
 
-/** The algorithms and keys that the small core knows. */
+/**
+ * Returns the algorithm names and scenario keys that the small WebAssembly module knows. The page
+ * uses them to decide whether a scenario needs the full module.
+ */
 async function smallVocabulary() {
   const { call, initSync } = await import(new URL(`${SMALL}.js`, PKG).href);
   initSync({ module: readFileSync(moduleOf(SMALL)) });

@@ -94,7 +94,8 @@ server.watcher.on('all', async (_, file) => {
   if (PKG_SOURCES.test(path)) {
     if (await buildIfStale()) reload();
   } else if (path.endsWith('.ftl')) {
-    // Reload by hand, because Vite does not know that a new .ftl file belongs to a catalog.
+    // Trigger the reload here, because Vite does not know that the page's UI texts depend on a
+    // newly created .ftl file.
     reload();
   }
 });

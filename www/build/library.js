@@ -20,7 +20,10 @@ function algorithm(name) {
   return { name, program: read('program.py'), sources, defaults, scenarios };
 }
 
-/** The parameter table as JSON, without the details that only the Settings dialog needs. */
+/**
+ * Returns a summary of all scenario settings as JSON, without the details that only the dialog "All
+ * settings" needs.
+ */
 function params() {
   const rows = call({ describe: {} }).params.map(({ key, role, kind, overridden_by, ...rest }) =>
     JSON.stringify({
@@ -58,7 +61,8 @@ function tables() {
 }
 
 /**
- * The scenarios of crate/cli/examples and of the library, each with its algorithm and family.
+ * Collects the example scenarios from crate/cli/examples and from the library of Python programs.
+ * Each gets its algorithm and its `family`, the group of algorithms by which the page chooses a UI.
  * @param {ReturnType<typeof algorithm>[]} library
  */
 function examples(library) {

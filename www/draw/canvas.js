@@ -143,7 +143,8 @@ function write(context, palette, style, { text, x, y }) {
 const PIXELS_MAX = 6_000_000;
 const COUNT_MAX = 600;
 /**
- * Cached bitmaps are positioned to half a pixel, so that a moving part needs only a few variants.
+ * A cached bitmap is drawn for one of this many sub-pixel offsets per axis. Positions are thus
+ * rounded to half a pixel, and a moving figure needs only a few bitmaps.
  */
 const STEPS = 2;
 
@@ -153,8 +154,8 @@ const STEPS = 2;
 const cacheFor = memoizeWeak(() => ({ bitmaps: new Map(), pixels: 0 }));
 
 /**
- * Draws a part of a picture from a cached bitmap, creating the bitmap on first use. For example,
- * drawing a general's camp takes a dozen paths, whereas copying its bitmap takes one call.
+ * Draws one figure of a picture from a cached bitmap, creating the bitmap on first use. For
+ * example, drawing a general's camp takes a dozen paths, whereas copying its bitmap takes one call.
  * @param {CanvasRenderingContext2D} context
  * @param {Palette} palette
  * @param {{key: string, box: Box}} part

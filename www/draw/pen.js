@@ -8,7 +8,7 @@ import { memoize } from '../trace/memoize.js';
  * @property {number} [x]
  * @property {number} [y]
  * @property {number} [scale]
- * @property {boolean} [flip]     mirrored left to right
+ * @property {boolean} [flip] true mirrors the group's content from left to right
  * @property {number} [opacity]
  * @property {Record<string, string | number>} [data] `data-*` attributes that identify what the
  *   group shows, such as a node
@@ -31,7 +31,7 @@ import { memoize } from '../trace/memoize.js';
  *   one control point
  * @property {(x: number, y: number, rx: number, ry?: number) => Pen} ellipse
  * @property {(x: number, y: number, width: number, height: number) => Pen} rect
- * @property {() => Pen} close  with a line to the start
+ * @property {() => Pen} close closes the path with a line to its start
  * @property {(outline: string) => Pen} shape  adds a path of absolute M, L, C, Q and Z commands
  * @property {(style: string, ink?: Ink) => void} paint  paints the path and starts a new one
  * @property {(text: string, x: number, y: number, style: string, ink?: Ink) => void} text

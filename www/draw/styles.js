@@ -1,8 +1,8 @@
 // The named styles for pictures, shared by the canvas pen and the SVG pen. Colours are names of
 // design tokens. An algorithm's UI registers further styles with `addStyles`.
 //
-// A style name can end in a value, as in "flag.a". The colour "value" then means that value's
-// colour.
+// A style name can be followed by a dot and the letter of a value that nodes hold, as in "flag.a".
+// Wherever that style uses the colour `value`, it then gets the colour of value A.
 
 import { valueStyle } from './values.js';
 
@@ -174,7 +174,8 @@ export function addStyles(styles) {
 const resolved = new Map();
 
 /**
- * Looks up a style, and resolves the colour "value". Throws if the style is unknown.
+ * Looks up a drawing style by name. For a name such as "flag.a", the placeholder colour `value` is
+ * replaced with the colour of value A. Throws if the style is unknown.
  * @param {string} name such as "ring" or "flag.a"
  * @returns {Style}
  */

@@ -19,6 +19,7 @@ export function boxAround({ x, y }, rx, ry = rx) {
 }
 
 /**
+ * Tests two boxes for overlap. Boxes that only touch do not overlap.
  * @param {Box} a
  * @param {Box} b
  * @returns {boolean} whether the boxes overlap
@@ -95,7 +96,8 @@ const isInside = ({ x, y, width, height }, picture) =>
   x >= 0 && y >= 0 && x + width <= picture.width && y + height <= picture.height;
 
 /**
- * Candidates for a label: below an anchor, above it, at its sides, and at its corners.
+ * Returns the boxes in which a label could be placed near the box `anchor`, in order of preference:
+ * below it, above it, at its sides, and at its corners.
  * @param {Box} anchor
  * @param {Size} label
  * @param {Size} picture

@@ -167,13 +167,16 @@ export function messageLabel(trace, id, value = trace.messages.value[id]) {
   return `${clipped(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
 }
 
-/** Attack is always shown before retreat, whatever their value codes are. */
+/**
+ * Attack (`a`) is always displayed before retreat (`r`), whatever their order in the trace's list
+ * of values.
+ */
 const ORDER = ['a', 'r'];
 
 /**
  * The order in which to display a run's values.
- * @param {string[]} values the value names, indexed by value code
- * @returns {number[]} the value codes in display order
+ * @param {string[]} values the names of the run's values, as in `header.values`
+ * @returns {number[]} indices into `values`, in the order of display
  */
 export function shownOrder(values) {
   const rank = (/** @type {number} */ i) => {

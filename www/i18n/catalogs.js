@@ -8,9 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { FluentResource } from '@fluent/bundle';
 
 /**
- * The separately downloaded parts of a catalog. `first` is loaded with the page. `later` has the
- * texts of All settings, How it works and checks. `programs` and `lessons` have the texts of those
- * folders.
+ * The groups of UI texts that are downloaded separately. `first` is loaded with the page. `later`
+ * has the texts for "All settings", "How it works" and the checker. `programs` and `lessons` have
+ * the texts of the folders with those names.
  * @typedef {'first' | 'later' | 'programs' | 'lessons'} Part
  */
 
@@ -80,8 +80,8 @@ export const LANGUAGES = Object.fromEntries(
 export const ENGLISH = readCatalog(catalogFiles('en'));
 
 /**
- * Loads a part of a language's catalog. This Node version ignores `part` and loads everything. In
- * the browser, `part` defaults to `first`.
+ * Loads one group of a language's UI texts. This version for Node.js ignores `part` and loads all
+ * groups. In the browser, `part` defaults to `first`.
  * @type {(language: string, part?: Part) => Promise<FluentResource>}
  */
 export const loadCatalog = async (language) => readCatalog(catalogFiles(language));

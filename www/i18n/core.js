@@ -1,6 +1,6 @@
-// Translates the codes that the core returns (errors, notices, violations, parameter help) into
-// text for the user. The translations are in crate/cli/translations. Their variables are the other
-// fields of the record that holds the code.
+// Turns the codes that the core returns (errors, notices, violations, help for settings) into text
+// in the user's language. The UI texts are in crate/cli/translations. A text's variables are filled
+// from the other fields of the object that holds the code.
 
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
@@ -8,8 +8,8 @@ import { has, inEnglish, suffixesOf, t } from './index.js';
 /** @import { StoryStep, Violation } from '../pkg/types.js' */
 
 /**
- * Formats a field of a core record as a translation argument. Numbers are not localized, because
- * the user may have to type them into a scenario.
+ * Formats one field of an object from the core as an argument for a UI text. Numbers are not
+ * localized, because the user may have to type them into a scenario.
  * @param {any} value
  * @returns {string | null} null for a value that has no text form
  */
@@ -20,7 +20,7 @@ function fieldText(value) {
 }
 
 /**
- * Converts the fields of a record from the core into translation arguments.
+ * Converts the fields of an object from the core, such as an error, into arguments for a UI text.
  * @param {object} record
  */
 export const fieldsOf = (record) =>
@@ -53,6 +53,7 @@ export function errorText(error) {
 export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(notice));
 
 /**
+ * Explains why an entry of the scenario's schedule was not applied.
  * @param {FaultReport} fault
  * @returns {string} why a scheduled fault had no effect
  */
@@ -63,8 +64,9 @@ export const missedText = (fault) =>
 const LISTED_MAX = 8;
 
 /**
- * The title of a property. A property written in Python has no translation, so its function name is
- * used, without the prefix and underscores.
+ * Returns the displayed name of a property, such as "Agreement". A property that a program defines
+ * as a Python function has no UI text, so the function's name is used, without `invariant_` or
+ * `eventually_`, and with spaces for underscores.
  * @param {string} name
  */
 export const titleOfProperty = (name) =>
@@ -73,7 +75,7 @@ export const titleOfProperty = (name) =>
     : name.replace(/^(invariant|eventually)_(?=.)/, '').replaceAll('_', ' ');
 
 /**
- * Translates a step of a counterexample.
+ * Describes one step of the checker's counterexample in the user's language.
  * @param {StoryStep} step
  */
 export const storyText = (step) =>
@@ -108,14 +110,15 @@ export const withEnd = (text, { end, ms }) =>
   end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
 
 /**
+ * Tells the user that a limit, such as the maximum simulated time, ended a run.
  * @param {Limit} limit
  * @returns {string} the message that a run was cut off by this limit
  */
 export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
 
 /**
- * The name under which an algorithm's help texts and steps are stored. All algorithms of the Python
- * library share those of `program`.
+ * Returns the algorithm name that appears in the keys of an algorithm's help texts and step
+ * descriptions. All Python programs of the library share the texts of `program`.
  * @param {string} algorithm
  */
 export const builtInName = (algorithm) =>

@@ -13,8 +13,8 @@ import { ENGLISH, loadCatalog, reportBug } from './catalogs.js';
 /** @import { Part } from './catalogs.js' */
 
 /**
- * The arguments of a translation. Numbers are formatted for the locale, a boolean selects the
- * variant [true] or [false], and null or undefined counts as missing.
+ * The arguments that are filled into a UI text. Numbers are formatted for the locale, a boolean
+ * selects the Fluent variant [true] or [false], and null or undefined counts as missing.
  * @typedef {Record<string, string | number | boolean | null | undefined>} Arguments
  */
 
@@ -77,7 +77,8 @@ export async function setLanguage(tag, load = loadCatalog) {
 const loadedParts = new Set();
 
 /**
- * Loads a part of the translations that is not needed for the first render.
+ * Downloads a group of UI texts that the first render does not need, such as `lessons`. Does
+ * nothing if the group is already loaded.
  * @param {Part} part
  */
 export async function loadTranslations(part) {
@@ -113,16 +114,16 @@ function toVariables(args) {
 }
 
 /**
- * Whether a translation key exists.
+ * Returns true if a UI text with this key is loaded, in the user's language or in English.
  * @param {string} id
  * @returns {boolean}
  */
 export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== null);
 
 /**
- * Formats a translation in the user's language, falling back to English. An unknown key or a
- * missing argument throws in Node. In a browser it is logged, and the key or the argument's name is
- * shown.
+ * Returns the UI text with the key `id` in the user's language, or else in English, with `args`
+ * filled in. An unknown key or a missing argument throws in Node. In a browser it is logged, and
+ * the key or the argument's name is shown.
  * @param {string} id `message` or `message.attribute`
  * @param {Arguments} [args]
  * @returns {string}
@@ -130,8 +131,8 @@ export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== 
 export const t = (id, args) => format(bundles(), id, args);
 
 /**
- * Resolves a translation key for an algorithm. `<algorithm>-<id>` overrides `id` for one algorithm,
- * and `<family>-<id>` for a group of related algorithms, such as `votes`.
+ * Returns the most specific key of a UI text for an algorithm: `<algorithm>-<id>` if that exists,
+ * or else `<family>-<id>` for its group of related algorithms (such as `votes`), or else `id`.
  * @param {{ family: string, algorithm?: string }} subject a scenario, or the header of a run
  * @param {string} id
  */
@@ -139,7 +140,8 @@ export const idFor = ({ algorithm, family }, id) =>
   [`${algorithm}-${id}`, `${family}-${id}`].find(has) ?? id;
 
 /**
- * Like `t`, but prefers the algorithm-specific wording; see `idFor`.
+ * Returns a UI text like `t`, but prefers a wording that is specific to the algorithm of `subject`,
+ * such as "traitor" for the generals. See `idFor`.
  * @param {{ family: string }} subject
  * @param {string} id
  * @param {Arguments} [args]
@@ -147,14 +149,14 @@ export const idFor = ({ algorithm, family }, id) =>
 export const tFor = (subject, id, args) => t(idFor(subject, id), args);
 
 /**
- * Formats a translation in English. Used for text that becomes part of a scenario, which must not
+ * Returns a UI text in English. This is for text that becomes part of a scenario, which must not
  * depend on the user's language.
  * @param {string} id
  */
 export const inEnglish = (id) => format([english], id);
 
 /**
- * Lists the English translation keys that start with a prefix, in file order and without the
+ * Lists the keys of the English UI texts that start with a prefix, in file order and without the
  * prefix. For example, `term-` gives the names of all glossary terms.
  * @param {string} prefix
  */
@@ -212,9 +214,9 @@ export const formatList = (items) =>
     : t('name-list', { first: items.slice(0, -1).join(', '), last: items.at(-1) });
 
 /**
- * Rounds to `places` decimals, but keeps more where rounding would give one of the `ends`. So
- * 0.9998 is never shown as 1, which would turn "nearly all" into "all". The default `ends` cover
- * fractions and per-mille values.
+ * Rounds a number to `places` decimals, but keeps more decimals if the result would otherwise be
+ * one of the numbers in `ends`. So 0.9998 is never shown as 1, which would turn "nearly all" into
+ * "all". The default `ends` suit fractions and per-mille values.
  * @param {number} value
  * @param {number} places
  * @returns {number}

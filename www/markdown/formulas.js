@@ -17,13 +17,13 @@ import { shortened } from './source.js';
 
 const LIMITS = { characters: 1000, depth: 8 };
 const REFUSED = [
-  // Macro definitions: a few of them can expand to gigabytes.
+  // Refuse macro definitions, because a few of them can expand to gigabytes.
   /\\(?:[egx]?def|let|futurelet|(?:new|renew|provide)command)(?![a-z])/i,
-  // Commands that copy their argument, and so grow exponentially when nested.
+  // Refuse commands that copy their argument, because they grow exponentially when nested.
   /\\(?:cancelto|(?:math)?llap|equilibrium(?:Left|Right))/,
-  // Environments with anything but a plain name, and `alignat` with more than nine columns.
+  // Refuse environments with anything but a plain name, and `alignat` with more than nine columns.
   /\\begin(?!group|\s*\{[a-z]+\*?\})|\\begin\s*\{align(?:ed)?at\*?\}(?!\{\d\})/i,
-  // Commands that reach outside the formula, such as links, images and HTML attributes.
+  // Refuse commands that reach outside the formula, such as links, images and HTML attributes.
   /\\(?:href|url|(?:eq)?ref|label|includegraphics|class|id|style|data)(?![a-z])/i,
 ];
 /**

@@ -22,21 +22,23 @@ import { withRetry } from '../platform/loading.js';
  * @property {string} value in TeX
  * @property {boolean} isDisplayed true for a display formula (`$$…$$`), which has its own line
  * @property {number} line
- * @property {import('./formulas.js').MathElement} [mathml] once `typeset` has run
+ * @property {import('./formulas.js').MathElement} [mathml] the formula as MathML; set by `typeset`
  */
 /** @typedef {{ position?: import('unist').Position }} Positioned */
 /** @typedef {(node: Positioned, problem: string) => void} Report */
 
 /**
- * Disables HTML, indented code (indentation is for lists) and underlined headings (`---` divides a
- * task).
+ * Options for the Markdown parser that disable HTML, indented code blocks (indentation is used only
+ * for lists) and underlined headings (in a lesson, `---` separates a task from the text shown after
+ * it).
  */
 const PLAIN = { disable: { null: ['codeIndented', 'htmlFlow', 'htmlText', 'setextUnderline'] } };
 
 const LINK = /^(?:https?:\/\/|mailto:)\S/i;
 const PICTURE = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
 /**
- * Matches a coloured value, such as `:a[attack]`. Any other text directive, as in 3:1, stays text.
+ * Matches a directive that shows a word in the colour of a value, such as `:a[attack]`. Anything
+ * else that parses as a text directive, such as the `:1` in 3:1, stays plain text.
  */
 const VALUE = /^:[a-hr]\[/;
 /** As in Pandoc, a formula has no space just inside its dollar signs, so "$5 and $10" is text. */

@@ -1,8 +1,8 @@
 // The one place that stores the user's work: programs, and progress in lessons.
 //
-// Each document is one record in `localStorage`, which writes synchronously, so a tab can be closed
-// at any moment. Records are not cached, because another tab may change them. A record that the
-// browser refuses to store is kept in memory.
+// Each stored item (a document) is one entry in `localStorage`, which writes synchronously, so a
+// tab can be closed at any moment. Entries are not cached, because another tab may change them. An
+// entry that the browser refuses to store is kept in memory.
 
 import { attempt } from './browser.js';
 
@@ -32,7 +32,7 @@ const idsIn = (kind, keys) =>
     .map((key) => key.slice(keyOf(kind, '').length));
 
 /**
- * Creates the document storage.
+ * Creates the storage for the user's work, such as saved programs and progress in lessons.
  * @param {Scope | null} scope null keeps all documents in memory
  */
 export function createDocuments(scope) {

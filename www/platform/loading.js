@@ -2,7 +2,10 @@
 // index.html. Every such download goes through `withRetry`. After a network failure it stays
 // pending until the user retries, so callers need no error handling and keep their state.
 
-/** Tests under Node have no document. */
+/**
+ * The element that shows the state of downloads. It is undefined in tests under Node, which have no
+ * document.
+ */
 const element = globalThis.document?.getElementById('loading');
 
 /**

@@ -63,7 +63,8 @@
  * @property {Question[]} [questions] the questions that the tab "How it works" lists and answers
  * @property {View} [toolbar] a view that is shown next to the legend of the stage
  * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
- *   [actions] additional buttons for a selected node. In a lesson they replace the standard buttons
+ *   [actions] renders additional buttons for a selected node. In a lesson they replace the standard
+ *   buttons, such as the one that crashes the node
  * @property {import('../views/spacetime/scene.js').SpacetimeParts} [spacetime] additions to the
  *   space-time diagram
  * @property {(run: Run, event: RunEvent) => EventWords} [event] algorithm-specific wording for the

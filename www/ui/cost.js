@@ -11,7 +11,8 @@ import { MS } from '../trace/time.js';
 /** @import { Valid, Condition, Preview } from '../pkg/types.js' */
 
 /**
- * Maps the core's name of each condition to the suffix of its translation key.
+ * For each precondition of an algorithm, as the core names it, the end of the key of its UI text
+ * (`condition-<suffix>`).
  * @type {Record<string, string>}
  */
 const CONDITIONS = {
@@ -57,7 +58,7 @@ const aim = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;
 
 /**
- * Renders the list of a scenario's conditions.
+ * Renders the algorithm's preconditions, such as n >= 3f + 1, and whether the scenario meets each.
  * @param {Valid} valid
  */
 export const conditionList = ({ conditions, has_program }) =>

@@ -1,5 +1,6 @@
-// Describes the events of a trace in words. The kind of an event selects a translation in
-// events.ftl, and its circumstances select a variant (a Fluent attribute) of that translation.
+// Describes the events of a trace in words. An event's kind selects a UI text in events.ftl. Its
+// circumstances, such as whether the run has rounds, can select a variant of that text (a Fluent
+// attribute).
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -22,19 +23,19 @@ import { tickOf } from '../trace/time.js';
 /**
  * What an algorithm's UI adds to the description of an event.
  * @typedef {object} EventWords
- * @property {(string | false)[]} [variants] the variants of the translation that apply, the most
- *   specific first
- * @property {Arguments} [args] additional arguments for the translation
- * @property {boolean} [hasFields] true if the translation already covers the message's fields, so
- *   they are not appended
+ * @property {(string | false)[]} [variants] the names of the variants (Fluent attributes) of the
+ *   event's UI text that apply, the most specific first
+ * @property {Arguments} [args] additional arguments for the event's UI text
+ * @property {boolean} [hasFields] true if the event's UI text already describes the message's
+ *   fields, so they are not appended
  */
 
 /** A message's fields are truncated to this many characters in a description. */
 const FIELDS_MAX = 200;
 
 /**
- * Decodes an event. `letter` names the value that is sent or decided, `held` the one that an
- * honest sender would have sent.
+ * Reads one event of the trace into an object. `letter` is the name of the value that is sent or
+ * decided, and `held` is the name of the value that an honest sender would have sent.
  * @param {Run} run
  * @param {number} event
  */
@@ -84,8 +85,8 @@ function nameOf(trace, message) {
  * @param {Run} run
  * @param {RunEvent} event
  * @param {EventWords} [own]
- * @returns {string[]} the variants of the translation that apply to the event, the most specific
- *   first
+ * @returns {string[]} the names of the variants (Fluent attributes) of the event's UI text that
+ *   apply, the most specific first
  */
 function variantsOf({ trace, index }, { id, node, peer, message }, own) {
   return [
@@ -112,7 +113,8 @@ export function signersText({ trace, index }, message) {
 }
 
 /**
- * The arguments that are available to every event translation.
+ * Returns the arguments that the UI text of any event can use, such as the names of its node and
+ * its value.
  * @param {Run} run
  * @param {RunEvent} event
  */

@@ -34,8 +34,9 @@ import { linkButton } from './buttons.js';
 /** @import { Mount } from './view.js' */
 
 /**
- * The context for rendering a fault menu. Its run and playhead are for display only: an edit gets
- * up-to-date ones from `editRun`.
+ * What the buttons that add faults need in order to be rendered. The `run` and `now` here are for
+ * display only. An edit gets up-to-date ones from `editRun`, because other edits may be queued
+ * before it.
  * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'editRun'> & { name: (node:
  *   number) => string }} Menu
  */
@@ -117,6 +118,7 @@ function faultForm(menu, kind, field, faultWith) {
 }
 
 /**
+ * Lists the values that the user can make a message say.
  * @param {RunMoment} moment
  * @returns {string[]} the names of the values that a message can have
  */
@@ -126,10 +128,11 @@ export const valuesOf = ({ run, valid }) => [
 ];
 
 /**
- * The label of a value that a faulty node can send.
+ * Returns the label of a value that a faulty node can send, such as "attack", or of sending
+ * nothing.
  * @param {Run['trace']['header']} header
  * @param {string} value the name of the value that the node says, or `x` if it stays silent
- * @returns {string} for `coloredText`
+ * @returns {string} text with value markup, to be rendered with `coloredText`
  */
 export const choiceText = (header, value) =>
   value === 'u' ? t('fault-no-proposal') : markedValue(header, value === 'x' ? null : value);
@@ -178,8 +181,9 @@ function cutForm(menu, node) {
 }
 
 /**
- * Whether the user can send a node a request with an arbitrary value. A program with clients only
- * accepts their commands.
+ * Returns true if the user can send a node a request with any text. That requires a Python program
+ * with a `request` handler and no simulated clients, because a program with clients accepts only
+ * their commands.
  * @param {Run} run
  */
 export const takesRequests = ({ trace: { header } }) =>
@@ -276,7 +280,8 @@ export function nodeFaultMenu(store, run, node, commands) {
   // The clients of a program never fail. Only their messages can.
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
   const role = run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
-  // Enabled only mid-run. At the start and the end, the button on the stage has the same effect.
+  // This button changes the node's role from the playhead on, so it is enabled only in the middle
+  // of a run. At the start and the end, the stage's button for the whole run has the same effect.
   const isMidRun = menu.now > 0 && !isOver(menu);
   const turn = html`<button data-fault="turn-now" aria-disabled=${!isMidRun}
     @click=${() => isMidRun && menu.editRun((moment) => turnNow(moment, node))}

@@ -10,8 +10,8 @@ import { onValue } from './view.js';
 /** @typedef {{ family?: string }} Named the scenario or algorithm whose wording is used */
 
 /**
- * Looks up the label of a setting or option. Tries the algorithm-specific translation first, then
- * the general one, then that of the checker's fault model.
+ * Returns the label of a setting or of one of its values. It tries three keys of UI texts in turn:
+ * the one for this group of algorithms, the general one, and the one for the checker's settings.
  * @param {Named} named
  * @param {string} name `key` or `key.option`
  */
@@ -21,14 +21,16 @@ function wordFor({ family }, name) {
 }
 
 /**
- * The translated label of a setting; the key itself if there is no translation.
+ * Returns a setting's label in the user's language, or the setting's key if there is no UI text for
+ * it.
  * @param {Named} named
  * @param {string} key
  */
 export const labelOf = (named, key) => wordFor(named, key) ?? key;
 
 /**
- * The translated label of a setting's value; the value itself if there is no translation.
+ * Returns the label of a setting's value in the user's language, or the value itself if there is no
+ * UI text for it.
  * @param {Named} named
  * @param {string} key
  * @param {string} option

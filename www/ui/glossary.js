@@ -1,4 +1,4 @@
-// The glossary dialog, and the links to it that translations mark with square brackets.
+// The glossary dialog, and the links to it. UI texts mark these links with square brackets.
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -7,7 +7,7 @@ import { replaceMarkup } from './values.js';
 
 /** @import { Store } from '../store/store.js' */
 
-/** Matches a glossary link in a translation: `[term]` or `[term:displayed text]`. */
+/** Matches a link to the glossary in a UI text: `[term]` or `[term:displayed text]`. */
 export const TERM = /\[(\w+)(?::([^\]]+))?\]/;
 
 /**

@@ -19,14 +19,16 @@ import { onValue } from './view.js';
 /** @import { Menu } from './fault-menus.js' */
 
 /**
- * If a node sends more than `SHOWN_MAX` messages, the user first picks a round. A round with more
- * than `ROUND_MAX` messages is further split by subject.
+ * If a faulty node sends more than `SHOWN_MAX` messages, the buttons are shown for one round at a
+ * time, which the user picks. A round with more than `ROUND_MAX` messages is split further, for
+ * example by whose value is relayed.
  */
 const SHOWN_MAX = 12;
 const ROUND_MAX = 30;
 
 /**
- * The title of a message group's round, including its phase if rounds have phases.
+ * Returns the heading for the messages that a faulty node sends in one round, such as "Round 2". It
+ * includes the phase if rounds have phases.
  * @param {Run} run
  * @param {MessageGroup} group
  */
@@ -34,8 +36,8 @@ export const roundText = ({ index }, { round, phase }) =>
   t(index.votes.phases > 1 ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
 
 /**
- * The subject of a group of messages: the message kinds for a program, or whose value is being
- * relayed.
+ * Says what a group of a faulty node's messages is about: their kinds if a Python program sent
+ * them, or else whose value they relay.
  * @param {Run} run
  * @param {MessageGroup} group
  * @returns {string} empty if the round alone identifies the group
@@ -81,8 +83,9 @@ export function lieToggles(run, legend, { lines }, toggle) {
 }
 
 /**
- * Cycles some messages of a faulty node to their next value: through all values, then silence. The
- * first click on a message that still follows the node's strategy skips silence.
+ * Returns the edit that changes some messages of a faulty node to the next possible value, cycling
+ * through all values and then silence. Silence is skipped on the first click, while a message still
+ * follows the node's strategy.
  * @param {RunMoment} moment
  * @param {number} node
  * @param {string[]} targets the names of the messages in the schedule
@@ -98,8 +101,9 @@ export function stepLies(moment, node, targets) {
 }
 
 /**
- * Splits a faulty node's messages into sections for display: one per round, or one per subject in a
- * large round.
+ * Splits a faulty node's messages into sections for display: one per round, or several if a round
+ * has very many messages. `needsChoice` is true if there are so many that only one section is shown
+ * at a time.
  */
 const partsOf = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node) => {
   const rounds = groupBy(faultyMessages(run, node), (group) => roundText(run, group));

@@ -30,7 +30,8 @@ export function nodeText(header, node) {
 }
 
 /**
- * `nodeText` for one run, to name several of its nodes.
+ * Returns a function that gives the name of any node of one run for use in a sentence, such as
+ * "node 5".
  * @type {(header: Header) => (node: number) => string}
  */
 export const nodeNamer = (header) => (node) => nodeText(header, node);
@@ -55,6 +56,7 @@ export function nodesText(header, nodes) {
 }
 
 /**
+ * Names a node of the displayed scenario for a heading, such as "Node 5".
  * @param {Pick<State, 'preview'>} state
  * @param {number} node
  * @returns {string} the node's capitalized name, for headings

@@ -11,8 +11,8 @@ import { branch, serialize, show, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
  * @typedef {object} Picture
  * @property {Size} size
  * @property {(pen: Pen) => void} draw
- * @property {Tree} [chart] ready-made SVG to add to the figure, for content that is not drawn with
- *   a pen
+ * @property {Tree} [chart] SVG elements to add to the figure, for content that is not drawn with a
+ *   `Pen`, such as the chart of a sweep
  */
 
 /** The default size of a figure, in px. Printed 16 cm wide, a 12 px label is 7.1 pt. */

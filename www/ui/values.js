@@ -11,8 +11,8 @@ import { literalOf, valueName, valueNames } from '../trace/votes.js';
 /** @import { Header } from '../pkg/types.js' */
 
 /**
- * Limits for sentences: the length of a Python literal, and the number of distinct values that are
- * counted.
+ * In a sentence, a Python literal is truncated to `LITERAL_MAX` characters, and a list of counts
+ * such as "A ×3 · B ×2" names at most `COUNTS_MAX` values.
  */
 const LITERAL_MAX = 24;
 const COUNTS_MAX = 10;
@@ -37,6 +37,7 @@ export function shape(letter) {
 }
 
 /**
+ * Looks up the word that an algorithm uses for a value instead of its letter.
  * @param {{ family: string }} subject
  * @param {string} letter
  * @returns {string} the algorithm's word for a value, such as “attack”; empty if it has none
@@ -73,14 +74,16 @@ export function markedValue(subject, letter) {
 }
 
 /**
- * Like `markedValue`, but takes a value code of the trace.
+ * Converts a value as the trace stores it (a number) to markup for a sentence, such as
+ * `{a:attack}`, which `coloredText` renders.
  * @param {Header} header
  * @param {number | null} value
  */
 export const valueText = (header, value) => markedValue(header, valueName(header, value));
 
 /**
- * Renders a value code of the trace as its coloured shape with its word or letter.
+ * Renders a value as the trace stores it (a number): its coloured shape, with the algorithm's word
+ * for it or else its letter.
  * @param {Header} header
  * @param {number | null} value
  */

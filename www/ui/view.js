@@ -28,20 +28,22 @@ const GROUP = '[role=group][tabindex]';
  * @property {(state: State) => unknown} render returns a Lit template
  * @property {(keyof State | ((state: State) => unknown))[]} [reads] keys of the state, or values
  *   derived from it. The view is rendered again only if one changes. The default is every change.
- * @property {boolean} [responsive] it is also rendered again when its size or the theme changes
+ * @property {boolean} [responsive] if true, the view is also rendered again when its size or the
+ *   theme changes
  * @property {(state: State, previous: State | null) => void} [updated] runs after each rendering,
  *   to paint, scroll or start a command. `previous` is null the first time.
- * @property {() => Picture | null} [figure] the figure that Share exports, for a view that does not
- *   show a single run
+ * @property {() => Picture | null} [figure] returns the figure that the dialog "Share" offers for
+ *   export. It is for views that do not show a single run, such as the chart of a sweep
  * @property {() => void} [dispose] runs when the view is removed
  */
 /**
  * What a mounted view can use.
  * @typedef {object} Host
- * @property {HTMLElement} el contains the view
+ * @property {HTMLElement} el the element that contains the view
  * @property {Store} store
  * @property {(selector: string) => HTMLElement} query finds an element of the rendered template
- * @property {() => void} update renders now, after a change outside the store
+ * @property {() => void} update renders the view immediately; call it after changing the view's
+ *   local state
  * @property {AbortSignal} signal is aborted when the view is removed
  */
 /**
@@ -54,6 +56,7 @@ const GROUP = '[role=group][tabindex]';
 const mounted = new WeakMap();
 
 /**
+ * Finds out whether the view in an element offers a figure of its own for export.
  * @param {Element} el
  * @returns {View['figure']} the `figure` callback of the view that is mounted in the element
  */
@@ -87,9 +90,9 @@ export function defineView(create) {
       const focused = el.ownerDocument.activeElement;
       const groups = [focused?.closest(GROUP), el.closest(GROUP)];
       render(view.render(state), el);
-      // If rendering removed the focused element, move the focus to its group, or else to the group
-      // around the view. A view that is now empty, such as a closed lesson, passes the focus to the
-      // run's headline.
+      // If rendering removed the focused element, move the focus to the group of controls that
+      // contained it, or else to the group around the view. If the view is now empty, such as a
+      // closed lesson, focus the sentence above the stage.
       const headline = el.firstElementChild ? null : el.ownerDocument.getElementById('narration');
       const group = groups.find((one) => one?.isConnected) ?? headline;
       if (focused?.isConnected === false && group instanceof HTMLElement)

@@ -47,7 +47,10 @@ export class Client {
     return this.#small ? [this.#whole, this.#small] : [this.#whole];
   }
 
-  /** The worker for a request that both cores can answer. */
+  /**
+   * Returns the worker for a request that both WebAssembly modules can answer: the one with the
+   * small module, until the full module has answered its first request.
+   */
   #preferred() {
     return (!this.#wholeHasAnswered && this.#small) || this.#whole;
   }
@@ -87,7 +90,10 @@ export class Client {
     await this.describe(worker).catch(() => {});
   }
 
-  /** Stops all work that reports progress. */
+  /**
+   * Stops all long requests, such as runs. These are the requests that have an `onProgress`
+   * callback.
+   */
   stop() {
     for (const worker of this.#workers()) worker.stop();
   }
@@ -98,8 +104,9 @@ export class Client {
   }
 
   /**
-   * Fetches the core's description of all algorithms and parameters, cached per worker. It comes
-   * from the full core if any text so far has needed that one.
+   * Fetches the core's description of all algorithms and their settings, cached per worker. By
+   * default it comes from the full WebAssembly module once that has been used, and from the small
+   * one before.
    */
   async describe(worker = this.#preferred()) {
     const description = this.#descriptions.get(worker) ?? (await worker.request({ describe: {} }));

@@ -136,8 +136,8 @@ export function startEngine() {
   const small = SMALL && { ...environmentOf(SMALL, trust), fits: fitsSmallCore.bind(null, SMALL) };
   const client = new Client(whole, small);
   const { hash, searchParams } = new URL(addressOfPage());
-  // Start a worker now only if the URL shows which core is needed. Otherwise the page must first
-  // find the scenario, for example in a lesson.
+  // Start a worker now only if the URL shows whether the small or the full WebAssembly module is
+  // needed. Otherwise the page must first find the scenario, for example in a lesson.
   const isKnown = hash.startsWith('#v=') || (hash === '' && !searchParams.has('s'));
   if (isKnown || !small) client.prepare(hash.slice(1));
   return { client, whole, small };

@@ -4,12 +4,16 @@
 import { unpack } from '../platform/packed-text.js';
 import { paramsOf } from '../trace/scenario.js';
 
-/** A compressed scenario that expands to more than this is left to the full core. */
+/**
+ * If a compressed scenario expands to more than this many bytes, it is sent to the full WebAssembly
+ * module without looking at its keys.
+ */
 const UNPACKED_MAX = 1024 * 1024;
 
 /**
- * Detects schedule entries with arguments, which are Python and so need the full core. `%` also
- * counts, because a mail filter may have escaped the parenthesis twice.
+ * Detects schedule entries with arguments in parentheses. These are Python expressions, which only
+ * the full WebAssembly module can parse. `%` also counts, because a mail filter may have escaped
+ * the parenthesis twice.
  */
 const ARGUMENTS = /[(%]/;
 

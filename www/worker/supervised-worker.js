@@ -109,7 +109,10 @@ export class SupervisedWorker {
     });
   }
 
-  /** Stops all work that reports progress. */
+  /**
+   * Stops all long requests, such as runs and searches. These are the requests that have an
+   * `onProgress` callback.
+   */
   stop() {
     for (const [id, { onProgress }] of this.#pending) if (onProgress) this.#stop(id);
   }
@@ -173,7 +176,8 @@ export class SupervisedWorker {
     if (response.type === 'answer') return pending?.resolve(response.value);
     const error = new EngineError(response.error);
     pending?.reject(error);
-    // WebAssembly never gives memory back, so the next run needs a new worker.
+    // WebAssembly never gives memory back, so after an out-of-memory error the next run needs a new
+    // worker.
     if (error.code === 'E_MEMORY') this.#fail(error);
   }
 

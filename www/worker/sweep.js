@@ -7,29 +7,36 @@
 
 /**
  * @typedef {object} Sweep
- * @property {string} text the scenario that all cells share
- * @property {string[]} axes such as `n=4,7,10`; the last one varies fastest
- * @property {string} fact what to record in each run: a property, `all` for all properties
- *   together, or a measure
- * @property {string | null} marked the value whose frequency is computed; null to compute the mean
- * @property {number} runs the number of runs per cell
+ * @property {string} text the scenario to run, without the settings that the axes vary
+ * @property {string[]} axes the settings to vary, each with its values, such as `n=4,7,10`; the
+ *   last one varies fastest
+ * @property {string} fact what to record in each run: the name of a property, `all` for all
+ *   properties together, or a measurement such as `messages`
+ * @property {string | null} marked a result such as `held`, to compute the fraction of runs that
+ *   have it; null to compute the mean of the results
+ * @property {number} runs the number of runs for each combination of settings
  */
 /**
  * @typedef {object} SweepOptions
- * @property {(index: number, cell: RunSet) => void} [onCell] is called with each finished cell
+ * @property {(index: number, cell: RunSet) => void} [onCell] is called whenever all runs for one
+ *   combination of settings have finished
  * @property {(share: number) => void} [onProgress] how much of the work is done, from 0 to 1
  * @property {AbortSignal} [signal]
  */
 
-/** The runs of each cell are split into this many tasks for the pool. */
+/**
+ * The runs for each combination of settings are split into this many tasks, so that several workers
+ * can share them.
+ */
 const TASKS = 10;
 
 /**
- * Runs a sweep, reporting each cell as it finishes.
+ * Runs a sweep in the worker pool, and calls `onCell` as the runs for each combination of settings
+ * finish.
  * @param {Pick<Pool, 'request'>} pool
  * @param {Sweep} sweep
  * @param {SweepOptions} [options]
- * @returns {Promise<RunSet[]>} one for each cell
+ * @returns {Promise<RunSet[]>} the results for each combination of settings
  */
 export async function runSweep(pool, sweep, { onCell, onProgress, signal } = {}) {
   const { axes, fact, marked, runs } = sweep;

@@ -1,4 +1,5 @@
-// The section of the Share dialog that generates an `<iframe>` for the current run or lesson.
+// The section of the dialog "Share" that generates an `<iframe>` for embedding the current run or
+// lesson in another page.
 
 import { html, nothing } from 'lit';
 import { escapeXml } from '../../draw/svg.js';
@@ -13,14 +14,15 @@ import { FRAME_CHOICES } from '../frame.js';
 /** @import { Store } from '../../store/store.js' */
 
 /**
- * The iframe's sandbox. Tabs that the frame opens escape the sandbox, so that they can store
- * drafts.
+ * The `sandbox` attribute of the generated iframe. Tabs that the frame opens are not sandboxed, so
+ * that they can save the user's programs in the browser's storage.
  */
 const SANDBOX = 'allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads';
 
 /**
- * The embedding options; the first value is the default. Frames of kind `site` load the normal page
- * and share its cached downloads. A `strict` frame loads embed.html and has an opaque origin.
+ * The options that the user can choose for an embedded frame; the first value of each is the
+ * default. With the kind `site`, the frame loads the normal page and shares its cached downloads.
+ * With `strict`, it loads embed.html and has an opaque origin.
  * @type {Record<string, string[]>}
  */
 const CHOICES = { ...FRAME_CHOICES, kind: ['site', 'strict'] };
@@ -29,9 +31,9 @@ const CHOICES = { ...FRAME_CHOICES, kind: ['site', 'strict'] };
 const defaultOf = (key) => CHOICES[key][0];
 
 /**
- * The HTML for embedding. `data-external` stops pandoc from inlining the frame. The extra link
- * survives if a sanitizer removes the frame. The frame is not lazy-loaded, because it would then be
- * empty in print.
+ * Returns the HTML that embeds a run: an iframe, and a plain link that survives if a sanitizer
+ * removes the iframe. `data-external` stops pandoc from inlining the frame. The frame is not
+ * lazy-loaded, because it would then be empty in print.
  * @param {{ address: string, link: string, title: string, sandbox: string }} frame
  */
 const htmlOf = ({ address, link, title, sandbox }) => `<iframe src="${escapeXml(address)}"
@@ -40,6 +42,7 @@ const htmlOf = ({ address, link, title, sandbox }) => `<iframe src="${escapeXml(
 <p><a href="${escapeXml(link)}">${escapeXml(title)}</a></p>`;
 
 /**
+ * Creates the section of the dialog "Share" that generates the HTML for an iframe.
  * @param {Store} store
  * @param {() => void} redraw
  * @param {(text: string, label: string, id: string) => unknown} copyField shows a text to copy

@@ -30,8 +30,8 @@ import { viewTitle } from '../../views/index.js';
 const PARTS_PER_PAUSE = 8;
 
 /**
- * All figures that can be exported: those of the run, plus the chart of Many runs if that tab is
- * open.
+ * Returns all figures that can be exported: those of the run, plus the chart of the tab "Many runs"
+ * if that tab is open.
  * @param {Store} store
  * @param {Commands} commands
  * @returns {ReturnType<typeof figuresOf>}
@@ -101,6 +101,7 @@ function textsOf(store) {
 const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sandboxed') : '');
 
 /**
+ * Creates the section of the dialog "Share" that saves figures and other files.
  * @param {Store} store
  * @param {Commands} commands
  * @param {() => void} redraw
@@ -110,7 +111,8 @@ export function exportPart(store, commands, redraw) {
   /** The status message about the last export. */
   let status = '';
   /**
-   * The figure that the user has chosen. While this is empty, the figure of the open view is used.
+   * The name of the figure that the user has chosen to export. Until the user chooses, this is
+   * empty and the figure of the open view is offered.
    */
   let chosen = '';
   let hasAnswers = true;
@@ -151,8 +153,8 @@ export function exportPart(store, commands, redraw) {
       chosen = name;
       redraw();
     });
-    // A figure without answers omits the link from its metadata, because the link would reveal
-    // them.
+    // A figure for an exam question hides the answers, such as decisions. Omit the link to the run
+    // from its metadata, because the link would reveal them.
     const offers = formatsOf(view, () => figures[view](hasAnswers), hasAnswers ? link : '');
     /** @param {Event} event */
     function toggle({ target }) {

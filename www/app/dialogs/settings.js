@@ -1,6 +1,6 @@
-// The dialog “All settings”: a field for each parameter in the core's table, the scenario as text,
-// and the cost of running it. The fields and the text area edit the same draft, which is kept
-// exactly as the user typed it.
+// The dialog "All settings": a field for each setting that the core declares, the scenario as text,
+// and the cost of running it. The fields and the text area edit the same working copy of the
+// scenario, which is kept exactly as the user typed it until the user runs it.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -24,13 +24,13 @@ import { onValue } from '../../ui/view.js';
 
 /**
  * @typedef {{ given: Record<string, string>, valid: Valid, errors: InputError[], change: (changes:
- *   Changes) => void }} Form the data for rendering the fields. `given` has the values written in
- *   the draft, without defaults
+ *   Changes) => void }} Form the data for rendering the dialog's fields. `given` has the values
+ *   that are written in the scenario being edited, without defaults
  */
 
 /**
- * Whether the dialog has a field for a parameter. The algorithm, the program and the checker's
- * fault model are edited elsewhere on the page.
+ * Returns true if the dialog "All settings" has a field for a setting. The algorithm, the Python
+ * program and most of the checker's settings are edited elsewhere on the page.
  * @param {Param} param
  * @param {boolean} isProgram
  */
@@ -63,8 +63,9 @@ export function settingsOf({ params }, { algorithm, values, has_program }, given
 }
 
 /**
- * The initial text of the draft. If the opened text has errors, it is used instead of the canonical
- * scenario, so that each error appears next to its field.
+ * Returns the scenario text with which the dialog "All settings" starts. That is normally the
+ * core's normalised text. If the text that the user opened has errors, that original is used
+ * instead, so that each error appears next to its field.
  * @param {State} state
  */
 function textOf({ scenario, opened, preview }) {
@@ -102,8 +103,9 @@ function field({ given, valid, errors, change }, { key, kind }) {
 }
 
 /**
- * Renders the fields, grouped by role. Lit's `repeat` keeps each field's element, and therefore the
- * focus, when other fields appear.
+ * Renders the dialog's fields, in one group for each role that the core gives to settings, such as
+ * the network graph. Lit's `repeat` keeps each field's element, and therefore the focus, when other
+ * fields appear.
  * @param {Form} form
  * @param {Param[]} params
  */
@@ -120,7 +122,7 @@ const groups = (form, params) =>
   );
 
 /**
- * The errors and warnings about the draft, for the dialog's footer.
+ * Returns the errors and warnings about the scenario that is being edited, for the dialog's footer.
  * @param {Preview} preview
  */
 const objections = ({ errors, notices }) => [
@@ -129,20 +131,22 @@ const objections = ({ errors, notices }) => [
 ];
 
 /**
- * Creates the Settings dialog. `open` is called when it opens, and `body` renders it.
+ * Creates the dialog "All settings". The caller invokes `open` when the dialog opens, and `body` to
+ * render it.
  * @param {Store} store
  * @param {{ commands: Commands }} services
  * @param {() => void} redraw
  */
 export function settingsDialog(store, { commands }, redraw) {
   /**
-   * The draft, and the scenario that it started from. The draft survives closing the dialog, until
-   * the displayed scenario changes.
+   * The scenario text as edited in the dialog, and the scenario that it started from. The edits
+   * survive closing the dialog, until the displayed scenario changes.
    */
   let text = '';
   let original = '';
   /**
-   * The result of parsing the draft. Parsing is asynchronous, so this may lag behind the text.
+   * The core's result of parsing the edited text. Parsing is asynchronous, so this may lag behind
+   * the text.
    * @type {Preview | null}
    */
   let preview = null;
@@ -159,15 +163,16 @@ export function settingsDialog(store, { commands }, redraw) {
     // Ignore a broken worker here: opening the run will report the failure.
     const answer = await commands.preview(typed.trim(), true).catch(() => null);
     if (text !== typed) return;
-    // Reload the parameter table: parsing may have switched to the full core, which has more
-    // parameters.
+    // Reload the core's description of all settings. Parsing may have switched from the small
+    // WebAssembly module to the full one, which knows more settings.
     commands.describe();
     [preview, valid] = [answer, answer?.valid ?? valid];
     redraw();
   }
 
   /**
-   * The draft in editable form. A compressed or version 1 text is replaced by its canonical form.
+   * Returns the dialog's scenario text in a form whose keys can be edited. A compressed text, or
+   * one of version 1, is replaced with the core's normalised text.
    */
   const editable = () => (isEditable(text) ? text : (valid?.scenario ?? text));
   /** @param {Changes} changes */
@@ -190,7 +195,10 @@ export function settingsDialog(store, { commands }, redraw) {
     });
   }
 
-  /** Starts a new draft if the scenario on the page has changed since the last one. */
+  /**
+   * Resets the dialog's text to the displayed scenario, if that scenario has changed since editing
+   * began.
+   */
   function followScenario() {
     const state = store.state();
     if (textOf(state) === original) return;
@@ -198,8 +206,8 @@ export function settingsDialog(store, { commands }, redraw) {
     [preview, valid] = [state.preview, state.preview?.valid ?? null];
   }
 
-  // A queued edit may finish after the dialog has opened. Follow it, unless the user has already
-  // typed something.
+  // An earlier edit of the run may finish after the dialog has opened. Show the resulting scenario,
+  // unless the user has already typed something.
   store.subscribe((state, before) => {
     if (state.dialog === 'settings' && state.preview !== before.preview && text === original)
       followScenario();

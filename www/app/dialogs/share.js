@@ -39,7 +39,8 @@ function qrCode(link) {
 const MAIL_MAX = 2000;
 
 /**
- * The URL fragment to share: the lesson step, or the run with its digest and any comparison.
+ * Returns the URL fragment to share: the current lesson step, or else the scenario with its run's
+ * digest, and with the earlier scenario if two runs are being compared.
  * @param {Store} store
  * @returns {string}
  */

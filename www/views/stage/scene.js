@@ -64,8 +64,9 @@ import { shownEntry } from '../story/shown.js';
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
- *   false)[], isWhole?: boolean}} legend explains what only this renderer draws. With `isWhole`, its
- *   captions replace the usual ones.
+ *   false)[], isWhole?: boolean}} legend returns the legend entries for symbols that only this
+ *   renderer draws. If `isWhole` is true, the stage does not add its own captions about numerous
+ *   links and messages
  * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] returns the
  *   node or message to select for a click on something that only this renderer draws; tried before
  *   the default hit test
