@@ -40,7 +40,7 @@ export function automation(store, commands) {
      * Opens a run and renders one of its figures.
      * @param {{ scenario: string, at: string | null, view: string, node: number | null,
      *   answers: boolean }} request
-     * @returns {Promise<string>} the same SVG that the Share dialog saves
+     * @returns {Promise<string>} the same SVG that the dialog "Share" saves
      */
     async figure({ scenario, at, view, node, answers }) {
       const run = await open(scenario, at);

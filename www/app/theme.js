@@ -18,6 +18,7 @@ export const THEMES = ['auto', 'light', 'dark'];
 const isTheme = (value) => THEMES.some((theme) => theme === value);
 
 /**
+ * Chooses the colour theme with which the page starts.
  * @param {URLSearchParams} query
  * @returns {Theme} the theme in the URL, or else the one saved on the last visit
  */

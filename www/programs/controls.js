@@ -27,7 +27,10 @@ const clientsControl = (valid) =>
     positions: wholeNumbers(1, CLIENTS_MAX),
   });
 
-/** @param {Valid} valid */
+/**
+ * Returns the controls that are shown above the stage for a Python program.
+ * @param {Valid} valid
+ */
 export const controls = (valid) => [
   ...sizeControls(valid, { most: NODES_MAX, faultyMost: FAULTY_MAX }),
   ...(valid.clients > 0 ? [clientsControl(valid)] : []),

@@ -16,6 +16,7 @@ import { axis, lossAxis } from '../store/controls.js';
 const HARDER = { crash: 'silent', random: 'equivocate' };
 
 /**
+ * Returns the charts that the tab "Many runs" offers for a Python program.
  * @param {Valid} valid
  * @returns {ManyRuns}
  */

@@ -49,7 +49,7 @@
  *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
  * @property {(property: string, run: Run) => boolean} [hasBadge] returns false to hide the verdict
  *   of a property that is irrelevant to this run
- * @property {Details} details the content of the tab Details for a node and for a message
+ * @property {Details} details the content of the tab "Details" for a node and for a message
  * @property {(run: Run) => View | null} diagram the algorithm's own diagram; null if the run has
  *   only the space-time diagram
  * @property {(run: Run) => Record<string, import('../views/figures.js').Figure>} [figures]
@@ -97,11 +97,11 @@
  * @property {number} runs the number of runs for each data point
  */
 /**
- * @typedef {{ show: string, keys: string[] }} ManyRunsChoice a chart of Many runs: the measure or
- *   property to show, and the settings on its axes
+ * @typedef {{ show: string, keys: string[] }} ManyRunsChoice a chart of the tab "Many runs": the
+ *   measure or property to show, and the settings on its axes
  */
 /**
- * A setting that the tab Many runs can vary along an axis of its chart.
+ * A setting that the tab "Many runs" can vary along an axis of its chart.
  * @typedef {object} Axis
  * @property {string} key
  * @property {string} label

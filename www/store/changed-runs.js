@@ -14,7 +14,7 @@ const SIMULATED_MAX = 256;
 
 /**
  * Whether a link may be older than version 3.0. Such a link has no digest, and has either `v=1` or
- * the checksum that the Share dialog adds.
+ * the checksum that the dialog "Share" adds.
  * @param {string} text
  * @param {Valid} valid
  */

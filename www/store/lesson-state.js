@@ -201,8 +201,8 @@ export const changedLesson = (lesson, change) => ({ ...OPENING, ...lesson, ...ch
 const REVEALING = ['play', 'seek', 'tick', 'select'];
 
 /**
- * Whether the open lesson forbids an action. Lessons block the Settings dialog, and block playing,
- * seeking and selecting until the user has answered the question.
+ * Whether the open lesson forbids an action. Lessons block the dialog "All settings", and block
+ * playing, seeking and selecting until the user has answered the question.
  * @param {Pick<State, 'lesson'>} state
  * @param {Action} action
  * @returns {boolean}

@@ -37,7 +37,7 @@ function ifInRun(target, n, messages) {
 }
 
 /**
- * Whether selecting something on the stage switches to the tab Details. It does not in a lesson,
+ * Whether selecting something on the stage switches to the tab "Details". It does not in a lesson,
  * which has no tabs, or while the user is looking at a program's code.
  * @param {State} state
  */

@@ -1,4 +1,4 @@
-// Builds the link for the Share dialog. The link has a checksum, so that the page notices when a
+// Builds the link for the dialog "Share". The link has a checksum, so that the page notices when a
 // chat tool has truncated it, and it is compressed if that makes it much shorter.
 
 import { pack } from '../platform/packed-text.js';

@@ -17,6 +17,7 @@ const UNITS = { us: 1, ms: MS, s: SECOND, min: 60 * SECOND };
 export const tickOf = ({ ms }) => Math.round(ms * MS);
 
 /**
+ * Parses a time with its unit, as a scenario writes it.
  * @param {string} [text] such as `1.5s`
  * @returns {number | null} the time in ticks; null if the text is not a time
  */

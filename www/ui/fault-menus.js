@@ -1,4 +1,4 @@
-// The less common ways to edit the fault schedule, which appear in the tab Details: a menu for a
+// The less common ways to edit the fault schedule, which appear in the tab "Details": a menu for a
 // node, a menu for a message, and the list of the run's faults. The main actions are in
 // views/stage/actions.js.
 

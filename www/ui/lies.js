@@ -1,6 +1,6 @@
 // Toggle buttons with which the user chooses what a faulty node says. Each button stands for one
-// message, and shows its receiver and value. They appear at the top of the tab Details, and in the
-// lesson task “Be the traitor”.
+// message, and shows its receiver and value. They appear at the top of the tab "Details", and in
+// the lesson task “Be the traitor”.
 
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../i18n/index.js';
@@ -121,7 +121,7 @@ const partsOf = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node)
 });
 
 /**
- * Renders the section of the tab Details in which the user chooses a faulty node's lies.
+ * Renders the section of the tab "Details" in which the user chooses a faulty node's lies.
  * @param {Menu} menu
  * @param {number} node
  * @param {{ title: string, pick: (title: string) => void }} picked the title of the round that is

@@ -1,4 +1,4 @@
-// The printable figures of a run, for the Share dialog and the Python package. A figure depends
+// The printable figures of a run, for the dialog "Share" and the Python package. A figure depends
 // only on the run, the playhead, the selected node and the options of the stage, so a link
 // reproduces it.
 

@@ -1,4 +1,4 @@
-// The generals' additions to the tab Details: the reason for a decision, the reports that a
+// The generals' additions to the tab "Details": the reason for a decision, the reports that a
 // lieutenant received, the table of all lieutenants, and a message's relay path.
 
 import { html } from 'lit';

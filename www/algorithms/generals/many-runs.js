@@ -8,6 +8,7 @@ import { axis, lossAxis } from '../../store/controls.js';
 /** @import { ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
+ * Returns the charts that the tab "Many runs" offers for OM(m) or the two generals problem.
  * @param {Valid} valid
  * @returns {ManyRuns}
  */

@@ -19,7 +19,7 @@ import { drawOrder, shownLevels, treePicture } from './tree.js';
 /** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
-/** The greatest height of a tree in Details, in px. */
+/** The greatest height of a tree in the tab "Details", in px. */
 const TREE_HEIGHT = 800;
 /** The space for a tree on an A4 page, in px. */
 const FIGURE_TREE = { width: 750, height: 960, isWhole: true };

@@ -145,7 +145,7 @@ export function treePicture(scene, tree, most) {
   const width = size.width - MARGIN.x - right;
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
   const reports = layOut(levels, step, !isFlat(scene), traced);
-  // In the tab Details the tree may be taller than the panel, so keep its root near the top.
+  // In the tab "Details" the tree may be taller than the panel, so keep its root near the top.
   if (!scene.focus && !most.isWhole) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
   /**
    * @param {Pen} pen

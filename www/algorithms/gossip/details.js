@@ -35,7 +35,7 @@ function paymentsFact({ run }, id) {
 }
 
 /**
- * The additions to a node's card in the tab Details, for gossip and the lottery.
+ * The additions to a node's card in the tab "Details", for gossip and the lottery.
  * @param {Context} context
  * @param {number} node
  * @param {(context: Context, node: number) => string} reasonOf explains the node's state; not
@@ -65,7 +65,7 @@ export function nodeDetails(context, node, reasonOf, role) {
 }
 
 /**
- * The additions to a message's card in the tab Details, for gossip and the lottery.
+ * The additions to a message's card in the tab "Details", for gossip and the lottery.
  * @param {Context} context
  * @param {number} id
  * @param {unknown} [content] the fact that says what the message contains

@@ -4,7 +4,10 @@
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis } from '../../store/controls.js';
 
-/** @returns {import('../../store/algorithm-ui.js').ManyRuns} */
+/**
+ * Returns the charts that the tab "Many runs" offers for gossip.
+ * @returns {import('../../store/algorithm-ui.js').ManyRuns}
+ */
 export const manyRuns = () => ({
   question: t('runs-question-gossip'),
   first: { show: 'last_heard_ms', keys: ['n'] },

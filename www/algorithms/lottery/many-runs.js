@@ -44,6 +44,7 @@ function confirmationsAxis(power, safe, blocksFor) {
 }
 
 /**
+ * Returns the charts that the tab "Many runs" offers for a lottery, depending on its attacker.
  * @param {Valid} valid
  * @returns {ManyRuns}
  */

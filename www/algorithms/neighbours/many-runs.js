@@ -56,6 +56,7 @@ function shareAxis({ values, shares }) {
 }
 
 /**
+ * Returns the charts that the tab "Many runs" offers for a majority vote.
  * @param {Valid} valid
  * @returns {ManyRuns}
  */

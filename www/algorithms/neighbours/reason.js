@@ -1,4 +1,4 @@
-// Explains a node's value in a vote, for the tab Details: the votes that it counted, and the
+// Explains a node's value in a vote, for the tab "Details": the votes that it counted, and the
 // result. Both are read from the trace.
 
 import { t } from '../../i18n/index.js';

@@ -1,4 +1,4 @@
-// The section of the Share dialog that saves files: figures, the events as CSV, the scenario and
+// The section of the dialog "Share" that saves files: figures, the events as CSV, the scenario and
 // the program.
 
 import { html, nothing } from 'lit';

@@ -1,4 +1,4 @@
-// The Share dialog: the link to the current run and playhead, its QR code, file exports, and HTML
+// The dialog "Share": the link to the current run and playhead, its QR code, file exports, and HTML
 // for embedding. The link is copied to the clipboard when the dialog opens, if the browser allows
 // it.
 
@@ -64,7 +64,7 @@ const section = (name, content) => html`<details name="share">
   <summary data-action=${name}>${t(`share-part.${name}`)}</summary>${content}</details>`;
 
 /**
- * Creates the Share dialog. `open` is called when it opens, and `body` renders it.
+ * Creates the dialog "Share". `open` is called when it opens, and `body` renders it.
  * @param {Store} store
  * @param {{ href: () => string, commands: import('../../store/commands/index.js').Commands }} services
  * @param {() => void} redraw

@@ -118,7 +118,7 @@ export function createCheck(
     // violation, so `story.length` is the index of that entry.
     const entry = state().preview?.valid?.has_program ? story.length : undefined;
     dispatch({ type: 'seek', now: tickOf(violation), entry });
-    // In the tab Code, also select the violating node, so that the editor shows its lines and
+    // In the tab "Code", also select the violating node, so that the editor shows its lines and
     // variables.
     if (state().view === 'code' && id !== undefined)
       dispatch({ type: 'select', target: { kind: 'node', id } });

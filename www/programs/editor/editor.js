@@ -1,4 +1,4 @@
-// The program editor: CodeMirror with Python support, loaded only when the tab Code is opened. It
+// The program editor: CodeMirror with Python support, loaded only when the tab "Code" is opened. It
 // lives in a shadow root, where its styles comply with the page's content security policy.
 
 import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';

@@ -1,4 +1,4 @@
-// Shared building blocks for the "reason" at the top of the tab Details: a few sentences that
+// Shared building blocks for the "reason" at the top of the tab "Details": a few sentences that
 // explain why a node has its value. A reason uses the markup of `coloredText`, and states only
 // facts that are in the trace.
 

@@ -1,5 +1,5 @@
-// The tab Details: a card for one node, or for the selected message. It shows the information that
-// every trace has, and the algorithm's UI adds its own (`AlgorithmUi.details`).
+// The tab "Details": a card for one node, or for the selected message. It shows the information
+// that every trace has, and the algorithm's UI adds its own (`AlgorithmUi.details`).
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';

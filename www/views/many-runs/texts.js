@@ -1,4 +1,4 @@
-// Texts and number formatting for the tab Many runs. A "fact" is what a sweep records about each
+// Texts and number formatting for the tab "Many runs". A "fact" is what a sweep records about each
 // run: a property or a measure.
 
 import { titleOfProperty } from '../../i18n/core.js';
@@ -22,6 +22,7 @@ export const factName = (fact) =>
   has(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : titleOfProperty(fact);
 
 /**
+ * Formats the result of one run in a sweep as a capital letter, such as A.
  * @param {string} value the result of a run
  * @returns {string} the capital letter if the result is a node value such as `a`; otherwise empty
  */

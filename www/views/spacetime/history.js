@@ -29,6 +29,7 @@ const CORNER = 4;
 const TEXT_WIDTH_MIN = 28;
 
 /**
+ * Measures the bars that represent a client's commands in the space-time diagram.
  * @param {SpacetimeLayout} layout
  * @returns {number} how far a command bar extends on each side of its lifeline, in px
  */

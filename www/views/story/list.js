@@ -1,4 +1,4 @@
-// The tab Story: the story as a numbered list, in which clicking an entry seeks to its moment.
+// The tab "Story": the story as a numbered list, in which clicking an entry seeks to its moment.
 
 import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';
@@ -45,7 +45,7 @@ export function storyList(store, story, gapBefore = () => 0) {
     const { index, tick, node = null, wrong } = entry;
     function show() {
       store.dispatch({ type: 'seek', now: tick, entry: index });
-      // In the tab Code, also select the entry's node, so that the editor shows its lines and
+      // In the tab "Code", also select the entry's node, so that the editor shows its lines and
       // variables.
       if (store.state().view === 'code' && node !== null)
         store.dispatch({ type: 'select', target: { kind: 'node', id: node } });

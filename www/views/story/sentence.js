@@ -116,7 +116,7 @@ const sentenceSpans = (text) =>
 
 /**
  * Hides sentences from the end until the headline fits. The first sentence about a violation is
- * always kept. The tab Story shows the full text.
+ * always kept. The tab "Story" shows the full text.
  * @param {HTMLElement} el
  */
 function shorten(el) {
