@@ -83,7 +83,8 @@ const INPUTS = [
   ],
 ];
 
-for (const seed of [1, 2, 3]) {
+// tests/page/edit-queue.test.js tries many more sequences without a browser.
+for (const seed of process.env.LONG_TESTS ? [1, 2, 3] : [1]) {
   test(`random edits, undo and redo give the same run as with pauses (${seed})`, async ({
     page,
   }) => {

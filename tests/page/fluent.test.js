@@ -157,6 +157,7 @@ const OWNERS = [
   'om',
   'neighbours',
   'lottery',
+  'gossip',
   'ben-or',
 ];
 
