@@ -48,7 +48,7 @@ pub(crate) struct CheckArguments {
     #[command(flatten)]
     threads: Threads,
     /// Give the exhaustive search more memory, and allow --timers, --repeats and --memory to set
-    /// its limits. With this option it also runs after --runs.
+    /// its limits. The exhaustive search is then done even if --runs is given.
     #[arg(long)]
     exhaustive: bool,
     /// The maximum number of timers that fire in one run of the exhaustive search, counted over all

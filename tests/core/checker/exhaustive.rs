@@ -380,7 +380,7 @@ def invariant_x(nodes): return True";
 #[test]
 fn by_default_the_search_has_1000_megabytes() {
     let help = command::call(&["check", "-h"], "").out;
-    let (_, rest) = help.split_once("--memory").expect(&help);
+    let (_, rest) = help.split_once("--memory <MEMORY>").expect(&help);
     let (_, default) = rest.split_once("[default: ").expect(&help);
     assert!(default.starts_with("1000]"), "{help}");
 }
