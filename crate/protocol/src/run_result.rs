@@ -66,8 +66,8 @@ impl RunResult {
         Some(Self::of_report(Run::by_engine(scenario, Record::SumsOnly).finish().report()))
     }
 
-    /// Computes the result from a traced run, so that it includes the duration. Returns `None` if
-    /// the run would send too many messages.
+    /// Computes the result including the run's simulated duration, which the fast evaluation in
+    /// [`Self::of`] may leave out. Returns `None` if the run would send too many messages.
     pub fn with_duration(scenario: Scenario) -> Option<Self> {
         Some(Self::of_report(Run::of(scenario, Record::SumsOnly).ok()?.finish().report()))
     }

@@ -170,8 +170,8 @@ impl ParamReader<'_> {
         self.listed_inputs(n, values).unwrap_or_else(|| (0..n).map(drawn).collect())
     }
 
-    /// Reads the explicit list in `inputs`. It is rejected unless it has exactly `n` entries, each
-    /// one of the first `values` letters.
+    /// Reads the nodes' starting values from a setting such as `inputs=a,b,a`. The list must have
+    /// exactly `n` letters. If the argument `values` is 3, the allowed letters are a, b and c.
     pub fn listed_inputs(&mut self, n: u32, values: u8) -> Option<Vec<Value>> {
         let listed = match self.settings.get("inputs")? {
             ParamValue::Values(listed) => listed,

@@ -4,6 +4,7 @@
 //! messages says instead. The adversary sees only the key, the receiver and the true value, so each
 //! strategy is written once for all algorithms. [`Adversary::strategy_value`] defines the lies.
 //! Each algorithm lists the strategies that it offers, with their names in links, as `STRATEGIES`.
+//! Attacks that withhold blocks are not lies, and are in the lottery's module `attacks`.
 
 use crate::message_key::MessageKey;
 use crate::rng::{DrawState, Purpose, below, draw, start_draw};

@@ -37,7 +37,7 @@ addStyles({
   'rider-ghost': { stroke: 'violated', width: 1.6, dash: [2, 2.4] },
   // The style for values in the legend.
   'legend-value': { fill: 'value', weight: 700, halo: 'paper' },
-  // Styles for the tree of reports.
+  // Styles for the tree of the orders that were relayed to a general (tree.js).
   branch: { stroke: 'ink-2', width: 1.2 },
   'branch-empty': { stroke: 'line-2', dash: [2, 3] },
   'empty-disc': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [2, 3] },

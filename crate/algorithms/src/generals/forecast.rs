@@ -170,13 +170,14 @@ fn forecast(scenario: &Scenario) -> Option<Forecast> {
     })
 }
 
-/// The number of relay paths to one receiver that pass through at most `m` of `from` possible
-/// relays, in any order. Returns `None` on overflow.
-fn arrangements(from: u128, m: u32) -> Option<u128> {
+/// The number of relay paths to one receiver with at most `m` relays each, if `relay_count`
+/// generals can relay. Each ordering of the same relays is a separate path. Returns `None` on
+/// overflow.
+fn arrangements(relay_count: u128, m: u32) -> Option<u128> {
     let mut term = 1_u128;
     let mut sum = 1_u128;
-    for j in 0..u128::from(m).min(from) {
-        term = term.checked_mul(from - j)?;
+    for j in 0..u128::from(m).min(relay_count) {
+        term = term.checked_mul(relay_count - j)?;
         sum = sum.checked_add(term)?;
     }
     Some(sum)

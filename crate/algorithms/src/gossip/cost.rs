@@ -70,7 +70,8 @@ fn payment_copies(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) ->
 fn link_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> u128 {
     let n = u128::from(scenario.n);
     let links = scenario.links();
-    // Count the timer events too, because a node's ping timer fires even if the node has no links.
+    // The estimate stands for the work of a run, so it includes the ping timers, which fire even if
+    // a node has no links.
     let checks = u128::from(duration / PING_EVERY) * (links / 2 + n / TIMERS_A_MESSAGE);
     if gossip.is_p2psimpy { links + checks } else { 0 }
 }

@@ -66,7 +66,8 @@ pub struct Payment {
 }
 
 impl Payment {
-    /// Whether this is a payment of an honest client, which always has the amount 0.
+    /// Whether this is a payment of an honest client. Amounts are simulated only for clients that
+    /// cheat, so the amount 0 marks an honest payment.
     pub fn is_plain(&self) -> bool {
         self.amount == 0
     }

@@ -10,7 +10,8 @@ use bivouac_sim::Tick;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::network::{Normal, Validation};
 
-/// The random extra delay before a node's first pull, which is added to one interval.
+/// A node first pulls (asks its neighbours for payments) after one gossip `interval` plus this random
+/// delay, in ticks.
 pub(crate) const PULL_AFTER: Normal = Normal { mean: 200_000, sd: 100_000 };
 /// In the p2psimpy network, a node checks its links every `PING_EVERY` ticks, and drops a link
 /// after `SILENCE` ticks without a message.

@@ -375,8 +375,8 @@ impl PythonProperties {
         measures
     }
 
-    /// Calls the Python function `operation` to draw the command `number` of `client`. Returns
-    /// `None` after an error.
+    /// Calls the Python function `operation` to generate a client's next command, possibly at
+    /// random. The argument `number` counts that client's commands. Returns `None` after an error.
     pub(crate) fn operation(&mut self, client: NodeId, number: u32, draws: Draws) -> Option<Data> {
         let arguments = [client, number].map(|it| Argument::Data(it.into())).into();
         let result = try_out(&self.machine, OPERATION, arguments, &mut OperationHost(draws));

@@ -28,8 +28,9 @@ const BY_SOURCE: u32 = 6;
 /// The distance added for a cause that only passes something on without changing state. Such a step
 /// is not shown.
 const BY_RELAY: u32 = 1;
-/// The distance from the violation for a step that last wrote a variable that the violated property
-/// reads, and for an ignored message to or from a node that is left waiting.
+/// The distance from the violation for two kinds of step:
+/// * the last write to a variable that the violated property reads;
+/// * if a node never finishes, each handler call that ignored a message to or from that node.
 const BY_PROPERTY: u32 = 2;
 /// Ranks unusual steps higher. A step with a notable feature ([`Mark`]) is at most this far from
 /// the violation, times the number of steps that share the feature. A unique feature thus ranks
