@@ -5,6 +5,7 @@
 // A lesson is Markdown with directives, which parse.js turns into plain data. It has no code of its
 // own, and only chooses among the page's ordinary views (`Show` in store/lesson-state.js).
 
+import { maxIndex } from 'd3-array';
 import { listOf, paramsOf, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { typeset } from '../markdown/parse.js';
@@ -63,11 +64,16 @@ async function openStepRun(store, commands, step, scenario, play = false) {
     store.dispatch(showNotice('E_LESSON', runs));
     return false;
   }
-  const ticks = runs.map(({ trace }) => trace.header.ticks);
   store.dispatch({ type: 'seek', now: 0 });
   const remarks = remarksFor(step, [withSettings(step.scenario, settings ?? {}), ...scenarios]);
   store.dispatch({ type: 'lesson', change: { runs, remarks } });
-  const longest = scenarios[Math.max(0, ticks.indexOf(Math.max(...ticks)))];
+  const longest =
+    scenarios[
+      Math.max(
+        0,
+        maxIndex(runs, ({ trace }) => trace.header.ticks),
+      )
+    ];
   const { moment } = withoutMoment(step.scenario);
   return commands.openRun(moment && !play ? withParams(longest, { at: moment }) : longest, {
     from: 'lesson',

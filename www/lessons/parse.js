@@ -333,10 +333,7 @@ function textsOf({ children }) {
  * @param {ContainerDirective} node
  * @returns {List | undefined}
  */
-const listOf = (node) =>
-  textsOf(node)
-    .text.filter((child) => child.type === 'list')
-    .at(-1);
+const listOf = (node) => textsOf(node).text.findLast((child) => child.type === 'list');
 
 /**
  * @param {ContainerDirective} node

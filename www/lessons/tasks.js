@@ -1,6 +1,7 @@
 // Logic for the tasks of a lesson: applying the settings that the user changes, and deciding
 // whether an answer is right.
 
+import { least } from 'd3-array';
 import { amountOf, listOf, withParams, paramsOf } from '../trace/scenario.js';
 import { programIn } from '../programs/library.js';
 import { tickIn } from '../store/fault-schedule.js';
@@ -68,9 +69,9 @@ export function stepsOf(text) {
   const [min, max] = ends.map(amountOf);
   if (!(min < max && Number.isFinite(max))) return null;
   const isWhole = ends.every((end) => /^\d+$/.test(end)) || parseTime(ends[1]) !== null;
-  const least = Math.max((max - min) / STEPS_MAX, isWhole ? 1 : 1e-6);
-  const power = 10 ** Math.floor(Math.log10(least));
-  const step = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
+  const smallest = Math.max((max - min) / STEPS_MAX, isWhole ? 1 : 1e-6);
+  const power = 10 ** Math.floor(Math.log10(smallest));
+  const step = power * ([1, 2, 5].find((factor) => factor * power >= smallest) ?? 10);
   const exact = (/** @type {number} */ amount) => Number(amount.toPrecision(12));
   const write = (/** @type {number} */ amount) =>
     parseTime(ends[1]) !== null
@@ -141,11 +142,10 @@ export async function answerTo({ ask, right, answers, tolerance }, scenario, cor
   const found = await core.ask(ask, scenario);
   const distance = (/** @type {string} */ text) =>
     Math.abs(Number(numberIn(text)) - Number(found.answer));
-  const [nearest = found.answer] = answers
+  const near = answers
     .map(({ value }) => value)
-    .filter((value) => isNear(value, found.answer, tolerance))
-    .sort((a, b) => distance(a) - distance(b));
-  return { ...found, answer: nearest };
+    .filter((value) => isNear(value, found.answer, tolerance));
+  return { ...found, answer: least(near, distance) ?? found.answer };
 }
 
 /**

@@ -1,6 +1,7 @@
 // The logs of all nodes as a table: a row for each node, a column for each index. Entries look as
 // on the cards, and a line divides the groups of a partition.
 
+import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { withoutClients } from '../trace/clients.js';
@@ -23,12 +24,11 @@ const MOST = { nodes: 25, entries: 100 };
  */
 export function logTable(state, { trace, index }) {
   const scene = { trace, index, now: state.now };
-  const cards = Array.from(
-    { length: Math.min(withoutClients(trace.header), MOST.nodes) },
-    (_, id) => cardOf(scene, id),
+  const cards = range(Math.min(withoutClients(trace.header), MOST.nodes)).map((id) =>
+    cardOf(scene, id),
   );
   const length = Math.max(1, ...cards.map(({ log }) => log.length));
-  const indexes = Array.from({ length }, (_, i) => i + 1).slice(-MOST.entries);
+  const indexes = range(1, length + 1).slice(-MOST.entries);
   const { epochName = '' } = formatOf(trace);
 
   /**
@@ -49,7 +49,7 @@ export function logTable(state, { trace, index }) {
     ${cards[node].isLeader ? icons.crown : nothing}</th>
     ${indexes.map((at) => cell(node, at))}</tr>`;
   const parts = index.faults.groups(state.now);
-  const groups = parts.length > 1 ? parts.toSorted(([a], [b]) => a - b) : [[...cards.keys()]];
+  const groups = parts.length > 1 ? parts.toSorted(([a], [b]) => a - b) : [range(cards.length)];
   const note = t(hasStates(trace, state.now) ? 'logs.key' : 'details-state.truncated');
   return html`<section class="replicated-logs"><h2>${t('logs')}</h2>
     <div tabindex="0"><table><thead><tr><th scope="col">${t('logs.index')}</th>

@@ -1,6 +1,7 @@
 // What the space-time diagram shows of a program: the colours of its messages, the roles of its
 // nodes, and what changes on their cards.
 
+import { range, sort, union } from 'd3-array';
 import { messageLabel, valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
 import { clipped, programKindOf } from '../trace/fields.js';
@@ -28,7 +29,7 @@ const contentsOf = memoizeWeak((/** @type {Run['trace']} */ trace) =>
  * captions and vote count to draw on its lifeline at such a tick.
  */
 const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
-  Array.from({ length: trace.header.n }, (_, node) => {
+  range(trace.header.n).map((node) => {
     const changes = changesOf(trace, Infinity, node)
       .filter(({ kind }) => kind === 'field')
       .map(({ tick }) => tick);
@@ -37,7 +38,7 @@ const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
       (event) => trace.events.time[event],
     );
     return {
-      ticks: [...new Set([...changes, ...events])].sort((a, b) => a - b),
+      ticks: sort(union(changes, events)),
 
       noteAt: memoize((/** @type {number} */ tick) => noteAt({ trace, index }, node, tick)),
     };
@@ -55,7 +56,7 @@ const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
 function changedTally(card, before, node) {
   const tally = card.tallies.find(({ name, answers }) => {
     const earlier = before.tallies.find((one) => one.name === name)?.answers ?? [];
-    const answered = [...answers.keys()].filter((other) => answers[other] !== undefined);
+    const answered = range(answers.length).filter((other) => answers[other] !== undefined);
     const isNew = answered.some((other) => answers[other] !== earlier[other]);
     return isNew && answered.some((other) => other !== node);
   });

@@ -2,6 +2,7 @@
 // majority over all messages (flat), and the recursive majorities of OM(m). The core can compute
 // the table without sending messages, even for a scenario that is too large to run.
 
+import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
@@ -40,9 +41,7 @@ function table(generals, heard, { flat, recursive }) {
     <th scope="row">${nodeName(namesIn(generals), id)} ${generals.faulty.includes(id) ? traitor : nothing}</th>
     <td data-heard=${id}>${heard ? pairText(heard[id]) : '—'}</td>
     <td>${decisionLetter(flat?.decisions[id])}</td><td>${decisionLetter(recursive?.decisions[id])}</td></tr>`;
-  const ids = [...Array(Math.min(generals.n, GENERALS_MAX)).keys()].filter(
-    (id) => id !== COMMANDER,
-  );
+  const ids = range(COMMANDER + 1, Math.min(generals.n, GENERALS_MAX));
   const heads = ['general', 'heard', 'flat', 'recursive'].map((head) => t(`counts-column.${head}`));
   const total = html`<tfoot><tr><th scope="row">${t('counts-total')}</th>
     <td data-heard="all">${pairText({ a: sum('a'), r: sum('r') })}</td></tr></tfoot>`;
@@ -59,7 +58,7 @@ function table(generals, heard, { flat, recursive }) {
  */
 export function countsAt(run, tick) {
   const { header } = run.trace;
-  const heard = Array.from({ length: header.n }, (_, node) => {
+  const heard = range(header.n).map((node) => {
     const [r, a] = run.index.heard(tick, node);
     return { a, r };
   });

@@ -2,10 +2,11 @@
 // the left. A leaf is a message, and an inner circle is the majority of its children. The core
 // computes all majorities. Levels that do not fit are omitted.
 
+import { sum } from 'd3-array';
 import { glyph } from '../../draw/figures.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { highlightOf, sum } from '../../views/stage/scene.js';
+import { highlightOf } from '../../views/stage/scene.js';
 import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
@@ -122,7 +123,7 @@ function extentOf(tree, height, isTraced) {
   const levels = shownLevels(tree, height);
   return {
     levels,
-    rows: sum(levels.map(({ from }) => from.length)),
+    rows: sum(levels, ({ from }) => from.length),
     height: heightOf(levels, ROW.max),
     right: levels.length === tree.levels.length ? MARGIN.right / 2 : MARGIN.right,
   };

@@ -1,6 +1,7 @@
 // Looks up the votes by which the lieutenants of OM(m) decide. The core records them in the trace;
 // see crate/algorithms/src/generals/trace_tables.rs.
 
+import { range } from 'd3-array';
 import { itemsUpTo, rowsByNode, sumsUpTo } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { markedValue } from '../../ui/values.js';
@@ -21,7 +22,7 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
     /** Counts the votes that a general has up to a tick, as `[retreat, attack]`. */
     tally,
     /** The most votes that any general counts for one order during the run. */
-    most: Math.max(...Array.from({ length: n }, (_, node) => tally(ticks, node)).flat()),
+    most: Math.max(...range(n).flatMap((node) => tally(ticks, node))),
     /**
      * The individual votes of a general up to a tick. A missing message counts with the default
      * value.

@@ -1,6 +1,7 @@
 // Statistics at a tick: how far the payments have spread, and for how many of them a property
 // holds.
 
+import { sum } from 'd3-array';
 import { queriesOf } from './queries.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -12,7 +13,7 @@ import { queriesOf } from './queries.js';
  */
 export function shareHeld(run, tick) {
   const { payments, network } = queriesOf(run);
-  const held = network.correct.reduce((sum, node) => sum + payments.holds(tick, node).count, 0);
+  const held = sum(network.correct, (node) => payments.holds(tick, node).count);
   return held / Math.max(1, payments.madeBy(tick) * network.correct.length);
 }
 

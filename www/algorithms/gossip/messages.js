@@ -1,6 +1,7 @@
 // The types of messages in a network, and their contents. Some carry payments or blocks. The
 // others are control messages: they ask for payments, announce them, or keep connections alive.
 
+import { range } from 'd3-array';
 import { present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -46,7 +47,7 @@ export function carriedBy(trace, id) {
  * @returns {Version[]}
  */
 const listedIn = ({ messages, contents }, id) =>
-  Array.from({ length: messages.count[id] ?? 0 }, (_, i) => {
+  range(messages.count[id]).map((i) => {
     const at = messages.contents[id] + i;
     return { payment: contents.payment[at], value: contents.value[at] };
   });

@@ -2,6 +2,7 @@
 // when, from whom, and in which order. A node keeps the first version that it receives, so each
 // query is a binary search in lists of events that are built once.
 
+import { range, sum } from 'd3-array';
 import { absent } from '../../trace/decode.js';
 import {
   upperBoundBy,
@@ -93,9 +94,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 export function paymentsOf(trace, kinds) {
   const { header, events } = trace;
   const nodeCount = header.n - header.clients;
-  const list = Array.from({ length: trace.payments.length }, (_, position) =>
-    paymentAt(trace, position),
-  );
+  const list = range(trace.payments.length).map((position) => paymentAt(trace, position));
   const positions = new Map(list.map(({ id, position }) => [id, position]));
   const about = new Uint32Array(events.length);
   const known = (/** @type {Uint32Array} */ some) =>
@@ -143,7 +142,7 @@ function paymentAt(trace, position) {
   const letters = (/** @type {number} */ value) => {
     const start = 40 * position + 20 * value;
     const codes = hashes.letter.subarray(start, start + 20);
-    return String.fromCharCode(...Array.from(codes).filter((code) => code > 0));
+    return String.fromCharCode(...codes.filter((code) => code > 0));
   };
   const versions = [
     { value: VERSION.a, amount: table.amount_a[position], balance: table.balance_a[position] },
@@ -207,12 +206,12 @@ function holdings({ events }, byNode, list) {
     sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === version)),
   );
   return (now, node) => {
-    const counts = sums.map((sum) => sum(now, node));
+    const counts = sums.map((sumUpTo) => sumUpTo(now, node));
     // A client's own payments have no `store` events, so count them here.
     if (node === list[0]?.client)
       for (const { tick, record } of list) if (tick <= now) counts[record]++;
     return {
-      count: counts.reduce((sum, count) => sum + count),
+      count: sum(counts),
       values: new Map(counts.flatMap((count, i) => (count > 0 ? [[VERSIONS[i], count]] : []))),
     };
   };

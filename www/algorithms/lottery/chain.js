@@ -2,6 +2,7 @@
 // confirmation depth of a payment. Blocks are identified by their position in the order of mining.
 // The genesis block is not in the trace's tables, and has the position -1.
 
+import { range, sort } from 'd3-array';
 import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
@@ -121,12 +122,14 @@ const buildChain = memoizeWeak((trace) => {
  */
 function growTree(trace) {
   const { blocks: table, block_payments: payments } = trace;
-  const order = Array.from({ length: table.length }, (_, i) => i).sort(
-    (a, b) => table.tick[a] - table.tick[b] || table.height[a] - table.height[b] || a - b,
+  const order = sort(
+    range(table.length),
+    (entry) => table.tick[entry],
+    (entry) => table.height[entry],
   );
   const positions = new Map(order.map((entry, position) => [table.id[entry], position]));
   const blocks = order.map((entry, position) => {
-    const from = table.count[entry] > 0 ? table.payments[entry] : 0;
+    const from = table.payments[entry];
     const parent = positions.get(table.parent[entry]) ?? GENESIS;
     return {
       position,
@@ -136,9 +139,9 @@ function growTree(trace) {
       height: table.height[entry],
       miner: table.miner[entry],
       tick: table.tick[entry],
-      payments: Array.from({ length: table.count[entry] }, (_, i) => ({
-        payment: payments.payment[from + i],
-        value: payments.value[from + i],
+      payments: range(from, from + table.count[entry]).map((row) => ({
+        payment: payments.payment[row],
+        value: payments.value[row],
       })),
     };
   });

@@ -1,5 +1,6 @@
 // The controls above the stage of a lottery: its miners, its attacker and its timing.
 
+import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import {
   delayControl,
@@ -10,7 +11,6 @@ import {
   wholeNumbers,
 } from '../../store/controls.js';
 import { listOf } from '../../trace/scenario.js';
-import { sum } from '../../views/stage/scene.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -32,9 +32,8 @@ const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 export function attackerPower({ n, faulty, values }) {
   const listed = listOf(values.power).map(Number);
   if (listed.length === 1) return values.power;
-  const powerOf = (/** @type {number[]} */ miners) =>
-    sum(miners.map((miner) => listed[miner] ?? 1));
-  return String(Number((powerOf(faulty) / powerOf([...Array(n).keys()])).toFixed(4)));
+  const powerOf = (/** @type {number[]} */ miners) => sum(miners, (miner) => listed[miner] ?? 1);
+  return String(Number((powerOf(faulty) / powerOf(range(n))).toFixed(4)));
 }
 
 /**
@@ -52,7 +51,7 @@ const listsPowers = ({ power }) => listOf(power).length > 1;
  */
 function powerWith({ faulty, values }, share) {
   const listed = listOf(values.power).map(Number);
-  const attacker = sum(faulty.map((miner) => listed[miner]));
+  const attacker = sum(faulty, (miner) => listed[miner]);
   const honest = sum(listed) - attacker;
   if (!listsPowers(values) || attacker === 0 || honest === 0) return share;
   const factorOf = (/** @type {number} */ miner) =>

@@ -1,6 +1,7 @@
 // Looks up what the trace records about the miners of a lottery: their shares of the hash power,
 // the block that each mines on, and which blocks are secret or belong to the attacker.
 
+import { range } from 'd3-array';
 import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { chainOf, GENESIS } from './chain.js';
@@ -59,7 +60,7 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     .filter(({ position }) => !secrets.get(position)?.isInvalid)
     .sort((one, other) => one.height - other.height);
   return {
-    ids: [...Array(n - clients).keys()],
+    ids: range(n - clients),
     share,
     tip: (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS,
     isMining: (tick, node) => share(tick, node) > 0 && !faults.crashed(tick, node),

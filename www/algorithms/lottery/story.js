@@ -1,12 +1,12 @@
 // The Story of a lottery: blocks, forks, secret chains, and what happens to the merchant.
 
+import { rollup, sort, sum } from 'd3-array';
 import { formatPercent, t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamer, nodeText, nodesText } from '../../ui/names.js';
 import { firstAfterEachFault, defineStory } from '../../views/story/entries.js';
-import { sum } from '../../views/stage/scene.js';
 import { paymentEntries } from '../gossip/story.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
@@ -53,7 +53,7 @@ function minersText(run) {
     t(`story-lottery.${kind}`, {
       nodes: nodesText(header, attackers),
       node: nodeText(header, attackers[0]),
-      share: formatPercent(sum(attackers.map((node) => share(0, node)))),
+      share: formatPercent(sum(attackers, (node) => share(0, node))),
       strategy: header.settings.strategy,
     }),
   );
@@ -278,11 +278,15 @@ function chainsText(run) {
   if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
   if (chain.blocks.length === 0) return t('story-chains.no-blocks');
   // Report the chain tip that most correct nodes have; on a tie, the highest of those tips.
-  const [[best, { length: same }]] = [
-    ...groupBy(network.correct, (node) => chain.head(ticks, node)),
-  ].sort(
-    ([one, some], [other, others]) =>
-      others.length - some.length || chain.heightOf(other) - chain.heightOf(one),
+  const holders = rollup(
+    network.correct,
+    (nodes) => nodes.length,
+    (node) => chain.head(ticks, node),
+  );
+  const [[best, same]] = sort(
+    holders,
+    ([, nodes]) => -nodes,
+    ([tip]) => -chain.heightOf(tip),
   );
   const nodeCount = network.correct.length;
 

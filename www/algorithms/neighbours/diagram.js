@@ -1,6 +1,7 @@
 // The diagram of a vote: the table of nodes by rounds, with the rounds that are still to come. A
 // click on a cell goes to the end of its round, and selects its node.
 
+import { range } from 'd3-array';
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
@@ -51,7 +52,7 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const beside = hasRoundTable(run) ? 'counts' : null;
   const free = Math.max(60, width - left - (beside ? COUNTS + 6 : 14));
   const stride = Math.ceil((n * COLUMN_MIN) / free);
-  const nodes = [...Array(n).keys()].filter((node) => node % stride === 0);
+  const nodes = range(0, n, stride);
   const cell = { width: Math.min(COLUMN_MAX, free / nodes.length), height: ROW_HEIGHT };
   const rows = Math.min(rounds + 1, rowsMax);
   return { nodes, rows, cell, left, top: TOP, width, beside, showsLater: true };

@@ -1,11 +1,11 @@
 // The charts that the tab "Many runs" offers for votes. The initial chart shows whether agreement
 // lasts despite liars, or, if the nodes decide by themselves, how many rounds they need.
 
+import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis } from '../../store/controls.js';
 import { amountOf, listOf } from '../../trace/scenario.js';
 import { LETTERS } from '../../trace/votes.js';
-import { sum } from '../../views/stage/scene.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
@@ -35,7 +35,9 @@ const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
  * @param {number} n
  */
 export const faultyCounts = (n) =>
-  [0, 1, 2, 3, 4, 5].map((i) => i * Math.ceil(n / 15)).filter((count) => 2 * count <= n);
+  range(6)
+    .map((i) => i * Math.ceil(n / 15))
+    .filter((count) => 2 * count <= n);
 
 /**
  * The sweep axis for the probability that a node starts with A. The other values share the rest

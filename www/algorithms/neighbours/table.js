@@ -2,6 +2,7 @@
 // each round. The table also says whether the run ends in agreement, in a fixed point or in a
 // cycle. The stage shows only the latest rounds, and the tab "Diagram" shows more.
 
+import { range, sort } from 'd3-array';
 import { cross, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { centerOf, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
@@ -96,7 +97,7 @@ export function layOutTable(scene, { width, height }) {
     width: isBeside ? width - whole : width,
     height: isBeside ? height : height - high - 6,
   };
-  return { nodes: [...Array(n).keys()], rows, cell, left, top, beside, rest, width };
+  return { nodes: range(n), rows, cell, left, top, beside, rest, width };
 }
 
 /**
@@ -116,7 +117,7 @@ function roundOf({ run, index, now }, node) {
  * @param {number[]} [nodes]
  * @returns {number} the latest round that one of the nodes has finished
  */
-export const currentRound = (scene, nodes = [...Array(scene.trace.header.n).keys()]) =>
+export const currentRound = (scene, nodes = range(scene.trace.header.n)) =>
   Math.max(...nodes.map((node) => roundOf(scene, node)));
 
 /**
@@ -131,7 +132,7 @@ function roundsIn(scene, { nodes, rows, showsLater }) {
   const pageEnd = Math.min((Math.floor(current / rows) + 1) * rows - 1, scene.index.votes.rounds);
   const last = showsLater ? Math.max(current, pageEnd) : current;
   const first = Math.max(0, last - rows + 1);
-  return { current, rounds: Array.from({ length: last - first + 1 }, (_, i) => first + i) };
+  return { current, rounds: range(first, last + 1) };
 }
 
 /**
@@ -257,7 +258,7 @@ function drawCells(pen, scene, cells) {
  */
 function drawCounts(pen, scene, cells, x, y) {
   const values = cells.map(({ value }) => value);
-  const counts = countValues(scene.trace.header, values).sort((a, b) => b.count - a.count);
+  const counts = sort(countValues(scene.trace.header, values), ({ count }) => -count);
   counts.slice(0, 2).forEach(({ letter, count }, i) => {
     const text = `${count}×${valueStyle(letter).letter}`;
     pen.text(text, x + (i * (COUNTS - 12)) / 2, y, `share-text.${letter}`);
@@ -323,7 +324,7 @@ function drawEnding(pen, scene, { nodes, cell, left, top, beside }, rounds) {
   if (!ending) return;
   const { id, since } = ending;
   const x = left + cell.width * nodes.length + 4;
-  const row = Math.min(rounds.length - 1, Math.max(0, since - rounds[0]));
+  const row = clamp(since - rounds[0], 0, rounds.length - 1);
   const from = top + cell.height * row;
   const to = top + cell.height * rounds.length;
   pen

@@ -1,5 +1,6 @@
 // Shows the task of an assignment above the editor, and its test cases below.
 
+import { sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
@@ -92,10 +93,11 @@ function resultText({ result, runs, unjudged, report, errors }, { budget }) {
  * @param {Check} check
  */
 export function points({ content }, { grades, message }) {
-  const sum = (/** @type {({ points: number } | null)[]} */ all) =>
-    all.reduce((total, one) => total + (one?.points ?? 0), 0);
   const hasPassed = grades.every((grade) => grade?.result === 'passed');
-  const text = t('assignment-points', { points: sum(grades), max: sum(content.cases) });
+  const text = t('assignment-points', {
+    points: sum(grades, (grade) => grade?.points),
+    max: sum(content.cases, (one) => one.points),
+  });
   return message || resultLine(hasPassed, text);
 }
 

@@ -2,6 +2,7 @@
 // the label of each message. This module knows no particular algorithm, only the conventional field
 // names that docs/programs.md lists, such as `role`, `term` and `log`.
 
+import { greatest, max, range, sort } from 'd3-array';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { withoutClients } from '../../trace/clients.js';
@@ -136,9 +137,8 @@ function answersIn(trace, data) {
  */
 function tallyOf(trace, fields, name) {
   const given = answersIn(trace, fields.get(name) ?? null);
-  const answers = Array.from(
-    { length: withoutClients(trace.header) },
-    (_, node) => /** @type {Answer} */ (given?.get(node)),
+  const answers = range(withoutClients(trace.header)).map(
+    (node) => /** @type {Answer} */ (given?.get(node)),
   );
   const values = countValues(answers.filter((answer) => typeof answer === 'string'));
   const others = answers.filter((answer) => answer === true || answer === null).length;
@@ -202,18 +202,15 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const starts = (history.get('role') ?? [])
     .slice(0, withoutClients(trace.header))
     .map(({ json }) => json);
-  const [usual = []] = [...groupBy(starts, String).values()].sort((a, b) => b.length - a.length);
-  const longestLog = history
-    .get('log')
-    ?.map(({ json }) => json)
-    .reduce((a, b) => (b.length > a.length ? b : a));
-  const entries = itemsOf(JSON.parse(longestLog ?? '[]')).map(entryOf);
+  const usual = greatest(groupBy(starts, String).values(), (same) => same.length);
+  const longestLog = greatest(history.get('log') ?? [], ({ json }) => json.length);
+  const entries = itemsOf(JSON.parse(longestLog?.json ?? '[]')).map(entryOf);
   return {
     /**
      * The names of the fields that a card lists as ordinary lines, starting with the term, view or
      * ballot.
      */
-    names: others.sort((a, b) => Number(EPOCHS.includes(b)) - Number(EPOCHS.includes(a))),
+    names: sort(others, (name) => !EPOCHS.includes(name)),
     epochName: others.find((name) => EPOCHS.includes(name)),
     /**
      * How many of the fields in `names` a card reserves a line for. Lists that a node does not have
@@ -228,13 +225,13 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
      */
     slots: Math.min(TALLIES_MAX, mostAtOnce(trace, tallies)),
     /** The name of a timer that is too long for the cards, and is shown in the legend instead. */
-    longTimer: Array.from({ length: trace.header.n }, (_, id) => stateAt(trace, 0, id))
-      .map((state) => state?.timers[0]?.name ?? '')
+    longTimer: range(trace.header.n)
+      .map((id) => stateAt(trace, 0, id)?.timers[0]?.name ?? '')
       .find((name) => name.length > TIMER_MAX),
     hasQuorum: history.has('quorum'),
     hasRole: history.has('role'),
     /** The role in which most nodes start. Other roles are emphasized. */
-    usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
+    usualRole: usual ? shortText(JSON.parse(usual[0])) : '',
     /**
      * True if the nodes have a field `log`. Colours then represent terms, views or ballots;
      * otherwise they represent values.
@@ -242,7 +239,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     hasLog: history.has('log'),
     hasFoot:
       history.has('log') || (history.has('value') && trace.header.settings.problem !== 'custom'),
-    entryLength: entries.reduce((most, entry) => Math.max(most, entryText(entry).length), 0),
+    entryLength: max(entries, (entry) => entryText(entry).length) ?? 0,
   };
 });
 

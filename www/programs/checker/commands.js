@@ -1,9 +1,9 @@
 // Checks the algorithm on the page, or grades the program of an assignment, and opens the
 // counterexample. The core does both exactly as for `bivouac check` and `bivouac grade`.
 
+import { sum } from 'd3-array';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { sum } from '../../views/stage/scene.js';
 import { tickOf } from '../../trace/time.js';
 import { runCheck } from './job.js';
 import { assignmentOf, within } from '../assignments/address.js';
@@ -37,8 +37,8 @@ async function search({ pool, signal, update }, text, series, from) {
   series.push(...(await pool.request({ check_plan: { from } })));
   /** @param {CheckProgress} progress */
   function onProgress(progress) {
-    const tried = sum(series.map((one) => one.tried));
-    const done = sum(series.map((one) => one.done)) / series.length;
+    const tried = sum(series, (one) => one.tried);
+    const done = sum(series, (one) => one.done) / series.length;
     const message = t(`check-progress.${progress.stage}`, { ...progress, tried });
     update({ message, done: progress.stage === 'random' ? done : null });
   }
@@ -54,7 +54,7 @@ async function search({ pool, signal, update }, text, series, from) {
  */
 async function grade({ pool, signal, update }, assignment, program) {
   const { source, cases } = assignment.content;
-  const runs = sum(cases.map((one) => one.runs));
+  const runs = sum(cases, (one) => one.runs);
   const tried = cases.map(() => 0);
   /** @type {(Grade | null)[]} */
   let grades = cases.map(() => null);

@@ -97,7 +97,7 @@ const LINT_DELAY_MS = 600;
  * @param {number} [column] by default, the first character after the indentation
  */
 function positionOf({ doc }, line, column) {
-  const { from, text } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+  const { from, text } = doc.line(clamp(line, 1, doc.lines));
   return from + (column ? [...text].slice(0, column - 1).join('').length : text.search(/\S|$/));
 }
 

@@ -1,10 +1,10 @@
 // A row of menus above the editor for choosing which faults the checker tries. The menus display
 // and edit the `# bivouac:` comment in the program's first line.
 
+import { range, union } from 'd3-array';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { suffixesOf, t } from '../../i18n/index.js';
-import { wholeNumbers } from '../../store/controls.js';
 import { modelOf } from '../checker/fault-model.js';
 import { paramsOf } from '../../trace/scenario.js';
 import { onValue } from '../../ui/view.js';
@@ -25,7 +25,7 @@ const NODES_MAX = 10;
  * @returns {number[]} the integers from `from` to `to`, plus the current value `given`
  */
 const numbers = (from, to, given) =>
-  [...new Set([...wholeNumbers(from, to).map(Number), Number(given)])].filter(Number.isInteger);
+  [...union(range(from, to + 1), [Number(given)])].filter(Number.isInteger);
 
 /** @param {string} key */
 const valuesOf = (key) => suffixesOf(`check-model-${key}.`);

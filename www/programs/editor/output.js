@@ -1,5 +1,6 @@
 // What a program did: its error, what it printed, and the variables of a node.
 
+import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { guard } from 'lit/directives/guard.js';
@@ -91,9 +92,7 @@ const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
  * @param {Run} run
  */
 export function variables({ node, variables: all }, run) {
-  const sorted = all
-    .filter(({ name }) => name !== 'round')
-    .sort((one, other) => Number(isBuiltIn(one)) - Number(isBuiltIn(other)));
+  const sorted = sort(all, isBuiltIn).filter(({ name }) => name !== 'round');
   return html`<h3>${t('editor-variables', { who: nodeText(run.trace.header, node) })}</h3>
     <dl class="program-variables">${sorted.map(
       ({ name, value, changed }) => html`<div class=${classMap({ changed })}><dt>me.${name}</dt>

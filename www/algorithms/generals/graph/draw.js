@@ -1,6 +1,7 @@
 // Draws the execution graph of OM(m), a diagram of who sent what to whom in each round, up to the
 // current tick. Also finds the messages under the pointer.
 
+import { sum } from 'd3-array';
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
 import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
@@ -14,7 +15,7 @@ import {
   LEGEND_HEIGHT,
   lineSymbol,
 } from '../../../views/stage/legend.js';
-import { highlightOf, sum } from '../../../views/stage/scene.js';
+import { highlightOf } from '../../../views/stage/scene.js';
 import { trailStyle } from '../stage/arrows.js';
 import { votesOf } from '../votes.js';
 import { COLUMN, hasVotes, LINE, MARGIN, NAMES, NODE_RADIUS, subtitleOf } from './layout.js';
@@ -302,7 +303,7 @@ function drawTable(pen, graph) {
     return left + 2 * COLUMN[name];
   }
   const heard = receivers.map((id) => index.heard(now, id));
-  const total = values.map((_, value) => sum(heard.map((counts) => counts[value])));
+  const total = values.map((_, value) => sum(heard, (counts) => counts[value]));
   let left = drawCounts('heard', 0, [...heard, total]);
   pen
     .move(0, layout.row * receivers.length)

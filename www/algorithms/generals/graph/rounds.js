@@ -1,6 +1,7 @@
 // The data for the execution graph, the diagram of who sent what to whom: the messages of each
 // round, grouped by sender and receiver.
 
+import { range, sort, union } from 'd3-array';
 import { t } from '../../../i18n/index.js';
 import { groupBy, upperBoundBy } from '../../../trace/binary-search.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
@@ -25,12 +26,8 @@ const LETTERS_MAX = 2;
 
 /** @param {Run} run */
 function shownGenerals({ trace: { header } }) {
-  const wanted = [
-    COMMANDER,
-    ...header.faulty.slice(0, GENERALS_MAX / 2),
-    ...Array(header.n).keys(),
-  ];
-  return [...new Set(wanted)].slice(0, GENERALS_MAX).sort((a, b) => a - b);
+  const wanted = union([COMMANDER], header.faulty.slice(0, GENERALS_MAX / 2), range(header.n));
+  return sort([...wanted].slice(0, GENERALS_MAX));
 }
 
 /**
@@ -49,19 +46,17 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
     .sort((a, b) => ends[a] - ends[b]);
   const byPair = groupBy(ids, (id) => (round[id] * header.n + to[id]) * header.n + from[id]);
   /** @type {Bundle[]} */
-  const bundles = [...byPair]
-    .sort(([a], [b]) => a - b)
-    .map(([, all]) => ({
-      round: round[all[0]],
-      from: from[all[0]],
-      to: to[all[0]],
-      ids: Uint32Array.from(all),
-    }));
+  const bundles = sort(byPair, ([key]) => key).map(([, all]) => ({
+    round: round[all[0]],
+    from: from[all[0]],
+    to: to[all[0]],
+    ids: Uint32Array.from(all),
+  }));
   const planned = isOral(run) ? Number(header.settings.m) + 1 : 1;
-  const numbers = new Set([
-    ...Array.from({ length: planned }, (_, i) => i + 1),
-    ...bundles.map((one) => one.round),
-  ]);
+  const numbers = union(
+    range(1, planned + 1),
+    bundles.map((one) => one.round),
+  );
   /** @type {Round[]} */
   const rounds = Array.from(numbers, (number) => {
     const own = bundles.filter((one) => one.round === number);

@@ -2,6 +2,7 @@
 // other general what. One arrow represents all messages from one general to another. If that is a
 // single message, a small label (tag) on the arrow shows its order.
 
+import { range } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -109,7 +110,7 @@ export const arrowsOf = memoizeWeak((frame) => {
     return traced === null ? isMessageShown(frame, id) : isReportOf(frame, id, traced);
   };
   const hasFaint = n > 2 && followedNode !== null && traced === null;
-  const over = [...Array(length).keys()].filter(
+  const over = range(length).filter(
     (id) => arrived[id] <= frame.now && outcomes[outcome[id]] !== 'withheld' && isWanted(id),
   );
   return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
@@ -210,9 +211,7 @@ export function placeTags(arrows, scale, obstacles, hasLetters) {
     if (isFaint || values.length > 1) return [];
     const lines = arrows
       .filter((other) => other.route !== route && !other.isFaint)
-      .flatMap((other) =>
-        Array.from({ length: 41 }, (_, i) => boxAround(other.route.at(i / 40), 1)),
-      );
+      .flatMap((other) => range(41).map((i) => boxAround(other.route.at(i / 40), 1)));
     const options = (hasLetters || scale < WORDS_FROM ? [false] : [true, false])
       .map((isWhole) => wordOf(values[0], isWhole))
       .flatMap((word) => LABEL_POSITIONS.map((share) => ({ word, at: route.at(share) })))

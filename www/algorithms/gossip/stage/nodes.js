@@ -2,6 +2,7 @@
 // that payment; otherwise it shows how many payments it holds. A bar below the nodes sums up the
 // same data.
 
+import { sum } from 'd3-array';
 import { textAt } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
@@ -10,7 +11,7 @@ import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { drawDisc } from '../../../views/stage/dots/nodes.js';
 import { countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
-import { highlightOf, sum } from '../../../views/stage/scene.js';
+import { highlightOf } from '../../../views/stage/scene.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { paymentName, versionLetter } from '../names.js';
 import { VERSIONS } from '../payments.js';
@@ -51,7 +52,7 @@ function versionAt(scene, wave, id) {
 function countVersions(scene, ids) {
   const held = ids.map((id) => queriesOf(scene).payments.holds(scene.now, id).values);
   return VERSIONS.flatMap((version) => {
-    const count = sum(held.map((counts) => counts.get(version) ?? 0));
+    const count = sum(held, (counts) => counts.get(version));
     return count > 0 ? [[versionLetter(version) ?? 'u', count]] : [];
   });
 }
@@ -98,8 +99,7 @@ export const look = {
     const { value, parts = [] } = contentOf(scene, id);
     if (value) return `cell.${value}`;
     if (parts.length === 0) return 'mark';
-    const hasAll =
-      sum(parts.map(([, count]) => count)) === queriesOf(scene).payments.madeBy(scene.now);
+    const hasAll = sum(parts, ([, count]) => count) === queriesOf(scene).payments.madeBy(scene.now);
     return hasAll ? 'square-all' : 'square-some';
   },
 };

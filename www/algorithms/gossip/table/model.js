@@ -1,10 +1,10 @@
 // The data for the table with a row per node and a column per payment: the visible cells, the
 // totals, and the differences between the payments that two nodes have stored.
 
+import { range, sum } from 'd3-array';
 import { VERSION } from '../payments.js';
 import { versionLetter } from '../names.js';
 import { queriesOf } from '../queries.js';
-import { sum } from '../../../views/stage/scene.js';
 
 /** @import { Payment, Payments } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -102,12 +102,12 @@ export function tableModel(run, tick, settings) {
   const sums = sumsOf(payments, held, tick, made);
   const balance = run.trace.header.payments?.balance ?? 0;
   const scene = { list: payments.list, columns, made, show: settings.show, balance };
-  const ids = Array.from({ length: nodes.to - nodes.from }, (_, i) => nodes.from + i);
+
   return {
     columns,
     nodes,
     record: cellsOf(scene, (payment) => payment.record),
-    rows: ids.map((node) => ({
+    rows: range(nodes.from, nodes.to).map((node) => ({
       node,
       cells: cellsOf(scene, (payment) => held(tick, node, payment.position)?.value),
       byzantine: byzantine.has(node),
@@ -137,10 +137,8 @@ export function tableModel(run, tick, settings) {
  */
 export const balanceAt = (payments, tick, node, start) =>
   start -
-  sum(
-    payments.list.map((payment) =>
-      paid(payment, payments.held(tick, node, payment.position)?.value),
-    ),
+  sum(payments.list, (payment) =>
+    paid(payment, payments.held(tick, node, payment.position)?.value),
   );
 
 /**
@@ -281,7 +279,7 @@ export function compareStores(one, other) {
   const right = marked(other, one);
   const both = left.filter(({ differs }) => differs !== 'missing');
   return {
-    lines: Array.from({ length: Math.max(left.length, right.length) }, (_, i) => [
+    lines: range(Math.max(left.length, right.length)).map((i) => [
       left[i] ?? null,
       right[i] ?? null,
     ]),

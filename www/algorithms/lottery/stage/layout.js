@@ -1,6 +1,7 @@
 // The layout of the lottery's stage: the miners above, and the block tree below. In the tree, block
 // height increases from left to right, and each branch has its own horizontal lane.
 
+import { range } from 'd3-array';
 import { clamp } from '../../../trace/clamp.js';
 import { withoutClients } from '../../../trace/clients.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -60,7 +61,7 @@ function inRing(count, { width, height }) {
   const panel = { width: clamp(0.17 * width, 120, 160), line };
   const rx = width / 2 - panel.width - r - 22;
   const ry = height / 2 - 1.5 * line - 8;
-  const nodes = Array.from({ length: count }, (_, id) => {
+  const nodes = range(count).map((id) => {
     const side = id < rows ? 1 : -1;
     const inColumn = id < rows ? rows : count - rows;
     const down = inColumn === 1 ? 0 : (2 * (id % rows)) / (inColumn - 1) - 1;
@@ -80,7 +81,7 @@ function inRow(count, { width, height }) {
   const line = clamp(height / 9, 17, 24);
   const r = Math.min(0.36 * pitch, clamp(height / 9, 12, 26));
   const y = height - 3 * line - r - 8;
-  const nodes = Array.from({ length: count }, (_, id) => ({ x: pitch * (id + 0.5), y }));
+  const nodes = range(count).map((id) => ({ x: pitch * (id + 0.5), y }));
   return { form: 'row', nodes, r, height, panel: { width: pitch - 4, line } };
 }
 
@@ -98,7 +99,7 @@ function asDots(count, { width, height }) {
   // Use two arcs with even horizontal spacing, because the ends of an ellipse would be crowded.
   const columns = Math.ceil(count / 2);
   const r = Math.min(18, height / 9, (0.38 * width) / columns);
-  const nodes = Array.from({ length: count }, (_, id) => {
+  const nodes = range(count).map((id) => {
     const side = id < columns ? 1 : -1;
     const across = (2 * (id % columns)) / (columns - 1) - 1;
     const rise = (height / 2 - r - 10) * (1 - 0.6 * across ** 2);

@@ -2,6 +2,7 @@
 // the miners grouped by the block that they extend, the merchant's payment, and which blocks are
 // visible.
 
+import { greatest, sort, sum } from 'd3-array';
 import { groupBy, upperBound } from '../../../trace/binary-search.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { chainOf, GENESIS } from '../chain.js';
@@ -11,7 +12,6 @@ import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { chosenIn } from '../../gossip/queries.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
-import { sum } from '../../../views/stage/scene.js';
 
 /** @import { Chain } from '../chain.js' */
 /** @import { Entry } from '../ledger.js' */
@@ -110,10 +110,7 @@ export function treeOf(scene) {
   const best = publicTip(scene.now);
   const tips = [...teams.map(({ tip }) => tip), best];
   const purchase = purchaseOf(scene);
-  const highest = mined.reduce(
-    (top, { position, height }) => (height > chain.heightOf(top) ? position : top),
-    GENESIS,
-  );
+  const highest = greatest(mined, (block) => block.height)?.position ?? GENESIS;
   return {
     chain,
     lanes,
@@ -141,8 +138,7 @@ function teamsOf(scene) {
   const chain = chainOf(scene);
   const miners = minersOf(scene.run);
   const active = miners.ids.filter((node) => miners.isMining(now, node));
-  const powerOf = (/** @type {number[]} */ nodes) =>
-    sum(nodes.map((node) => miners.share(now, node)));
+  const powerOf = (/** @type {number[]} */ nodes) => sum(nodes, (node) => miners.share(now, node));
   const total = powerOf(active);
   return Array.from(
     groupBy(active, (node) => miners.tip(now, node)),
@@ -194,11 +190,11 @@ function pinnedBlocks(scene, purchase) {
 
 /**
  * Assigns columns to the visible block heights. A gap for hidden heights takes half a column.
- * @param {number[]} heights
+ * @param {Iterable<number>} heights
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
 function columnsOf(heights) {
-  const sorted = [...new Set(heights)].sort((a, b) => a - b);
+  const sorted = sort(new Set(heights));
   let column = -1;
   return new Map(
     sorted.map((height, i) => {
@@ -248,5 +244,5 @@ export function fold({ chain, lanes, mined, pinned }, capacity) {
   const top = Math.max(...heights);
   for (let height = top; height > top - capacity; height--) addAll(height);
   heights.forEach(addAll);
-  return { shown: [...shown].sort((a, b) => a - b), columns: columnsOf([...heights]) };
+  return { shown: sort(shown), columns: columnsOf(heights) };
 }

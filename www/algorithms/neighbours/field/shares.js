@@ -1,5 +1,6 @@
 // The share of each value among the correct nodes, by round, as a stacked area chart.
 
+import { range, sum } from 'd3-array';
 import { textWidth } from '../../../draw/pen.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
@@ -7,7 +8,6 @@ import { byKind } from '../../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { valueNames } from '../../../trace/votes.js';
 import { clamp } from '../../../trace/clamp.js';
-import { sum } from '../../../views/stage/scene.js';
 import { roundsOver } from '../turns.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -30,7 +30,7 @@ const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   const held = new Int8Array(header.n).fill(-1);
   const counts = header.values.map(() => 0);
   let next = 0;
-  return Array.from({ length: index.votes.rounds + 1 }, (_, round) => {
+  return range(index.votes.rounds + 1).map((round) => {
     for (; events.time[holds[next]] <= index.votes.endOf(round); next++) {
       const node = events.node[holds[next]];
       if (faulty.has(node)) continue;
@@ -54,7 +54,7 @@ export function drawShares(pen, { run, trace, now }, box) {
   const total = sum(census[round]);
   if (total === 0) return;
   const steps = clamp(round, 1, POINTS_MAX);
-  const points = Array.from({ length: steps + 1 }, (_, step) => ({
+  const points = range(steps + 1).map((step) => ({
     x: box.x + (box.width * step) / steps,
     counts: census[Math.round((round * step) / steps)],
   }));

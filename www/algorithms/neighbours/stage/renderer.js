@@ -2,6 +2,7 @@
 // by rounds. In a vote among neighbours, it also shows the votes that one node hears and the
 // result, in a speech bubble.
 
+import { greatest, sort } from 'd3-array';
 import { along, drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -156,8 +157,7 @@ function focusOf(scene) {
     const others = last.heard.filter((id) => trace.messages.value[id] !== last.after);
     return last.before === last.after ? others.length : trace.header.n;
   };
-  const scores = selection?.kind === 'node' ? null : voters.map(interest);
-  const node = scores ? voters[scores.indexOf(Math.max(...scores))] : (selection?.id ?? -1);
+  const node = selection?.kind === 'node' ? selection.id : (greatest(voters, interest) ?? -1);
   const turn = voters.includes(node) && lastTurn(run, now, node);
   return turn ? { node, turn } : null;
 }
@@ -178,7 +178,7 @@ function textsOf(scene, { node, turn }) {
   const { round, heard, before, after } = turn;
   const { header, messages } = scene.trace;
   const values = heard.map((id) => messages.value[id]);
-  const counts = countValues(header, values).sort((a, b) => b.count - a.count);
+  const counts = sort(countValues(header, values), ({ count }) => -count);
   const list = counts.map(({ letter, count }) => `${count} × ${valueStyle(letter).letter}`);
   const [was, is] = [before, after].map((value) => valueStyle(nameOf(scene, value)).letter);
   return {
@@ -291,7 +291,7 @@ function bubbleOf(frame, focus) {
   const { heading, votes, result, notes } = textsOf(frame, focus);
   const { heard } = focus.turn;
   const { value } = frame.trace.messages;
-  const shown = heard.toSorted((one, other) => value[one] - value[other]);
+  const shown = sort(heard, (id) => value[id]);
   const line = `${votes}: ${result}`;
   const widths = [heading, ...notes].map((text) => textWidth(text, 12));
   const size = {
