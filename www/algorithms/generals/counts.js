@@ -66,7 +66,6 @@ export function countsAt(run, tick) {
   /** @param {RuleResult | undefined} result */
   const soFar = (result) =>
     result && {
-      ...result,
       decisions: result.decisions.map((one, id) =>
         run.index.decision(tick, id) === null ? null : one,
       ),
@@ -82,11 +81,11 @@ export function countsAt(run, tick) {
  */
 export function forecast(valid) {
   if (valid?.forecast) {
-    return html`<p class="note" data-forecast>${t('counts-forecast')}</p>
+    return html`<p class="note">${t('counts-forecast')}</p>
       ${table(valid, valid.forecast.heard, valid.forecast)}`;
   }
   const lemma = valid?.loyal_decisions;
   if (!lemma) return nothing;
-  return html`<p class="note" data-forecast>${t('counts-forecast.lemma', { paths: lemma.paths })}</p>
+  return html`<p class="note">${t('counts-forecast.lemma', { paths: lemma.paths })}</p>
     ${table(valid, null, { recursive: lemma })}`;
 }

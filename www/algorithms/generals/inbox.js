@@ -23,7 +23,7 @@ const GENERALS_MAX = 13;
  * @param {{ isWord?: boolean, remark?: string | false }} [how] `isWord` shows the word instead of
  *   the letter, and `remark` says why the order is false
  */
-export function valueChip(value, { isWord = false, remark = false } = {}) {
+export function valueChip(value, { isWord, remark } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;
   return html`<b class="order-chip" data-value=${value} ?data-lie=${remark} ?data-word=${isWord}
     ><span aria-hidden="true">${valueStyle(value).letter}</span

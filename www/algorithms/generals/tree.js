@@ -16,8 +16,9 @@ import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 
 /**
  * @typedef {Point & { level: Level, i: number, parent: Report | null, branch: number,
- *   isMajority: boolean, isLast: boolean }} Report a circle of the tree. `branch` is the lieutenant
- *   whose relayed order it concerns, and `isLast` marks a circle without visible children
+ *   isMajority: boolean, isLast: boolean, message: number | null }} Report a circle of the tree.
+ *   `branch` is the lieutenant whose relayed order it concerns, and `isLast` marks a circle without
+ *   visible children. A majority has no `message`
  */
 
 /** The range of a leaf's row height, in px. */
@@ -82,7 +83,8 @@ function layOut(levels, step, hasMajorities, traced) {
     const isMajority = hasMajorities && level.relays > 0;
     const isClosed = traced !== null && depth === 1 && branch !== traced;
     const isLast = isClosed || depth === levels.length - 1;
-    const report = { level, i, parent, branch, x, y, isMajority, isLast };
+    const message = isMajority ? null : level.message[i];
+    const report = { level, i, parent, branch, x, y, isMajority, isLast, message };
     reports.push(report);
     if (isLast) return;
     if (isMajority)
@@ -92,6 +94,7 @@ function layOut(levels, step, hasMajorities, traced) {
         parent: report,
         isMajority: false,
         isLast: true,
+        message: level.message[i],
       });
     for (let relay = 0; relay < level.relays; relay++)
       add(depth + 1, i * level.relays + relay, report);
@@ -102,10 +105,11 @@ function layOut(levels, step, hasMajorities, traced) {
 }
 
 /**
+ * The `data` of a circle's group, which lets the user select its message.
  * @param {Report} report
- * @returns {number | null} the id of the circle's message; null for a majority
+ * @returns {Record<string, number>}
  */
-const messageOf = ({ level, i, isMajority }) => (isMajority ? null : level.message[i]);
+const dataOf = ({ message }) => (message === null ? {} : { message });
 
 /**
  * Computes the size of the tree of reports: the levels to draw, the number of rows, the maximum
@@ -148,21 +152,14 @@ export function treePicture(scene, tree, most) {
   const reports = layOut(levels, step, !isFlat(scene), traced);
   // In the tab "Details" the tree may be taller than the panel, so keep its root near the top.
   if (!scene.focus && !most.isWhole) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
-  /**
-   * @param {Pen} pen
-   * @param {Report} report
-   * @param {() => void} draw
-   */
-  function group(pen, report, draw) {
-    const message = messageOf(report);
-    pen.group({ data: message === null ? {} : { message } }, draw);
-  }
+
   /** @param {Pen} pen */
   function draw(pen) {
-    for (const report of reports) group(pen, report, () => drawEdge(pen, scene, report));
+    for (const report of reports)
+      pen.group({ data: dataOf(report) }, () => drawEdge(pen, scene, report));
     for (const report of reports) {
       const r = report.isLast ? Math.min(10, 0.45 * row) : 10;
-      group(pen, report, () => {
+      pen.group({ data: dataOf(report) }, () => {
         drawReport(pen, scene, report, r);
         drawHighlight(pen, scene, report, r);
       });
@@ -176,10 +173,8 @@ export function treePicture(scene, tree, most) {
  * @param {Scene} scene
  * @param {Report} report
  */
-function drawEdge(pen, { index }, report) {
-  const { level, i, parent, x, y, isMajority } = report;
+function drawEdge(pen, { index }, { level, i, parent, x, y, isMajority, message }) {
   if (!parent) return;
-  const message = messageOf(report);
   const isFalse = message !== null && index.isFalse(message);
   const style = isMajority ? 'branch' : { '-': 'branch-empty', s: 'silence' }[level.heard[i]];
   const middle = (parent.x + x) / 2;
@@ -195,10 +190,9 @@ function drawEdge(pen, { index }, report) {
  * @param {Report} report
  * @param {number} r
  */
-function drawHighlight(pen, scene, report, r) {
-  const message = messageOf(report);
+function drawHighlight(pen, scene, { x, y, message }, r) {
   const highlight = message !== null && highlightOf(scene, 'message', message);
-  if (highlight) pen.ellipse(report.x, report.y, r + 4).paint(highlight);
+  if (highlight) pen.ellipse(x, y, r + 4).paint(highlight);
 }
 
 /**

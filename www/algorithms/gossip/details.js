@@ -51,7 +51,7 @@ export function nodeDetails(context, node, reasonOf, role) {
   const stored = { count: payments.holds(now, node).count, all: payments.madeBy(now) };
   const unread = network.inboxes(now).get(node)?.length;
   return {
-    reason: node < network.nodeCount ? reasonOf(context, node) : '',
+    reason: node < payments.nodeCount ? reasonOf(context, node) : '',
     subtitle: [role, index.faults.offline(now, node) && t('stage-offline')]
       .filter(Boolean)
       .join(' · '),

@@ -1,6 +1,7 @@
 // Queries about a gossip network at a tick: which nodes listen to which, what waits in each inbox,
 // and which messages have failed to arrive. All answers come from the events of the trace.
 
+import { range } from 'd3-array';
 import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -14,7 +15,6 @@ import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
  */
 /**
  * @typedef {Object} Network
- * @property {number} nodeCount the number of nodes without clients, which have the higher ids
  * @property {number[]} correct the ids of the nodes that are never faulty, without the clients
  * @property {Links} links
  * @property {(tick: number) => Map<number, number[]>} inboxes for each node, the messages that have
@@ -37,14 +37,14 @@ const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
  */
 export function network(trace, kinds) {
   const { header } = trace;
-  const nodeCount = header.n - header.clients;
   const faulty = new Set(header.faulty);
+  const failures = kinds.events(...UNDELIVERED_KINDS);
+  const failedBy = (/** @type {number} */ tick) => upperBoundBy(failures, trace.events.time, tick);
   return {
-    nodeCount,
-    correct: Array.from({ length: nodeCount }, (_, id) => id).filter((id) => !faulty.has(id)),
+    correct: range(header.n - header.clients).filter((id) => !faulty.has(id)),
     links: linksOf(trace, kinds),
     inboxes: inboxesOf(trace),
-    undelivered: undeliveredOf(trace, kinds),
+    undelivered: (tick, span) => [...failures.subarray(failedBy(tick - span), failedBy(tick))],
   };
 }
 
@@ -82,25 +82,9 @@ function linksOf({ header, events }, kinds) {
 function inboxesOf({ messages, header }) {
   const { arrived, handled, to, outcome } = messages;
   const delivered = header.outcomes.indexOf('delivered');
-  const pending = Uint32Array.from(handled, (_, id) => id)
+  const pending = Uint32Array.from(handled.keys())
     .filter((id) => outcome[id] === delivered && handled[id] > arrived[id])
     .sort((one, other) => arrived[one] - arrived[other]);
   const waiting = intervals(pending, arrived, handled);
   return (tick) => groupBy(waiting(tick), (id) => to[id]);
-}
-
-/**
- * @param {Trace} trace
- * @param {EventsByKind} kinds
- * @returns {Network['undelivered']}
- */
-function undeliveredOf({ events }, kinds) {
-  const all = kinds.events(...UNDELIVERED_KINDS);
-  return (tick, span) =>
-    Array.from(
-      all.subarray(
-        upperBoundBy(all, events.time, tick - span),
-        upperBoundBy(all, events.time, tick),
-      ),
-    );
 }

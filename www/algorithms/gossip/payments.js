@@ -121,7 +121,7 @@ export function paymentsOf(trace, kinds) {
     nodeCount,
     list,
     held: holder(trace, byNode, about, list.length),
-    settled: settledHolding(trace, groupItems(settling, events.node, header.n), about, list.length),
+    settled: holder(trace, groupItems(settling, events.node, header.n), about, list.length),
     madeBy: (tick) => upperBound(ticks, tick),
     payment: paymentOf,
     wave: (id) => paymentOf(id) && wave(paymentOf(id)),
@@ -139,17 +139,18 @@ export function paymentsOf(trace, kinds) {
  */
 function paymentAt(trace, position) {
   const { payments: table, hashes } = trace;
-  const letters = (/** @type {number} */ value) => {
+  const amounts = [table.amount_a, table.amount_b];
+  const balances = [table.balance_a, table.balance_b];
+  const versions = range(table.versions[position]).map((value) => {
     const start = 40 * position + 20 * value;
-    const codes = hashes.letter.subarray(start, start + 20);
-    return String.fromCharCode(...codes.filter((code) => code > 0));
-  };
-  const versions = [
-    { value: VERSION.a, amount: table.amount_a[position], balance: table.balance_a[position] },
-    { value: VERSION.b, amount: table.amount_b[position], balance: table.balance_b[position] },
-  ]
-    .slice(0, table.versions[position])
-    .map((version) => ({ ...version, hash: letters(version.value) }));
+    const codes = hashes.letter.subarray(start, start + 20).filter(Boolean);
+    return {
+      value,
+      amount: amounts[value][position],
+      balance: balances[value][position],
+      hash: String.fromCharCode(...codes),
+    };
+  });
   return {
     position,
     id: table.id[position],
@@ -170,7 +171,7 @@ function paymentAt(trace, position) {
  * @param {number} count the number of payments
  * @returns {Payments['held']}
  */
-function holder({ events }, byNode, about, count) {
+function holder({ header, events }, byNode, about, count) {
   const { node, time, value, peer } = events;
   const nobody = absent(peer);
   const within = groupItems(byNode.items, about, count);
@@ -180,18 +181,10 @@ function holder({ events }, byNode, about, count) {
     const end = upperBoundBy(upToNode, time, tick, from);
     if (end === from) return null;
     const event = upToNode[end - 1];
+    // A reversal takes the payment out of the node's chain again.
+    if (header.kinds[events.kind[event]] === 'reverse') return null;
     const sender = peer[event] === nobody || peer[event] === who ? null : peer[event];
     return { value: value[event], since: time[event], from: sender, event };
-  };
-}
-
-/** @type {typeof holder} */
-function settledHolding(trace, byNode, about, count) {
-  const last = holder(trace, byNode, about, count);
-  const reverse = trace.header.kinds.indexOf('reverse');
-  return (tick, who, position) => {
-    const found = last(tick, who, position);
-    return found && trace.events.kind[found.event] !== reverse ? found : null;
   };
 }
 

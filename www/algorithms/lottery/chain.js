@@ -4,7 +4,7 @@
 
 import { range, sort } from 'd3-array';
 import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
-import { memoizeWeak } from '../../trace/memoize.js';
+import { memoize, memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -19,7 +19,6 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  * @property {number} position
  * @property {number} id
  * @property {number} parent the position of the parent block
- * @property {number[]} children the positions of the child blocks
  * @property {number} height  0 for the genesis block
  * @property {number} miner
  * @property {number} tick
@@ -68,18 +67,15 @@ export const chainOf = ({ trace }) => buildChain(trace);
 const buildChain = memoizeWeak((trace) => {
   const { header, tips } = trace;
 
-  const { blocks, roots, positions } = growTree(trace);
-  const isAncestorOrSelf = ancestry(blocks, roots);
+  const { blocks, positions } = growTree(trace);
+  const isAncestorOrSelf = ancestry(blocks);
   const rows = rowsByNode(tips, header.n);
   const headIn = (/** @type {number} */ row) => positions.get(tips.head[row]) ?? GENESIS;
   /** @type {Chain['tipRow']} */
   const tipRow = (tick, node) => lastUpTo(rows, node, tips.tick, tick) ?? -1;
-  /** @type {Chain['head']} */
-  const head = (tick, node) => headIn(tipRow(tick, node));
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
 
   const ticks = blocks.map((block) => block.tick);
-  const countMinedUntil = (/** @type {number} */ tick) => upperBound(ticks, tick);
   const letters = lettersOf(blocks);
   const placements = groupBy(
     blocks.flatMap(({ position, payments }) =>
@@ -90,11 +86,11 @@ const buildChain = memoizeWeak((trace) => {
   const paid = (/** @type {number} */ payment) => placements.get(payment) ?? [];
   return {
     blocks,
-    head,
+    head: (tick, node) => headIn(tipRow(tick, node)),
     heightOf,
     nameOf: (position) => heightOf(position) + (letters[position] ?? ''),
     isAncestorOrSelf,
-    countMinedUntil,
+    countMinedUntil: (tick) => upperBound(ticks, tick),
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
     tipRow,
     placements: paid,
@@ -118,7 +114,7 @@ const buildChain = memoizeWeak((trace) => {
 
 /**
  * @param {Trace} trace
- * @returns {{blocks: Block[], roots: number[], positions: Map<number, number>}}
+ * @returns {{blocks: Block[], positions: Map<number, number>}}
  */
 function growTree(trace) {
   const { blocks: table, block_payments: payments } = trace;
@@ -135,7 +131,6 @@ function growTree(trace) {
       position,
       id: table.id[entry],
       parent: parent < position ? parent : GENESIS,
-      children: /** @type {number[]} */ ([]),
       height: table.height[entry],
       miner: table.miner[entry],
       tick: table.tick[entry],
@@ -145,12 +140,7 @@ function growTree(trace) {
       })),
     };
   });
-  /** @type {number[]} */
-  const roots = [];
-  for (const { position, parent } of blocks) {
-    (parent === GENESIS ? roots : blocks[parent].children).push(position);
-  }
-  return { blocks, roots, positions };
+  return { blocks, positions };
 }
 
 /**
@@ -186,25 +176,21 @@ function lettersOf(blocks) {
  * block's descendants form an interval. A block is then in a chain exactly if its interval contains
  * the tip.
  * @param {Block[]} blocks
- * @param {number[]} roots
  * @returns {Chain['isAncestorOrSelf']}
  */
-function ancestry(blocks, roots) {
-  const enter = new Uint32Array(blocks.length);
-  const leave = new Uint32Array(blocks.length);
-  let clock = 0;
-  const path = roots.toReversed().map((position) => ({ position, done: false }));
-  for (let step = path.pop(); step; step = path.pop()) {
-    if (step.done) {
-      leave[step.position] = clock;
-      continue;
-    }
-    enter[step.position] = clock++;
-    path.push({ position: step.position, done: true });
-    for (const position of blocks[step.position].children.toReversed())
-      path.push({ position, done: false });
+function ancestry(blocks) {
+  /** @type {(position: number) => { start: number, size: number }} */
+  const intervalOf = memoize(() => ({ start: 0, size: 1 }));
+  // A parent comes before its children. So the first pass can place each interval within its
+  // parent's, and the second can make the starts absolute.
+  for (const { position, parent } of blocks.toReversed()) {
+    intervalOf(position).start = intervalOf(parent).size;
+    intervalOf(parent).size += intervalOf(position).size;
   }
-  return (block, head) =>
-    block === GENESIS ||
-    (head !== GENESIS && enter[block] <= enter[head] && enter[head] < leave[block]);
+  for (const { position, parent } of blocks) intervalOf(position).start += intervalOf(parent).start;
+  return (block, head) => {
+    const { start, size } = intervalOf(block);
+    const offset = intervalOf(head).start - start;
+    return offset >= 0 && offset < size;
+  };
 }

@@ -92,12 +92,16 @@ const attackerControl = ({ faulty, values }) => ({
 export function controls(valid) {
   const [miners] = sizeControls(valid, { most: Number(MINERS.at(-1)) });
   const hasAttacker = valid.faulty.length > 0;
-  const power = setting(valid, 'power', {
+  /** @type {Control} */
+  const power = {
+    name: 'power',
     form: 'slider',
     label: t('control-power'),
+    value: attackerPower(valid),
     positions: POWERS,
     textOf: percentText,
-  });
+    change: (share) => ({ power: powerWith(valid, +share) }),
+  };
   const blockTime = setting(valid, 'block_time', {
     form: 'slider',
     label: t('control-block-time'),
@@ -112,15 +116,7 @@ export function controls(valid) {
   return [
     { ...miners, positions: MINERS, label: t('control-miners') },
     attackerControl(valid),
-    ...(hasAttacker && valid.values.draw !== 'normal'
-      ? [
-          {
-            ...power,
-            value: attackerPower(valid),
-            change: (/** @type {string} */ share) => ({ power: powerWith(valid, +share) }),
-          },
-        ]
-      : []),
+    ...(hasAttacker && valid.values.draw !== 'normal' ? [power] : []),
     blockTime,
     hasAttacker && valid.values.strategy === 'private' ? confirmations : delayControl(valid),
   ];

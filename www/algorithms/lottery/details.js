@@ -2,7 +2,6 @@
 // of blocks.
 
 import { t } from '../../i18n/index.js';
-import { present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 import { fact } from '../../views/details/parts.js';
 import { messageDetails, nodeDetails } from '../gossip/details.js';
@@ -20,15 +19,23 @@ import { reasonOf } from './reason.js';
 const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
 
 /**
+ * The name of the block with an id, such as 5a; empty if there is no such block.
+ * @param {Run} run
+ * @param {number} id
+ */
+export function blockName(run, id) {
+  const { positionOf, nameOf } = chainOf(run);
+  const position = positionOf(id);
+  return position === null ? '' : nameOf(position);
+}
+
+/**
  * @param {Run} run
  * @param {number | null} id
  */
 function blockText(run, id) {
-  const { positionOf, nameOf } = chainOf(run);
-  const position = positionOf(id ?? -1);
-  return position === null
-    ? t('event-block.unknown')
-    : t('event-block', { name: nameOf(position) });
+  const name = blockName(run, id ?? -1);
+  return t(name ? 'event-block' : 'event-block.unknown', { name });
 }
 
 /**
@@ -45,7 +52,7 @@ export const details = {
     const { run } = context;
     const type = kindOf(run.trace, id);
     const block = ABOUT_BLOCK.includes(type)
-      ? fact(t(`details-content.${type}`), blockText(run, present(run.trace.messages.about, id)))
+      ? fact(t(`details-content.${type}`), blockText(run, run.trace.messages.about[id]))
       : undefined;
     // Hide the message's raw fields, because they identify a block by its internal id, such as 3_1,
     // whereas the stage names it by its height, such as 5a.

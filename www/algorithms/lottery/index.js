@@ -5,9 +5,8 @@
 import { queriesOf } from '../gossip/queries.js';
 import { paymentTable } from '../gossip/table/view.js';
 import * as toolbar from '../gossip/toolbar.js';
-import { chainOf } from './chain.js';
 import { controls } from './controls.js';
-import { details, event, merchantLabel } from './details.js';
+import { blockName, details, event, merchantLabel } from './details.js';
 import { manyRuns } from './many-runs.js';
 import { describeMiner } from './stage/miners.js';
 import { lottery } from './stage/renderer.js';
@@ -41,10 +40,6 @@ export default {
   event,
   details,
   diagram: (run) => (hasPayments(run) ? table : null),
-  blockName(run, event) {
-    const { positionOf, nameOf } = chainOf(run);
-    const position = positionOf(run.trace.events.about[event]);
-    return position === null ? '' : nameOf(position);
-  },
+  blockName: (run, event) => blockName(run, run.trace.events.about[event]),
   toolbar: toolbar.mount,
 };

@@ -1,6 +1,6 @@
-// The merchant's ledger: for every payment, when the merchant first saw it, how many confirmations
-// it has, and whether goods were shipped and are still paid for. The core records the sales in the
-// trace.
+// The merchant's ledger: for every payment, which version the merchant saw first, how many
+// confirmations it has, and whether goods were shipped and are still paid for. The core records the
+// sales in the trace.
 
 import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -20,7 +20,7 @@ import { chainOf } from './chain.js';
 /**
  * @typedef {Object} Entry one payment in the merchant's ledger at a tick
  * @property {Payment} payment
- * @property {Moment | null} seen when the merchant first received the payment, and which version
+ * @property {number} [seen] the version of the payment that the merchant received first
  * @property {number} depth the payment's current number of confirmations; 0 if the merchant's chain
  *   does not contain it
  * @property {Sale | null} shipped
@@ -63,14 +63,13 @@ const buildLedger = memoizeWeak((trace) => {
   const byPayment = groupBy(sales, ({ payment }) => payment);
   /** @type {(tick: number, payment: Payment) => Entry} */
   const entry = (tick, payment) => {
-    const held = payments.held(tick, shop, payment.position);
     const head = chain.head(tick, shop);
     const past = byPayment.get(payment.id)?.filter((sale) => sale.tick <= tick) ?? [];
     const last = past.at(-1);
     const unpaid = last?.isPaid === false;
     return {
       payment,
-      seen: held && { tick: held.since, value: held.value },
+      seen: payments.held(tick, shop, payment.position)?.value,
       depth: chain.depthIn(payment.id, head)?.depth ?? 0,
       shipped: past[0] ?? null,
       head: unpaid ? last.head : head,

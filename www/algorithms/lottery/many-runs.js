@@ -1,6 +1,7 @@
 // The charts that the tab "Many runs" offers for the lottery. With an attacker, the initial chart
 // plots the attack's success against the attacker's mining power.
 
+import { bisectLeft } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
 import { axis } from '../../store/controls.js';
 import { attackerPower } from './controls.js';
@@ -31,10 +32,8 @@ const USUAL_CONFIRMATIONS = 6;
  * @returns {Axis}
  */
 function confirmationsAxis(power, safe, blocksFor) {
-  const last = CONFIRMATIONS.find(
-    (count) => count >= Math.max(safe ?? Infinity, USUAL_CONFIRMATIONS),
-  );
-  const values = CONFIRMATIONS.filter((count) => count <= (last ?? Infinity));
+  const wanted = Math.max(safe ?? Infinity, USUAL_CONFIRMATIONS);
+  const values = CONFIRMATIONS.slice(0, bisectLeft(CONFIRMATIONS, wanted) + 1);
   const most = Math.max(...values);
   const kind = safe ? 'safe' : power < 0.5 ? 'beyond' : 'never';
   return axis('confirmations', values, {

@@ -70,22 +70,17 @@ function chainEntries(run, chain) {
   const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
   const open = chain.blocks.filter(({ position }) => !secrets.has(position));
   const name = nodeNamer(run.trace.header);
-  /**
-   * @param {string} id
-   * @returns {(block: Block) => Entry}
-   */
-  const mined =
-    (id) =>
-    ({ tick, position, miner }) => ({
-      tick,
-      text: t(id, { node: name(miner), name: chain.nameOf(position) }),
-      names: ['first-block'],
-    });
+  /** @type {(block: Block, id: string) => Entry} */
+  const mined = ({ tick, position, miner }, id) => ({
+    tick,
+    text: t(id, { node: name(miner), name: chain.nameOf(position) }),
+    names: ['first-block'],
+  });
   return [
     ...kept
       .slice(0, 1)
-      .map((one) => mined(`story-block.${isHeadStart(one) ? 'given' : 'secret'}`)(one)),
-    ...open.slice(0, 1).map(mined('story-block')),
+      .map((one) => mined(one, isHeadStart(one) ? 'story-block.given' : 'story-block.secret')),
+    ...open.slice(0, 1).map((one) => mined(one, 'story-block')),
     ...forkEntries(run, chain, open),
     ...publicationEntries(run, chain, secret),
     ...switchEntries(run, chain),

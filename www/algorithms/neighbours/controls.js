@@ -1,7 +1,7 @@
 // The controls above a vote: the nodes, the liars among them, and how the nodes hear each other.
 
 import { t } from '../../i18n/index.js';
-import { setting, sizeControls, wholeNumbers } from '../../store/controls.js';
+import { sizeControls, wholeNumbers } from '../../store/controls.js';
 import { choiceControl, labelOf } from '../../ui/fields.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
@@ -30,11 +30,11 @@ const STRATEGIES = ['stubborn', 'same', 'random', 'equivocate', 'split', 'crash'
  * @returns {Control}
  */
 const valuesControl = (valid) => ({
-  ...setting(valid, 'values', {
-    form: 'stepper',
-    label: labelOf(valid, 'values'),
-    positions: wholeNumbers(2, VALUES_MAX),
-  }),
+  name: 'values',
+  form: 'stepper',
+  label: labelOf(valid, 'values'),
+  value: valid.values.values,
+  positions: wholeNumbers(2, VALUES_MAX),
   change: (values) => ({
     values,
     shares: null,

@@ -69,10 +69,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
   const rounds = n > LARGE_FROM ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
   const withFaults = { rounds: Math.max(ownRounds, rounds), ...(isObserved && { stable }) };
   const limits = faulty.length > 0 ? withFaults : { rounds: Math.max(ownRounds, 10 * rounds) };
-  const winners = [
-    ...[...LETTERS.slice(0, +values.values)].map((it) => `winner=${it}`),
-    'winner_pm',
-  ];
+  const winners = Array.from(LETTERS.slice(0, +values.values), (letter) => `winner=${letter}`);
   const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
   /** @type {(Axis | false)[]} */
   const axes = [
@@ -96,9 +93,11 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     lossAxis(),
   ];
   return {
-    question: t(`runs-question-votes${isObserved ? '.lasting' : ''}`, { rounds: stable }),
+    question: t(isObserved ? 'runs-question-votes.lasting' : 'runs-question-votes', {
+      rounds: stable,
+    }),
     first: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
-    measures: ['rounds', 'messages', ...winners],
+    measures: ['rounds', 'messages', ...winners, 'winner_pm'],
     axes: axes.filter((one) => one !== false),
     fixed: { ...limits, until: null },
     runs: n > 100 ? 20 : 100,

@@ -91,7 +91,7 @@ export function layOutTable(scene, { width, height }) {
   const most = Math.floor(((isBeside ? height - 36 : 0.3 * height) - note) / cell.height) - 1;
   const rows = clamp(most, 3, 7);
   const high = (rows + 1) * cell.height + note;
-  const left = width - whole + label + (free - cell.width * n) / 2;
+  const left = width - whole + label;
   const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;
   const rest = {
     width: isBeside ? width - whole : width,
@@ -182,7 +182,8 @@ export function drawTable(pen, scene, table, marked) {
       return { ...stateAfter(scene, node, round, tick), round, box, isOver };
     }),
   );
-  const [over, later] = [true, false].map((is) => cells.filter(({ isOver }) => isOver === is));
+  const over = cells.filter(({ isOver }) => isOver);
+  const later = cells.filter(({ isOver }) => !isOver);
   drawCells(pen, scene, over);
   if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
   rounds.forEach((round, row) => {

@@ -160,11 +160,11 @@ function drawDiscs(pen, graph, bundle, taken) {
   const candidates = LABEL_POSITIONS.map((share) =>
     boxAround(at(share), DISC + half * Math.abs(step.x), DISC + half * Math.abs(step.y)),
   );
-  const box = placeLabel(candidates, taken) ?? candidates[0];
+  const center = centerOf(placeLabel(candidates, taken) ?? candidates[0]);
   endedIn(graph, bundle).forEach((id, i) => {
     const outcome = outcomeOf(graph, id);
-    const x = box.x + box.width / 2 + (i - half) * step.x;
-    const y = box.y + box.height / 2 + (i - half) * step.y;
+    const x = center.x + (i - half) * step.x;
+    const y = center.y + (i - half) * step.y;
     pen.group({ x, y, data: { message: id } }, () => {
       pen.ellipse(0, 0, DISC).paint(`order-${outcome}`);
       if (graph.index.isFalse(id)) pen.ellipse(0, 0, DISC + 1).paint('strike');

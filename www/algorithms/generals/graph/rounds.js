@@ -12,7 +12,7 @@ import { COMMANDER, isOral } from '../orders.js';
 
 /**
  * The messages from one general to another in one round, in the order of their arrival or loss.
- * @typedef {{ round: number, from: number, to: number, ids: Uint32Array }} Bundle
+ * @typedef {{ round: number, from: number, to: number, ids: number[] }} Bundle
  */
 /** @typedef {{ number: number, senders: number[], bundles: Bundle[], end: number }} Round */
 
@@ -41,7 +41,7 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
   const shown = new Set(generals);
   /** The tick at which each message arrives or is lost. */
   const ends = messages.arrived.map((tick) => Math.min(tick, header.ticks));
-  const ids = Uint32Array.from(from.keys())
+  const ids = range(messages.length)
     .filter((id) => shown.has(from[id]) && shown.has(to[id]))
     .sort((a, b) => ends[a] - ends[b]);
   const byPair = groupBy(ids, (id) => (round[id] * header.n + to[id]) * header.n + from[id]);
@@ -50,7 +50,7 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
     round: round[all[0]],
     from: from[all[0]],
     to: to[all[0]],
-    ids: Uint32Array.from(all),
+    ids: all,
   }));
   const planned = isOral(run) ? Number(header.settings.m) + 1 : 1;
   const numbers = union(
@@ -81,9 +81,8 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
  * @param {Bundle} bundle
  * @returns {number[]} the bundle's messages that have arrived or been lost up to the playhead
  */
-export const endedIn = ({ run, now }, { ids }) => [
-  ...ids.subarray(0, upperBoundBy(ids, graphOf(run).ends, now)),
-];
+export const endedIn = ({ run, now }, { ids }) =>
+  ids.slice(0, upperBoundBy(ids, graphOf(run).ends, now));
 
 /**
  * Says how a message ended, which determines its colour and letter in the diagram of rounds.
@@ -102,8 +101,8 @@ export function outcomeOf({ trace: { header, messages } }, id) {
  */
 const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
-    byOutcome: groupBy(ids.subarray(0, count), (id) => outcomeOf(run, id)),
-    hasFalse: ids.subarray(0, count).some(run.index.isFalse),
+    byOutcome: groupBy(ids.slice(0, count), (id) => outcomeOf(run, id)),
+    hasFalse: ids.slice(0, count).some(run.index.isFalse),
   })),
 );
 

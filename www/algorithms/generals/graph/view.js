@@ -54,7 +54,7 @@ function graphIn(store, { width, height }) {
  */
 export function picture(store, room) {
   const graph = graphIn(store, room);
-  return graph && { size: graph.layout.size, draw: (pen) => drawGraph(pen, graph) };
+  return graph && pictureOf(graph);
 }
 
 /**
@@ -62,10 +62,14 @@ export function picture(store, room) {
  * @param {Scene} scene
  * @returns {Picture}
  */
-export function figure(scene) {
-  const layout = layOutGraph(scene.run, FIGURE_SIZE);
-  return { size: layout.size, draw: (pen) => drawGraph(pen, { ...scene, layout }) };
-}
+export const figure = (scene) =>
+  pictureOf({ ...scene, layout: layOutGraph(scene.run, FIGURE_SIZE) });
+
+/**
+ * @param {import('./draw.js').Graph} graph
+ * @returns {Picture}
+ */
+const pictureOf = (graph) => ({ size: graph.layout.size, draw: (pen) => drawGraph(pen, graph) });
 
 /**
  * Renders one message, with its relay path and its value, for the list below the diagram of rounds.

@@ -52,8 +52,12 @@ const LARGEST = 1.2;
  */
 export function arrangeCamps(n, { width, height }) {
   const { ring, scale } = fit(n, width, height);
-  const sideOf = (/** @type {number} */ x) => (x < ring.x - ring.rx * 0.02 ? -1 : 1);
-  const nodes = spread(n, ring).map(({ x, y }, id) => ({ id, x, y, side: sideOf(x) }));
+  const nodes = spread(n, ring).map(({ x, y }, id) => ({
+    id,
+    x,
+    y,
+    side: x < ring.x - ring.rx * 0.02 ? -1 : 1,
+  }));
   const gap = n > 1 ? distanceBetween(nodes[1], nodes[0]) : Infinity;
   const city = { x: ring.x, y: ring.y + 18 * scale, scale: cityScale(ring, scale) };
   const riderScale = clamp(scale, 0.55, 1);

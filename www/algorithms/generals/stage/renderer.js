@@ -103,7 +103,7 @@ function layOutNames(scene, arranged) {
     x,
     y: y + (id === COMMANDER ? above : below),
     size,
-    isShown: id === COMMANDER || id % Math.max(1, Math.ceil(26 / gap)) === 0,
+    isShown: id === COMMANDER || id % Math.ceil(26 / gap) === 0,
   }));
 }
 
@@ -173,8 +173,8 @@ function drawNodes(pen, frame) {
   const arrows = arrowsOf(frame);
   const armies = armiesOf(frame);
   for (const one of armies) drawMarch(pen, one);
-  const faint = armies.filter(({ isFaint }) => isFaint);
-  for (const one of faint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
+  for (const one of armies)
+    if (one.isFaint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
   for (const arrow of arrows)
     pen.group({ opacity: arrow.isFaint ? 0.3 : 1, data: arrow.data }, () => drawTrail(pen, arrow));
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {

@@ -70,10 +70,10 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
     glyph(pen, valueStyle(values[value]).shape, at, foot + 5.5, 2.8);
     pen.paint(`dot.${values[value]}`);
   });
-  const [first, second] = order.map((value) => counts[value]);
+  const score = order.map((value) => counts[value]);
   const width = 2 * (layout.gap - (CAMP.half + CAMP.tallyOffset) * layout.scale);
   if (!hasNumbers(scene, layout, id, `${most} < ${most}`, width)) return;
-  drawScore(pen, { x: middle, y: foot + 20 }, [first, second], decided);
+  drawScore(pen, { x: middle, y: foot + 20 }, score, decided);
 }
 
 /**

@@ -2,6 +2,7 @@
 // groups, are drawn as a triangle with their inboxes below. Identical inboxes in adjacent worlds
 // are linked, to show that a general cannot tell those worlds apart.
 
+import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { absent } from '../../../trace/decode.js';
@@ -48,7 +49,7 @@ function inboxOf(world, node) {
   const row = (/** @type {number} */ from) => html`<li>
     <span class="world-long">${roleName(from)}</span>
     <span class="world-short" aria-hidden="true">${from === 0 ? icons.crown : from}</span>
-    ${valueChip(firstMessage(world, from, node)?.value ?? null, { isWord: true })}</li>`;
+    ${valueChip(firstMessage(world, from, node)?.value, { isWord: true })}</li>`;
   const decision = orderOf(run, run.index.decision(tick, node * groupSize));
   return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(node) })}>
     <b class="world-long" aria-hidden="true">${t('inbox-title')}</b>
@@ -132,9 +133,7 @@ function sameInboxes(worlds, follow) {
   const links = worlds.slice(1).flatMap(({ run, tick, groupSize }, i) => {
     const count = hasInboxes ? groupSize : 1;
     const isSame = (/** @type {number} */ node) =>
-      [...Array(count).keys()].every((k) =>
-        hasSameInbox(worlds[i].run, run, node * count + k, tick),
-      );
+      range(count).every((k) => hasSameInbox(worlds[i].run, run, node * count + k, tick));
     return nodes.filter(isSame).map((node) => {
       const { header } = run.trace;
       const name = hasInboxes ? roleName(node) : nodeText(header, node);

@@ -193,13 +193,12 @@ function drawSide(pen, triangle, from, to) {
 function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corner) {
   const { x, y } = corners[corner];
   const top = y - 102 * scale;
-  const left = x - half - 12 * scale;
-  const right = x + half + 12 * scale;
+  const width = 2 * half + 24 * scale;
   const bottom = y + 14 * scale;
-  const box = { x: left, y: top, width: right - left, height: bottom - top };
+  const box = { x: x - width / 2, y: top, width, height: bottom - top };
   roundedRect(pen, box, 14 * scale).paint('group-ring');
   const role = t('worlds-acts-as', { role: roleName(corner) });
-  const fits = hasWords && textWidth(role, text, 600) < 1.3 * (right - left);
+  const fits = hasWords && textWidth(role, text, 600) < 1.3 * width;
   const isCovered = corner === 0 && corners[1].y - 102 * scale < bottom + text + 6;
   if (isCovered) return;
   const short = isClose && corner > 0 ? String(corner) : roleName(corner);
@@ -243,7 +242,7 @@ function drawMessage(pen, triangle, id) {
   const order = orderOf(run, value[id]) ?? 'u';
   const [start, end] = [from[id], to[id]].map((node) => Math.floor(node / groupSize));
   if (start === end && merged === 1) return;
-  if (groupSize > 1 || end === 0 || start === end) {
+  if (groupSize > 1 || end === 0) {
     const { x, y } = pointBetween(nodes[from[id]], nodes[to[id]], share);
     glyph(pen, valueStyle(order).shape, x, y - 20 * scale, 4).paint(`dot.${order}`);
     return;

@@ -61,8 +61,8 @@ function paymentsOf(frame) {
 export function drawPayments(pen, frame) {
   for (const { lines, box } of paymentsOf(frame)) {
     lines.forEach(({ text, name }, i) => {
-      const y = box.y + (i * box.height) / 2;
-      pen.rect(box.x, y, box.width, box.height / 2).paint(`flag.${name}`);
+      const y = box.y + i * LINE;
+      pen.rect(box.x, y, box.width, LINE).paint(`flag.${name}`);
       pen.text(text, box.x + box.width / 2, y + 13, 'flag-text', { size: TEXT_MIN });
     });
   }

@@ -82,7 +82,7 @@ export function drawUndelivered(pen, frame) {
   const { trace, layout, now } = frame;
   const { header, events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));
-  for (const event of queriesOf({ trace }).network.undelivered(now, span)) {
+  for (const event of queriesOf(frame).network.undelivered(now, span)) {
     const id = events.message[event];
     const kind = header.kinds[events.kind[event]];
     if (id >= messages.length) continue;

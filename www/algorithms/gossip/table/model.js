@@ -15,7 +15,7 @@ import { queriesOf } from '../queries.js';
  * @property {'versions' | 'balances' | 'stores'} show
  * @property {'before' | 'after'} stage whether to show the versions as first received, or as
  *   confirmed by the chain
- * @property {[number, number] | null} stores the two nodes whose stored payments are compared side
+ * @property {number[] | null} stores the two nodes whose stored payments are compared side
  *   by side, or null for the default pair
  * @property {number} column
  * @property {number} row with `column`, the first visible cell of a table that is too large to show
@@ -77,10 +77,7 @@ export const ROWS_MAX = 120;
  * @param {number} all
  * @param {number} most
  */
-function windowOf(from, all, most) {
-  const start = Math.max(0, Math.min(from, all - 1));
-  return { from: start, to: Math.min(all, start + most), all };
-}
+const windowOf = (from, all, most) => ({ from, to: Math.min(all, from + most), all });
 
 /**
  * Computes the visible part of the table at a tick, and the totals over the whole table.
@@ -95,11 +92,8 @@ export function tableModel(run, tick, settings) {
   const columns = windowOf(settings.column, payments.list.length, COLUMNS_MAX);
   const nodes = windowOf(settings.row, payments.nodeCount, ROWS_MAX);
   const shown = payments.list.slice(columns.from, columns.to);
-  const byzantine = new Set(
-    run.trace.header.faulty.filter((node) => run.index.faults.byzantine(tick, node)),
-  );
   const held = settings.stage === 'after' ? payments.settled : payments.held;
-  const sums = sumsOf(payments, held, tick, made);
+  const { byNode, byPayment } = sumsOf(payments, held, tick, made);
   const balance = run.trace.header.payments?.balance ?? 0;
   const scene = { list: payments.list, columns, made, show: settings.show, balance };
 
@@ -110,20 +104,18 @@ export function tableModel(run, tick, settings) {
     rows: range(nodes.from, nodes.to).map((node) => ({
       node,
       cells: cellsOf(scene, (payment) => held(tick, node, payment.position)?.value),
-      byzantine: byzantine.has(node),
-      falses: sums.falses[node],
-      nones: sums.nones[node],
+      byzantine: run.index.faults.byzantine(tick, node),
+      ...byNode[node],
       balance: balanceAt(payments, tick, node, balance),
     })),
     heads: shown.map((payment) => ({
       payment,
       made: payment.position < made,
-      falses: sums.columnFalses[payment.position] ?? 0,
-      nones: sums.columnNones[payment.position] ?? 0,
+      ...byPayment[payment.position],
       overdraft: payment.versions.some(({ balance }) => balance < 0),
     })),
-    falses: sum(sums.falses),
-    nones: sum(sums.nones),
+    falses: sum(byNode, (row) => row.falses),
+    nones: sum(byNode, (row) => row.nones),
     cells: made * payments.nodeCount,
   };
 }
@@ -149,31 +141,27 @@ export const balanceAt = (payments, tick, node, start) =>
  */
 const paid = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 0;
 
-/** @typedef {Record<'falses' | 'nones' | 'columnFalses' | 'columnNones', number[]>} Sums */
-
 /**
  * Counts the wrong and the missing versions in each row and column of the whole table.
  * @param {Payments} payments
  * @param {Payments['held']} held
  * @param {number} tick
  * @param {number} made
- * @returns {Sums}
  */
-function sumsOf(payments, held, tick, made) {
-  const falses = new Array(payments.nodeCount).fill(0);
-  const nones = new Array(payments.nodeCount).fill(0);
-  const columnFalses = new Array(made).fill(0);
-  const columnNones = new Array(made).fill(0);
-  for (let position = 0; position < made; position++) {
-    for (let node = 0; node < payments.nodeCount; node++) {
-      const truth = truthOf(held(tick, node, position)?.value, payments.list[position]);
+function sumsOf({ list, nodeCount }, held, tick, made) {
+  const zeros = () => ({ falses: 0, nones: 0 });
+  const byNode = range(nodeCount).map(zeros);
+  const byPayment = list.map(zeros);
+  for (const position of range(made)) {
+    for (const node of byNode.keys()) {
+      const truth = truthOf(held(tick, node, position)?.value, list[position]);
       if (truth === 'true') continue;
-      const [rows, columns] = truth === 'none' ? [nones, columnNones] : [falses, columnFalses];
-      rows[node]++;
-      columns[position]++;
+      const counter = truth === 'none' ? 'nones' : 'falses';
+      byNode[node][counter]++;
+      byPayment[position][counter]++;
     }
   }
-  return { falses, nones, columnFalses, columnNones };
+  return { byNode, byPayment };
 }
 
 /**
@@ -214,7 +202,7 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
 /** @typedef {{rank: number, payment: Payment, value: number, since: number}} Entry */
 /** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
 /**
- * @typedef {Entry & {differs: Difference, there: number | null}} Marked a payment that one node has
+ * @typedef {Entry & {differs: Difference, there?: number}} Marked a payment that one node has
  *   stored, and how it differs at the node being compared. `there` is its place in that other
  *   node's order of arrival
  */
@@ -223,7 +211,7 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  * have; of these, `versions` counts those held in different versions, and `places` those at
  * different places in the order of arrival. `missing` counts payments that only one node has.
  * @typedef {object} Stores
- * @property {[Marked | null, Marked | null][]} lines the entries of both stores, paired by rank
+ * @property {[Marked?, Marked?][]} lines the entries of both stores, paired by rank
  * @property {number} both
  * @property {number} versions
  * @property {number} places
@@ -264,7 +252,7 @@ function marked(store, other) {
         : match.rank !== entry.rank
           ? 'place'
           : 'same';
-    return { ...entry, differs, there: match?.rank ?? null };
+    return { ...entry, differs, there: match?.rank };
   });
 }
 
@@ -279,10 +267,7 @@ export function compareStores(one, other) {
   const right = marked(other, one);
   const both = left.filter(({ differs }) => differs !== 'missing');
   return {
-    lines: range(Math.max(left.length, right.length)).map((i) => [
-      left[i] ?? null,
-      right[i] ?? null,
-    ]),
+    lines: range(Math.max(left.length, right.length)).map((i) => [left[i], right[i]]),
     both: both.length,
     versions: both.filter(({ differs }) => differs === 'version').length,
     places: both.filter(({ there, rank }) => there !== rank).length,
@@ -295,7 +280,7 @@ export function compareStores(one, other) {
  * these are nodes 3 and 17, or the first and the last node if those do not exist.
  * @param {{table: TableSettings, names: string[]}} state
  * @param {number} nodes
- * @returns {[number, number]}
+ * @returns {number[]}
  */
 export function storesShown({ table, names }, nodes) {
   if (table.stores) return table.stores;
@@ -303,5 +288,5 @@ export function storesShown({ table, names }, nodes) {
     const position = names.length > 0 ? names.indexOf(name) : Number(name);
     return position >= 0 && position < nodes ? position : otherwise;
   };
-  return [called('3', 0), called('17', Math.max(0, nodes - 1))];
+  return [called('3', 0), called('17', nodes - 1)];
 }

@@ -63,16 +63,14 @@ function pages({ change }, { columns, nodes }) {
     if (all <= step) return null;
     const move = (/** @type {number} */ start) => change({ [key]: start });
     return html`<p class="buttons pages"><button ?disabled=${from === 0}
-      @click=${() => move(Math.max(0, from - step))}>${t('table-earlier')}</button>
+      @click=${() => move(from - step)}>${t('table-earlier')}</button>
       <span>${t('table-page', { what, from: from + 1, to, all })}</span><button ?disabled=${to >= all}
       @click=${() => move(from + step)}>${t('table-later')}</button></p>`;
   };
-  return html`${page(t('table-payments'), 'column', columns, COLUMNS_MAX)}${page(
-    t('table-nodes'),
-    'row',
-    nodes,
-    ROWS_MAX,
-  )}`;
+  return [
+    page(t('table-payments'), 'column', columns, COLUMNS_MAX),
+    page(t('table-nodes'), 'row', nodes, ROWS_MAX),
+  ];
 }
 
 /**
@@ -106,7 +104,7 @@ function legend(run, model, { table }) {
       ([style, letter, text]) => html`
       <span class="cell ${style}" aria-hidden="true">${letter}</span> ${text}`,
     )}</p>
-    <p data-sums>${t('table-totals', { falses: model.falses, cells: model.cells, nones: model.nones })}</p>`;
+    <p>${t('table-totals', { falses: model.falses, cells: model.cells, nones: model.nones })}</p>`;
 }
 
 /**
@@ -123,7 +121,7 @@ const isFollowed = ({ stage }, payment) => stage.follow === String(payment.id);
  */
 function cellSentence({ table, now }, run, payment) {
   const { payments } = queriesOf(run);
-  if (!table.cell || table.cell.payment !== payment.id) return null;
+  if (table.cell?.payment !== payment.id) return null;
   const { node } = table.cell;
   const who = capitalize(nodeText(run.trace.header, node));
   const name = paymentName(payment);
@@ -189,7 +187,7 @@ export function view(state, run) {
   return html`<div class="table-section">
     <h2>${title}</h2>
     ${controls(state)}
-    ${pair ? html`${pair.controls}${pair.notes}` : legend(run, model, state)}
+    ${pair ? [pair.controls, pair.notes] : legend(run, model, state)}
     <div class="grid-scroll" tabindex="0" role="region" aria-label=${title}>${
       pair ? pair.body : grid(state, run, model)
     }</div>
@@ -277,31 +275,16 @@ export const paymentTable = (confirms) =>
     };
   });
 
-/** @type {Record<Cell['truth'], string>} */
-const TRUTH = {
-  true: t('table-true'),
-  false: t('table-false'),
-  tampered: t('table-tampered'),
-  none: t('table-empty'),
-  unmade: '',
-};
-
 /** @param {string} text */
 const unseen = (text) => html`<span class="unseen"> ${text}</span>`;
 
-/**
- * @param {Cell} cell
- * @param {boolean} numbers true if the table shows balances rather than versions
- */
-function inside({ truth, letter, number, short }, numbers) {
+/** @param {Cell} cell */
+function inside({ truth, letter, number, short }) {
   if (truth === 'unmade') return null;
-  if (numbers && number === null) return unseen(t('table-empty'));
-  if (numbers) {
-    return html`${formatAmount(number ?? 0)}${short ? unseen(t('table-overdraft-mark')) : null}`;
-  }
-  return letter === null
-    ? unseen(t('table-empty'))
-    : html`${shape(letter)}${valueStyle(letter).letter}${unseen(TRUTH[truth])}`;
+  if (number !== null)
+    return [formatAmount(number), short ? unseen(t('table-overdraft-mark')) : null];
+  if (letter === null) return unseen(t('table-empty'));
+  return [shape(letter), valueStyle(letter).letter, unseen(t(`table-${truth}`))];
 }
 
 /**
@@ -323,7 +306,7 @@ function cellOf(state, { payment }, cell, node) {
     'cell-chosen': isFollowed(state, payment),
   });
   return html`<td class="cell ${classes}" data-truth=${cell.truth}
-    data-payment=${payment.id}>${inside(cell, numbers)}</td>`;
+    data-payment=${payment.id}>${inside(cell)}</td>`;
 }
 
 /**
@@ -383,15 +366,10 @@ function grid(state, { trace: { header } }, model) {
   const titles = [tFor(header, 'table-node-head'), t('table-falses')];
   if (show === 'balances') titles.push(t('table-balance'));
   const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
-  const nodeCount = model.nodes.all;
   const recorded = record.map((cell, i) => cellOf(state, heads[i], cell, null));
-  const falseCounts = heads.map(
-    ({ falses, made }) => html`<td data-falses=${falses}>${made ? falses : null}</td>`,
-  );
-  const noneCounts = heads.map(
-    ({ nones, made }) => html`<td data-nones=${nones}>${made ? nones : null}</td>`,
-  );
-  const shares = heads.map(({ nones, made }) => shareCell(nones / Math.max(1, nodeCount), made));
+  const falseCounts = heads.map(({ falses, made }) => html`<td>${made ? falses : null}</td>`);
+  const noneCounts = heads.map(({ nones, made }) => html`<td>${made ? nones : null}</td>`);
+  const shares = heads.map(({ nones, made }) => shareCell(nones / model.nodes.all, made));
   return html`<table class="cells">
     <caption class="unseen">${t(`table-show.${show}`)}</caption>
     <thead><tr>${titles.map(columnTitle)}
@@ -400,34 +378,31 @@ function grid(state, { trace: { header } }, model) {
       <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${recorded}</tr>
       ${rows.map((row) => line(state, header, model, row))}</tbody>
     <tfoot>
-      <tr data-sum="false"><th scope="row">${t('table-sum-false')}</th>${gap}${falseCounts}</tr>
-      <tr data-sum="none"><th scope="row">${t('table-sum-none')}</th>${gap}${noneCounts}</tr>
+      <tr><th scope="row">${t('table-sum-false')}</th>${gap}${falseCounts}</tr>
+      <tr><th scope="row">${t('table-sum-none')}</th>${gap}${noneCounts}</tr>
       <tr class="shares"><th scope="row">${t('table-share')}</th>${gap}${shares}</tr>
     </tfoot></table>`;
 }
-
-/** @param {Head['payment']} payment */
-const paymentButton = (payment) =>
-  html`<button class="plain" data-payment=${payment.id}>${paymentName(payment)}</button>`;
 
 /** @param {Marked} entry */
 function differenceOf({ differs, there }) {
   if (differs === 'version') return html`<b class="differs">≠ ${t('table-other-version')}</b>`;
   if (differs === 'missing') return html`<b class="differs">∅ ${t('table-missing')}</b>`;
-  if (differs === 'place') return html`↕ ${t('table-elsewhere', { rank: there ?? 0 })}`;
+  if (differs === 'place') return html`↕ ${t('table-elsewhere', { rank: there })}`;
   return html`<span class="quiet">= ${t('table-same')}</span>`;
 }
 
 /**
  * @param {State} state
- * @param {Marked | null} entry
+ * @param {Marked} [entry]
  */
 function entryCells(state, entry) {
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
   const { payment, value, since, differs } = entry;
   const classes = classMap({ 'cell-chosen': isFollowed(state, payment) });
-  return html`<td class=${classes}>${paymentButton(payment)}</td>
-    <td class=${classes} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
+  return html`<td class=${classes}><button class="plain" data-payment=${payment.id}
+      >${paymentName(payment)}</button></td>
+    <td class=${classes}>${versionLabel(value)}</td>
     <td class="small">${timeText(since)}</td>
     <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
 }
@@ -436,11 +411,10 @@ function entryCells(state, entry) {
  * @param {State} state
  * @param {Payments} payments
  * @param {0 | 1} side
- * @param {[number, number]} pair
+ * @param {number[]} pair
  */
 function chooser({ names, change }, payments, side, pair) {
-  const set = (/** @type {string} */ node) =>
-    change({ stores: side === 0 ? [+node, pair[1]] : [pair[0], +node] });
+  const set = (/** @type {string} */ node) => change({ stores: pair.with(side, +node) });
   const nameOf = (/** @type {string} */ node) => nodeName(names, Number(node));
   const items = options(wholeNumbers(0, payments.nodeCount - 1), String(pair[side]), nameOf);
   return dropDown('store', t(side === 0 ? 'table-left' : 'table-right'), items, set);

@@ -7,7 +7,7 @@ import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
-import { nodeNamer } from '../../../ui/names.js';
+import { nodeText } from '../../../ui/names.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { versionLetter } from '../../gossip/names.js';
@@ -135,7 +135,7 @@ export function drawTree(pen, tree) {
     // end here.
     const isLastShown =
       latestFirst.find(([other]) => chain.isAncestorOrSelf(position, other))?.[0] === position;
-    if (isLastShown && chain.blocks[position]?.children[0] < tree.mined.length)
+    if (isLastShown && position !== GENESIS && tree.mined.some(({ parent }) => parent === position))
       pen
         .move(at.x + half, at.y)
         .line(at.x + grid.pitch / 2, at.y)
@@ -155,7 +155,8 @@ function drawBlock(pen, tree, position, at) {
   const { chain } = tree;
   const { width, height } = tree.grid.block;
   const kind = kindOf(tree, position);
-  const block = position === GENESIS ? null : chain.blocks[position];
+  /** @type {Block | undefined} undefined for the genesis block */
+  const block = chain.blocks[position];
   const { plate, ink } = stylesOf(tree, position);
   const name = chain.nameOf(position);
   const subtitle = subtitlesOf(tree, block).find((text) => textWidth(text, TEXT_MIN) <= width);
@@ -176,13 +177,12 @@ function drawBlock(pen, tree, position, at) {
 
 /**
  * @param {Placed} tree
- * @param {Block | null} block
+ * @param {Block} [block]
  * @returns {string[]} the candidate texts for a block's second line, from long to short
  */
 function subtitlesOf({ scene }, block) {
   if (!block) return [t('blocks-genesis')];
-  const name = nodeNamer(scene.trace.header);
-  return [name(block.miner), t('blocks-by', { name: String(block.miner) })];
+  return [nodeText(scene.trace.header, block.miner), t('blocks-by', { name: String(block.miner) })];
 }
 
 /**

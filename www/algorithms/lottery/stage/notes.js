@@ -16,9 +16,8 @@ import { attackersShareText } from '../story.js';
 /** @import { Purchase } from './tree.js' */
 
 /**
- * Draws the first of several alternative texts that fits into a free box, and returns whether any
- * did.
- * @typedef {(texts: string[], style: string, boxesFor: (width: number) => Box[]) => boolean} Write
+ * Draws the first of several alternative texts that fits into a free box.
+ * @typedef {(texts: string[], style: string, boxesFor: (width: number) => Box[]) => void} Write
  */
 
 const TEXT_SIZE = 13;
@@ -49,7 +48,6 @@ export function drawNotes(pen, tree, links) {
     );
     const label = placeLabel(candidates, taken, size);
     if (label) pen.text(label.text, label.x, label.y + TEXT_MIN - 1, style, { size: TEXT_SIZE });
-    return label !== undefined;
   }
   if (purchase) drawMerchant(pen, tree, purchase, write);
   if (lanes.secret > 0)
@@ -111,13 +109,10 @@ function attackerTexts({ scene, teams, chain, best, purchase, isSecret }) {
  * @returns {Box[]} the boxes of the numbers
  */
 function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) {
+  if (block === null) return [];
   const needed = ledgerOf(scene)?.confirmations ?? 0;
   return [...blocks].flatMap(([position, { x, y }]) => {
-    if (
-      block === null ||
-      !chain.isAncestorOrSelf(block, position) ||
-      !chain.isAncestorOrSelf(position, end)
-    )
+    if (!chain.isAncestorOrSelf(block, position) || !chain.isAncestorOrSelf(position, end))
       return [];
     const count = chain.heightOf(position) - chain.heightOf(block) + 1;
     if (count > needed || grid.block.height < 2 * CONFIRMATION) return [];

@@ -2,7 +2,7 @@
 // the miners grouped by the block that they extend, the merchant's payment, and which blocks are
 // visible.
 
-import { greatest, sort, sum } from 'd3-array';
+import { extent, greatest, sort, sum } from 'd3-array';
 import { groupBy, upperBound } from '../../../trace/binary-search.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { chainOf, GENESIS } from '../chain.js';
@@ -47,16 +47,18 @@ export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   /** @type {number[]} */
   const lanes = [];
   const byHeight = groupBy(blocks, ({ height }) => height);
-  const count = { publicLanes: 1, secret: 0 };
   for (const { position, parent, height } of blocks) {
     const secret = secrets.has(position);
     const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
-    const lane = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
-    lanes[position] = lane;
-    count.publicLanes = Math.max(count.publicLanes, lane + 1);
-    count.secret = Math.max(count.secret, -lane);
+    lanes[position] = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
   }
-  return { ...count, byHeight, of: (/** @type {number} */ position) => lanes[position] ?? 0 };
+  const [lowest = 0, highest = 0] = extent([0, ...lanes]);
+  return {
+    publicLanes: highest + 1,
+    secret: Math.abs(lowest),
+    byHeight,
+    of: (/** @type {number} */ position) => lanes[position] ?? 0,
+  };
 });
 
 /**
@@ -167,7 +169,7 @@ function purchaseOf(scene) {
   if (!entry) return null;
   const end = entry.head;
   const found = chain.depthIn(entry.payment.id, end);
-  const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? VERSION.a;
+  const value = entry.shipped?.value ?? found?.value ?? entry.seen ?? VERSION.a;
   return { entry, value, block: found?.block ?? null, end };
 }
 

@@ -316,15 +316,13 @@ function drawBubble(pen, frame, { node, turn, box, heading, shown, line, notes }
   along(pen, { from, to: center }).paint('link-related');
   pen.group({ data: { explains: node } }, () => {
     roundedRect(pen, box, 8).paint('bubble');
-    pen.text(heading, x, box.y + 18, 'axis-text', { size: 12 });
+    pen.text(heading, x, box.y + 18, 'axis-text');
     shown.forEach((id, i) => {
       const name = nameOf(frame, frame.trace.messages.value[id]);
       const offset = VOTE * (i - (shown.length - 1) / 2);
       drawVote(pen, name, x + offset, box.y + 37, 11, flawOf(frame.run, turn, id) !== null);
     });
     pen.text(line, x, box.y + 67, 'node-text', { size: 15 });
-    notes.forEach((note, i) =>
-      pen.text(note, x, box.y + 84 + NOTE_HEIGHT * i, 'axis-text', { size: 12 }),
-    );
+    notes.forEach((note, i) => pen.text(note, x, box.y + 84 + NOTE_HEIGHT * i, 'axis-text'));
   });
 }
