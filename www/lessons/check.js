@@ -80,8 +80,9 @@ export async function problemsOfRuns({ steps }, { preview }) {
     if (errors.length === 0 && isLarge) report(line, t('lesson-problem-large-run'));
   }
   for (const step of steps) {
+    const scenario = withoutMoment(await unpacked(step.scenario, preview)).plain;
     for (const check of [checkShow, checkRemarks, checkSettings])
-      if (problems.length === 0) await check(step, preview, report);
+      if (problems.length === 0) await check({ ...step, scenario }, preview, report);
   }
   return problems;
 }
@@ -95,8 +96,7 @@ export async function problemsOfRuns({ steps }, { preview }) {
  */
 async function checkRemarks({ scenario, remarks }, preview, report) {
   for (const { node, changes, line } of remarks) {
-    const plain = await unpacked(scenario, { preview });
-    const found = await preview(worldScenario(plain, { changes }));
+    const found = await preview(worldScenario(scenario, { changes }));
     report(line, ...mistakesIn(found));
     const n = found.valid ? found.valid.n + found.valid.clients : Infinity;
     if (node !== null && node >= n) report(line, unknownNode('node', node, n));
@@ -113,13 +113,12 @@ async function checkRemarks({ scenario, remarks }, preview, report) {
 async function checkShow({ scenario, show, trial }, preview, report) {
   const { follow, worlds, line } = show;
   if (line === 0) return;
-  const plain = await unpacked(scenario, { preview });
-  const { valid } = await preview(withoutMoment(plain).plain);
+  const { valid } = await preview(scenario);
   if (!valid) return;
   if (follow !== null && follow >= valid.n) report(line, unknownNode('follow', follow, valid.n));
   const choices = [{}, ...(trial?.choices.map(({ value }) => paramsOf(value)) ?? [])];
   for (const world of worlds) {
-    const texts = choices.map((settings) => worldScenario(plain, world, settings));
+    const texts = choices.map((settings) => worldScenario(scenario, world, settings));
     const found = (await Promise.all(texts.map((text) => preview(text)))).flatMap((one) => {
       const mistakes = mistakesIn(one);
       if (mistakes.length > 0 || !one.valid) return mistakes;
@@ -145,35 +144,20 @@ async function checkSettings({ scenario, goal }, preview, report) {
   const changes = Object.fromEntries(
     keys.filter((key) => key !== MISSING_LINE).map((key) => [key, 0]),
   );
-  const { plain } = withoutMoment(await unpacked(scenario, { preview }));
-  const found = await preview(withParams(plain, changes));
+  const found = await preview(withParams(scenario, changes));
   report(goal.line, ...mistakenKeys(found));
 }
 
 /** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} Reading */
 
 /**
- * Parses a lesson, returning its syntax errors instead of throwing. It does not consult the core.
- * @param {string} text
- * @returns {Reading}
- */
-function tryLesson(text) {
-  try {
-    return { lesson: parseLesson(text), problems: [] };
-  } catch (error) {
-    if (error instanceof LessonError) return { lesson: null, problems: error.problems };
-    throw error;
-  }
-}
-
-/**
  * Converts a scenario from a shared link into plain text that can be edited. Shared links have a
  * checksum, and may be compressed or of version 1.
  * @param {string} scenario
- * @param {Pick<Core, 'preview'>} core
+ * @param {Core['preview']} preview
  * @returns {Promise<string>} the plain text
  */
-async function unpacked(scenario, { preview }) {
+async function unpacked(scenario, preview) {
   if (!paramsOf(scenario).c && isEditable(scenario)) return scenario;
   const { plain, moment } = withoutMoment(scenario);
   const { valid } = await preview(plain);
@@ -188,13 +172,16 @@ async function unpacked(scenario, { preview }) {
  * @returns {Promise<Reading>}
  */
 export async function readLesson(text, core) {
-  const read = tryLesson(text);
-  const problems = read.lesson
-    ? [...(await typeset(read.lesson)), ...(await problemsOfRuns(read.lesson, core))]
-    : read.problems;
-  if (!read.lesson || problems.length > 0) return { lesson: null, problems };
-  for (const step of read.lesson.steps) step.scenario = await unpacked(step.scenario, core);
-  return read;
+  try {
+    const lesson = parseLesson(text);
+    const problems = [...(await typeset(lesson)), ...(await problemsOfRuns(lesson, core))];
+    if (problems.length > 0) return { lesson: null, problems };
+    for (const step of lesson.steps) step.scenario = await unpacked(step.scenario, core.preview);
+    return { lesson, problems };
+  } catch (error) {
+    if (error instanceof LessonError) return { lesson: null, problems: error.problems };
+    throw error;
+  }
 }
 
 /**
@@ -214,17 +201,14 @@ export function reasonOf(cause) {
  * @returns {Promise<string | null>}
  */
 async function problemOfQuestion(question, scenario, core) {
-  const { answers } = question;
+  const choices = question.answers.map(({ value }) => value);
   const { answer } = await answerTo(question, scenario, core);
-  if (answers.length === 0 && numberIn(answer) === null)
-    return t('lesson-problem-number', { name: 'ask', got: answer });
-  if (answers.length === 0) return null;
-  return answers.some(({ value }) => value === answer)
-    ? null
-    : t('lesson-problem-answer-missing', {
-        answer,
-        choices: answers.map(({ value }) => value).join(', '),
-      });
+  if (choices.length === 0)
+    return numberIn(answer) === null
+      ? t('lesson-problem-number', { name: 'ask', got: answer })
+      : null;
+  if (choices.includes(answer)) return null;
+  return t('lesson-problem-answer-missing', { answer, choices: choices.join(', ') });
 }
 
 /**
@@ -258,14 +242,12 @@ export async function problemsOfAnswers({ steps }, core) {
     const scenario = withoutMoment(text).plain;
     const asked = question ?? goal;
     if (!asked || question?.right) continue;
-    try {
-      const problem = question
-        ? await problemOfQuestion(question, scenario, core)
-        : goal && (await problemOfGoal(goal, scenario, core));
-      if (problem) problems.push({ line: asked.line, problem });
-    } catch (cause) {
-      problems.push({ line: asked.line, problem: reasonOf(cause) });
-    }
+    const check =
+      'want' in asked
+        ? problemOfGoal(asked, scenario, core)
+        : problemOfQuestion(asked, scenario, core);
+    const problem = await check.catch(reasonOf);
+    if (problem) problems.push({ line: asked.line, problem });
   }
   return problems;
 }

@@ -15,13 +15,12 @@ export function advance(store, { lesson, answer, showSolution, go }, by) {
   const { lesson: lessonState, ticks } = store.state();
   const steps = lesson()?.steps ?? [];
   if (!lessonState || !steps[lessonState.step]) return false;
-  const next = lessonState.step + by;
-  if (by === 1 && lessonState.phase === 'checking') return true;
-  if (by === 1 && lessonState.phase === 'asking' && steps[lessonState.step].question) answer(null);
-  else if (by === 1 && lessonState.phase === 'playing')
-    store.dispatch({ type: 'seek', now: ticks });
-  else if (by === 1 && lessonState.phase !== 'done') showSolution();
-  else if (!steps[next]) return false;
-  else go(next);
+  const { step, phase } = lessonState;
+  if (by === -1 || phase === 'done') {
+    if (!steps[step + by]) return false;
+    go(step + by);
+  } else if (phase === 'asking' && steps[step].question) answer(null);
+  else if (phase === 'playing') store.dispatch({ type: 'seek', now: ticks });
+  else if (phase !== 'checking') showSolution();
   return true;
 }

@@ -49,8 +49,9 @@ const remarksFor = ({ scenario, remarks }, shown) =>
  * @param {Commands} commands
  * @param {Step} step
  * @param {string} scenario
+ * @param {boolean} play
  */
-async function openStepRun(store, commands, step, scenario, play = false) {
+async function openStepRun(store, commands, step, scenario, play) {
   const { worlds } = step.show;
   if (worlds.length === 0) {
     store.dispatch({ type: 'lesson', change: { remarks: remarksFor(step, [scenario]) } });
@@ -303,14 +304,13 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const tried = state();
     const changed = withSettings(withoutMoment(scenario).plain, settings);
     const found = await ask(goal.want, changed).catch(reasonOf);
-    const isReached = typeof found !== 'string' && found.answer === 'yes';
     if (hasMovedOn(tried)) return;
     // The core can reject the change, for example if the user's line of code has an error.
     if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
     await showAnswer(found.scenario ?? changed, found.runs);
     if (hasMovedOn(tried)) return;
     const attempts = withAttempt(state().attempts, settings);
-    const isOver = isReached || attempts.length >= (goal.tries || Infinity);
+    const isOver = found.answer === 'yes' || attempts.length >= (goal.tries || Infinity);
     const phase = isOver ? 'playing' : 'trying';
     update({ runSets: found.runs, answer: found.answer, attempts, phase });
   }

@@ -144,7 +144,7 @@ function verdictOn(question, { guess, answer }) {
   if (guess === null) return outcome(true, t('lesson-answer-is'), [label, explanation]);
   const isRight = isAnswer(question, guess, answer);
   const body = chosen ? explanation : [label, explanation];
-  return outcome(isRight, isRight ? t('lesson-right') : t('lesson-wrong'), body);
+  return outcome(isRight, t(isRight ? 'lesson-right' : 'lesson-wrong'), body);
 }
 
 /**
@@ -329,12 +329,8 @@ function foot({ step, phase, guess }, steps, control, store) {
   const next = control.next();
   const last = step === steps - 1;
   const go = last ? () => next && control.open(next, 0) : () => control.go(step + 1);
-  const text = last
-    ? t('lesson-next-lesson')
-    : phase === 'done'
-      ? t('lesson-next')
-      : t('lesson-skip');
   const isDone = phase === 'done';
+  const text = t(last ? 'lesson-next-lesson' : isDone ? 'lesson-next' : 'lesson-skip');
   const canReplay = isDone || (phase === 'trying' && invitesActions(store.state()));
   const back = button('lesson-back', t('lesson-back'), () => control.go(step - 1), 'ghost');
   const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
@@ -375,7 +371,7 @@ export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const lies = createLies(store, control);
   const soFar = entriesSoFar();
-  const actions = el.ownerDocument.createElement('div');
+  const actions = document.createElement('div');
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
@@ -395,16 +391,15 @@ export const mount = defineView(({ el, store }, control) => {
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
       <div class="lesson-text">${drawText(body)}</div>
       ${goal ? nothing : tools}
-      ${question ? questionPart(question, lesson, control, store) : nothing}
+      ${question && questionPart(question, lesson, control, store)}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
       ${runsPart(lesson.runSets, state, control)}
-      ${trial ? trialPart(trial, store, lesson, control) : nothing}
+      ${trial && trialPart(trial, store, lesson, control)}
       ${remarks(soFar(store), store)}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
-  const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase']);
   return {
-    reads: [...reads, hasEnded, isWaiting, () => entryIndex(store)],
+    reads: ['lesson', 'preview', 'playing', 'phase', hasEnded, isWaiting, () => entryIndex(store)],
     render: template,
     dispose: lessonTimers(actions, store, control),
     updated: ({ lesson }, before) => {
@@ -415,8 +410,8 @@ export const mount = defineView(({ el, store }, control) => {
         el.scrollTo(0, 0);
         // On a small screen the whole page scrolls, so reset that too, or the stage would hide the
         // heading.
-        el.ownerDocument.scrollingElement?.scrollTo(0, 0);
-        el.ownerDocument.getElementById('lesson-heading')?.focus();
+        document.scrollingElement?.scrollTo(0, 0);
+        document.getElementById('lesson-heading')?.focus();
       }
       shown = step;
       if (lesson?.runSets.length) {

@@ -9,7 +9,7 @@ import { ACTING_PARTS, SHOW_ALL } from '../store/lesson-state.js';
 import { remarkOf, timeAttribute, withDirective } from './show.js';
 import { numberIn, stepsOf } from './tasks.js';
 
-/** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
+/** @import { Directives } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
 /** @import { Problem, Remark, Show } from '../store/lesson-state.js' */
 /** @import { Formula, Positioned, Report } from '../markdown/parse.js' */
@@ -161,37 +161,33 @@ function addToStep(step, node, report) {
     step.text.push(node);
     return;
   }
+  const directive = (node.type === 'containerDirective' ? ':::' : '::') + node.name;
   if (TASKS.includes(node.name) && (step.question ?? step.goal ?? step.trial)) {
     report(node, t('lesson-problem-both'));
   } else if (node.name === 'run') {
     step.scenario = attribute(node, 'scenario', report);
     step.runLine = lineOf(node);
     if (step.show.line < step.line) step.show = SHOW_ALL;
-  } else if (['show', 'world'].includes(node.name) && node.type === 'leafDirective') {
+  } else if (directive === '::show' || directive === '::world') {
     step.show = withDirective(step, node, report);
-  } else if (node.name === 'remark' && node.type === 'leafDirective') {
+  } else if (directive === '::remark') {
     step.remarks.push(remarkOf(node, report));
-  } else if (node.name === 'try' && node.type === 'containerDirective') {
+  } else if (directive === ':::try') {
     step.trial = { ...textsOf(node), text: beforeList(node), choices: choicesIn(node, report) };
     if (step.trial.choices.length === 0) report(node, t('lesson-problem-settings'));
-  } else if (node.name === 'question' && node.type === 'containerDirective') {
+  } else if (directive === ':::question') {
     step.question = questionOf(node, report);
-  } else if (node.name === 'goal' && node.type === 'containerDirective') {
+  } else if (directive === ':::goal') {
     step.goal = goalOf(node, step.show, report);
-  } else if (node.name === 'lies' && node.type === 'containerDirective') {
+  } else if (directive === ':::lies') {
     step.goal = liesOf(node, report);
   } else {
-    report(
-      node,
-      t('lesson-problem-unknown', {
-        name: (node.type === 'containerDirective' ? ':::' : '::') + node.name,
-      }),
-    );
+    report(node, t('lesson-problem-unknown', { name: directive }));
   }
 }
 
 /**
- * @param {LeafDirective | ContainerDirective} node
+ * @param {Directives} node
  * @param {string} name
  * @param {Report} report
  */
@@ -202,7 +198,7 @@ function attribute(node, name, report) {
 }
 
 /**
- * @param {ContainerDirective} node
+ * @param {Directives} node
  * @param {Report} report
  * @returns {Question}
  */
@@ -240,7 +236,7 @@ function questionOf(node, report) {
 }
 
 /**
- * @param {ContainerDirective} node
+ * @param {Directives} node
  * @param {string} name
  * @param {Report} report
  * @returns {number} 0 if the attribute is missing
@@ -255,7 +251,7 @@ function numberAttribute(node, name, report) {
 /**
  * Parses the choices of a question whose answer the lesson's author gives. In the Markdown list,
  * `[x]` marks the right choice and `[ ]` the others.
- * @param {ContainerDirective} node
+ * @param {Directives} node
  * @param {Report} report
  */
 function markedChoicesIn(node, report) {
@@ -274,7 +270,7 @@ function markedChoicesIn(node, report) {
 }
 
 /**
- * @param {ContainerDirective} node
+ * @param {Directives} node
  * @param {Show} show
  * @param {Report} report
  * @returns {Goal}
@@ -297,7 +293,7 @@ function goalOf(node, show, report) {
 }
 
 /**
- * @param {ContainerDirective} node
+ * @param {Directives} node
  * @param {Report} report
  * @returns {Goal}
  */
@@ -319,7 +315,8 @@ function liesOf(node, report) {
 
 /**
  * Splits a task's content at `---` into the task's text and the text shown at its end.
- * @param {ContainerDirective} node
+ * @param {Directives} node
+ * @returns {{ text: RootContent[], reached: RootContent[] }}
  */
 function textsOf({ children }) {
   const end = children.findIndex(({ type }) => type === 'thematicBreak');
@@ -330,23 +327,24 @@ function textsOf({ children }) {
 
 /**
  * The list that holds a task's choices: the last list before the line `---`.
- * @param {ContainerDirective} node
+ * @param {Directives} node
  * @returns {List | undefined}
  */
 const listOf = (node) => textsOf(node).text.findLast((child) => child.type === 'list');
 
 /**
- * @param {ContainerDirective} node
+ * @param {Directives} node
  * @returns {RootContent[]}
  */
 function beforeList(node) {
+  const { text } = textsOf(node);
   const list = listOf(node);
-  return list ? node.children.slice(0, node.children.indexOf(list)) : textsOf(node).text;
+  return list ? text.slice(0, text.indexOf(list)) : text;
 }
 
 /**
  * Parses a task's choices. Each list item begins with its value in backticks.
- * @param {ContainerDirective} node
+ * @param {Directives} node
  * @param {Report} report
  * @returns {Choice[]}
  */

@@ -10,7 +10,7 @@ import { VIEW_NAMES } from '../views/index.js';
 import { withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
 
-/** @import { Directives, LeafDirective } from 'mdast-util-directive' */
+/** @import { Directives } from 'mdast-util-directive' */
 /** @import { Report } from '../markdown/parse.js' */
 /** @import { Remark, Show, World } from '../store/lesson-state.js' */
 /** @import { Step } from './parse.js' */
@@ -30,7 +30,7 @@ const ATTRIBUTES = {
 
 /**
  * The attributes of a directive, and functions that check their values.
- * @param {LeafDirective} node
+ * @param {Directives} node
  * @param {Report} report
  */
 function attributesOf(node, report) {
@@ -78,7 +78,7 @@ export function timeAttribute(node, name, report) {
 
 /**
  * Parses a `::remark` directive.
- * @param {LeafDirective} node
+ * @param {Directives} node
  * @param {Report} report
  * @returns {Remark}
  */
@@ -101,7 +101,7 @@ export function remarkOf(node, report) {
  * Applies a `::show` or `::world` directive to a step. The step's first such directive discards the
  * display options inherited from the previous step.
  * @param {Step} step
- * @param {LeafDirective} node
+ * @param {Directives} node
  * @param {Report} report
  * @returns {Show}
  */

@@ -112,7 +112,7 @@ export const choice = defineView(({ el, store, update }) => {
  * @param {Commands} commands
  */
 export function mount(el, store, commands) {
-  const body = Object.assign(el.ownerDocument.createElement('div'), { tabIndex: 0, role: 'group' });
+  const body = Object.assign(document.createElement('div'), { tabIndex: 0, role: 'group' });
   el.append(body);
   // Stop pointer events here, or the surrounding stage would treat them as hovering over its own
   // canvas.

@@ -10,7 +10,7 @@ import * as icons from '../ui/icons.js';
  *   disabled?: boolean }} state
  * @param {() => void} choose
  */
-export const answerButton = (label, { value, isChosen, isRight, disabled = false }, choose) =>
+export const answerButton = (label, { value, isChosen, isRight, disabled }, choose) =>
   html`<li><button class="answer" data-answer=${value}
     ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
     @click=${choose}>${label}</button></li>`;

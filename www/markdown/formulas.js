@@ -15,6 +15,7 @@ import { shortened } from './source.js';
  * @property {(MathElement | string)[]} children
  */
 
+/** @type {Record<string, number>} */
 const LIMITS = { characters: 1000, depth: 8 };
 const REFUSED = [
   // Refuse macro definitions, because a few of them can expand to gigabytes.
@@ -74,9 +75,9 @@ export function typesetFormula(formula) {
   const [command] = REFUSED.flatMap((pattern) => pattern.exec(value) ?? []);
   if (command) return wrong(t('lesson-problem-formula.command', { command }));
   const size = { characters: value.length, depth: depthOf(value) };
-  for (const unit of /** @type {const} */ (['characters', 'depth'])) {
-    if (size[unit] > LIMITS[unit])
-      return wrong(t(`lesson-problem-formula.${unit}`, { got: size[unit], most: LIMITS[unit] }));
+  for (const [unit, got] of Object.entries(size)) {
+    if (got > LIMITS[unit])
+      return wrong(t(`lesson-problem-formula.${unit}`, { got, most: LIMITS[unit] }));
   }
   try {
     const options = { displayMode: isDisplayed, throwOnError: true, maxSize: SIZE_MAX };

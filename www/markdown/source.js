@@ -45,7 +45,7 @@ const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line
 
 /**
  * @param {string[]} lines
- * @param {typeof TEXT_MAX} limits
+ * @param {Record<string, number>} limits
  * @param {'text' | 'paragraph'} what
  * @param {number} line
  * @returns {Problem[]}
@@ -58,11 +58,11 @@ function problemsOfSize(lines, limits, what, line) {
     items: lines.flatMap((one) => markersOf(one).match(/>|[^\s>]+/g) ?? []).length,
     markup: text.replace(/[^*_`[{$]+/g, '').length,
   };
-  return /** @type {(keyof typeof size)[]} */ (Object.keys(size))
-    .filter((unit) => size[unit] > limits[unit])
-    .map((unit) => ({
+  return Object.entries(size)
+    .filter(([unit, got]) => got > limits[unit])
+    .map(([unit, got]) => ({
       line,
-      problem: t(`lesson-problem-large-${what}`, { got: size[unit], unit, most: limits[unit] }),
+      problem: t(`lesson-problem-large-${what}`, { got, unit, most: limits[unit] }),
     }));
 }
 
