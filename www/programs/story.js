@@ -6,7 +6,7 @@ import { t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
 import { historyOf, withoutClients } from '../trace/clients.js';
 import { clipped, shortText } from '../trace/fields.js';
-import { fieldHistory, stateAt } from '../trace/node-state.js';
+import { fieldHistory } from '../trace/node-state.js';
 import { earlierFirst } from '../trace/time.js';
 import { sentences } from '../ui/events.js';
 import { nodeNamer, nodeText } from '../ui/names.js';
@@ -20,7 +20,7 @@ import {
   lieEntries,
 } from '../views/story/decisions.js';
 import { firstAfterEachFault, participantsText, defineStory } from '../views/story/entries.js';
-import { cardOf, formatOf, isLeader } from './cards/content.js';
+import { cardOf, formatOf } from './cards/content.js';
 import { committedBy, isReplicatedLog } from './cards/logs.js';
 
 /** @import { Run } from '../trace/run.js' */
@@ -60,7 +60,7 @@ function endText(run) {
   const history = historyOf(run);
   const count = history.filter(({ answered }) => answered < Infinity).length;
   if (history.length > 0) return t('story-command.end', { count, all: history.length });
-  if (isReplicatedLog(run.trace)) return logText(run, run.trace.header.ticks);
+  if (isReplicatedLog(run.trace)) return logText(run);
   return agreementText(run) || decidedText(run, decisionsOf(run));
 }
 
@@ -107,13 +107,24 @@ function recordsOf(run, name) {
 }
 
 /**
+ * A node's term, view or ballot at a tick, such as "term 2"; `none` if it has none.
+ * @param {Run} run
+ * @param {number} now
+ * @param {number} node
+ */
+function epochText({ trace, index }, now, node) {
+  const { epoch } = cardOf({ trace, index, now }, node);
+  return epoch === null ? 'none' : `${formatOf(trace).epochName} ${epoch}`;
+}
+
+/**
  * Story entries for when a node takes a special role, or is the first to reach a term, view or
  * ballot.
  * @param {Run} run
  * @returns {Entry[]}
  */
 function roleEntries(run) {
-  const { trace, index } = run;
+  const { trace } = run;
   const { epochName = '', usualRole } = formatOf(trace);
   const name = nodeNamer(trace.header);
   const roles = changesOf(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
@@ -126,11 +137,10 @@ function roleEntries(run) {
   const entryOf =
     (id) =>
     ({ tick, node, value }) => {
-      const { epoch } = cardOf({ trace, index, now: tick }, node);
       const text = t(id, {
         node: name(node),
         role: clipped(shortText(value), TEXT_MAX),
-        epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
+        epoch: epochText(run, tick, node),
       });
       return { tick, text };
     };
@@ -189,25 +199,23 @@ function commandEntries(run) {
 }
 
 /**
- * Summarizes a replicated log at a tick: who is leader, how many nodes the leader can reach, and
- * how many entries are committed.
+ * Summarizes a replicated log at the end of the run: who is leader, how many nodes the leader can
+ * reach, and how many entries are committed.
  * @param {Run} run
- * @param {number} tick
  */
-function logText(run, tick) {
+function logText(run) {
   const { trace, index } = run;
+  const tick = trace.header.ticks;
   const n = withoutClients(trace.header);
-  const { epochName } = formatOf(trace);
   const up = [...Array(n).keys()].filter((id) => !index.faults.crashed(tick, id));
   const leaders = up
-    .filter((id) => isLeader(stateAt(trace, tick, id)?.fields.get('role') ?? null))
+    .filter((id) => cardOf({ trace, index, now: tick }, id).isLeader)
     .slice(0, LEADERS_MAX)
     .map((id) => {
-      const { epoch } = cardOf({ trace, index, now: tick }, id);
       const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
       return t('story-leader', {
         node: nodeText(trace.header, id),
-        epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
+        epoch: epochText(run, tick, id),
         reach: count === n ? 'all' : 2 * count > n ? 'majority' : 'minority',
         count,
         n,

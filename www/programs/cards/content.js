@@ -62,12 +62,6 @@ export const hueOf = (epoch) =>
   epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
 
 /**
- * Whether the value of a node's field `role` names a leader.
- * @param {Data} role
- */
-export const isLeader = (role) => LEADERS.includes(shortText(role).toLowerCase());
-
-/**
  * @param {Field[]} fields
  * @returns {number | null}
  */
@@ -255,13 +249,14 @@ export function cardOf({ trace, index, now }, id) {
   const role = fields.has('role') ? shortText(fields.get('role')) : '';
   const decision = index.decision(now, id);
   const value = valueName(trace.header, decision ?? index.votes.held(now, id));
+  const epoch = epochIn([...fields]);
   const [timer] = timers;
   return {
     role,
-    isLeader: isLeader(role),
-    epoch: epochIn([...fields]),
+    isLeader: LEADERS.includes(role.toLowerCase()),
+    epoch,
     standsOut: role !== '' && role !== usualRole,
-    hue: hasLog ? hueOf(epochIn([...fields])) : 'u',
+    hue: hasLog ? hueOf(epoch) : 'u',
     lines: names.map((name) => lineOf(trace, name, fields.get(name))),
     tallies: tallies
       .filter((name) => fields.has(name))
@@ -322,14 +317,15 @@ export function contentOf(trace, id) {
   const epoch = epochIn(fields);
   const proven = fields.map((field) => provenIn(trace, field)).find(Boolean) ?? null;
   const value = valueName(trace.header, trace.messages.value[id]) ?? 'u';
+  const shown = value === 'u' ? proven : value;
   const answers = fields.filter(([, data]) => typeof data === 'boolean');
   const entries = hasLog ? fields.find(([name]) => name === 'entries')?.[1] : null;
   return {
     epoch,
     proven,
     earlier: hasLog || value === 'u' ? null : earlierIn(fields),
-    value: value === 'u' ? proven : value,
-    hue: hasLog && epoch !== null ? hueOf(epoch) : value === 'u' ? (proven ?? 'u') : value,
+    value: shown,
+    hue: hasLog && epoch !== null ? hueOf(epoch) : (shown ?? 'u'),
     /** Yes or no, if exactly one field is a Boolean. */
     answer: answers.length === 1 ? Boolean(answers[0][1]) : null,
     entries: itemsOf(entries ?? []).map(entryOf),

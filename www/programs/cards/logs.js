@@ -11,30 +11,15 @@ import { entryOf } from './content.js';
 /** @import { Data } from '../../trace/fields.js' */
 /** @import { Run } from '../../trace/run.js' */
 
+const FIELDS = ['log', 'committed'];
+
 /**
  * Whether the program has the fields `log` and `committed`.
  * @param {Trace} trace
  */
-export const isReplicatedLog = (trace) =>
-  ['log', 'committed'].every((name) => fieldHistory(trace).has(name));
+export const isReplicatedLog = (trace) => FIELDS.every((name) => fieldHistory(trace).has(name));
 
-/**
- * Yields the named fields of each non-Byzantine node, after each tick in which one of them changes.
- * @param {Run} run
- * @param {string[]} names
- */
-function* statesOf({ trace, index }, names) {
-  const changes = names.flatMap((name) => fieldHistory(trace).get(name) ?? []).sort(earlierFirst);
-  /** @type {Record<string, Data>[]} */
-  const states = [];
-  for (const all of groupBy(changes, ({ tick, node }) => `${tick} ${node}`).values()) {
-    const [{ tick, node }] = all;
-    for (const { name, json } of all) (states[node] ??= {})[name] = JSON.parse(json);
-    if (!index.faults.byzantine(tick, node)) yield { tick, node, state: states[node] };
-  }
-}
-
-const logHistory = memoizeWeak((/** @type {Run} */ run) => {
+const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   /**
    * For each log index, the first entry that any node committed there.
    * @type {{tick: number, command: string}[]}
@@ -45,7 +30,15 @@ const logHistory = memoizeWeak((/** @type {Run} */ run) => {
    * @type {Map<string, number>}
    */
   const appended = new Map();
-  for (const { tick, state } of statesOf(run, ['log', 'committed'])) {
+  const changes = FIELDS.flatMap((name) => fieldHistory(trace).get(name) ?? []).sort(earlierFirst);
+  /** @type {Record<string, Data>[]} */
+  const states = [];
+  // Look at a node only after all its changes of one tick.
+  for (const all of groupBy(changes, ({ tick, node }) => `${tick} ${node}`).values()) {
+    const [{ tick, node }] = all;
+    const state = (states[node] ??= {});
+    for (const { name, json } of all) state[name] = JSON.parse(json);
+    if (index.faults.byzantine(tick, node)) continue;
     itemsOf(state.log ?? []).forEach((entry, i) => {
       const { command } = entryOf(entry);
       if (!appended.has(command)) appended.set(command, tick);

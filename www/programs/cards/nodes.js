@@ -279,7 +279,7 @@ function drawLog(pen, { trace }, { log, committed }, { width, height }) {
   const pitch = (width - left + 3) / cells;
   const baseline = height / 2 + 4;
   if (left > 0) pen.text(t('stage-log.title'), 0, baseline, 'note');
-  const skipped = log.length > cells ? log.length - cells : 0;
+  const skipped = Math.max(0, log.length - cells);
   for (let cell = 0; cell < cells; cell++) {
     const box = { x: left + cell * pitch, y: 0, width: pitch - 3, height };
     const at = skipped + cell;

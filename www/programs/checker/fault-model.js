@@ -109,25 +109,15 @@ export function checkText(state) {
   // Let the checker choose the inputs, unless they are the only place that says which numbers or
   // strings the program works with.
   const hasList = !/^\d*$/.test(values);
-  const choosesInputs = hasList || /^[a-h,]*$/.test(inputs);
-  const chosen =
-    model.problem === 'election'
-      ? ['inputs', ...(hasList ? ['values'] : [])]
-      : choosesInputs
-        ? ['inputs']
-        : [];
+  const isElection = model.problem === 'election';
+  const chosen = ['c', 'order', 'shares', 'messengers'];
+  if (isElection || hasList || /^[a-h,]*$/.test(inputs)) chosen.push('inputs');
+  if (isElection && hasList) chosen.push('values');
   // If `power` is a single number, it is the mining power of the faulty nodes. The checker has yet
   // to choose those nodes, so remove the setting.
   if (!power.includes(',')) chosen.push('power');
   const ofOneRun = keysOf('faulty', 'fault', 'seed', 'label', 'model');
-  const settings = withoutParams(base, [
-    ...ofOneRun,
-    ...chosen,
-    'c',
-    'order',
-    'shares',
-    'messengers',
-  ]);
+  const settings = withoutParams(base, [...ofOneRun, ...chosen]);
   return withParams(settings, { t_max: t, ...model });
 }
 

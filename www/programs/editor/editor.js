@@ -53,7 +53,6 @@ const LOOK = EditorView.theme({
   '&.cm-focused': { outline: '2px solid var(--accent)' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
   '.cm-gutters': { backgroundColor: 'var(--sunken)', color: 'var(--ink-2)', border: 'none' },
-  '.cm-cursor': { borderLeftColor: 'var(--ink)' },
   '.cm-content ::selection': { backgroundColor: 'var(--line-2)' },
   '.cm-activeLine': { backgroundColor: 'transparent', boxShadow: 'inset 0 0 0 1px var(--line-2)' },
   '.cm-activeLineGutter': { backgroundColor: 'var(--line-2)', color: 'var(--ink)' },
@@ -159,7 +158,7 @@ const marked = StateField.define({
  *   from running, if any
  */
 export function createEditor(el, { label, run, typed, lint }) {
-  const root = el.shadowRoot ?? el.attachShadow({ mode: 'open' });
+  const root = el.attachShadow({ mode: 'open' });
   const extensions = [
     lineNumbers(),
     highlightActiveLine(),
@@ -180,7 +179,6 @@ export function createEditor(el, { label, run, typed, lint }) {
     LOOK,
     marked,
     EditorView.lineWrapping,
-    EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     // Ignore dropped files: the page opens them, and CodeMirror would also insert their text.
     EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),

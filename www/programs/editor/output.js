@@ -8,7 +8,7 @@ import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { programOf } from '../../store/state.js';
 import { linkButton } from '../../ui/buttons.js';
-import { nodeNamer, nodeText, timeText } from '../../ui/names.js';
+import { nodeText, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
 import { hasCome } from '../../trace/timeline.js';
@@ -108,9 +108,11 @@ export function variables({ node, variables: all }, run) {
 export function printed({ now }, run) {
   const lines = run.report.output?.printed.filter((line) => hasCome(run.trace.header, line, now));
   if (!lines?.length) return nothing;
-  const name = nodeNamer(run.trace.header);
   const items = () =>
-    lines.map(({ node, text }) => html`<li><b>${name(node)}</b> <code>${text}</code></li>`);
+    lines.map(
+      ({ node, text }) =>
+        html`<li><b>${nodeText(run.trace.header, node)}</b> <code>${text}</code></li>`,
+    );
   return html`<h3>${t('editor-printed')}</h3><div class="program-printed" tabindex="0">
     <ol aria-label=${t('editor-printed')}>${guard([run, lines.length], items)}</ol></div>`;
 }
