@@ -5,6 +5,7 @@
 // A lesson is Markdown with directives, which parse.js turns into plain data. It has no code of its
 // own, and only chooses among the page's ordinary views (`Show` in store/lesson-state.js).
 
+import { maxIndex } from 'd3-array';
 import { listOf, paramsOf, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { typeset } from '../markdown/parse.js';
@@ -48,8 +49,9 @@ const remarksFor = ({ scenario, remarks }, shown) =>
  * @param {Commands} commands
  * @param {Step} step
  * @param {string} scenario
+ * @param {boolean} play
  */
-async function openStepRun(store, commands, step, scenario, play = false) {
+async function openStepRun(store, commands, step, scenario, play) {
   const { worlds } = step.show;
   if (worlds.length === 0) {
     store.dispatch({ type: 'lesson', change: { remarks: remarksFor(step, [scenario]) } });
@@ -63,11 +65,16 @@ async function openStepRun(store, commands, step, scenario, play = false) {
     store.dispatch(showNotice('E_LESSON', runs));
     return false;
   }
-  const ticks = runs.map(({ trace }) => trace.header.ticks);
   store.dispatch({ type: 'seek', now: 0 });
   const remarks = remarksFor(step, [withSettings(step.scenario, settings ?? {}), ...scenarios]);
   store.dispatch({ type: 'lesson', change: { runs, remarks } });
-  const longest = scenarios[Math.max(0, ticks.indexOf(Math.max(...ticks)))];
+  const longest =
+    scenarios[
+      Math.max(
+        0,
+        maxIndex(runs, ({ trace }) => trace.header.ticks),
+      )
+    ];
   const { moment } = withoutMoment(step.scenario);
   return commands.openRun(moment && !play ? withParams(longest, { at: moment }) : longest, {
     from: 'lesson',
@@ -297,14 +304,13 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const tried = state();
     const changed = withSettings(withoutMoment(scenario).plain, settings);
     const found = await ask(goal.want, changed).catch(reasonOf);
-    const isReached = typeof found !== 'string' && found.answer === 'yes';
     if (hasMovedOn(tried)) return;
     // The core can reject the change, for example if the user's line of code has an error.
     if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
     await showAnswer(found.scenario ?? changed, found.runs);
     if (hasMovedOn(tried)) return;
     const attempts = withAttempt(state().attempts, settings);
-    const isOver = isReached || attempts.length >= (goal.tries || Infinity);
+    const isOver = found.answer === 'yes' || attempts.length >= (goal.tries || Infinity);
     const phase = isOver ? 'playing' : 'trying';
     update({ runSets: found.runs, answer: found.answer, attempts, phase });
   }

@@ -1,11 +1,11 @@
 // The charts that the tab "Many runs" offers for votes. The initial chart shows whether agreement
 // lasts despite liars, or, if the nodes decide by themselves, how many rounds they need.
 
+import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis } from '../../store/controls.js';
 import { amountOf, listOf } from '../../trace/scenario.js';
 import { LETTERS } from '../../trace/votes.js';
-import { sum } from '../../views/stage/scene.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
@@ -35,7 +35,9 @@ const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
  * @param {number} n
  */
 export const faultyCounts = (n) =>
-  [0, 1, 2, 3, 4, 5].map((i) => i * Math.ceil(n / 15)).filter((count) => 2 * count <= n);
+  range(6)
+    .map((i) => i * Math.ceil(n / 15))
+    .filter((count) => 2 * count <= n);
 
 /**
  * The sweep axis for the probability that a node starts with A. The other values share the rest
@@ -67,10 +69,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
   const rounds = n > LARGE_FROM ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
   const withFaults = { rounds: Math.max(ownRounds, rounds), ...(isObserved && { stable }) };
   const limits = faulty.length > 0 ? withFaults : { rounds: Math.max(ownRounds, 10 * rounds) };
-  const winners = [
-    ...[...LETTERS.slice(0, +values.values)].map((it) => `winner=${it}`),
-    'winner_pm',
-  ];
+  const winners = Array.from(LETTERS.slice(0, +values.values), (letter) => `winner=${letter}`);
   const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
   /** @type {(Axis | false)[]} */
   const axes = [
@@ -94,9 +93,11 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     lossAxis(),
   ];
   return {
-    question: t(`runs-question-votes${isObserved ? '.lasting' : ''}`, { rounds: stable }),
+    question: t(isObserved ? 'runs-question-votes.lasting' : 'runs-question-votes', {
+      rounds: stable,
+    }),
     first: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
-    measures: ['rounds', 'messages', ...winners],
+    measures: ['rounds', 'messages', ...winners, 'winner_pm'],
     axes: axes.filter((one) => one !== false),
     fixed: { ...limits, until: null },
     runs: n > 100 ? 20 : 100,

@@ -2,6 +2,7 @@
 // the label of each message. This module knows no particular algorithm, only the conventional field
 // names that docs/programs.md lists, such as `role`, `term` and `log`.
 
+import { greatest, max, range, sort } from 'd3-array';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { withoutClients } from '../../trace/clients.js';
@@ -59,12 +60,6 @@ const HUES = 'abcdeg';
  */
 export const hueOf = (epoch) =>
   epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
-
-/**
- * Whether the value of a node's field `role` names a leader.
- * @param {Data} role
- */
-export const isLeader = (role) => LEADERS.includes(shortText(role).toLowerCase());
 
 /**
  * @param {Field[]} fields
@@ -136,9 +131,8 @@ function answersIn(trace, data) {
  */
 function tallyOf(trace, fields, name) {
   const given = answersIn(trace, fields.get(name) ?? null);
-  const answers = Array.from(
-    { length: withoutClients(trace.header) },
-    (_, node) => /** @type {Answer} */ (given?.get(node)),
+  const answers = range(withoutClients(trace.header)).map(
+    (node) => /** @type {Answer} */ (given?.get(node)),
   );
   const values = countValues(answers.filter((answer) => typeof answer === 'string'));
   const others = answers.filter((answer) => answer === true || answer === null).length;
@@ -202,18 +196,15 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const starts = (history.get('role') ?? [])
     .slice(0, withoutClients(trace.header))
     .map(({ json }) => json);
-  const [usual = []] = [...groupBy(starts, String).values()].sort((a, b) => b.length - a.length);
-  const longestLog = history
-    .get('log')
-    ?.map(({ json }) => json)
-    .reduce((a, b) => (b.length > a.length ? b : a));
-  const entries = itemsOf(JSON.parse(longestLog ?? '[]')).map(entryOf);
+  const usual = greatest(groupBy(starts, String).values(), (same) => same.length);
+  const longestLog = greatest(history.get('log') ?? [], ({ json }) => json.length);
+  const entries = itemsOf(JSON.parse(longestLog?.json ?? '[]')).map(entryOf);
   return {
     /**
      * The names of the fields that a card lists as ordinary lines, starting with the term, view or
      * ballot.
      */
-    names: others.sort((a, b) => Number(EPOCHS.includes(b)) - Number(EPOCHS.includes(a))),
+    names: sort(others, (name) => !EPOCHS.includes(name)),
     epochName: others.find((name) => EPOCHS.includes(name)),
     /**
      * How many of the fields in `names` a card reserves a line for. Lists that a node does not have
@@ -228,13 +219,13 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
      */
     slots: Math.min(TALLIES_MAX, mostAtOnce(trace, tallies)),
     /** The name of a timer that is too long for the cards, and is shown in the legend instead. */
-    longTimer: Array.from({ length: trace.header.n }, (_, id) => stateAt(trace, 0, id))
-      .map((state) => state?.timers[0]?.name ?? '')
+    longTimer: range(trace.header.n)
+      .map((id) => stateAt(trace, 0, id)?.timers[0]?.name ?? '')
       .find((name) => name.length > TIMER_MAX),
     hasQuorum: history.has('quorum'),
     hasRole: history.has('role'),
     /** The role in which most nodes start. Other roles are emphasized. */
-    usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
+    usualRole: usual ? shortText(JSON.parse(usual[0])) : '',
     /**
      * True if the nodes have a field `log`. Colours then represent terms, views or ballots;
      * otherwise they represent values.
@@ -242,7 +233,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     hasLog: history.has('log'),
     hasFoot:
       history.has('log') || (history.has('value') && trace.header.settings.problem !== 'custom'),
-    entryLength: entries.reduce((most, entry) => Math.max(most, entryText(entry).length), 0),
+    entryLength: max(entries, (entry) => entryText(entry).length) ?? 0,
   };
 });
 
@@ -258,13 +249,14 @@ export function cardOf({ trace, index, now }, id) {
   const role = fields.has('role') ? shortText(fields.get('role')) : '';
   const decision = index.decision(now, id);
   const value = valueName(trace.header, decision ?? index.votes.held(now, id));
+  const epoch = epochIn([...fields]);
   const [timer] = timers;
   return {
     role,
-    isLeader: isLeader(role),
-    epoch: epochIn([...fields]),
+    isLeader: LEADERS.includes(role.toLowerCase()),
+    epoch,
     standsOut: role !== '' && role !== usualRole,
-    hue: hasLog ? hueOf(epochIn([...fields])) : 'u',
+    hue: hasLog ? hueOf(epoch) : 'u',
     lines: names.map((name) => lineOf(trace, name, fields.get(name))),
     tallies: tallies
       .filter((name) => fields.has(name))
@@ -325,14 +317,15 @@ export function contentOf(trace, id) {
   const epoch = epochIn(fields);
   const proven = fields.map((field) => provenIn(trace, field)).find(Boolean) ?? null;
   const value = valueName(trace.header, trace.messages.value[id]) ?? 'u';
+  const shown = value === 'u' ? proven : value;
   const answers = fields.filter(([, data]) => typeof data === 'boolean');
   const entries = hasLog ? fields.find(([name]) => name === 'entries')?.[1] : null;
   return {
     epoch,
     proven,
     earlier: hasLog || value === 'u' ? null : earlierIn(fields),
-    value: value === 'u' ? proven : value,
-    hue: hasLog && epoch !== null ? hueOf(epoch) : value === 'u' ? (proven ?? 'u') : value,
+    value: shown,
+    hue: hasLog && epoch !== null ? hueOf(epoch) : (shown ?? 'u'),
     /** Yes or no, if exactly one field is a Boolean. */
     answer: answers.length === 1 ? Boolean(answers[0][1]) : null,
     entries: itemsOf(entries ?? []).map(entryOf),

@@ -1,5 +1,6 @@
 // What a program did: its error, what it printed, and the variables of a node.
 
+import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { guard } from 'lit/directives/guard.js';
@@ -7,7 +8,7 @@ import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { programOf } from '../../store/state.js';
 import { linkButton } from '../../ui/buttons.js';
-import { nodeNamer, nodeText, timeText } from '../../ui/names.js';
+import { nodeText, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
 import { hasCome } from '../../trace/timeline.js';
@@ -91,9 +92,7 @@ const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
  * @param {Run} run
  */
 export function variables({ node, variables: all }, run) {
-  const sorted = all
-    .filter(({ name }) => name !== 'round')
-    .sort((one, other) => Number(isBuiltIn(one)) - Number(isBuiltIn(other)));
+  const sorted = sort(all, isBuiltIn).filter(({ name }) => name !== 'round');
   return html`<h3>${t('editor-variables', { who: nodeText(run.trace.header, node) })}</h3>
     <dl class="program-variables">${sorted.map(
       ({ name, value, changed }) => html`<div class=${classMap({ changed })}><dt>me.${name}</dt>
@@ -109,9 +108,11 @@ export function variables({ node, variables: all }, run) {
 export function printed({ now }, run) {
   const lines = run.report.output?.printed.filter((line) => hasCome(run.trace.header, line, now));
   if (!lines?.length) return nothing;
-  const name = nodeNamer(run.trace.header);
   const items = () =>
-    lines.map(({ node, text }) => html`<li><b>${name(node)}</b> <code>${text}</code></li>`);
+    lines.map(
+      ({ node, text }) =>
+        html`<li><b>${nodeText(run.trace.header, node)}</b> <code>${text}</code></li>`,
+    );
   return html`<h3>${t('editor-printed')}</h3><div class="program-printed" tabindex="0">
     <ol aria-label=${t('editor-printed')}>${guard([run, lines.length], items)}</ol></div>`;
 }

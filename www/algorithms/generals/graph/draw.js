@@ -1,6 +1,7 @@
 // Draws the execution graph of OM(m), a diagram of who sent what to whom in each round, up to the
 // current tick. Also finds the messages under the pointer.
 
+import { sum } from 'd3-array';
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
 import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
@@ -14,7 +15,7 @@ import {
   LEGEND_HEIGHT,
   lineSymbol,
 } from '../../../views/stage/legend.js';
-import { highlightOf, sum } from '../../../views/stage/scene.js';
+import { highlightOf } from '../../../views/stage/scene.js';
 import { trailStyle } from '../stage/arrows.js';
 import { votesOf } from '../votes.js';
 import { COLUMN, hasVotes, LINE, MARGIN, NAMES, NODE_RADIUS, subtitleOf } from './layout.js';
@@ -159,11 +160,11 @@ function drawDiscs(pen, graph, bundle, taken) {
   const candidates = LABEL_POSITIONS.map((share) =>
     boxAround(at(share), DISC + half * Math.abs(step.x), DISC + half * Math.abs(step.y)),
   );
-  const box = placeLabel(candidates, taken) ?? candidates[0];
+  const center = centerOf(placeLabel(candidates, taken) ?? candidates[0]);
   endedIn(graph, bundle).forEach((id, i) => {
     const outcome = outcomeOf(graph, id);
-    const x = box.x + box.width / 2 + (i - half) * step.x;
-    const y = box.y + box.height / 2 + (i - half) * step.y;
+    const x = center.x + (i - half) * step.x;
+    const y = center.y + (i - half) * step.y;
     pen.group({ x, y, data: { message: id } }, () => {
       pen.ellipse(0, 0, DISC).paint(`order-${outcome}`);
       if (graph.index.isFalse(id)) pen.ellipse(0, 0, DISC + 1).paint('strike');
@@ -302,7 +303,7 @@ function drawTable(pen, graph) {
     return left + 2 * COLUMN[name];
   }
   const heard = receivers.map((id) => index.heard(now, id));
-  const total = values.map((_, value) => sum(heard.map((counts) => counts[value])));
+  const total = values.map((_, value) => sum(heard, (counts) => counts[value]));
   let left = drawCounts('heard', 0, [...heard, total]);
   pen
     .move(0, layout.row * receivers.length)

@@ -1,6 +1,7 @@
 // The data for the execution graph, the diagram of who sent what to whom: the messages of each
 // round, grouped by sender and receiver.
 
+import { range, sort, union } from 'd3-array';
 import { t } from '../../../i18n/index.js';
 import { groupBy, upperBoundBy } from '../../../trace/binary-search.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
@@ -11,7 +12,7 @@ import { COMMANDER, isOral } from '../orders.js';
 
 /**
  * The messages from one general to another in one round, in the order of their arrival or loss.
- * @typedef {{ round: number, from: number, to: number, ids: Uint32Array }} Bundle
+ * @typedef {{ round: number, from: number, to: number, ids: number[] }} Bundle
  */
 /** @typedef {{ number: number, senders: number[], bundles: Bundle[], end: number }} Round */
 
@@ -25,12 +26,8 @@ const LETTERS_MAX = 2;
 
 /** @param {Run} run */
 function shownGenerals({ trace: { header } }) {
-  const wanted = [
-    COMMANDER,
-    ...header.faulty.slice(0, GENERALS_MAX / 2),
-    ...Array(header.n).keys(),
-  ];
-  return [...new Set(wanted)].slice(0, GENERALS_MAX).sort((a, b) => a - b);
+  const wanted = union([COMMANDER], header.faulty.slice(0, GENERALS_MAX / 2), range(header.n));
+  return sort([...wanted].slice(0, GENERALS_MAX));
 }
 
 /**
@@ -44,24 +41,22 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
   const shown = new Set(generals);
   /** The tick at which each message arrives or is lost. */
   const ends = messages.arrived.map((tick) => Math.min(tick, header.ticks));
-  const ids = Uint32Array.from(from.keys())
+  const ids = range(messages.length)
     .filter((id) => shown.has(from[id]) && shown.has(to[id]))
     .sort((a, b) => ends[a] - ends[b]);
   const byPair = groupBy(ids, (id) => (round[id] * header.n + to[id]) * header.n + from[id]);
   /** @type {Bundle[]} */
-  const bundles = [...byPair]
-    .sort(([a], [b]) => a - b)
-    .map(([, all]) => ({
-      round: round[all[0]],
-      from: from[all[0]],
-      to: to[all[0]],
-      ids: Uint32Array.from(all),
-    }));
+  const bundles = sort(byPair, ([key]) => key).map(([, all]) => ({
+    round: round[all[0]],
+    from: from[all[0]],
+    to: to[all[0]],
+    ids: all,
+  }));
   const planned = isOral(run) ? Number(header.settings.m) + 1 : 1;
-  const numbers = new Set([
-    ...Array.from({ length: planned }, (_, i) => i + 1),
-    ...bundles.map((one) => one.round),
-  ]);
+  const numbers = union(
+    range(1, planned + 1),
+    bundles.map((one) => one.round),
+  );
   /** @type {Round[]} */
   const rounds = Array.from(numbers, (number) => {
     const own = bundles.filter((one) => one.round === number);
@@ -86,9 +81,8 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
  * @param {Bundle} bundle
  * @returns {number[]} the bundle's messages that have arrived or been lost up to the playhead
  */
-export const endedIn = ({ run, now }, { ids }) => [
-  ...ids.subarray(0, upperBoundBy(ids, graphOf(run).ends, now)),
-];
+export const endedIn = ({ run, now }, { ids }) =>
+  ids.slice(0, upperBoundBy(ids, graphOf(run).ends, now));
 
 /**
  * Says how a message ended, which determines its colour and letter in the diagram of rounds.
@@ -107,8 +101,8 @@ export function outcomeOf({ trace: { header, messages } }, id) {
  */
 const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
-    byOutcome: groupBy(ids.subarray(0, count), (id) => outcomeOf(run, id)),
-    hasFalse: ids.subarray(0, count).some(run.index.isFalse),
+    byOutcome: groupBy(ids.slice(0, count), (id) => outcomeOf(run, id)),
+    hasFalse: ids.slice(0, count).some(run.index.isFalse),
   })),
 );
 

@@ -2,6 +2,7 @@
 // the miners grouped by the block that they extend, the merchant's payment, and which blocks are
 // visible.
 
+import { extent, greatest, sort, sum } from 'd3-array';
 import { groupBy, upperBound } from '../../../trace/binary-search.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { chainOf, GENESIS } from '../chain.js';
@@ -11,7 +12,6 @@ import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { chosenIn } from '../../gossip/queries.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
-import { sum } from '../../../views/stage/scene.js';
 
 /** @import { Chain } from '../chain.js' */
 /** @import { Entry } from '../ledger.js' */
@@ -47,16 +47,18 @@ export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   /** @type {number[]} */
   const lanes = [];
   const byHeight = groupBy(blocks, ({ height }) => height);
-  const count = { publicLanes: 1, secret: 0 };
   for (const { position, parent, height } of blocks) {
     const secret = secrets.has(position);
     const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
-    const lane = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
-    lanes[position] = lane;
-    count.publicLanes = Math.max(count.publicLanes, lane + 1);
-    count.secret = Math.max(count.secret, -lane);
+    lanes[position] = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
   }
-  return { ...count, byHeight, of: (/** @type {number} */ position) => lanes[position] ?? 0 };
+  const [lowest = 0, highest = 0] = extent([0, ...lanes]);
+  return {
+    publicLanes: highest + 1,
+    secret: Math.abs(lowest),
+    byHeight,
+    of: (/** @type {number} */ position) => lanes[position] ?? 0,
+  };
 });
 
 /**
@@ -110,10 +112,7 @@ export function treeOf(scene) {
   const best = publicTip(scene.now);
   const tips = [...teams.map(({ tip }) => tip), best];
   const purchase = purchaseOf(scene);
-  const highest = mined.reduce(
-    (top, { position, height }) => (height > chain.heightOf(top) ? position : top),
-    GENESIS,
-  );
+  const highest = greatest(mined, (block) => block.height)?.position ?? GENESIS;
   return {
     chain,
     lanes,
@@ -141,8 +140,7 @@ function teamsOf(scene) {
   const chain = chainOf(scene);
   const miners = minersOf(scene.run);
   const active = miners.ids.filter((node) => miners.isMining(now, node));
-  const powerOf = (/** @type {number[]} */ nodes) =>
-    sum(nodes.map((node) => miners.share(now, node)));
+  const powerOf = (/** @type {number[]} */ nodes) => sum(nodes, (node) => miners.share(now, node));
   const total = powerOf(active);
   return Array.from(
     groupBy(active, (node) => miners.tip(now, node)),
@@ -171,7 +169,7 @@ function purchaseOf(scene) {
   if (!entry) return null;
   const end = entry.head;
   const found = chain.depthIn(entry.payment.id, end);
-  const value = entry.shipped?.value ?? found?.value ?? entry.seen?.value ?? VERSION.a;
+  const value = entry.shipped?.value ?? found?.value ?? entry.seen ?? VERSION.a;
   return { entry, value, block: found?.block ?? null, end };
 }
 
@@ -194,11 +192,11 @@ function pinnedBlocks(scene, purchase) {
 
 /**
  * Assigns columns to the visible block heights. A gap for hidden heights takes half a column.
- * @param {number[]} heights
+ * @param {Iterable<number>} heights
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
 function columnsOf(heights) {
-  const sorted = [...new Set(heights)].sort((a, b) => a - b);
+  const sorted = sort(new Set(heights));
   let column = -1;
   return new Map(
     sorted.map((height, i) => {
@@ -248,5 +246,5 @@ export function fold({ chain, lanes, mined, pinned }, capacity) {
   const top = Math.max(...heights);
   for (let height = top; height > top - capacity; height--) addAll(height);
   heights.forEach(addAll);
-  return { shown: [...shown].sort((a, b) => a - b), columns: columnsOf([...heights]) };
+  return { shown: sort(shown), columns: columnsOf(heights) };
 }
