@@ -3,6 +3,7 @@
 // h, and u is an empty proposal. Other values of Python programs cycle through the colours of a to
 // h.
 
+import { range, sort } from 'd3-array';
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { literalOf, valueName } from '../trace/votes.js';
 import { TEXT_MIN } from './text-layout.js';
@@ -87,7 +88,7 @@ export const CORNERS = {
  * @returns {[number, number][]}
  */
 function regular(sides, turn) {
-  return Array.from({ length: sides }, (_, i) => {
+  return range(sides).map((i) => {
     const angle = 2 * Math.PI * (i / sides + turn);
     return [Math.cos(angle), Math.sin(angle)];
   });
@@ -181,7 +182,7 @@ const ORDER = ['a', 'r'];
 export function shownOrder(values) {
   const rank = (/** @type {number} */ i) => {
     const position = ORDER.indexOf(values[i]);
-    return position < 0 ? ORDER.length + i : position;
+    return position < 0 ? Infinity : position;
   };
-  return values.map((_, i) => i).sort((a, b) => rank(a) - rank(b));
+  return sort(values.keys(), rank);
 }

@@ -2,6 +2,7 @@
 // control is plain data: views/controls.js renders it, and commands/controls.js applies its
 // changes.
 
+import { range, sort } from 'd3-array';
 import { formatNumber, formatPercent, t } from '../i18n/index.js';
 import { amountOf } from '../trace/scenario.js';
 import { MS, SECOND } from '../trace/time.js';
@@ -40,8 +41,7 @@ const BY_REGION = 'regions';
  * @param {number} last
  * @returns {string[]} the integers from `first` to `last` inclusive
  */
-export const wholeNumbers = (first, last) =>
-  Array.from({ length: last - first + 1 }, (_, index) => String(first + index));
+export const wholeNumbers = (first, last) => range(first, last + 1).map(String);
 
 /**
  * Formats a duration from a scenario in the user's language.
@@ -86,9 +86,9 @@ export function faultyChanges({ faulty, given, values }, n, count) {
   if (count === 0 && faulty.length === 0) return {};
   if (!given.includes('faulty') || count === 0) return { t: count, faulty: null };
   if (values.faulty === 'random') return { t: count };
-  const lastFirst = [...Array(n).keys()].reverse();
+  const lastFirst = range(n).reverse();
   const candidates = new Set([...faulty.filter((id) => id < n), ...lastFirst]);
-  return { t: null, faulty: [...candidates].slice(0, count).sort((a, b) => a - b) };
+  return { t: null, faulty: sort([...candidates].slice(0, count)) };
 }
 
 /**

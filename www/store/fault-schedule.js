@@ -7,6 +7,7 @@
 // This is the only module of the page that writes or parses schedule entries. The core validates
 // each edited schedule and prints its canonical text (crate/scenario/src/schedule.rs).
 
+import { sort } from 'd3-array';
 import { programKindOf } from '../trace/fields.js';
 import { listOf, paramsOf, withParams } from '../trace/scenario.js';
 import { parseTime, tickOf, writeTime } from '../trace/time.js';
@@ -267,7 +268,7 @@ export function isInTransit({ trace: { messages, header } }, message, tick) {
 export function toggleFaulty({ run, scenario, valid }, node) {
   const wasFaulty = valid.faulty.includes(node);
   const others = valid.faulty.filter((id) => id !== node);
-  const faulty = wasFaulty ? others : [...others, node].sort((a, b) => a - b);
+  const faulty = wasFaulty ? others : sort([...others, node]);
   const changesSide = new RegExp(`^(corrupt|restore)-${node}-`);
   const schedule = listOf(paramsOf(scenario).schedule).filter((entry) => !changesSide.test(entry));
   const { m, f, power } = valid.values;
@@ -400,5 +401,9 @@ export function faultyMessages({ trace, index, report }, node) {
     if (programKindOf(trace, id)) group.kinds.add(programKindOf(trace, id));
     groups.set(key, group);
   }
-  return [...groups.values()].sort((a, b) => a.round - b.round || a.phase - b.phase);
+  return sort(
+    groups.values(),
+    (group) => group.round,
+    (group) => group.phase,
+  );
 }

@@ -1,6 +1,8 @@
 // Binary searches over sorted arrays, used to find what has happened up to a tick. `Groups` stores
 // one sorted list per group (such as per node) in a single typed array.
 
+import { bisectRight } from 'd3-array';
+
 /** @typedef {ArrayLike<number>} Numbers */
 
 /**
@@ -26,22 +28,9 @@ export function upperBoundBy(items, key, limit, from, to) {
 
 /**
  * Binary search: the index of the first number above `limit`, or `to` if there is none.
- * @param {Numbers} sorted
- * @param {number} limit
- * @param {number} [from]
- * @param {number} [to]
- * @returns {number}
+ * @type {(sorted: Numbers, limit: number, from?: number, to?: number) => number}
  */
-export function upperBound(sorted, limit, from, to) {
-  let low = from ?? 0;
-  let high = to ?? sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sorted[middle] <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+export const upperBound = bisectRight;
 
 /**
  * Several lists packed into one array: the items of group g are items[start[g]..start[g + 1]).

@@ -1,6 +1,7 @@
 // Queries about what each node has received and decided up to a tick. Events are grouped by node
 // and sorted by time, with prefix sums, so each query is a binary search.
 
+import { max, range } from 'd3-array';
 import { present } from './decode.js';
 import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
 
@@ -52,7 +53,6 @@ export function knowledge(trace, kinds) {
     const event = decisions.get(node);
     return event !== undefined && events.time[event] <= tick ? events.value[event] : null;
   };
-  const nodes = Array.from({ length: header.n }, (_, node) => node);
   return {
     heard,
     arrivals: (tick, node) => itemsUpTo(byNode, node, events.time, tick),
@@ -65,6 +65,6 @@ export function knowledge(trace, kinds) {
       const event = decisions.get(node);
       return event === undefined ? null : events.time[event];
     },
-    mostHeard: nodes.reduce((most, node) => Math.max(most, ...heard(header.ticks, node)), 0),
+    mostHeard: max(range(header.n), (node) => max(heard(header.ticks, node))) ?? 0,
   };
 }

@@ -1,6 +1,8 @@
 // The type `Run`, which is what views read: a finished run's trace, the index for queries about a
 // tick, the core's report, and the UI of its algorithm. Also has helpers for the network graph.
 
+import { range } from 'd3-array';
+
 /** @import { Report } from '../pkg/types.js' */
 /** @import { AlgorithmUi } from '../store/algorithm-ui.js' */
 /** @import { Trace } from './decode.js' */
@@ -15,8 +17,8 @@
  * @returns {number[]} the ids of the node's neighbours, ascending
  */
 export function neighboursOf({ complete, edges, n }, node) {
-  if (complete) return [...Array(n).keys()].filter((other) => other !== node);
-  const own = edges.filter((edge) => edge[0] === node || edge[1] === node);
+  if (complete) return range(n).filter((other) => other !== node);
+  const own = edges.filter((edge) => edge.includes(node));
   return own.map(([one, other]) => (one === node ? other : one));
 }
 
@@ -29,7 +31,7 @@ export function neighboursOf({ complete, edges, n }, node) {
 export function listenerOf({ trace: { header }, index }, preferred = []) {
   const listens = (/** @type {number} */ id) =>
     id < header.n && !header.faulty.includes(id) && index.arrivals(Infinity, id).length > 0;
-  return [...preferred, ...Array(header.n).keys()].find(listens) ?? 0;
+  return [...preferred, ...range(header.n)].find(listens) ?? 0;
 }
 
 /**
@@ -39,8 +41,7 @@ export function listenerOf({ trace: { header }, index }, preferred = []) {
  */
 export function edgesOf({ n, complete, edges }) {
   if (!complete) return edges;
-  const ids = [...Array(n).keys()];
-  return ids.flatMap((a) => ids.slice(a + 1).map((b) => [a, b]));
+  return range(n).flatMap((a) => range(a + 1, n).map((b) => [a, b]));
 }
 
 /**

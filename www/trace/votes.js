@@ -1,6 +1,7 @@
 // Queries about the value that each node holds at a tick or after a round, and about proposals and
 // coin tosses. The results are read from the trace's events; no votes are recounted here.
 
+import { range, rollup } from 'd3-array';
 import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 import { clamp } from './clamp.js';
 import { withoutClients } from './clients.js';
@@ -107,7 +108,7 @@ export function voteHistory(trace, kinds) {
   const { header, events } = trace;
   const faulty = new Set(header.faulty);
   const hasSender = header.settings.problem === 'generals';
-  const correct = Array.from({ length: header.n }, (_, id) => id).filter((id) => !faulty.has(id));
+  const correct = range(header.n).filter((id) => !faulty.has(id));
   const sender = hasSender ? 0 : null;
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
@@ -151,7 +152,7 @@ export function voteHistory(trace, kinds) {
  * @param {number} tick
  */
 export const runningHonest = ({ trace, index: { faults } }, tick) =>
-  [...Array(withoutClients(trace.header)).keys()].filter(
+  range(withoutClients(trace.header)).filter(
     (node) => !faults.byzantine(tick, node) && !faults.crashed(tick, node),
   );
 
@@ -208,8 +209,11 @@ function byRound({ header, events }, list) {
  * @param {ArrayLike<number>} roundOf the round of each event
  * @returns {(node: number) => number | null}
  */
-function decisionRounds({ header, events }, list, roundOf) {
-  const rounds = new Array(header.n).fill(null);
-  for (const event of list) rounds[events.node[event]] ??= roundOf[event];
-  return (node) => rounds[node];
+function decisionRounds({ events }, list, roundOf) {
+  const rounds = rollup(
+    list,
+    ([first]) => roundOf[first],
+    (event) => events.node[event],
+  );
+  return (node) => rounds.get(node) ?? null;
 }

@@ -2,6 +2,7 @@
 // node, a menu for a message, and the list of the run's faults. The main actions are in
 // views/stage/actions.js.
 
+import { range, sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { missedText } from '../i18n/core.js';
@@ -169,7 +170,7 @@ function cutForm(menu, node) {
   const { edges } = header;
   const n = header.program ? withoutClients(header) : header.n;
   const linked = new Set(edges.filter((edge) => edge.includes(node)).flat());
-  const others = [...Array(n).keys()]
+  const others = range(n)
     .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
     .filter((peer) => !menu.run.index.faults.isCut(menu.now, node, peer));
   if (others.length === 0) return nothing;
@@ -258,7 +259,7 @@ function timeoutButtons(menu) {
     ?disabled=${isOver(menu) || !canTimeOut(menu, node)}
     @click=${() => applyFault(menu, { kind: 'timeout', node })}
     >${capitalize(menu.name(node))}</button>`;
-  const buttons = [...Array(menu.valid.n).keys()].map(button);
+  const buttons = range(menu.valid.n).map(button);
   return faultSection(
     'timeouts',
     t('fault-timeouts'),
@@ -407,10 +408,7 @@ export function faultList(store, run, commands) {
     const seek = () => store.dispatch({ type: 'seek', now: tickOf({ ms }) });
     return linkButton('seek', faultText(run, entry), seek);
   }
-  const end = run.trace.events.length;
-  const byEvent = [...entries.entries()].sort(
-    ([, a], [, b]) => (a.event ?? end) - (b.event ?? end),
-  );
+  const byEvent = sort(entries.entries(), ([, entry]) => entry.event ?? Infinity);
   const items = byEvent.map(
     ([index, entry]) => html`<li data-entry=${entry.text}>${effectOf(entry)}
       <button class="small" data-remove-fault=${index}

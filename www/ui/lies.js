@@ -2,6 +2,7 @@
 // message, and shows its receiver and value. They appear at the top of the tab "Details", and in
 // the lesson task “Be the traitor”.
 
+import { sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../i18n/index.js';
 import { faultyMessages, setLies } from '../store/fault-schedule.js';
@@ -116,7 +117,7 @@ const partsOf = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node)
       lines: group.lines,
     }));
   });
-  const count = parts.reduce((sum, { lines }) => sum + lines.length, 0);
+  const count = sum(parts, ({ lines }) => lines.length);
   return { parts, needsChoice: parts.length > 1 && count > SHOWN_MAX };
 });
 

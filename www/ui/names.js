@@ -1,5 +1,6 @@
 // Translated names of runs, nodes, messages and times, for use in sentences and headings.
 
+import { sort } from 'd3-array';
 import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
 import { capitalize, formatList, formatNumber, has, idFor, t, tFor } from '../i18n/index.js';
@@ -48,7 +49,7 @@ export const LISTED_MAX = 7;
 export function nodesText(header, nodes) {
   if (nodes.length === 1) return nodeText(header, nodes[0]);
   if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
-  const [first, ...others] = nodes.toSorted((a, b) => a - b);
+  const [first, ...others] = sort(nodes);
   if (first === 0 && has(`${idFor(header, 'node-name')}.first`))
     return formatList([nodesText(header, [first]), nodesText(header, others)]);
   const list = formatList([first, ...others].map((node) => nodeName(namesIn(header), node)));

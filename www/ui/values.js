@@ -2,10 +2,10 @@
 // that they can be told apart without colour vision. Inside a sentence, a value is written as
 // markup such as `{a:attack}`, which `coloredText` renders and `plainText` strips.
 
+import { rollup } from 'd3-array';
 import { html } from 'lit';
 import { CORNERS, countedValue, valueStyle } from '../draw/values.js';
 import { capitalize, formatNumber, has, t } from '../i18n/index.js';
-import { groupBy } from '../trace/binary-search.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */
@@ -100,8 +100,11 @@ export function valueLabel(header, value) {
  * @param {(number | null)[]} values
  */
 export function countValues(header, values) {
-  const groups = [...groupBy(values, (value) => value)];
-  const counts = new Map(groups.map(([value, { length }]) => [valueName(header, value), length]));
+  const counts = rollup(
+    values,
+    (alike) => alike.length,
+    (value) => valueName(header, value),
+  );
   return [...new Set([...valueNames(header), 't', 'u'])]
     .map((letter) => ({ letter, count: counts.get(letter) ?? 0 }))
     .filter(({ count }) => count > 0);

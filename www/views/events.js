@@ -1,6 +1,7 @@
 // A searchable list of all events of a run, with one sentence each. The list is virtualized: only
 // the visible rows are in the DOM, so even hundreds of thousands of events scroll smoothly.
 
+import { range } from 'd3-array';
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
@@ -166,10 +167,7 @@ export const mount = defineView(({ el, store, query, update }) => {
       const run = store.run();
       const { first, last } = measure();
       const rows =
-        run &&
-        Array.from({ length: last - first }, (_, i) =>
-          eventRow(store, run, first + i, search.event),
-        );
+        run && range(first, last).map((event) => eventRow(store, run, event, search.event));
       return html`${searchBar(store, search, setSearch)}
         <div class="log-list" @scroll=${update}>
           ${run ? null : noRunNote()}

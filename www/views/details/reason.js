@@ -2,8 +2,8 @@
 // explain why a node has its value. A reason uses the markup of `coloredText`, and states only
 // facts that are in the trace.
 
+import { groups, sort } from 'd3-array';
 import { t } from '../../i18n/index.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
 import { clipped } from '../../trace/fields.js';
 import { changesOf } from '../../trace/node-state.js';
@@ -25,7 +25,10 @@ export const NAME_MAX = 32;
  * @returns {[number, Vote[]][]} the votes grouped by value, the largest group first
  */
 export const byValue = (votes) =>
-  [...groupBy(votes, ({ value }) => value)].sort(([, a], [, b]) => b.length - a.length);
+  sort(
+    groups(votes, ({ value }) => value),
+    ([, alike]) => -alike.length,
+  );
 
 /**
  * Describes who voted for what, such as "node 1 and node 4 say A; node 2 says B".

@@ -1,6 +1,7 @@
 // Plans the sweep for the tab "Many runs", from the charts that the algorithm's UI offers and the
 // user's choice among them.
 
+import { sort } from 'd3-array';
 import { withoutLies } from '../../store/fault-schedule.js';
 import {
   amountOf,
@@ -73,7 +74,7 @@ function currentValue({ key, unit, current }, { values, faulty }) {
  */
 function withCurrentValue(axis, valid) {
   const values = new Set([...axis.values, currentValue(axis, valid)]);
-  return { ...axis, values: [...values].filter(Number.isFinite).sort((a, b) => a - b) };
+  return { ...axis, values: sort(values).filter(Number.isFinite) };
 }
 
 /**

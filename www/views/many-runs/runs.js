@@ -2,6 +2,7 @@
 // a histogram. Clicking a square or bar opens a run. The tab "Many runs" shows this for the
 // selected point of its chart, and lessons show it for questions about many runs.
 
+import { extent, range } from 'd3-array';
 import { rectY, ruleY } from '@observablehq/plot';
 import { html, nothing } from 'lit';
 import { formatNumber, formatPercent, t } from '../../i18n/index.js';
@@ -70,14 +71,12 @@ function squares(runs, { shown, open }) {
  */
 export function barsOf(values) {
   const numbers = values.map(Number).filter(Number.isFinite);
-  const least = Math.min(...numbers);
-  const range = numbers.length > 0 ? Math.max(...numbers) - least + 1 : 0;
-  const width = Math.ceil(range / BARS_MAX) || 1;
+  const [least = 0, most = -1] = extent(numbers);
+  const width = Math.ceil((most - least + 1) / BARS_MAX) || 1;
   const where = (/** @type {(value: string) => boolean} */ fits) =>
-    [...values.keys()].filter((i) => fits(values[i]));
-  const bars = Array.from({ length: Math.ceil(range / width) }, (_, i) => {
-    const from = least + i * width;
-    const to = least + (i + 1) * width - 1;
+    range(values.length).filter((i) => fits(values[i]));
+  const bars = range(least, most + 1, width).map((from) => {
+    const to = from + width - 1;
     const tick = formatNumber(from) + (width > 1 ? `–${formatNumber(to)}` : '');
     const runs = where((value) => from <= Number(value) && Number(value) <= to);
     return { value: tick, tick, runs };

@@ -1,6 +1,7 @@
 // The messages in the space-time diagram. Each is an arrow in the colour of its value. Lies and
 // altered messages are dashed, lost messages end in a cross, and withheld ones are dotted.
 
+import { sort } from 'd3-array';
 import { drawArrow } from '../../draw/arrow.js';
 import { glyph, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -218,7 +219,7 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
    * @type {Map<string, string>}
    */
   const hues = new Map();
-  for (const id of [...ids.filter((id) => !isEmphasized(id)), ...ids.filter(isEmphasized)]) {
+  for (const id of sort(ids, isEmphasized)) {
     const ends = `${from[id]} ${to[id]} ${departed[id]} ${arrived[id]}`;
     const { hue } = contentOf(scene, id);
     if (!hues.has(ends)) hues.set(ends, hue);

@@ -1,6 +1,7 @@
 // Draws the space-time diagram: a lifeline for each node, a band for each phase or round, and an
 // arrow for each message. It also finds what is at a point of it.
 
+import { least, range } from 'd3-array';
 import { distanceTo } from '../../draw/arrow.js';
 import { cross, crown, mask, rect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
@@ -139,8 +140,8 @@ function nameBoxes({ name, from, until, isLow }, layout) {
   }
   const half = textWidth(name, scale * NAME_SIZE, 600) / 2 + 1;
   const x = clamp((start + end) / 2, time.start + half, time.end - half);
-  const above = Array.from({ length: NAME_ROWS.above }, (_, i) => lanes.start - row * (i + 0.5));
-  const below = Array.from({ length: NAME_ROWS.below }, (_, i) => lanes.end + row * (i + 0.5));
+  const above = range(NAME_ROWS.above).map((i) => lanes.start - row * (i + 0.5));
+  const below = range(NAME_ROWS.below).map((i) => lanes.end + row * (i + 0.5));
   const rows = isLow ? [...below, ...above] : [...above, ...below];
   return rows.map((y) => boxAround({ x, y }, half, row / 2 - 0.5));
 }
@@ -327,15 +328,11 @@ export function hitTest(scene, layout, point) {
     return node >= 0 && node < scene.trace.header.n ? { kind: 'node', id: node } : null;
   }
   if (scene.isOnStage && along > layout.along(scene.now) + REACH) return null;
-  let least = REACH;
-  /** @type {Target | null} */
-  let found = null;
-  for (const id of messagesIn(scene, layout) ?? []) {
+  /** @param {number} id */
+  function distanceOf(id) {
     const { start, end } = lineOf(scene, layout, id);
-    const distance = distanceTo({ from: start, to: end }, point);
-    if (distance >= least) continue;
-    least = distance;
-    found = { kind: 'message', id };
+    return distanceTo({ from: start, to: end }, point);
   }
-  return found;
+  const id = least(messagesIn(scene, layout) ?? [], distanceOf);
+  return id !== undefined && distanceOf(id) < REACH ? { kind: 'message', id } : null;
 }

@@ -2,6 +2,7 @@
 // same kind and epoch (term, view or ballot). Only Python programs give kinds to their messages;
 // other runs have rounds instead.
 
+import { sort } from 'd3-array';
 import { KIND_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -53,7 +54,7 @@ function phaseOf({ header, messages }, name, ids) {
   const nodes = [...ids.map((id) => from[id]), ...delivered.map((id) => to[id])];
   const isLow = nodes.every((node) => 2 * node >= header.n - 1);
   const median = (/** @type {ArrayLike<number>} */ ticks) =>
-    ids.map((id) => ticks[id]).sort((a, b) => a - b)[(ids.length - 1) >> 1];
+    sort(ids.map((id) => ticks[id]))[(ids.length - 1) >> 1];
   return { name, from: median(departed), until: median(arrived), ids, isLow };
 }
 
@@ -96,7 +97,7 @@ export const phasesOf = memoizeWeak((run) => {
     const ids = messages.map(({ id }) => id);
     return seriesOf(run.trace, ids).map((series) => phaseOf(run.trace, name, series));
   });
-  return phases.sort((a, b) => a.from - b.from);
+  return sort(phases, (phase) => phase.from);
 });
 
 /**

@@ -1,6 +1,7 @@
 // A renderer that shows the space-time diagram on the stage. It draws only what has happened up to
 // the playhead. If the run is too long for the stage, the window scrolls with the playhead.
 
+import { range, sort } from 'd3-array';
 import { cross } from '../../draw/figures.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
@@ -78,7 +79,7 @@ function usualFlight(run) {
     .inFlightDuring(0, Infinity)
     .slice(0, SAMPLE)
     .map((id) => height(arrived[id]) - height(departed[id]));
-  return Math.max(1, flights.sort((a, b) => a - b)[flights.length >> 1] ?? 1);
+  return Math.max(1, sort(flights)[flights.length >> 1] ?? 1);
 }
 
 /**
@@ -112,7 +113,7 @@ export function layOutWhole({ run }, width) {
 function layOutAt(run, size, zoom) {
   const request = { by: /** @type {const} */ ('events'), zoom, scrolled: 0, foot: 0 };
   const start = layOutSpacetime(run, size, request);
-  const nodes = Array.from({ length: run.trace.header.n }, (_, node) => nodePoint(start, node));
+  const nodes = range(run.trace.header.n).map((node) => nodePoint(start, node));
   const r = nodeRadius(start);
   return {
     size,

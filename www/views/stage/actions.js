@@ -2,6 +2,7 @@
 // Some actions first let the user pick more nodes on the stage. Less common actions are in
 // ui/fault-menus.js.
 
+import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { momentOf } from '../../store/commands/edits.js';
@@ -58,9 +59,7 @@ const SPLIT = {
     const nodes = picked.filter((id) => groups.some((group) => group.includes(id)));
     const isPicked = (/** @type {number} */ id) => nodes.includes(id);
     const divides = groups.some((group) => group.some(isPicked) && !group.every(isPicked));
-    return divides
-      ? addFault(moment, { kind: 'isolate', nodes: nodes.sort((a, b) => a - b) })
-      : null;
+    return divides ? addFault(moment, { kind: 'isolate', nodes: sort(nodes) }) : null;
   },
 };
 

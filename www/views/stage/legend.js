@@ -1,6 +1,7 @@
 // Legends for pictures. The stage's legend explains only symbols that occur in the run. It also has
 // captions for anything that is too numerous to draw individually.
 
+import { sort, sum } from 'd3-array';
 import { cross, mask } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
@@ -10,7 +11,6 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
 import { drawGroupMark, groupsOf } from './partition.js';
 import { crossbar } from './route.js';
-import { sum } from './scene.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -80,7 +80,7 @@ const indentOf = ({ draw, width = SYMBOL }) => (draw ? width + 6 : 0);
 
 /** @param {Entry[]} entries */
 const widthOf = (entries) =>
-  sum(entries.map((one) => indentOf(one) + textWidth(one.text, TEXT_MIN) + GAP)) - GAP;
+  sum(entries, (one) => indentOf(one) + textWidth(one.text, TEXT_MIN) + GAP) - GAP;
 
 /**
  * All legend entries for a frame of the stage.
@@ -181,7 +181,7 @@ function rowsOf(lists, most, width) {
  */
 function shorten(entries, most, width) {
   const short = entries.map((one) => ({ ...one, text: one.short ?? one.text }));
-  const widestFirst = short.slice(1).sort((a, b) => widthOf([b]) - widthOf([a]));
+  const widestFirst = sort(short.slice(1), (one) => -widthOf([one]));
   for (const one of widestFirst)
     if (!rowsOf([short], most, width)) short.splice(short.indexOf(one), 1);
   return rowsOf([short], most, width) ?? [];

@@ -1,6 +1,7 @@
 // Positions the messages in flight, and chooses how to draw them. A few messages are drawn as the
 // renderer's figures (such as flags), thousands as dots, and even more are only counted.
 
+import { sort } from 'd3-array';
 import { glyph } from '../../draw/figures.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
@@ -170,7 +171,7 @@ function assignBoxes(scene, layout, renderer, messages) {
   const share = isBox ? 1 : 0.8;
   const taken = layout.nodes.map((node) => boxAround(node, share * rx, share * ry));
   taken.push(...(renderer.reserved?.(scene, layout) ?? []));
-  const order = messages.toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted));
+  const order = sort(messages, (message) => !message.isHighlighted);
   for (const message of order) {
     moveToLane(scene, message, isBox);
     const box = renderer.messageBox(scene, layout, message);
@@ -226,9 +227,9 @@ export function drawDots(pen, { messages, form }) {
   // Dots that look alike are batched into one path. The styles are drawn in a fixed order, so that
   // overlapping dots do not flicker.
   const styles = groupBy(dots, (dot) => dotStyle(dot, many));
-  for (const style of [...styles.keys()].sort((a, b) => rankOf(a) - rankOf(b))) {
-    const values = [...groupBy(styles.get(style) ?? [], (dot) => dot.value)];
-    for (const [, alike] of values.sort(([a], [b]) => (a < b ? 1 : -1))) {
+  for (const [style, ofStyle] of sort(styles, ([style]) => DOT_RANKS[style] ?? 0)) {
+    const values = groupBy(ofStyle, (dot) => dot.value);
+    for (const [, alike] of sort(values, ([value]) => value).reverse()) {
       paintDots(pen, alike, style, r);
     }
   }
@@ -239,8 +240,6 @@ export function drawDots(pen, { messages, form }) {
  * @type {Record<string, number>}
  */
 const DOT_RANKS = { speck: -3, 'dot-faint': -2, 'dot-related': -1, dot: 1, 'dot-lie': 2 };
-/** @param {string} style */
-const rankOf = (style) => DOT_RANKS[style] ?? 0;
 
 /**
  * @param {Message} message

@@ -1,5 +1,6 @@
 // Steps through a run: to the next entry of its story, the next round, or the next tick with an event.
 
+import { range } from 'd3-array';
 import { longestRun } from '../../store/state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { startOf } from '../../trace/playback-speed.js';
@@ -54,7 +55,7 @@ export function nextStop(store, by) {
   const story = storyOf(state, run);
   const { rounds, endOf } = run.index.votes;
   const hasRoundStops = rounds <= ROUND_STOPS_MAX && !run.ui.roundOf;
-  const roundEnds = Array.from({ length: hasRoundStops ? rounds : 0 }, (_, i) => endOf(i + 1));
+  const roundEnds = hasRoundStops ? range(1, rounds + 1).map(endOf) : [];
   const ahead = [...roundEnds, state.ticks].filter((tick) => by * tick > by * state.now);
   const tick = ahead.at(by === 1 ? 0 : -1);
   const entry = adjacentEntry(state, story, by);

@@ -1,10 +1,12 @@
 // Computes node positions for a network: from its links, or as a grid of squares. The results are
 // deterministic.
 
+import { extent, min, range } from 'd3-array';
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 import { distanceBetween, onCircle } from '../../../draw/points.js';
 import { centerOf } from '../../../draw/text-layout.js';
 import { listOf } from '../../../trace/scenario.js';
+import { clamp } from '../../../trace/clamp.js';
 
 /** @import { Box, Point } from '../../../draw/pen.js' */
 /** @import { Header } from '../../../pkg/types.js' */
@@ -27,13 +29,10 @@ const HALF = 500;
  * @returns {number} a radius at which no two nodes touch
  */
 function radiusFor(nodes, most) {
-  let near = Infinity;
-  for (let i = 0; i < nodes.length; i++) {
-    for (let j = 0; j < i; j++) {
-      near = Math.min(near, distanceBetween(nodes[j], nodes[i]));
-    }
-  }
-  return Math.min(most, Math.max(RADIUS_MIN, near * 0.36));
+  const near = min(nodes, (node, id) =>
+    min(nodes.slice(0, id), (other) => distanceBetween(other, node)),
+  );
+  return clamp((near ?? Infinity) * 0.36, RADIUS_MIN, most);
 }
 
 /**
@@ -57,7 +56,7 @@ export function positionsOf({ n, edges, settings: { graph, positions } }) {
  */
 export function byLinks(header) {
   const all = positionsOf(header).map((at) => at / HALF - 1);
-  const unit = Array.from({ length: header.n }, (_, id) => ({
+  const unit = range(header.n).map((id) => ({
     x: all[2 * id],
     y: all[2 * id + 1],
   }));
@@ -113,9 +112,7 @@ export const gridWidth = (n, edges) => edges.find(([one, two]) => one === 0 && t
  */
 function lattice(n, edges) {
   const width = gridWidth(n, edges);
-  return normalize(
-    Array.from({ length: n }, (_, id) => ({ x: id % width, y: Math.floor(id / width) })),
-  );
+  return normalize(range(n).map((id) => ({ x: id % width, y: Math.floor(id / width) })));
 }
 
 /**
@@ -125,8 +122,7 @@ function lattice(n, edges) {
  */
 export function normalize(points) {
   const fit = (/** @type {number[]} */ all) => {
-    const low = Math.min(...all);
-    const high = Math.max(...all);
+    const [low = 0, high = 0] = extent(all);
     return (/** @type {number} */ at) =>
       high - low > 1e-6 ? (2 * (at - low)) / (high - low) - 1 : 0;
   };
@@ -151,7 +147,7 @@ export function asSquares(n, area) {
   const top = middle.y - (side * (rows - 1)) / 2;
   return {
     r: side / 2,
-    nodes: Array.from({ length: n }, (_, id) => ({
+    nodes: range(n).map((id) => ({
       x: left + side * (id % columns),
       y: top + side * Math.floor(id / columns),
     })),

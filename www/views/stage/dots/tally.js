@@ -1,16 +1,14 @@
 // The bar under the nodes that shows how many nodes hold each value.
 
+import { rollups, sum } from 'd3-array';
 import { glyph } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { countedValue, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { groupBy } from '../../../trace/binary-search.js';
 import { literalOf } from '../../../trace/votes.js';
 import { MARGIN } from '../legend.js';
-import { sum } from '../scene.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
-/** @import { Scene } from '../scene.js' */
 /**
  * @typedef {{style: string, text: string, count: number, value?: string}} Segment one coloured part
  *   of the bar
@@ -53,10 +51,9 @@ const NATURAL = new Intl.Collator('en', { numeric: true });
  * @returns {[string, number][]} sorted by value
  */
 export function countValues(values) {
-  const groups = groupBy(values.filter(Boolean), String);
+  const counts = rollups(values.filter(Boolean), (alike) => alike.length, String);
   const text = (/** @type {string} */ value) => literalOf(value) || value;
-  const names = [...groups.keys()].sort((a, b) => NATURAL.compare(text(a), text(b)));
-  return names.map((value) => [value, groups.get(value)?.length ?? 0]);
+  return counts.sort(([a], [b]) => NATURAL.compare(text(a), text(b)));
 }
 
 /**
@@ -72,7 +69,7 @@ export function segmentsOf(counts, total) {
     count,
     value,
   }));
-  const count = total - sum(segments.map((segment) => segment.count));
+  const count = total - sum(segments, (segment) => segment.count);
   const none = { style: 'tally-none', text: t('stage-tally.none', { count }), count };
   return count > 0 ? [...segments, none] : segments;
 }
@@ -86,7 +83,7 @@ export function segmentsOf(counts, total) {
  */
 export function drawTally(pen, { x, y, width: whole, height }, title, segments) {
   pen.text(title, x, y - 6, 'legend');
-  const total = sum(segments.map(({ count }) => count));
+  const total = sum(segments, ({ count }) => count);
   for (const { style, text, count, value } of segments) {
     const width = (whole * count) / total;
     const size = value ? 14 : 13;
