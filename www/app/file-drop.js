@@ -1,7 +1,6 @@
 // Lets the user open a file by dropping it anywhere on the page. While a file is dragged over the
 // page, an overlay is shown and announced to screen readers.
 
-import { nothing, render } from 'lit';
 import { t } from '../i18n/index.js';
 import { showNotice } from '../store/state.js';
 import { openFile } from '../ui/open-file.js';
@@ -10,7 +9,7 @@ import { openFile } from '../ui/open-file.js';
 /** @import { Commands } from '../store/commands/index.js' */
 
 /** @param {DragEvent} event */
-const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].includes('Files');
+const carriesFiles = ({ dataTransfer }) => dataTransfer?.types.includes('Files');
 
 /**
  * Installs the drag-and-drop handlers on the document.
@@ -19,23 +18,19 @@ const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].incl
  * @param {{ commands: Commands, announce: (text: string) => void }} services
  */
 export function mount(el, store, { commands, announce }) {
-  const show = (/** @type {boolean} */ over) => {
-    render(over ? t('file-drop') : nothing, el);
-    el.classList.toggle('file-drop-over', over);
-    if (over) announce(t('file-drop'));
-  };
-
   /** @param {DragEvent} event */
   function over(event) {
     if (!carriesFiles(event)) return;
     event.preventDefault();
-    if (!el.classList.contains('file-drop-over')) show(true);
+    if (el.textContent) return;
+    el.textContent = t('file-drop');
+    announce(t('file-drop'));
   }
   /** @param {DragEvent} event */
   function drop(event) {
     if (!carriesFiles(event)) return;
     event.preventDefault();
-    show(false);
+    el.textContent = '';
     store.dispatch({ type: 'dialog', dialog: null });
     const [file, ...others] = event.dataTransfer?.files ?? [];
     if (file && others.length === 0) openFile(file, store, commands);
@@ -47,7 +42,7 @@ export function mount(el, store, { commands, announce }) {
    * @param {DragEvent} event
    */
   const leave = ({ relatedTarget }) => {
-    if (relatedTarget === null) show(false);
+    if (relatedTarget === null) el.textContent = '';
   };
 
   document.addEventListener('dragover', over);

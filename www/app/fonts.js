@@ -16,10 +16,9 @@ const FACES = [
  * with a theme change, this redraws the views and discards their cached bitmaps.
  */
 export async function loadFonts() {
-  const loading = FACES.map(async ({ family, style, url }) => {
-    const face = new FontFace(family, `url("${url}")`, { style, weight: '200 900' });
-    return face.load();
-  });
+  const loading = FACES.map(async ({ family, style, url }) =>
+    new FontFace(family, `url("${url}")`, { style, weight: '200 900' }).load(),
+  );
   for (const result of await Promise.allSettled(loading)) {
     if (result.status === 'fulfilled') document.fonts.add(result.value);
   }

@@ -13,7 +13,7 @@ import { THEMES } from './theme.js';
 
 /** @import { Lessons } from './lessons.js' */
 /** @import { Store } from '../store/store.js' */
-/** @import { Notice, State } from '../store/state.js' */
+/** @import { Notice } from '../store/state.js' */
 
 /** The allowed values of the URL parameters for embedding. The first value is the default. */
 const FRAME_PARAMETERS = {
@@ -128,7 +128,6 @@ const CLICKER_KEYS = new Map([
  */
 function followSlide(store, lessons, holds) {
   const { dataset } = document.documentElement;
-  let isShown = false;
   /**
    * True if the slide has started while the run was still being computed, so playback must begin
    * once the run is ready.
@@ -147,7 +146,7 @@ function followSlide(store, lessons, holds) {
     if (by && !turnPage(store, lessons, by)) turnSlide(by);
     if (data !== 'slide:start' && data !== 'slide:stop') return;
     dataset.inDeck = '';
-    isShown = data === 'slide:start';
+    const isShown = data === 'slide:start';
     isDue = isShown && !holds && store.state().phase !== 'ready';
     if (isShown && holds) window.focus();
     else store.dispatch({ type: 'play', on: isShown });

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../i18n/core.js';
-import { t } from '../i18n/index.js';
+import { language, t } from '../i18n/index.js';
 import { hasAddress, isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
 import { linkTo } from '../store/address.js';
@@ -18,8 +18,8 @@ import { fileInput } from '../ui/open-file.js';
 import { defineView } from '../ui/view.js';
 import { scrollToPanel } from './panel.js';
 import { THEMES } from './theme.js';
+import { LANGUAGES } from '../i18n/catalogs.js';
 
-/** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Example } from '../store/examples.js' */
 /** @import { DialogName, State, Theme } from '../store/state.js' */
@@ -27,8 +27,8 @@ import { THEMES } from './theme.js';
 /** @import { Mount } from '../ui/view.js' */
 
 /**
- * @typedef {{ commands: Commands, languageMenu: LanguageMenu, href: () => string }} Services `href`
- *   returns the base URL for links
+ * @typedef {{ commands: Commands, chooseLanguage: (tag: string) => void, href: () => string }}
+ *   Services `href` returns the base URL for links
  */
 
 /** The algorithms that have their own button in the header. The others are in a menu. */
@@ -99,19 +99,19 @@ function algorithms(current, { openRun }) {
 
 /**
  * @param {Store} store
- * @param {LanguageMenu} languageMenu
+ * @param {Services['chooseLanguage']} chooseLanguage
  */
-function preferences({ state, dispatch }, languageMenu) {
+function preferences({ state, dispatch }, chooseLanguage) {
   const themes = options(THEMES, state().theme, (name) => t(`header-theme.${name}`));
-  const languages = Object.entries(languageMenu.all).map(
+  const languages = Object.entries(LANGUAGES).map(
     ([tag, name]) =>
-      html`<option value=${tag} lang=${tag} .selected=${tag === languageMenu.now}>${name}</option>`,
+      html`<option value=${tag} lang=${tag} .selected=${tag === language}>${name}</option>`,
   );
   return [
     dropDown('theme', t('header-theme'), themes, (name) =>
       dispatch({ type: 'theme', theme: /** @type {Theme} */ (name) }),
     ),
-    dropDown('language', t('header-language'), languages, languageMenu.change),
+    dropDown('language', t('header-language'), languages, chooseLanguage),
   ];
 }
 
@@ -133,7 +133,7 @@ function wholePageLink(state, href, label) {
  * @param {Store} store
  * @param {Services} services
  */
-function tools(state, store, { commands, languageMenu, href }) {
+function tools(state, store, { commands, chooseLanguage, href }) {
   /** @param {DialogName} dialog */
   const opener = (dialog, className = 'ghost', isCurrent = false) =>
     html`<button class=${className} data-action=${dialog} aria-current=${isCurrent}
@@ -146,7 +146,7 @@ function tools(state, store, { commands, languageMenu, href }) {
   const rest = html`${wholePageLink(state, href(), t('header-frame-open'))}
     ${opener('glossary')}${opener('help')}
     ${guideLink('index', t('header-open.guides'))}
-    ${opener('drafts')}${fileInput(store, commands)}${preferences(store, languageMenu)}`;
+    ${opener('drafts')}${fileInput(store, commands)}${preferences(store, chooseLanguage)}`;
   return html`<div class="header-tools">${opener('lessons', 'ghost', state.lesson !== null)}
     ${button('own-program', t('header-open.ownProgram'), writeProgram, 'ghost')}
     ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, rest)}
@@ -177,9 +177,9 @@ export const mount = defineView(({ store }, services) => ({
 /**
  * A link that opens the full page in a new tab. It is for iframes whose URL parameter `controls`
  * hides the header, where that link normally is.
- * @type {Mount<Services['href']>}
+ * @type {Mount<Services>}
  */
-export const frameLink = defineView((_, href) => ({
+export const frameLink = defineView((_, { href }) => ({
   reads: ['preview', 'lesson', linkedTick],
   render: (state) =>
     wholePageLink(

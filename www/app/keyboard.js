@@ -151,8 +151,9 @@ function isTaken(event, isPresented) {
  * @param {KeyboardEvent} event
  */
 function letterOf({ key, code }) {
-  const isOther = key.length === 1 && key > '~' && /^Key[A-Z]$/.test(code);
-  return isOther ? code.slice(3).toLowerCase() : key.length === 1 ? key.toLowerCase() : key;
+  if (key.length !== 1) return key;
+  const isOther = key > '~' && /^Key[A-Z]$/.test(code);
+  return (isOther ? code.slice(3) : key).toLowerCase();
 }
 
 /**

@@ -39,7 +39,6 @@ import * as timeline from '../views/timeline.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Lessons } from './lessons.js' */
-/** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Documents } from '../platform/documents.js' */
 /** @import { State } from '../store/state.js' */
@@ -49,8 +48,30 @@ import * as timeline from '../views/timeline.js';
  * @property {Engine} engine
  * @property {Partial<State>} initialState overrides of `INITIAL_STATE`
  * @property {() => string} href returns the base URL for links
- * @property {LanguageMenu} languageMenu the languages to choose from
+ * @property {(tag: string) => void} chooseLanguage reloads the page in another language
  */
+
+/** The parts of the page, by the id of their element, in the order in which they are mounted. */
+const PARTS = {
+  header: header.mount,
+  controls: controls.mount,
+  actions: actions.mount,
+  'stage-toolbar': stage.toolbar,
+  placeholder: placeholder.mount,
+  notices: notices.mount,
+  narration: narration.mount,
+  'file-drop': drop.mount,
+  verdicts: verdicts.mount,
+  'find-failure': findFailure.mount,
+  timeline: timeline.mount,
+  speed: timeline.speed,
+  'frame-link': header.frameLink,
+  undo: undo.mount,
+  panel: panel.mount,
+  worlds,
+  // The stage comes last, because it fills the space that the other parts leave.
+  stage: stage.mount,
+};
 
 /** The longest wait for the first run before the page is shown without it. */
 const FIRST_RUN_MS = 100;
@@ -68,38 +89,6 @@ function syncWindowTitle(store) {
     const title = titleOf(state);
     if (title === titleOf(before)) return;
     document.title = title ? `${title} · Bivouac` : plain;
-  });
-}
-
-/**
- * @param {Store} store
- * @param {PageOptions & { commands: Commands, lessons: Lessons }} services
- */
-function mountParts(store, { commands, lessons, href, languageMenu }) {
-  const announce = createAnnouncer(byId('live-region'), setTimer);
-  keys.listen(store, commands, lessons);
-  header.mount(byId('header'), store, { commands, languageMenu, href });
-  controls.mount(byId('controls'), store, { commands });
-  actions.mount(byId('actions'), store, { commands });
-  stage.toolbar(byId('stage-toolbar'), store, { commands });
-  placeholder.mount(byId('placeholder'), store, { commands });
-  notices.mount(byId('notices'), store, { commands });
-  narration.mount(byId('narration'), store, { announce });
-  drop.mount(byId('file-drop'), store, { commands, announce });
-  verdicts.mount(byId('verdicts'), store);
-  findFailure.mount(byId('find-failure'), store, commands);
-  timeline.mount(byId('timeline'), store, commands);
-  timeline.speed(byId('speed'), store, commands);
-  header.frameLink(byId('frame-link'), store, href);
-  undo.mount(byId('undo'), store, { commands });
-  panel.mount(byId('panel'), store, { commands });
-  worlds(byId('worlds'), store);
-  // Mount the stage after the other parts, because it fills the space that they leave.
-  stage.mount(byId('stage'), store, { commands });
-  dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
-    commands,
-    href,
-    lessonList: lessons.list,
   });
 }
 
@@ -124,10 +113,10 @@ async function loadPrograms(parts, documents) {
  * @returns {{ store: Store, commands: Commands, lessons: Lessons,
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
  */
-export function createPage(options) {
-  const { client, whole, small } = options.engine;
-  const scheduler = createScheduler((callback) => requestAnimationFrame(callback));
-  const store = createStore(reduce, { ...INITIAL_STATE, ...options.initialState }, scheduler.paint);
+export function createPage({ engine, initialState, href, chooseLanguage }) {
+  const { client, whole, small } = engine;
+  const scheduler = createScheduler(requestAnimationFrame);
+  const store = createStore(reduce, { ...INITIAL_STATE, ...initialState }, scheduler.paint);
   // On a busy machine, several input events can arrive within one frame. Render pending changes
   // before each one, so that it hits up-to-date buttons and handlers.
   for (const type of ['keydown', 'pointerdown'])
@@ -172,7 +161,11 @@ export function createPage(options) {
     // The timer lets the page send the compiled core to the worker first.
     setTimer(() => formatNumber(0), 0);
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
-    mountParts(store, { commands, lessons, ...options });
+    const announce = createAnnouncer(byId('live-region'), setTimer);
+    const services = { commands, lessons, announce, href, chooseLanguage };
+    keys.listen(store, commands, lessons);
+    for (const [id, mountPart] of Object.entries(PARTS)) mountPart(byId(id), store, services);
+    dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, services);
     await firstRun;
     // Render now: an off-screen iframe gets no animation frames, but may still be printed.
     if (isFramed()) scheduler.flush();

@@ -1,7 +1,7 @@
 // Starts the page and opens what its URL names. Outside an iframe, the URL then follows the state
 // of the page.
 
-import { languageMenuOf } from '../i18n/preference.js';
+import { changeLanguage } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';
 import {
   addressOf,
@@ -85,7 +85,7 @@ export function startSite(engine, query) {
     engine,
     initialState: { theme: firstTheme(query), ...readViewOptions(href()) },
     href: () => withoutFrameParameters(href()),
-    languageMenu: languageMenuOf(window, () => currentAddress()),
+    chooseLanguage: (tag) => changeLanguage(tag, currentAddress()),
   });
   followParameters(store, lessons, query);
   // Do not write history entries in an iframe: they would end up in the parent page's history.

@@ -31,18 +31,15 @@ export const firstTheme = (query) =>
  */
 export function applyTheme(store) {
   const root = document.documentElement;
-  const apply = (/** @type {Theme} */ theme) => {
-    if (theme === 'auto') delete root.dataset.theme;
-    else root.dataset.theme = theme;
-  };
-  apply(store.state().theme);
+  const apply = () => (root.dataset.theme = store.state().theme);
+  apply();
   // Switch to the print theme (style/print.css). Changing a root attribute also makes the views
   // repaint.
   window.addEventListener('beforeprint', () => (root.dataset.theme = 'paper'));
-  window.addEventListener('afterprint', () => apply(store.state().theme));
+  window.addEventListener('afterprint', apply);
   store.subscribe(({ theme }, before) => {
     if (theme === before.theme) return;
-    apply(theme);
+    apply();
     attempt(() => localStorage.setItem(KEY, theme));
   });
 }

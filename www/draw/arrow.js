@@ -2,7 +2,7 @@
 
 import { clamp } from '../trace/clamp.js';
 import { cross, glyph } from './figures.js';
-import { angleBetween } from './points.js';
+import { angleBetween, pointAround } from './points.js';
 import { filledStyle, styleOf } from './styles.js';
 
 /** @import { Pen, Point } from './pen.js' */
@@ -50,8 +50,7 @@ export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {})
   const lineWidth = width ?? styleOf(style).width ?? 1;
   const length = HEAD.length + HEAD.growth * lineWidth;
   // Move the tip forward, so that the head covers the line's round cap.
-  const x = to.x + lineWidth * Math.cos(angle);
-  const y = to.y + lineWidth * Math.sin(angle);
+  const { x, y } = pointAround(to, angle, lineWidth);
   pen.move(x, y);
   for (const side of [angle + HEAD.angle, angle - HEAD.angle])
     pen.line(x - length * Math.cos(side), y - length * Math.sin(side));

@@ -187,8 +187,12 @@ export function styleOf(name) {
   if (!style) throw new Error(`no style is called "${base}"`);
   const token = value === undefined ? 'ink-2' : valueStyle(value).token;
   const swap = (/** @type {string | undefined} */ colour) => (colour === 'value' ? token : colour);
-  const colours = { fill: swap(style.fill), stroke: swap(style.stroke), halo: swap(style.halo) };
-  const made = { ...style, ...colours };
+  const made = {
+    ...style,
+    fill: swap(style.fill),
+    stroke: swap(style.stroke),
+    halo: swap(style.halo),
+  };
   resolved.set(name, made);
   return made;
 }

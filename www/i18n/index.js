@@ -52,14 +52,8 @@ const idsOf = ({ body }) =>
   ]);
 
 let englishIds = idsOf(ENGLISH);
-
-/**
- * The translations of the user's language, unless that is English.
- * @type {FluentBundle[]}
- */
-let own = [];
 /** The bundles in lookup order: the user's language, then English. */
-const bundles = () => [...own, english];
+let bundles = [english];
 /** The tag of the user's language, such as `de`. */
 export let language = 'en';
 
@@ -69,7 +63,7 @@ export let language = 'en';
  * @param {typeof loadCatalog} [load]
  */
 export async function setLanguage(tag, load = loadCatalog) {
-  own = tag === 'en' ? [] : [createBundle(tag, await load(tag))];
+  bundles = tag === 'en' ? [english] : [createBundle(tag, await load(tag)), english];
   language = tag;
 }
 
@@ -83,7 +77,7 @@ const loadedParts = new Set();
  */
 export async function loadTranslations(part) {
   if (loadedParts.has(part)) return;
-  const loading = bundles().map(async (bundle) => {
+  const loading = bundles.map(async (bundle) => {
     const resource = await loadCatalog(bundle.locales[0], part);
     bundle.addResource(resource, { allowOverrides: true });
     if (bundle === english) englishIds = [...new Set([...englishIds, ...idsOf(resource)])];
@@ -118,7 +112,7 @@ function toVariables(args) {
  * @param {string} id
  * @returns {boolean}
  */
-export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== null);
+export const has = (id) => bundles.some((bundle) => patternOf(bundle, id) !== null);
 
 /**
  * Returns the UI text with the key `id` in the user's language, or else in English, with `args`
@@ -128,7 +122,7 @@ export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== 
  * @param {Arguments} [args]
  * @returns {string}
  */
-export const t = (id, args) => format(bundles(), id, args);
+export const t = (id, args) => format(bundles, id, args);
 
 /**
  * Returns the most specific key of a UI text for an algorithm: `<algorithm>-<id>` if that exists,

@@ -45,37 +45,17 @@ export function translateMarkup(document) {
 }
 
 /**
- * @typedef {{ all: Record<string, string>, now: string, change: (tag: string) => void }}
- *   LanguageMenu the available languages by tag, the current one, and a function that switches
- */
-
-/**
- * Creates the data for the language menu in the header.
- * @param {Window} scope
- * @param {() => string} href the address of what is shown now
- * @returns {LanguageMenu}
- */
-export function languageMenuOf(scope, href) {
-  return {
-    all: LANGUAGES,
-    now: scope.document.documentElement.lang,
-    change: (tag) => changeLanguage(scope, tag, href()),
-  };
-}
-
-/**
  * Reloads the page in another language. The language is put in the URL only if the browser cannot
  * store it, or if the URL already had one.
- * @param {Window} scope
  * @param {string} language
  * @param {string} href the address of what is shown now
  */
-function changeLanguage(scope, language, href) {
+export function changeLanguage(language, href) {
   const address = new URL(href);
-  const isStored = attempt(() => scope.localStorage.setItem(KEY, language)) !== null;
+  const isStored = attempt(() => localStorage.setItem(KEY, language)) !== null;
   if (!isStored || address.searchParams.has('lang')) address.searchParams.set('lang', language);
-  if (address.search !== scope.location.search) return scope.location.replace(address.href);
+  if (address.search !== location.search) return location.replace(address.href);
   // A sandbox may refuse this. The reloaded page then opens the old URL.
-  attempt(() => scope.history.replaceState(scope.history.state, '', address.href));
-  return scope.location.reload();
+  attempt(() => history.replaceState(history.state, '', address.href));
+  return location.reload();
 }

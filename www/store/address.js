@@ -21,9 +21,8 @@ export const LINK_MAX = 1024 * 1024;
  * @returns {LinkText} `text` is empty if the URL has none, or if it is too long
  */
 export function readLink(href) {
-  const hash = href.indexOf('#');
-  const fragment = hash < 0 ? '' : href.slice(hash + 1);
-  const text = fragment || queryText(href.slice(0, hash < 0 ? undefined : hash));
+  const [address] = href.split('#', 1);
+  const text = href.slice(address.length + 1) || queryText(address);
   return text.length <= LINK_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
 }
 

@@ -79,24 +79,14 @@ export function withoutStaleLabels({ steps }, text) {
 }
 
 /**
- * Returns the undo history with `change` merged into its current step.
- * @param {History} history
- * @param {Partial<Step>} change
- * @returns {History}
- */
-const changed = ({ steps, at }, change) => ({
-  steps: steps.with(at, { ...steps[at], ...change }),
-  at,
-});
-
-/**
  * Records the playhead in the current step, so that undo and redo can return to it.
  * @param {History} history
  * @param {number} tick
  */
 export function withPlayhead(history, tick) {
   const step = current(history);
-  return step === null || step.tick === tick ? history : changed(history, { tick });
+  if (step === null || step.tick === tick) return history;
+  return { ...history, steps: history.steps.with(history.at, { ...step, tick }) };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Writes the events of a trace as comma-separated values, with names instead of numbers. It returns
 // the text in pieces, because a run can have millions of events.
 
-import { absent, textAt } from './decode.js';
+import { present, textAt } from './decode.js';
 import { kindOf } from './fields.js';
 import { reportedValue } from './votes.js';
 
@@ -46,8 +46,7 @@ export function* csvOf(trace) {
 function writerOf({ header }, key, column) {
   if (key === 'kind') return (event) => header.kinds[column[event]];
   if (key === 'value') return (event) => written(reportedValue(header, column[event]));
-  const none = absent(column);
-  return (event) => (column[event] === none ? '' : column[event]);
+  return (event) => present(column, event) ?? '';
 }
 
 /**

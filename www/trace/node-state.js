@@ -1,6 +1,6 @@
 // The state and the timers of a node at a moment, from the changes that the core recorded.
 
-import { groupBy, itemsUpTo, lastUpTo, rowsByNode } from './binary-search.js';
+import { groupBy, itemsUpTo, rowsByNode } from './binary-search.js';
 import { textAt } from './decode.js';
 import { memoizeWeak } from './memoize.js';
 
@@ -74,11 +74,12 @@ export const hasStates = (trace, tick) =>
 export function stateAt(trace, tick, node) {
   if (!hasStates(trace, tick)) return null;
   const { all, byNode, last } = indexOf(trace);
-  const end = lastUpTo(byNode, node, trace.changes.time, until(trace, tick));
+  const past = itemsUpTo(byNode, node, trace.changes.time, until(trace, tick));
+  const end = past.at(-1);
   if (end === undefined) return null;
   const known = last.get(node);
   if (known?.end === end) return known.state;
-  const state = stateAfter(all, itemsUpTo(byNode, node, trace.changes.time, until(trace, tick)));
+  const state = stateAfter(all, past);
   last.set(node, { end, state });
   return state;
 }

@@ -125,22 +125,15 @@ export function startOf(trace) {
 }
 
 /**
- * @param {Trace} trace
- * @param {number} tick
- * @returns {PlaybackSection} the section at the tick
- */
-function playbackSectionAt(trace, tick) {
-  const all = playbackSections(trace);
-  return all.find(({ to }) => tick < to) ?? all[all.length - 1];
-}
-
-/**
  * The playback speed at a tick, in ticks per real millisecond at 1x.
  * @param {Trace} trace
  * @param {number} tick
  * @returns {number}
  */
-export const playbackSpeedAt = (trace, tick) => playbackSectionAt(trace, tick).pace;
+export function playbackSpeedAt(trace, tick) {
+  const all = playbackSections(trace);
+  return (all.find(({ to }) => tick < to) ?? all[all.length - 1]).pace;
+}
 
 /** The sorted ticks at which a node's state changes or a fault happens. */
 const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>

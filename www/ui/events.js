@@ -2,22 +2,18 @@
 // circumstances, such as whether the run has rounds, can select a variant of that text (a Fluent
 // attribute).
 
-import { html } from 'lit';
-import { classMap } from 'lit/directives/class-map.js';
 import { errorText } from '../i18n/core.js';
 import { capitalize, has, idFor, t } from '../i18n/index.js';
-import { upperBound } from '../trace/binary-search.js';
+import { groupBy, upperBound } from '../trace/binary-search.js';
 import { present } from '../trace/decode.js';
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
 import { valueName } from '../trace/votes.js';
 import { nodeNamer, nodeText, nodesText, timeText } from './names.js';
-import { coloredText, markedValue, shape } from './values.js';
+import { markedValue } from './values.js';
 import { tickOf } from '../trace/time.js';
 
-/** @import { Printed } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
-/** @import { Store } from '../store/store.js' */
 /** @import { Arguments } from '../i18n/index.js' */
 /** @typedef {ReturnType<typeof eventOf>} RunEvent */
 /**
@@ -183,18 +179,14 @@ export const sentences = (...parts) => parts.filter(Boolean).join(' ');
  * does not affect the digest. A line is attached to its node's first event at the same tick, or
  * else to the last event up to that tick.
  */
-const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, report }) => {
-  /** @type {Map<number, Printed[]>} */
-  const byEvent = new Map();
-  for (const line of report.output?.printed ?? []) {
+const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, report }) =>
+  groupBy(report.output?.printed ?? [], (line) => {
     const first = upperBound(events.time, tickOf(line) - 1);
     const end = upperBound(events.time, tickOf(line));
     const own = events.node.subarray(first, end).indexOf(line.node);
-    const event = own < 0 ? Math.max(end - 1, 0) : first + own;
-    byEvent.set(event, [...(byEvent.get(event) ?? []), line]);
-  }
-  return byEvent;
-});
+    return own < 0 ? Math.max(end - 1, 0) : first + own;
+  }),
+);
 
 /**
  * The description of an event, followed by the lines that programs printed with it.
@@ -208,40 +200,6 @@ export function eventWithOutput(run, event) {
     eventText(run, event),
     ...printed.map(({ node, text }) => t('event-printed', { node: name(node), text })),
   );
-}
-
-/**
- * Renders an event: the shape of its value, its time and its description.
- * @param {Run} run
- * @param {number} event
- */
-function eventSentence(run, event) {
-  const { letter, tick } = eventOf(run, event);
-  const text = coloredText(eventWithOutput(run, event));
-  return html`<span class="event-sign value-${letter?.[0]}">${letter && shape(letter)}</span>
-    <span class="event-dated">
-      <span class="event-when">${timeText(tick)}</span>
-      <span class="event-text">${text}</span>
-    </span>`;
-}
-
-/**
- * Renders an event as a button for a list. Hovering highlights its message, and clicking seeks to
- * it.
- * @param {Store} store
- * @param {Run} run
- * @param {number} event
- */
-export function eventButton(store, run, event, { classes = {}, isCurrent = false } = {}) {
-  const { message, lie, tick } = eventOf(run, event);
-  const hover = (/** @type {number | null} */ id) =>
-    store.dispatch({ type: 'hover', target: id === null ? null : { kind: 'message', id } });
-  return html`<button class="event ${classMap({ ...classes, 'event-lie': lie })}"
-    data-row=${event} aria-current=${isCurrent}
-    @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
-    @click=${() => store.dispatch({ type: 'seek', now: tick })}>
-    ${eventSentence(run, event)}
-  </button>`;
 }
 
 /**

@@ -15,10 +15,7 @@ const pathIcon = (outline, look = '') => icon(svg`<path class=${look} d=${outlin
 
 export const play = pathIcon('M4 2.5v11l9.5-5.5z', 'solid');
 export const pause = pathIcon('M3.5 2.5h3v11h-3zM9.5 2.5h3v11h-3z', 'solid');
-export const stepBack = icon(
-  svg`<path class="solid"
-  d="M12 3v10h-1.8V3zM8.8 3v10L2.5 8z"/>`,
-);
+export const stepBack = pathIcon('M12 3v10h-1.8V3zM8.8 3v10L2.5 8z', 'solid');
 export const stepForward = pathIcon('M4 3v10h1.8V3zM7.2 3v10l6.3-5z', 'solid');
 export const toEnd = pathIcon('M1.5 3.5v9L7 8zM7 3.5v9L12.5 8zM12.5 3v10h1.8V3z', 'solid');
 export const undo = pathIcon('M6.5 3 3 6.5 6.5 10M3 6.5h6a3.5 3.5 0 0 1 0 7H6');

@@ -70,11 +70,14 @@ export function asSvg({ size, draw, chart }, link) {
  * @param {CanvasRenderingContext2D} context
  */
 function isReadable(context) {
-  const colours = ['#102030', '#f0e0d0'];
+  const colours = [
+    [16, 32, 48],
+    [240, 224, 208],
+  ];
   const drawn = colours.flatMap((colour, x) => {
-    context.fillStyle = colour;
+    context.fillStyle = `rgb(${colour})`;
     context.fillRect(x, 0, 1, 1);
-    return [1, 3, 5].map((at) => parseInt(colour.slice(at, at + 2), 16)).concat(255);
+    return [...colour, 255];
   });
   const { data } = context.getImageData(0, 0, colours.length, 1);
   return drawn.every((part, index) => data[index] === part);

@@ -2,15 +2,17 @@
 // the visible rows are in the DOM, so even hundreds of thousands of events scroll smoothly.
 
 import { range } from 'd3-array';
+import { classMap } from 'lit/directives/class-map.js';
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
 import { iconButton } from '../ui/buttons.js';
-import { plainText } from '../ui/values.js';
-import { eventButton, eventWithOutput } from '../ui/events.js';
+import { coloredText, plainText, shape } from '../ui/values.js';
+import { eventOf, eventWithOutput } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView, isHovered, onValue, textScale } from '../ui/view.js';
 import { noRunNote } from './placeholder.js';
+import { timeText } from '../ui/names.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -120,6 +122,8 @@ function searchBar(store, search, onChange) {
 }
 
 /**
+ * Renders an event as a button with the shape of its value, its time and its description. Hovering
+ * highlights its message, and clicking seeks to it.
  * @param {Store} store
  * @param {Run} run
  * @param {number} event
@@ -127,14 +131,25 @@ function searchBar(store, search, onChange) {
  */
 function eventRow(store, run, event, match) {
   const current = currentEvent(store);
+  const { letter, message, lie, tick } = eventOf(run, event);
   const classes = {
     'event-now': event === current,
     'event-later': event > current,
     'event-found': event === match,
+    'event-lie': lie,
   };
-  const options = { classes, isCurrent: event === current };
+  const hover = (/** @type {number | null} */ id) =>
+    store.dispatch({ type: 'hover', target: id === null ? null : { kind: 'message', id } });
   return html`<li aria-setsize=${run.trace.events.length} aria-posinset=${event + 1}>
-    ${eventButton(store, run, event, options)}
+    <button class="event ${classMap(classes)}" data-row=${event} aria-current=${event === current}
+      @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
+      @click=${() => store.dispatch({ type: 'seek', now: tick })}>
+      <span class="event-sign value-${letter?.[0]}">${letter && shape(letter)}</span>
+      <span class="event-dated">
+        <span class="event-when">${timeText(tick)}</span>
+        <span class="event-text">${coloredText(eventWithOutput(run, event))}</span>
+      </span>
+    </button>
   </li>`;
 }
 

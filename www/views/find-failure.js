@@ -11,9 +11,9 @@ import { defineView } from '../ui/view.js';
 /**
  * One button both starts and stops the checker's search for a failing run, so that the keyboard
  * focus is not lost when the search starts.
- * @type {import('../ui/view.js').Mount<Commands>}
+ * @type {import('../ui/view.js').Mount<{ commands: Commands }>}
  */
-export const mount = defineView(({ store }, commands) => {
+export const mount = defineView(({ store }, { commands }) => {
   async function toggle() {
     const { check, stopCheck } = await commands.programs();
     return store.state().check.isBusy ? stopCheck() : check();

@@ -10,7 +10,6 @@ import { SPEEDS } from '../store/state.js';
 import { t } from '../i18n/index.js';
 import { spreadOut } from '../trace/time-scale.js';
 import { MS } from '../trace/time.js';
-import { clamp } from '../trace/clamp.js';
 import { listedEntries, storyOf } from './story/shown.js';
 import { stepFrom } from './story/step.js';
 
@@ -47,7 +46,7 @@ function timeText({ now, ticks: end }) {
 function seekTo(store, move, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
-  const along = clamp((event.clientX - left) / Math.max(width, 1), 0, 1);
+  const along = (event.clientX - left) / Math.max(width, 1);
   move(() => ({ type: 'seek', now: scaleOf(store).moment(along) }));
 }
 
@@ -69,7 +68,7 @@ function slider(state, store, move) {
   );
   return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
-      aria-valuetext=${timeText(state)} aria-disabled=${ready ? 'false' : 'true'}
+      aria-valuetext=${timeText(state)} aria-disabled=${!ready}
       @pointerdown=${(/** @type {PointerEvent} */ event) => {
         /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
         seekTo(store, move, event);
@@ -105,10 +104,10 @@ function controls(state, store, move) {
     ${step('next', icons.stepForward, 1)}</div>`;
 }
 
-/** @type {import('../ui/view.js').Mount<Pick<Commands, 'afterRun'>>} */
-export const mount = defineView(({ store }, { afterRun }) => {
+/** @type {import('../ui/view.js').Mount<{ commands: Commands }>} */
+export const mount = defineView(({ store }, { commands }) => {
   /** @type {Move} */
-  const move = (actionOf) => afterRun(() => store.dispatch(actionOf()));
+  const move = (actionOf) => commands.afterRun(() => store.dispatch(actionOf()));
   return {
     reads: ['now', 'phase', 'playing', 'ticks', (state) => storyOf(state, store.run())],
     render: (state) => html`${controls(state, store, move)}${slider(state, store, move)}`,
@@ -117,14 +116,14 @@ export const mount = defineView(({ store }, { afterRun }) => {
 
 /**
  * The controls after the slider: the button that jumps to the end, and the speed menu.
- * @type {import('../ui/view.js').Mount<Pick<Commands, 'afterRun'>>}
+ * @type {import('../ui/view.js').Mount<{ commands: Commands }>}
  */
-export const speed = defineView(({ store }, { afterRun }) => ({
+export const speed = defineView(({ store }, { commands }) => ({
   reads: ['speed', 'phase'],
   render(state) {
     const choose = onValue((speed) => store.dispatch({ type: 'speed', speed: Number(speed) }));
     const speeds = options(SPEEDS, state.speed, (speed) => t('timeline-speed.option', { speed }));
-    const toEnd = () => afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
+    const toEnd = () => commands.afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
     const looks = { look: 'tool tool-end', disabled: state.phase !== 'ready' };
     return html`${iconButton('end', icons.toEnd, t('timeline-end'), toEnd, looks)}
       <select aria-label=${t('timeline-speed')} @change=${choose}>${speeds}</select>`;

@@ -5,9 +5,9 @@ import { titleOfProperty, violationText, withEnd } from '../i18n/core.js';
 import { textWidth } from '../draw/pen.js';
 import { has, idFor, t } from '../i18n/index.js';
 import { hasCome } from '../trace/timeline.js';
-import { TAMPERED, valueName } from '../trace/votes.js';
+import { TAMPERED } from '../trace/votes.js';
 import { nodeNamer } from '../ui/names.js';
-import { markedValue, plainText } from '../ui/values.js';
+import { plainText, valueText } from '../ui/values.js';
 import { failureText, sentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView, textScale } from '../ui/view.js';
@@ -31,7 +31,7 @@ const BADGE = { size: 13, frame: 40 };
 export function reasonText(header, violation) {
   const values = violation.values.map((text) => {
     const index = text === 't' && !header.program ? TAMPERED : header.values.indexOf(text);
-    return index < 0 ? text : markedValue(header, valueName(header, index));
+    return index < 0 ? text : valueText(header, index);
   });
   const own = idFor(header, `violation.${violation.reason}`);
   if (!has(own)) return violationText({ ...violation, values });

@@ -47,7 +47,7 @@ function onLeaving(el, isShown, close) {
  * @param {HTMLDialogElement} el
  * @param {Store} store
  * @param {{ commands: Commands, href: () => string,
- *   lessonList: () => Promise<unknown> }} services
+ *   lessons: import('../lessons.js').Lessons }} services
  */
 export function mount(el, store, services) {
   const { commands } = services;
@@ -62,7 +62,7 @@ export function mount(el, store, services) {
       title: t('lesson-title'),
       body: () => html`<div class="dialog-parts" @click=${closeAfterChoice}>
         <p>${guideLink('tutorial', t('lesson-tutorial'))}</p>
-        ${until(services.lessonList(), nothing)}
+        ${until(services.lessons.list(), nothing)}
         ${until(
           commands.programs().then(({ assignmentList }) => assignmentList(scrollToPanel)),
           nothing,

@@ -57,7 +57,7 @@ export function algorithmStepAt(run, tick, algorithms) {
     const step = steps.find(belongingTo(run, event));
     if (step && step.weight > weight) {
       found = step.name;
-      ({ weight } = step);
+      weight = step.weight;
     }
   }
   return found;

@@ -235,17 +235,18 @@ function legendOf({ axes, baseline, sweep }, cells) {
   const hasOpenRuns = cells.some(({ runs }) => openCount(runs) > 0);
   const isPartial = cells.some(({ runs, value }) => value !== null && withoutNumber(runs) > 0);
   const signs = cells.map(signOf);
+  const isHeatMap = axes.length > 1;
   const entries = {
-    held: axes.length > 1 && sweep.marked === 'held' && t('runs-legend.held'),
-    unproven: axes.length > 1 && signs.includes('?') && t('runs-legend.unproven'),
-    interval: axes.length === 1 && sweep.marked && t('runs-legend.interval'),
-    partial: axes.length === 1 && !sweep.marked && isPartial && t('runs-legend.partial'),
-    open: hasOpenRuns && t(axes.length === 1 ? 'runs-legend.open' : 'runs-legend.at-least'),
+    held: isHeatMap && sweep.marked === 'held' && t('runs-legend.held'),
+    unproven: isHeatMap && signs.includes('?') && t('runs-legend.unproven'),
+    interval: !isHeatMap && sweep.marked && t('runs-legend.interval'),
+    partial: !isHeatMap && !sweep.marked && isPartial && t('runs-legend.partial'),
+    open: hasOpenRuns && t(isHeatMap ? 'runs-legend.at-least' : 'runs-legend.open'),
     endless: signs.includes('∞') && t('runs-legend.endless'),
     vacuous: signs.includes('–') && t('runs-legend.vacuous'),
     error: signs.includes('!') && t('runs-legend.error'),
     bound: bound && t('runs-legend.bound', { bound }),
-    formula: axes.length === 1 && formula && t(`runs-formula-${formula.name}`),
+    formula: !isHeatMap && formula && t(`runs-formula-${formula.name}`),
     baseline: baseline?.label,
   };
   return Object.entries(entries).flatMap(([kind, text]) => (text ? { kind, text } : []));

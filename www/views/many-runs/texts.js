@@ -4,6 +4,7 @@
 import { titleOfProperty } from '../../i18n/core.js';
 import { capitalize, formatNumber, formatPercent, has, rounded, t } from '../../i18n/index.js';
 import { labelOf, optionName } from '../../ui/fields.js';
+import { sentences } from '../../ui/events.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */
 /** @import { Axis } from '../../store/algorithm-ui.js' */
@@ -86,13 +87,12 @@ export function settingsText(plan) {
     t('runs-result', { fact: labelOf(plan, key), value: optionName(plan, key, value) });
   const does = optionName(plan, 'strategy', strategy);
   const labels = leftOut.map((key) => labelOf(plan, key));
-  const parts = [
+  return sentences(
     strategy && t('runs-strategy', { who: labelOf(plan, 'strategy'), does }),
     placement && t(`runs-placement.${placement}`),
     settings.length > 0 && t('runs-settings', { settings: settings.map(named).join('; ') }),
     labels.length > 0 && t('runs-left-out', { settings: labels.join('; ') }),
-  ];
-  return parts.filter(Boolean).join(' ');
+  );
 }
 
 /**

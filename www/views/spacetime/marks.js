@@ -2,10 +2,10 @@
 // counts (tallies) and captions that the algorithm's UI supplies; and the numbers of a
 // counterexample's steps.
 
-import { glyph, roundedRect } from '../../draw/figures.js';
+import { glyph, roundedRect, textAt } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
+import { boxAround, centerOf, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { valueName } from '../../trace/votes.js';
@@ -99,7 +99,7 @@ function drawMark(pen, kind, value, r) {
   else if (kind === 'decide') {
     pen.rect(-r, -r, 2 * r, 2 * r).paint(`decided.${value}`);
     const { text, size } = fittedValue(value, 2 * r, r * 1.4);
-    if (2 * r >= size) pen.text(text, 0, 0.36 * size, 'flag-text', { size });
+    if (2 * r >= size) textAt(pen, text, ORIGIN, 'flag-text', size);
   } else glyph(pen, valueStyle(value).shape, 0, 0, r).paint(`dot.${value}`);
 }
 
@@ -221,10 +221,9 @@ function captionBoxesAt({ x, y }, lines, layout) {
  */
 export function drawTally(pen, { text, value, isReached }, box) {
   const size = (TALLY.size * box.height) / TALLY.height;
-  const baseline = box.y + box.height / 2 + 0.36 * size;
   roundedRect(pen, box).paint(`${isReached ? 'plate' : 'message'}.${value}`);
   const style = isReached ? 'flag-text' : `value-text.${value}`;
-  pen.text(text, box.x + box.width / 2, baseline, style, { size });
+  textAt(pen, text, centerOf(box), style, size);
 }
 
 /**

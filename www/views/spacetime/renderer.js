@@ -145,14 +145,13 @@ function windowOf(frame) {
 /** Which kinds of fault occur anywhere in a run, for the legend. */
 const faultsIn = memoizeWeak((/** @type {Run} */ { trace, index }) => ({
   losses: index.inFlightDuring(0, Infinity).some((id) => failureOf(trace, id)),
-  crashes: index.faults.all.some(({ kind }) => kind === 'crash'),
   withheld: index.withheld(trace.header.ticks, Infinity).length > 0,
 }));
 
 /** @param {SpacetimeFrame} frame */
 function legend(frame) {
   const { run, trace } = frame;
-  const { losses, crashes, withheld } = faultsIn(run);
+  const { losses, withheld } = faultsIn(run);
   const { epochName, quorum } = formatOf(run);
   const hasTallies = formatOf(run).hasTallies && frame.hasAnswers;
   /**
@@ -178,7 +177,7 @@ function legend(frame) {
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
     losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('undelivered')),
-    crashes && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
+    run.index.faults.hasCrash && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
     run.index.falseMessages.length > 0 &&
       symbol(falseKeyOf(run.index), lineSymbol('ride-lie.u'), 26),
     withheld && symbol('stage-missing', lineSymbol('silence'), 26),

@@ -147,11 +147,9 @@ function resize({ style }, { layout: { isSideways }, room: { width, height, scal
  * @param {boolean} isHeld true while the mouse is over the diagram, which pauses auto-scrolling
  */
 function follow({ scrollTo }, state, previous, isHeld) {
-  if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
-    scrollTo(state.now);
-  } else if ((state.now !== previous.now || state.entry !== previous.entry) && !isHeld) {
-    scrollTo(state.now);
-  }
+  const isNewRun = state.phase !== previous?.phase || state.scenario !== previous.scenario;
+  const hasMoved = state.now !== previous?.now || state.entry !== previous.entry;
+  if (isNewRun || (hasMoved && !isHeld)) scrollTo(state.now);
 }
 
 /** @type {Mount<ViewServices>} */
@@ -256,13 +254,12 @@ export const mount = defineView((host) => {
  * @returns {number | null}
  */
 export function nextMessage({ trace: { messages }, index, selection, now }, step) {
-  const before = selection?.kind === 'message' ? selection.id : null;
-  if (before === null) {
+  if (selection?.kind !== 'message') {
     const all = index.inFlightDuring(now, step > 0 ? Infinity : now);
-    return all.length === 0 ? null : step > 0 ? all[0] : all[all.length - 1];
+    return all.at(step > 0 ? 0 : -1) ?? null;
   }
-  const from = messages.departed[before];
+  const from = messages.departed[selection.id];
   const near = step > 0 ? index.inFlightDuring(from, Infinity) : index.inFlightDuring(0, from);
-  const position = near.indexOf(before);
+  const position = near.indexOf(selection.id);
   return (position < 0 ? null : near[position + step]) ?? null;
 }

@@ -12,6 +12,7 @@ import { drawCuts, drawLinks, drawRelayPath } from './links.js';
 import { drawGroupMarks, drawGroupTints, groupsOf } from './partition.js';
 import { drawDots, locateMessages } from './messages.js';
 import { faultOf, isCrashed } from './scene.js';
+import { centerOf } from '../../draw/text-layout.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -135,17 +136,17 @@ export function hitTest(frame, x, y) {
   const { nodes, outline } = frame.layout;
   const distance = (/** @type {Point} */ at, rx = 1, ry = rx) =>
     Math.hypot((at.x - x) / rx, (at.y - y) / ry);
-  const figure = nearest(messages, ({ box }) => {
-    if (!box) return Infinity;
-    const rx = box.width / 2;
-    const ry = box.height / 2;
-    return Math.max(Math.abs(box.x + rx - x) / rx, Math.abs(box.y + ry - y) / ry);
-  });
+  /** @type {(center: Point, rx: number, ry: number) => number} at most 1 inside the box */
+  const boxDistance = (center, rx, ry) =>
+    Math.max(Math.abs(center.x - x) / rx, Math.abs(center.y - y) / ry);
+  const figure = nearest(messages, ({ box }) =>
+    box ? boxDistance(centerOf(box), box.width / 2, box.height / 2) : Infinity,
+  );
   if (figure) return { kind: 'message', id: figure.id };
   const centers = nodes.map((at, id) => ({ id, x: at.x + outline.x, y: at.y + outline.y }));
   const inside = nearest(centers, (at) =>
     outline.isBox
-      ? Math.max(Math.abs(at.x - x) / outline.rx, Math.abs(at.y - y) / outline.ry)
+      ? boxDistance(at, outline.rx, outline.ry)
       : distance(at, outline.rx + 3, outline.ry + 3),
   );
   const message = !inside && nearest(messages, (at) => distance(at, REACH.message));

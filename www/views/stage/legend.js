@@ -110,7 +110,8 @@ export function legendOf(frame) {
 export function drawLegend(pen, entries, { width, height }) {
   const most = Math.floor(height / ROW);
   const needed = entries.filter(({ optional }) => !optional);
-  const rows = rowsOf([entries, needed], most, width) ?? shorten(needed, most, width);
+  const rows =
+    rowsOf(entries, most, width) ?? rowsOf(needed, most, width) ?? shorten(needed, most, width);
   rows.forEach((row, i) => {
     const y = height / 2 + ROW * (i - (rows.length - 1) / 2);
     row.forEach((one, position) => {
@@ -137,7 +138,7 @@ export function withLegend(picture, entries) {
       i === 0 ? { ...one, text } : { text },
     ),
   );
-  const height = ROW * (rowsOf([lines], Infinity, width) ?? lines).length;
+  const height = ROW * (rowsOf(lines, Infinity, width) ?? lines).length;
   return {
     ...picture,
     size: { width: size.width, height: size.height + height + GAP },
@@ -151,24 +152,19 @@ export function withLegend(picture, entries) {
 }
 
 /**
- * Wraps each list of entries into rows, and returns the rows of the first list that fits.
- * @param {Entry[][]} lists
+ * Wraps the entries into rows. Returns null if they do not fit.
+ * @param {Entry[]} entries
  * @param {number} most the maximum number of rows
  * @param {number} width
  */
-function rowsOf(lists, most, width) {
-  const wrap = (/** @type {Entry[]} */ entries) => {
-    /** @type {Entry[][]} */
-    const rows = [[]];
-    for (const one of entries) {
-      if (widthOf([...rows[rows.length - 1], one]) > width) rows.push([]);
-      rows[rows.length - 1].push(one);
-    }
-    return rows;
-  };
-  return lists
-    .map(wrap)
-    .find((rows) => rows.length <= most && rows.every((row) => widthOf(row) <= width));
+function rowsOf(entries, most, width) {
+  /** @type {Entry[][]} */
+  const rows = [[]];
+  for (const one of entries) {
+    if (widthOf([...rows[rows.length - 1], one]) > width) rows.push([]);
+    rows[rows.length - 1].push(one);
+  }
+  return rows.length <= most && rows.every((row) => widthOf(row) <= width) ? rows : null;
 }
 
 /**
@@ -183,8 +179,8 @@ function shorten(entries, most, width) {
   const short = entries.map((one) => ({ ...one, text: one.short ?? one.text }));
   const widestFirst = sort(short.slice(1), (one) => -widthOf([one]));
   for (const one of widestFirst)
-    if (!rowsOf([short], most, width)) short.splice(short.indexOf(one), 1);
-  return rowsOf([short], most, width) ?? [];
+    if (!rowsOf(short, most, width)) short.splice(short.indexOf(one), 1);
+  return rowsOf(short, most, width) ?? [];
 }
 
 /** @param {Frame} frame */

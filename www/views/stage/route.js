@@ -73,15 +73,11 @@ export function curvedRoute(from, to, city, clearance, name) {
 export function bentRoute(from, bend, to) {
   /** @param {number} u the parameter of the Bézier curve */
   function pointAt(u) {
-    const v = 1 - u;
-    return {
-      x: v * v * from.x + 2 * u * v * bend.x + u * u * to.x,
-      y: v * v * from.y + 2 * u * v * bend.y + u * u * to.y,
-      angle: Math.atan2(
-        v * (bend.y - from.y) + u * (to.y - bend.y),
-        v * (bend.x - from.x) + u * (to.x - bend.x),
-      ),
-    };
+    // De Casteljau's construction: the curve touches the line between these two points.
+    const before = pointBetween(from, bend, u);
+    const after = pointBetween(bend, to, u);
+    const { x, y } = pointBetween(before, after, u);
+    return { x, y, angle: angleBetween(before, after) };
   }
   const parameterAt = byArcLength(pointAt, STEPS);
   return { from, bend, to, at: (share) => pointAt(parameterAt(clamp(share, 0, 1))) };

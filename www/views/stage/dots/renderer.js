@@ -3,7 +3,7 @@
 
 import { flag, FLAG_SCALE_MIN, mask, rect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, centerOf, TEXT_MIN } from '../../../draw/text-layout.js';
 import { messageLabel } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
@@ -77,14 +77,15 @@ function messageBox({ trace }, layout, { id, x, y, value }) {
  */
 function drawMessage(pen, frame, message, box) {
   const { id, x, y, value, isFalse } = message;
-  const center = box.x + box.width / 2;
-  if (message.isHighlighted)
-    pen.ellipse(center, box.y + box.height / 2, box.width / 2 + 10, 17).paint('halo');
+  const center = centerOf(box);
+  if (message.isHighlighted) pen.ellipse(center.x, center.y, box.width / 2 + 10, 17).paint('halo');
   if (isTag(frame.trace, id, value)) {
     for (const style of ['flag-rim', `flag.${value}`, ...(isFalse ? ['flag-lie'] : [])]) {
       rect(pen, box).paint(style);
     }
-    pen.text(messageLabel(frame.trace, id), center, box.y + 12.5, 'flag-text', { size: TEXT_MIN });
+    pen.text(messageLabel(frame.trace, id), center.x, box.y + 12.5, 'flag-text', {
+      size: TEXT_MIN,
+    });
   } else pen.group({ x, y, scale: FLAG_SCALE_MIN }, () => drawFlag(pen, message));
 }
 
