@@ -186,7 +186,7 @@ export const mount = defineView(({ el, store, query, update }) => {
       return html`${searchBar(store, search, setSearch)}
         <div class="log-list" @scroll=${update}>
           ${run ? null : noRunNote()}
-          <div class="log-spacer"><ol class="events log-window">${rows}</ol></div>
+          <div class="log-spacer"><ol class="log-window">${rows}</ol></div>
         </div>`;
     },
     updated(state, previous) {
