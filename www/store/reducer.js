@@ -11,7 +11,7 @@ import {
   nextActionTick,
 } from './lesson-state.js';
 
-/** @import { Action, Target, State } from './state.js' */
+/** @import { Action, State } from './state.js' */
 
 /**
  * Returns the parts of the selection that survive when a new run replaces the old one: the selected
@@ -24,16 +24,6 @@ function keptSelection({ opened, selection, picked, preview }, next) {
   if (!preview) return { selection };
   if (!opened || !selection || !SOURCES[opened.from].keeps?.includes(selection.kind)) return {};
   return { selection, picked: next.valid?.algorithm === preview?.valid?.algorithm ? picked : null };
-}
-
-/**
- * @param {Target | null} target
- * @param {number} n
- * @param {number} messages
- */
-function ifInRun(target, n, messages) {
-  const counts = { node: n, message: messages };
-  return target !== null && target.id < counts[target.kind] ? target : null;
 }
 
 /**
@@ -87,8 +77,9 @@ const CHANGES = {
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
   ready: (state, { ticks, n, at, messages = 0, comparison = null }) => {
-    const play = state.opened?.play === true;
-    const selection = ifInRun(state.selection, n, messages);
+    // Keep the selection only if the new run has that node or message.
+    const count = state.selection?.kind === 'node' ? n : messages;
+    const selection = state.selection && state.selection.id < count ? state.selection : null;
     return {
       phase: 'ready',
       isOpening: false,
@@ -98,7 +89,7 @@ const CHANGES = {
       selection,
       picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,
       now: Math.min(at, ticks),
-      playing: play,
+      playing: state.opened?.play === true,
     };
   },
   failed: (state, { notice }) => ({

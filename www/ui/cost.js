@@ -44,8 +44,7 @@ export function condition({ name, left, right, holds }) {
   const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / MS));
   const args = { left, right, leftMs, rightMs, below: right - 1 };
   const status = holds ? 'holds' : 'broken';
-  return html`<li class="condition condition-${status}"
-    data-condition=${name}>${holds ? icons.verdict.held : icons.verdict.violated}
+  return html`<li class="condition condition-${status}">${holds ? icons.verdict.held : icons.verdict.violated}
     <span>${t(`condition-${CONDITIONS[name]}.${status}`, args)}</span></li>`;
 }
 

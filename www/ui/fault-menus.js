@@ -74,9 +74,6 @@ export const applyFault = ({ run, editRun, dispatch }, fault) =>
     return null;
   });
 
-/** @param {unknown} text */
-const note = (text) => html`<p class="small quiet">${text}</p>`;
-
 /**
  * Renders a titled group of buttons. The group takes the focus if the focused button is removed.
  * @param {string} name
@@ -234,7 +231,7 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
   const count = ids.length - chips.length;
   return html`<p class="small quiet" id="under-way">${t('fault-in-transit')}</p>
     <ul class="chips" aria-labelledby="under-way">${chips}</ul>
-    ${count > 0 ? note(t('fault-in-transit.more', { count })) : nothing}`;
+    ${count > 0 ? html`<p class="small quiet">${t('fault-in-transit.more', { count })}</p>` : nothing}`;
 }
 
 /**

@@ -141,7 +141,7 @@ function eventRow(store, run, event, match) {
   const hover = (/** @type {number | null} */ id) =>
     store.dispatch({ type: 'hover', target: id === null ? null : { kind: 'message', id } });
   return html`<li aria-setsize=${run.trace.events.length} aria-posinset=${event + 1}>
-    <button class="event ${classMap(classes)}" data-row=${event} aria-current=${event === current}
+    <button class="event ${classMap(classes)}" aria-current=${event === current}
       @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
       @click=${() => store.dispatch({ type: 'seek', now: tick })}>
       <span class="event-sign value-${letter?.[0]}">${letter && shape(letter)}</span>

@@ -100,12 +100,10 @@ export function shareDialog(store, { href, commands }, redraw) {
   }
 
   /** @param {string} link */
-  const linkPart = (
-    link,
-  ) => html`<p role="status" data-share=${copied === link ? 'copied' : 'field'}
+  const linkPart = (link) => html`<p role="status"
       >${t(copied === link ? 'share-copied' : 'share-not-copied')}</p>
     ${copyField(link, t('share-link'), 'share-link')}
-    ${isLocal(link) ? html`<p data-share-local>${t('share-local')}</p>` : nothing}
+    ${isLocal(link) ? html`<p>${t('share-local')}</p>` : nothing}
     ${link.length > MAIL_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : nothing}
     ${section('qr', qrCode(link))}`;
 

@@ -1,6 +1,7 @@
 // The tab "Details": a card for one node, or for the selected message. It shows the information
 // that every trace has, and the algorithm's UI adds its own (`AlgorithmUi.details`).
 
+import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
@@ -75,7 +76,7 @@ function nodeChoice({ store, run }, node) {
   const option = (id) =>
     html`<option value=${id} .selected=${id === node}>${capitalize(name(id))}</option>`;
   return html`<select class="node-choice" aria-label=${t('details-choice')} @change=${choose}>
-    ${guard([run, node], () => Array.from(Array(header.n).keys(), option))}</select>`;
+    ${guard([run, node], () => range(header.n).map(option))}</select>`;
 }
 
 /**
@@ -175,10 +176,11 @@ function nodeState({ state, run: { trace } }, node) {
   const own = stateAt(trace, state.now, node);
   if (!own) return null;
   const { fields, timers } = own;
-  return html`<section class="part" data-part="state"><h3>${t('details-state')}</h3>
-    ${facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)])}
-    ${note(timers.length > TIMERS_MAX && `+${timers.length - TIMERS_MAX}`)}
-  </section>`;
+  return section(
+    t('details-state'),
+    facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)]),
+    note(timers.length > TIMERS_MAX && `+${timers.length - TIMERS_MAX}`),
+  );
 }
 
 /**

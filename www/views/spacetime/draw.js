@@ -210,9 +210,7 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
   if (along < time.start - 1 || along > time.end + 1) return;
   const start = pointAt(layout, along, layout.isSideways ? lanes.start : 0);
   const end = pointAt(layout, along, layout.isSideways ? lanes.end : layout.size.width);
-  pen.group({ opacity: isOnStage ? 0.35 : 1 }, () =>
-    segment(pen, start, end).paint('playhead', { width: 1.6 }),
-  );
+  pen.group({ opacity: isOnStage ? 0.35 : 1 }, () => segment(pen, start, end).paint('playhead'));
   // On the stage, omit the time label, because the timeline below already shows it.
   if (isOnStage) return;
   const fitsBefore = along > time.start + (layout.isSideways ? 60 : 24);
