@@ -89,8 +89,8 @@ const TABLE = {
     halo: 'paper',
   },
   'disc-name': { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
-  badge: { fill: 'ink', stroke: 'paper', width: 1.6 },
-  'badge-tick': { stroke: 'paper', width: 1.8 },
+  badge: { fill: 'ink', stroke: 'paper' },
+  'badge-tick': { stroke: 'paper' },
   'lie-faint': { stroke: 'violated', dash: [4, 5], opacity: 0.55 },
   'flag-lie': { stroke: 'violated', width: 1.8 },
   'flag-rim': { stroke: 'paper', width: 2.4 },
@@ -119,7 +119,7 @@ const TABLE = {
   'tally-text': { fill: 'ink-2', size: 13, weight: 600, anchor: 'middle' },
   // Styles for table diagrams, such as nodes by rounds.
   'axis-text': { fill: 'ink-2', anchor: 'middle' },
-  playhead: { stroke: 'accent', width: 2 },
+  playhead: { stroke: 'accent', width: 1.6 },
   'cell-text': { fill: 'surface', weight: 700, anchor: 'middle' },
   coin: { fill: 'surface', stroke: 'value', width: 1.6 },
   decision: { stroke: 'ink', width: 2.4 },
@@ -187,8 +187,12 @@ export function styleOf(name) {
   if (!style) throw new Error(`no style is called "${base}"`);
   const token = value === undefined ? 'ink-2' : valueStyle(value).token;
   const swap = (/** @type {string | undefined} */ colour) => (colour === 'value' ? token : colour);
-  const colours = { fill: swap(style.fill), stroke: swap(style.stroke), halo: swap(style.halo) };
-  const made = { ...style, ...colours };
+  const made = {
+    ...style,
+    fill: swap(style.fill),
+    stroke: swap(style.stroke),
+    halo: swap(style.halo),
+  };
   resolved.set(name, made);
   return made;
 }

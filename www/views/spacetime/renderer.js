@@ -1,6 +1,7 @@
 // A renderer that shows the space-time diagram on the stage. It draws only what has happened up to
 // the playhead. If the run is too long for the stage, the window scrolls with the playhead.
 
+import { range, sort } from 'd3-array';
 import { cross } from '../../draw/figures.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
@@ -78,7 +79,7 @@ function usualFlight(run) {
     .inFlightDuring(0, Infinity)
     .slice(0, SAMPLE)
     .map((id) => height(arrived[id]) - height(departed[id]));
-  return Math.max(1, flights.sort((a, b) => a - b)[flights.length >> 1] ?? 1);
+  return Math.max(1, sort(flights)[flights.length >> 1] ?? 1);
 }
 
 /**
@@ -112,7 +113,7 @@ export function layOutWhole({ run }, width) {
 function layOutAt(run, size, zoom) {
   const request = { by: /** @type {const} */ ('events'), zoom, scrolled: 0, foot: 0 };
   const start = layOutSpacetime(run, size, request);
-  const nodes = Array.from({ length: run.trace.header.n }, (_, node) => nodePoint(start, node));
+  const nodes = range(run.trace.header.n).map((node) => nodePoint(start, node));
   const r = nodeRadius(start);
   return {
     size,
@@ -144,14 +145,13 @@ function windowOf(frame) {
 /** Which kinds of fault occur anywhere in a run, for the legend. */
 const faultsIn = memoizeWeak((/** @type {Run} */ { trace, index }) => ({
   losses: index.inFlightDuring(0, Infinity).some((id) => failureOf(trace, id)),
-  crashes: index.faults.all.some(({ kind }) => kind === 'crash'),
   withheld: index.withheld(trace.header.ticks, Infinity).length > 0,
 }));
 
 /** @param {SpacetimeFrame} frame */
 function legend(frame) {
   const { run, trace } = frame;
-  const { losses, crashes, withheld } = faultsIn(run);
+  const { losses, withheld } = faultsIn(run);
   const { epochName, quorum } = formatOf(run);
   const hasTallies = formatOf(run).hasTallies && frame.hasAnswers;
   /**
@@ -177,7 +177,7 @@ function legend(frame) {
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
     losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('undelivered')),
-    crashes && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
+    run.index.faults.hasCrash && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
     run.index.falseMessages.length > 0 &&
       symbol(falseKeyOf(run.index), lineSymbol('ride-lie.u'), 26),
     withheld && symbol('stage-missing', lineSymbol('silence'), 26),
