@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { bisectRight } from 'd3-array';
 import { paramsOf } from '../../www/trace/scenario.js';
 import {
   faultyMessages,
@@ -14,7 +15,6 @@ import {
   turnNow,
 } from '../../www/store/fault-schedule.js';
 import { decode } from '../../www/trace/decode.js';
-import { upperBound } from '../../www/trace/binary-search.js';
 import { stepLies } from '../../www/ui/lies.js';
 import { parse, run as compute } from './support/core.js';
 import { runOf } from './support/store.js';
@@ -60,7 +60,7 @@ function past({
     'heal',
     'fire_early',
   ];
-  return Array.from({ length: upperBound(events.time, now) }, (_, event) => event)
+  return Array.from({ length: bisectRight(events.time, now) }, (_, event) => event)
     .filter((event) => !kinds.includes(header.kinds[events.kind[event]]))
     .map((event) => [
       events.time[event],

@@ -68,13 +68,8 @@ async function openStepRun(store, commands, step, scenario, play) {
   store.dispatch({ type: 'seek', now: 0 });
   const remarks = remarksFor(step, [withSettings(step.scenario, settings ?? {}), ...scenarios]);
   store.dispatch({ type: 'lesson', change: { runs, remarks } });
-  const longest =
-    scenarios[
-      Math.max(
-        0,
-        maxIndex(runs, ({ trace }) => trace.header.ticks),
-      )
-    ];
+  const ticks = runs.map(({ trace }) => trace.header.ticks);
+  const longest = scenarios[Math.max(0, maxIndex(ticks))];
   const { moment } = withoutMoment(step.scenario);
   return commands.openRun(moment && !play ? withParams(longest, { at: moment }) : longest, {
     from: 'lesson',

@@ -1,8 +1,6 @@
 // Binary searches over sorted arrays, used to find what has happened up to a tick. `Groups` stores
 // one sorted list per group (such as per node) in a single typed array.
 
-import { bisectRight } from 'd3-array';
-
 /** @typedef {ArrayLike<number>} Numbers */
 
 /**
@@ -15,7 +13,7 @@ import { bisectRight } from 'd3-array';
  * @param {number} [to]
  * @returns {number}
  */
-export function upperBoundBy(items, key, limit, from, to) {
+export function bisectRightBy(items, key, limit, from, to) {
   let low = from ?? 0;
   let high = to ?? items.length;
   while (low < high) {
@@ -25,12 +23,6 @@ export function upperBoundBy(items, key, limit, from, to) {
   }
   return low;
 }
-
-/**
- * Binary search: the index of the first number above `limit`, or `to` if there is none.
- * @type {(sorted: Numbers, limit: number, from?: number, to?: number) => number}
- */
-export const upperBound = bisectRight;
 
 /**
  * Several lists packed into one array: the items of group g are items[start[g]..start[g + 1]).
@@ -74,7 +66,7 @@ export function rowsByNode({ length, node }, n) {
  */
 export function itemsUpTo({ start, items }, group, key, limit) {
   const from = start[group];
-  return items.subarray(from, upperBoundBy(items, key, limit, from, start[group + 1]));
+  return items.subarray(from, bisectRightBy(items, key, limit, from, start[group + 1]));
 }
 
 /**
@@ -86,7 +78,7 @@ export function itemsUpTo({ start, items }, group, key, limit) {
  * @param {number} limit
  */
 export function lastUpTo({ start, items }, group, key, limit) {
-  const end = upperBoundBy(items, key, limit, start[group], start[group + 1]);
+  const end = bisectRightBy(items, key, limit, start[group], start[group + 1]);
   return end > start[group] ? items[end - 1] : undefined;
 }
 
@@ -102,7 +94,7 @@ export function sumsUpTo({ start, items }, key, weight) {
   const sums = new Float64Array(items.length + 1);
   for (let i = 0; i < items.length; i++) sums[i + 1] = sums[i] + weight(items[i]);
   return (limit, group) =>
-    sums[upperBoundBy(items, key, limit, start[group], start[group + 1])] - sums[start[group]];
+    sums[bisectRightBy(items, key, limit, start[group], start[group + 1])] - sums[start[group]];
 }
 
 /**
@@ -143,7 +135,7 @@ export function intervals(ids, from, to) {
   return (tick, until = tick) => {
     /** @type {number[]} */
     const found = [];
-    const begun = upperBoundBy(ids, from, until);
+    const begun = bisectRightBy(ids, from, until);
     for (let block = 0; block * BLOCK < begun; block++) {
       if (latest[block] <= tick) continue;
       const stop = Math.min(begun, (block + 1) * BLOCK);

@@ -3,7 +3,7 @@
 
 import { max, range } from 'd3-array';
 import { present } from './decode.js';
-import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
+import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { EventsByKind } from './events-by-kind.js' */
@@ -58,7 +58,7 @@ export function knowledge(trace, kinds) {
     arrivals: (tick, node) => itemsUpTo(byNode, node, events.time, tick),
     nodeEvents: (node, from, until) => {
       const past = itemsUpTo(marks, node, events.time, until);
-      return past.subarray(upperBoundBy(past, events.time, from - 0.5));
+      return past.subarray(bisectRightBy(past, events.time, from - 0.5));
     },
     decision,
     decidedAt: (node) => {

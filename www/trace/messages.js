@@ -4,9 +4,10 @@
 // In some scenarios each node has a single messenger, who carries one message at a time and must
 // return before taking the next. Messages then wait in a queue at their sender.
 
+import { bisectRight } from 'd3-array';
 import { absent } from './decode.js';
 import { hasValues } from './fields.js';
-import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search.js';
+import { intervals, bisectRightBy, groupItems } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { EventsByKind } from './events-by-kind.js' */
@@ -53,12 +54,12 @@ export function indexMessages(trace, kinds, faults) {
     ...queues(header.n, sent, messages),
     withheld: (tick, span) =>
       silences.subarray(
-        upperBoundBy(silences, queued, tick - span),
-        upperBoundBy(silences, queued, tick),
+        bisectRightBy(silences, queued, tick - span),
+        bisectRightBy(silences, queued, tick),
       ),
     counts: (tick) => ({
-      departed: upperBoundBy(departures, departed, tick),
-      arrived: upperBoundBy(delivered, arrived, tick),
+      departed: bisectRightBy(departures, departed, tick),
+      arrived: bisectRightBy(delivered, arrived, tick),
     }),
   };
 }
@@ -80,11 +81,11 @@ function queues(n, sent, { from, queued, departed, arrived }) {
     leaves[i] = departed[items[i]] === never ? arrived[items[i]] : departed[items[i]];
   }
   const queueHead = (/** @type {number} */ tick, /** @type {number} */ node) =>
-    upperBound(leaves, tick, start[node], start[node + 1]);
+    bisectRight(leaves, tick, start[node], start[node + 1]);
   return {
     waiting: (tick, node) => {
       const first = queueHead(tick, node);
-      const joined = upperBoundBy(items, queued, tick, start[node], start[node + 1]);
+      const joined = bisectRightBy(items, queued, tick, start[node], start[node + 1]);
       const ids = items.subarray(first, Math.max(first, joined));
       return { count: ids.length, ids };
     },
@@ -159,8 +160,8 @@ function provenance({ header, messages, hops, signatures }, departures, injected
         ? []
         : Array.from(
             signatures.node.subarray(
-              upperBound(signatures.message, id - 1),
-              upperBound(signatures.message, id),
+              bisectRight(signatures.message, id - 1),
+              bisectRight(signatures.message, id),
             ),
           ),
   };

@@ -2,7 +2,7 @@
 // follow, and a whole run is short enough for a lesson. The initial period in which nodes only
 // connect to each other plays faster.
 
-import { upperBound } from './binary-search.js';
+import { bisectRight } from 'd3-array';
 import { memoizeWeak } from './memoize.js';
 import { fieldHistory, hasStates } from './node-state.js';
 import { byKind } from './events-by-kind.js';
@@ -150,7 +150,7 @@ const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { t
 function isRoutine(run, tick) {
   const ticks = changeTicks(run);
   const delay = delayOf(run.trace);
-  const next = ticks[upperBound(ticks, tick - ROUTINE.after * delay)] ?? Infinity;
+  const next = ticks[bisectRight(ticks, tick - ROUTINE.after * delay)] ?? Infinity;
   return hasStates(run.trace, tick) && next > tick + ROUTINE.before * delay;
 }
 

@@ -2,7 +2,7 @@
 // one step to each tick with an event, `rounds` gives one step to each round, and `time` is
 // proportional to the ticks. Each scale is piecewise linear and monotonic.
 
-import { upperBound } from './binary-search.js';
+import { bisectRight } from 'd3-array';
 import { memoizeWeak } from './memoize.js';
 import { clamp } from './clamp.js';
 
@@ -85,7 +85,7 @@ function linear(times, heights) {
    * @param {number} at
    */
   const across = (from, to, at) => {
-    const i = clamp(upperBound(from, at), 1, from.length - 1);
+    const i = clamp(bisectRight(from, at), 1, from.length - 1);
     const u = (at - from[i - 1]) / (from[i] - from[i - 1]);
     return to[i - 1] + (to[i] - to[i - 1]) * clamp(u, 0, 1);
   };

@@ -1,7 +1,8 @@
 // Queries about the timeline of a run: the ticks that have events, the rounds, and the verdict of
 // each property at a tick.
 
-import { upperBound, groupBy } from './binary-search.js';
+import { bisectRight } from 'd3-array';
+import { groupBy } from './binary-search.js';
 import { tickOf } from './time.js';
 
 /** @import { Trace } from './decode.js' */
@@ -40,8 +41,8 @@ export function timeline({ header, events }) {
   const bands = header.round_spans.filter(({ earliest, to }) => earliest < to);
   const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
   return {
-    nextTick: (tick) => events.time[upperBound(events.time, tick)] ?? null,
-    previousTick: (tick) => events.time[upperBound(events.time, tick - 1) - 1] ?? null,
+    nextTick: (tick) => events.time[bisectRight(events.time, tick)] ?? null,
+    previousTick: (tick) => events.time[bisectRight(events.time, tick - 1) - 1] ?? null,
     roundBands: () => bands,
     verdict: (tick, property, subject = null) =>
       verdicts

@@ -1,8 +1,8 @@
 // Queries about the value that each node holds at a tick or after a round, and about proposals and
 // coin tosses. The results are read from the trace's events; no votes are recounted here.
 
-import { range, rollup } from 'd3-array';
-import { upperBound, groupItems, lastUpTo } from './binary-search.js';
+import { bisectRight, range, rollup } from 'd3-array';
+import { groupItems, lastUpTo } from './binary-search.js';
 import { clamp } from './clamp.js';
 import { withoutClients } from './clients.js';
 
@@ -135,9 +135,9 @@ export function voteHistory(trace, kinds) {
     rounds: ends.length - 1,
     deciders: correct.filter((id) => id !== sender),
     endOf: (round) => ends[clamp(round, 0, ends.length - 1)],
-    roundAt: (tick) => upperBound(ends, tick) - 1,
+    roundAt: (tick) => bisectRight(ends, tick) - 1,
     // The tick at which a round ends still belongs to it.
-    roundOf: (tick) => Math.min(upperBound(ends, tick - 1), ends.length - 1),
+    roundOf: (tick) => Math.min(bisectRight(ends, tick - 1), ends.length - 1),
     held: (tick, node) => upTo(events.time, tick, node),
     heldAfter: (round, node) => upTo(rounds, round, node),
     proposal: phases > 1 ? proposals(trace) : () => null,
@@ -167,7 +167,7 @@ export const runningHonest = ({ trace, index: { faults } }, tick) =>
 function ofReceivers({ events }, kinds, ends) {
   const rounds = events.round.slice();
   for (const event of kinds.events('decide')) {
-    rounds[event] = Math.min(upperBound(ends, events.time[event]), ends.length - 1);
+    rounds[event] = Math.min(bisectRight(ends, events.time[event]), ends.length - 1);
   }
   return { holds: kinds.events('hold', 'decide'), rounds };
 }

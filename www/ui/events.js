@@ -2,9 +2,10 @@
 // circumstances, such as whether the run has rounds, can select a variant of that text (a Fluent
 // attribute).
 
+import { bisectRight } from 'd3-array';
 import { errorText } from '../i18n/core.js';
 import { capitalize, has, idFor, t } from '../i18n/index.js';
-import { groupBy, upperBound } from '../trace/binary-search.js';
+import { groupBy } from '../trace/binary-search.js';
 import { present } from '../trace/decode.js';
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
@@ -181,8 +182,8 @@ export const sentences = (...parts) => parts.filter(Boolean).join(' ');
  */
 const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, report }) =>
   groupBy(report.output?.printed ?? [], (line) => {
-    const first = upperBound(events.time, tickOf(line) - 1);
-    const end = upperBound(events.time, tickOf(line));
+    const first = bisectRight(events.time, tickOf(line) - 1);
+    const end = bisectRight(events.time, tickOf(line));
     const own = events.node.subarray(first, end).indexOf(line.node);
     return own < 0 ? Math.max(end - 1, 0) : first + own;
   }),

@@ -1,11 +1,10 @@
 // A searchable list of all events of a run, with one sentence each. The list is virtualized: only
 // the visible rows are in the DOM, so even hundreds of thousands of events scroll smoothly.
 
-import { range } from 'd3-array';
+import { bisectRight, range } from 'd3-array';
 import { classMap } from 'lit/directives/class-map.js';
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
-import { upperBound } from '../trace/binary-search.js';
 import { iconButton } from '../ui/buttons.js';
 import { coloredText, plainText, shape } from '../ui/values.js';
 import { eventOf, eventWithOutput } from '../ui/events.js';
@@ -76,7 +75,7 @@ export function findEvent(run, query, { from, step, limit = SEARCHED_MAX }) {
 function currentEvent(store, match = null) {
   const times = store.run()?.trace.events.time ?? [];
   const { now } = store.state();
-  return match !== null && times[match] === now ? match : upperBound(times, now) - 1;
+  return match !== null && times[match] === now ? match : bisectRight(times, now) - 1;
 }
 
 /**

@@ -2,7 +2,7 @@
 // and which messages have failed to arrive. All answers come from the events of the trace.
 
 import { range } from 'd3-array';
-import { intervals, upperBoundBy, groupBy } from '../../trace/binary-search.js';
+import { intervals, bisectRightBy, groupBy } from '../../trace/binary-search.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { EventsByKind } from '../../trace/events-by-kind.js' */
@@ -39,7 +39,7 @@ export function network(trace, kinds) {
   const { header } = trace;
   const faulty = new Set(header.faulty);
   const failures = kinds.events(...UNDELIVERED_KINDS);
-  const failedBy = (/** @type {number} */ tick) => upperBoundBy(failures, trace.events.time, tick);
+  const failedBy = (/** @type {number} */ tick) => bisectRightBy(failures, trace.events.time, tick);
   return {
     correct: range(header.n - header.clients).filter((id) => !faulty.has(id)),
     links: linksOf(trace, kinds),
@@ -64,7 +64,7 @@ function linksOf({ header, events }, kinds) {
    */
   const listening = (tick, node, peer) => {
     const pair = byPair.get(node * header.n + peer) ?? [];
-    const count = upperBoundBy(pair, events.time, tick);
+    const count = bisectRightBy(pair, events.time, tick);
     return count > 0 && events.kind[pair[count - 1]] === link;
   };
   return {

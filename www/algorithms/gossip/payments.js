@@ -2,15 +2,9 @@
 // when, from whom, and in which order. A node keeps the first version that it receives, so each
 // query is a binary search in lists of events that are built once.
 
-import { range, sum } from 'd3-array';
+import { bisectRight, range, sum } from 'd3-array';
 import { absent } from '../../trace/decode.js';
-import {
-  upperBoundBy,
-  upperBound,
-  groupItems,
-  itemsUpTo,
-  sumsUpTo,
-} from '../../trace/binary-search.js';
+import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
 
@@ -122,12 +116,12 @@ export function paymentsOf(trace, kinds) {
     list,
     held: holder(trace, byNode, about, list.length),
     settled: holder(trace, groupItems(settling, events.node, header.n), about, list.length),
-    madeBy: (tick) => upperBound(ticks, tick),
+    madeBy: (tick) => bisectRight(ticks, tick),
     payment: paymentOf,
     wave: (id) => paymentOf(id) && wave(paymentOf(id)),
     holds: holdings(trace, byNode, list),
     arrivals: (tick, node) => itemsUpTo(byNode, node, events.time, tick),
-    stored: (tick) => upperBoundBy(stores, events.time, tick),
+    stored: (tick) => bisectRightBy(stores, events.time, tick),
     positionAt: (event) => about[event],
   };
 }
@@ -177,8 +171,8 @@ function holder({ header, events }, byNode, about, count) {
   const within = groupItems(byNode.items, about, count);
   return (tick, who, position) => {
     const upToNode = itemsUpTo(within, position, node, who);
-    const from = upperBoundBy(upToNode, node, who - 1);
-    const end = upperBoundBy(upToNode, time, tick, from);
+    const from = bisectRightBy(upToNode, node, who - 1);
+    const end = bisectRightBy(upToNode, time, tick, from);
     if (end === from) return null;
     const event = upToNode[end - 1];
     // A reversal takes the payment out of the node's chain again.

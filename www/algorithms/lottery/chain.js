@@ -2,8 +2,8 @@
 // confirmation depth of a payment. Blocks are identified by their position in the order of mining.
 // The genesis block is not in the trace's tables, and has the position -1.
 
-import { range, sort } from 'd3-array';
-import { upperBound, groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
+import { bisectRight, range, sort } from 'd3-array';
+import { groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoize, memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
 
@@ -90,7 +90,7 @@ const buildChain = memoizeWeak((trace) => {
     heightOf,
     nameOf: (position) => heightOf(position) + (letters[position] ?? ''),
     isAncestorOrSelf,
-    countMinedUntil: (tick) => upperBound(ticks, tick),
+    countMinedUntil: (tick) => bisectRight(ticks, tick),
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
     tipRow,
     placements: paid,

@@ -2,7 +2,7 @@
 // step of the last event that belongs to any step, unless a step with a higher `weight` occurred
 // shortly before. The core declares each algorithm's steps.
 
-import { upperBound } from '../../trace/binary-search.js';
+import { bisectRight } from 'd3-array';
 import { present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 
@@ -48,7 +48,7 @@ function belongingTo({ trace }, event) {
 export function algorithmStepAt(run, tick, algorithms) {
   const { header, events } = run.trace;
   const { steps = [] } = algorithms.find(({ name }) => name === header.algorithm) ?? {};
-  const end = upperBound(events.time, tick);
+  const end = bisectRight(events.time, tick);
   const since = events.time[end - 1] - events.time[events.length - 1] * LASTING;
   let found = null;
   let weight = -1;

@@ -174,9 +174,6 @@ export const isCrashed = ({ index, now }, id) => index.faults.crashed(now, id);
  */
 export const nodeOpacity = (scene, id) => (isCrashed(scene, id) ? 0.4 : 1);
 
-/** @param {number[]} numbers */
-export const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
-
 /**
  * Whether a node is Byzantine at the scene's tick.
  * @param {Scene} scene

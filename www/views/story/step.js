@@ -1,8 +1,7 @@
 // Steps through a run: to the next entry of its story, the next round, or the next tick with an event.
 
-import { range } from 'd3-array';
+import { bisectRight, range } from 'd3-array';
 import { longestRun } from '../../store/state.js';
-import { upperBound } from '../../trace/binary-search.js';
 import { startOf } from '../../trace/playback-speed.js';
 import { currentEntry, storyOf } from './shown.js';
 
@@ -82,8 +81,8 @@ function adjacentEntry(state, story, by) {
  * @returns {number | undefined} the event to describe after stepping to this tick
  */
 export function eventAt({ trace: { header, events } }, tick) {
-  const from = upperBound(events.time, tick - 1);
-  const kinds = events.kind.subarray(from, upperBound(events.time, tick));
+  const from = bisectRight(events.time, tick - 1);
+  const kinds = events.kind.subarray(from, bisectRight(events.time, tick));
   if (kinds.length === 0) return undefined;
   const found = TOLD_FIRST.map((kind) => kinds.indexOf(header.kinds.indexOf(kind)));
   return from + (found.find((index) => index >= 0) ?? 0);

@@ -3,7 +3,7 @@
 
 import { range, sort, union } from 'd3-array';
 import { t } from '../../../i18n/index.js';
-import { groupBy, upperBoundBy } from '../../../trace/binary-search.js';
+import { groupBy, bisectRightBy } from '../../../trace/binary-search.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { COMMANDER, isOral } from '../orders.js';
 
@@ -82,7 +82,7 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
  * @returns {number[]} the bundle's messages that have arrived or been lost up to the playhead
  */
 export const endedIn = ({ run, now }, { ids }) =>
-  ids.slice(0, upperBoundBy(ids, graphOf(run).ends, now));
+  ids.slice(0, bisectRightBy(ids, graphOf(run).ends, now));
 
 /**
  * Says how a message ended, which determines its colour and letter in the diagram of rounds.
@@ -113,7 +113,7 @@ const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
  * @param {Bundle} bundle
  */
 export const summaryOf = ({ run, now }, bundle) =>
-  summaries(bundle)(run, upperBoundBy(bundle.ids, graphOf(run).ends, now));
+  summaries(bundle)(run, bisectRightBy(bundle.ids, graphOf(run).ends, now));
 
 /**
  * Finds the group of messages (one sender, receiver and round) that the diagram highlights.

@@ -131,10 +131,10 @@ export function drawPie(pen, r, parts, total) {
   pen.ellipse(0, 0, r).paint('mark');
   let drawn = 0;
   for (const [value, count] of parts) {
-    const steps = Math.ceil((SEGMENTS * count) / total);
+    const steps = Math.ceil((SEGMENTS * count) / Math.max(1, total));
     pen.move(0, 0);
     for (let i = 0; i <= steps; i++) {
-      const angle = (2 * Math.PI * (drawn + (count * i) / steps)) / total;
+      const angle = (2 * Math.PI * (drawn + (count * i) / steps)) / Math.max(1, total);
       pen.line(0.97 * r * Math.sin(angle), -0.97 * r * Math.cos(angle));
     }
     pen.close().paint(`cell.${value}`);

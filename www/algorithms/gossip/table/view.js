@@ -2,12 +2,12 @@
 // algorithm confirms payments, the table can show the confirmed versions. Otherwise it can show
 // balances, or the stored payments of two nodes side by side.
 
+import { bisectRight } from 'd3-array';
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
 import { wholeNumbers } from '../../../store/controls.js';
-import { upperBound } from '../../../trace/binary-search.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { queriesOf } from '../queries.js';
 import { namesIn, nodeName, nodeText, timeText } from '../../../ui/names.js';
@@ -208,7 +208,7 @@ function contentKey({ now }, store, confirms) {
   const run = store.run();
   if (!run) return '';
   const { payments } = queriesOf(run);
-  if (confirms) return upperBound(run.trace.events.time, now);
+  if (confirms) return bisectRight(run.trace.events.time, now);
   const faults = run.index.faults.all.filter(({ tick }) => tick <= now);
   return [payments.stored(now), payments.madeBy(now), faults.length].join();
 }

@@ -2,8 +2,8 @@
 // the miners grouped by the block that they extend, the merchant's payment, and which blocks are
 // visible.
 
-import { extent, greatest, sort, sum } from 'd3-array';
-import { groupBy, upperBound } from '../../../trace/binary-search.js';
+import { bisectRight, extent, greatest, sort, sum } from 'd3-array';
+import { groupBy } from '../../../trace/binary-search.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { chainOf, GENESIS } from '../chain.js';
 import { ledgerOf } from '../ledger.js';
@@ -92,7 +92,7 @@ export function steadyTick({ run, now, paused, remarkedAt }) {
   const ticks = changesOf(run);
   const brief = FLICKER_MS * playbackSpeedAt(run.trace, now);
   let shown = now;
-  for (let i = upperBound(ticks, now) - 1; ticks[i + 1] - ticks[i] < brief && ticks[i] > 0; i--) {
+  for (let i = bisectRight(ticks, now) - 1; ticks[i + 1] - ticks[i] < brief && ticks[i] > 0; i--) {
     if (now - ticks[i] > 3 * brief) return now;
     shown = ticks[i] - 1;
   }
