@@ -47,7 +47,7 @@ test('a link loads only the core that it needs', async ({ page }) => {
 /** The source modules of each script and style sheet of the site, by its path. */
 const CHUNKS = new URL('../../www/pkg/chunks.json', import.meta.url);
 
-test('only a program loads www/programs, and only a lesson loads www/lessons', async ({ page }) => {
+test('the three algorithms load nothing from www/programs or www/lessons', async ({ page }) => {
   /** @type {Record<string, string[]>} */
   const chunks = JSON.parse(readFileSync(CHUNKS, 'utf8'));
   /** @type {string[]} */
@@ -61,7 +61,8 @@ test('only a program loads www/programs, and only a lesson loads www/lessons', a
     ['./#v=2&alg=neighbours&n=9&t=1', []],
     ['./#v=2&alg=lottery&n=4&t=1&strategy=private', []],
     ['./#v=2&alg=raft&n=3', ['programs']],
-    ['./#lesson=three-generals.1', ['lessons']],
+    // The lesson player imports programs/library.js, to list the source of a step's program.
+    ['./#lesson=three-generals.1', ['programs', 'lessons']],
   ]) {
     await page.goto('about:blank');
     await page.goto(String(address));
