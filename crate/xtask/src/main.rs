@@ -29,7 +29,7 @@ cargo xtask dev [--port N]       serves the page on this machine, and reloads it
 cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
 cargo xtask test                 tests the core, the command, the package and the page, in one browser
-                 [--all]         adds lints, more browser tests, Firefox and WebKit; a skip is a failure
+                 [--all]         adds lints, the slower tests, Firefox and WebKit; a skip is a failure
                  [--long]        tests the optimised site, a release, and all cases instead of a sample
 cargo xtask release              packs the site, the command and the wheel for Python into
                                  target/release-files/, and tests them as people install them

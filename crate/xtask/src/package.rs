@@ -55,6 +55,10 @@ pub(crate) fn test(tally: &mut Tally, python: impl Fn() -> Result<Command>) {
     tally.count("the Python package", || {
         tally::printed(python()?.arg("test_package.py"), tally::unittest)
     });
+}
+
+/// Runs the tests of figures and animations, which need a browser. `python` is as in [`test()`].
+pub(crate) fn test_figures(tally: &mut Tally, python: impl Fn() -> Result<Command>) {
     let name = "figures from Python";
     match setup::browser("chromium") {
         Err(reason) => tally.skip(name, &reason),

@@ -11,10 +11,21 @@ use crate::{build, package, python, release, setup, shell, style};
 
 const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
 
+/// Slow tests of `tests/core` that run only with `--all` or `--long`. Most of them check or
+/// grade whole collections of Python programs.
+const EXTENDED_CORE_TESTS: [&str; 6] = [
+    "checker::corpus::",
+    "checker::fairness::",
+    "checker::mutants::",
+    "cli::grade::",
+    "model_checking::ben_or",
+    "same_verdicts::",
+];
+
 /// The flags of the command.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Options {
-    /// Adds the lints, the slower browser tests and two more browsers, and counts a skipped test as failed.
+    /// Adds the lints, the slower tests and two more browsers, and counts a skipped test as failed.
     all: bool,
     /// Tests all cases instead of a sample, the optimised site, and a release.
     long: bool,
@@ -37,12 +48,13 @@ impl Options {
 
 /// Runs every step, also after a failure. Two sequences of steps run at a time, because many steps
 /// use only one core.
-pub(crate) fn run(tally: &mut Tally, Options { all, long }: Options) {
-    tally.parallel(|tally| build_native(tally, long), |tally| build_page(tally, long));
+pub(crate) fn run(tally: &mut Tally, options: Options) {
+    let Options { all, long } = options;
+    tally.parallel(|tally| build_native(tally, long), |tally| build_page(tally, options));
     tally.parallel(
-        |tally| native(tally, long),
+        |tally| native(tally, options),
         |tally| {
-            in_python(tally, long);
+            in_python(tally, options);
             tally.count("tests under Node", || under_node(long));
         },
     );
@@ -65,10 +77,12 @@ fn build_native(tally: &mut Tally, long: bool) {
     tally.check("the types of the core", bindings::types);
 }
 
-fn build_page(tally: &mut Tally, long: bool) {
+fn build_page(tally: &mut Tally, Options { all, long }: Options) {
     let profile = if long { Profile::Full } else { Profile::Preview };
     tally.check("the site builds", || build::site(profile, None));
-    tally.check("a core that fails on purpose builds", bindings::sabotaged);
+    if all {
+        tally.check("a core that fails on purpose builds", bindings::sabotaged);
+    }
 }
 
 fn lints(tally: &mut Tally) {
@@ -77,9 +91,13 @@ fn lints(tally: &mut Tally) {
     tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
 }
 
-fn native(tally: &mut Tally, long: bool) {
+fn native(tally: &mut Tally, Options { all, long }: Options) {
     tally.count("tests of the core and the command", || {
-        tally::printed(&mut cargo_test(long), tally::cargo)
+        let mut command = cargo_test(long);
+        if !all && !long {
+            command.arg("--").args(EXTENDED_CORE_TESTS.map(|name| format!("--skip={name}")));
+        }
+        tally::printed(&mut command, tally::cargo)
     });
     tally.count("tests of the build driver", || {
         let words = ["cargo", "test", "--package=xtask", "--profile=dev"];
@@ -92,11 +110,16 @@ fn cargo_test(long: bool) -> Command {
     runner(&["cargo", "test", "--no-fail-fast", "--profile", profile], long)
 }
 
-fn in_python(tally: &mut Tally, long: bool) {
+fn in_python(tally: &mut Tally, Options { all, long }: Options) {
     match python::find() {
         Err(reason) => tally.skip("the Python package", &reason),
         Ok(_) if long => release::make(tally),
-        Ok(_) => package::test(tally, package::from_sources),
+        Ok(_) => {
+            package::test(tally, package::from_sources);
+            if all {
+                package::test_figures(tally, package::from_sources);
+            }
+        }
     }
 }
 

@@ -117,8 +117,9 @@ export function createChecker() {
       if (!oracle.isTrue) continue;
       reached.add(oracle);
       const values = oracle.parsers.map((parse, i) => match[i + 1] && parse(match[i + 1]));
+      if (oracle.isTrue(context, ...values)) continue;
       const about = inspect({ ...passage, text: undefined, mark: undefined }, { breakLength: 200 });
-      if (!oracle.isTrue(context, ...values)) fail(oracle.name, `“${match[0]}” ${about}`);
+      fail(oracle.name, `“${match[0]}” ${about}`);
     }
   }
 

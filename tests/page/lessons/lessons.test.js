@@ -23,7 +23,7 @@ import { createProgress } from '../../../www/lessons/progress.js';
 import { currentLesson } from '../../../www/app/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
-import { ask as askCore, parse } from '../support/core.js';
+import { ask, parse } from '../support/core.js';
 import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { createStorage, tabWith } from '../support/storage.js';
 
@@ -38,21 +38,6 @@ const STEPS_MAX = 66;
 const ALL = Object.keys(LANGUAGES).flatMap((language) =>
   lessonNames(language).map((name) => ({ language, name, lesson: lessonOf(name, language) })),
 );
-
-/** @type {Map<string, import('../../../www/pkg/types.js').QuestionAnswer>} */
-const answers = new Map();
-
-/**
- * Asks the core once: all languages have the same questions.
- * @param {string} question
- * @param {string} text
- */
-function ask(question, text) {
-  const key = `${question} ${text}`;
-  const answer = answers.get(key) ?? askCore(question, text);
-  answers.set(key, answer);
-  return answer;
-}
 
 const core = { preview: parse, ask };
 

@@ -32,11 +32,20 @@ export const run = (text) => call({ run: { text } });
  */
 export const reportTree = (tick, node) => call({ report_tree: { tick, node } });
 
+/** @type {Map<string, import('../../../www/pkg/types.js').QuestionAnswer>} */
+const answers = new Map();
+
 /**
+ * Answers are cached, because some take seconds, and each language of a lesson asks the same.
  * @param {string} question as lessons ask it
  * @param {string} text
  */
-export const ask = (question, text) => call({ question: { question, text } });
+export function ask(question, text) {
+  const key = `${question} ${text}`;
+  const answer = answers.get(key) ?? call({ question: { question, text } });
+  answers.set(key, answer);
+  return answer;
+}
 
 /**
  * One fact about many runs of a scenario.
