@@ -110,7 +110,7 @@ pub(crate) fn help(param: &Param) -> &'static str {
     let own = param.algorithms.first().and_then(|algorithm| {
         ENGLISH.get_message(&format!("{algorithm}-help"))?.get_attribute(param.key)
     });
-    own.map_or_else(|| text("help", param.key), |own| format(own, &Value::Null).leak())
+    own.map_or_else(|| text("help", param.key), |own| format(&own, &Value::Null).leak())
 }
 
 /// The English UI text for `code` in the Fluent message `section`, for a text without placeholders.
@@ -135,10 +135,10 @@ fn sentence(section: &str, tag: &str, message: &impl Serialize) -> String {
 /// Formats the English UI text for `code` in the Fluent message `section`, with the fields of
 /// `record` in its placeholders.
 pub(crate) fn filled(section: &str, code: &str, record: &Value) -> String {
-    format(attribute(section, code).expect("every code has a translation"), record)
+    format(&attribute(section, code).expect("every code has a translation"), record)
 }
 
-fn format(translation: FluentAttribute<'static>, record: &Value) -> String {
+fn format(translation: &FluentAttribute<'static>, record: &Value) -> String {
     let fields = record.as_object().into_iter().flatten();
     // Pass integers as numbers, not strings, so that Fluent can select plural forms.
     let argument = |value: &Value| match value.as_u64().map(u32::try_from) {
