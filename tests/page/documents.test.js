@@ -65,6 +65,13 @@ test('the README lists every guide by its title', () => {
   );
 });
 
+test('every table of a guide is rendered as a table', () => {
+  for (const { name } of groupsOfGuides().flatMap(({ entries }) => entries)) {
+    const prose = guide(name).replace(/<pre.*?<\/pre>/gs, '');
+    assert.deepEqual(prose.match(/^(<p>)?\|.*/gm), null, `docs/${name}.md`);
+  }
+});
+
 test('every file that is named is there', () => {
   const names = found(/(?<![\w./-])(?:crate|docs|tests|www|\.github)\/[\w./-]*\w/g);
   assert.ok(names.length > 30);
