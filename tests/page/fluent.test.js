@@ -210,6 +210,17 @@ for (const folder of ['programs', 'lessons']) {
   });
 }
 
+test('only code that waits for the second download of translations uses them', () => {
+  const waiting = /^(programs|views.how-it-works|i18n.core)/;
+  const later = messagesOf('en', 'later').map(({ id }) => `${id}.`);
+  const isLater = (/** @type {string} */ id) => later.some((start) => id.startsWith(start));
+  const early = scripts
+    .filter(({ file }) => !waiting.test(file))
+    .flatMap(({ nodes }) => nodes.flatMap(patternsOf))
+    .filter((pattern) => idsMatching(pattern).length > 0 && idsMatching(pattern).every(isLater));
+  assert.deepEqual(early, []);
+});
+
 test('a call that lists its arguments has those that each language needs', () => {
   const missing = calls.flatMap(([first, { properties } = { properties: [] }]) => {
     const given = properties?.map((/** @type {any} */ { key }) => key?.name);

@@ -93,7 +93,7 @@ export const faultSection = (
  * @param {() => unknown} apply
  */
 export const actionButton = (kind, apply) => html`<button data-fault=${kind}
-  title=${t(`fault-help.${kind}`)} @click=${apply}>${t(`fault-action.${kind}`)}</button>`;
+  title=${t(`fault-tooltip.${kind}`)} @click=${apply}>${t(`fault-action.${kind}`)}</button>`;
 
 /**
  * Renders a button that adds a fault.
