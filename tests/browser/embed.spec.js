@@ -332,3 +332,13 @@ test('from a disk, no link leads to a missing guide, and Share says whom its lin
   }
   await expect(page.getByText('This link works only on this computer')).toBeVisible();
 });
+
+test('a view fills most of a frame that has no tabs', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 480 });
+  for (const view of ['diagram', 'spacetime', 'details']) {
+    await page.goto(`./?controls=basic&view=${view}#${FOUR}`);
+    await shown(page).waitFor({ state: 'attached' });
+    const box = await page.locator('#panel-body').boundingBox();
+    expect(box?.height, view).toBeGreaterThan(240);
+  }
+});
