@@ -338,7 +338,7 @@ test('a view fills most of a frame that has no tabs', async ({ page }) => {
   for (const view of ['diagram', 'spacetime', 'details']) {
     await page.goto(`./?controls=basic&view=${view}#${FOUR}`);
     await shown(page).waitFor({ state: 'attached' });
-    const box = await page.locator('#panel-body').boundingBox();
-    expect(box?.height, view).toBeGreaterThan(240);
+    const height = async () => (await page.locator('#panel-body').boundingBox())?.height;
+    await expect.poll(height, view).toBeGreaterThan(240);
   }
 });
