@@ -6,7 +6,7 @@ import { LIGHT } from '../../www/draw/palette.js';
 import { svgPen } from '../../www/draw/svg.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { run, sample } from './support/core.js';
+import { run } from './support/core.js';
 import { LONG } from './support/long.js';
 import { scenarios } from './support/scenarios.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
@@ -170,8 +170,7 @@ test('a message is checked before it is handled: 1 ms its signature, 5 ms more i
 function meanRounds(keys) {
   const runs = 120;
   const text = `v=2&alg=neighbours&n=25&graph=random&faulty=random&update=sync&rounds=100&${keys}`;
-  // A run that is still open at the limit counts with all its rounds.
-  const rounds = sample(text, 'rounds', runs).values.map((one) => (one === 'open' ? 100 : +one));
+  const rounds = Array.from({ length: runs }, (_, seed) => reportOf(`${text}&seed=${seed}`).rounds);
   return rounds.reduce((sum, one) => sum + one, 0) / runs;
 }
 
