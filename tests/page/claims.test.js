@@ -46,6 +46,12 @@ for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
   });
 }
 
+test('a node that only crashes is not called a liar when one of its messages is dropped', () => {
+  const scenario = 'v=2&alg=neighbours&n=3&faulty=0&strategy=crash&schedule=drop-0-to-1-round-1';
+  checker.check(scenario, [...neighbours.oracles, ...shared.oracles]);
+  assert.deepEqual(checker.takeFailures(), []);
+});
+
 test('the random scenarios reach the oracles: all of them in a long run, and most otherwise', (context) => {
   if (SCENARIO) return;
   const oracles = [...Object.values(ALGORITHMS), shared]

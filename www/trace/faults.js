@@ -96,10 +96,14 @@ export function faultsOf(trace, kinds) {
     return last ? last === 'corrupt' : traitors.has(node);
   };
   // With the strategy `crash`, faulty nodes only crash. Such a node counts as Byzantine only if one
-  // of its messages carries another value than an honest sender would have sent.
+  // of its messages carries another value than an honest sender would have sent. A withheld message
+  // carries no value.
+  const isLie = (/** @type {number} */ id) =>
+    messages.value[id] !== messages.held[id] &&
+    header.outcomes[messages.outcome[id]] !== 'withheld';
   const liars =
     header.settings.strategy === 'crash'
-      ? new Set(messages.from.filter((_, id) => messages.value[id] !== messages.held[id]))
+      ? new Set(messages.from.filter((_, id) => isLie(id)))
       : null;
   /** @type {Faults['crashed']} */
   const crashed = (tick, node) => lastCrash(tick, node) === 'crash';
