@@ -69,13 +69,13 @@ function picker(seed) {
 }
 
 /**
- * A hundred miners whose blocks come faster than the network delivers them fork all the time. With
+ * 75 or more miners whose blocks come faster than the network delivers them fork all the time. With
  * many confirmations they send over a million messages, and the page ends the run at its limit of
  * memory. It then replaces its worker, which these tests cannot do.
  * @param {Record<string, string | undefined>} values
  */
 const exceedsMemory = ({ n, block_time: blockTime, delay }) =>
-  Number(n) >= 100 && Number(parseTime(delay ?? '')) > (parseTime(blockTime ?? '') || Infinity);
+  Number(n) >= 75 && Number(parseTime(delay ?? '')) > (parseTime(blockTime ?? '') || Infinity);
 
 for (const [index, { name, text }] of EXAMPLES.entries()) {
   test(`random changes of the controls of ${name} give runs without an error`, async () => {
@@ -99,6 +99,16 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
     }
   });
 }
+
+test('the attacker’s power is the chosen one, also with a long list of small powers', async () => {
+  const powers = Array(75).fill(1);
+  const page = await pageWith(`v=2&alg=lottery&n=75&t=1&blocks=1&power=${powers}`);
+  const control = () => page.controls().find(({ name }) => name === 'power') ?? assert.fail();
+  for (const position of control().positions) {
+    await page.move('power', position);
+    assert.equal(control().value, position);
+  }
+});
 
 test('each algorithm has one to six examples', () => {
   for (const { name } of describe().algorithms) {

@@ -56,7 +56,7 @@ function powerWith({ faulty, values }, share) {
   if (!listsPowers(values) || attacker === 0 || honest === 0) return share;
   const factorOf = (/** @type {number} */ miner) =>
     faulty.includes(miner) ? share / attacker : (1 - share) / honest;
-  return listed.map((power, miner) => Number((100 * power * factorOf(miner)).toFixed(3)));
+  return listed.map((power, miner) => Number((100 * power * factorOf(miner)).toPrecision(5)));
 }
 
 /**
