@@ -81,7 +81,7 @@ export function embedPart(store, redraw, copyField) {
         ${choice('view', (name) => viewTitle(state, name))}${choice('autoplay')}
         ${isOneFile() ? nothing : choice('kind')}</div>
       ${copyField(code, t('embed-code'), 'embed-code')}
-      <p class="small"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a></p>
-      <p class="small">${guideLink('embedding', t('embed-guide'))}</p>`;
+      <p class="small buttons"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a>
+        ${guideLink('embedding', t('embed-guide'))}</p>`;
   };
 }
