@@ -131,8 +131,17 @@ function compareWithReport(run, text) {
   assert.deepEqual([ticks[0], ticks.at(-1)], [0, header.ticks], text);
   for (const entry of story) assert.match(textOf(entry), /^[^{}]+[.?”]$/, text);
   assert.doesNotMatch(storyTexts(run).join(), /undefined|null|NaN/, text);
-  const violatedAt = run.report.violations.map((one) => Math.min(tickOf(one), header.ticks));
-  run.report.violations.forEach(({ property }, i) => {
+  // Without faulty nodes, a win of the rarer value is reported as an ordinary outcome.
+  const ordinary = run.report.violations.find(
+    ({ reason }) =>
+      reason === 'not_most_common' &&
+      header.algorithm === 'neighbours' &&
+      header.faulty.length === 0,
+  );
+  if (ordinary) assert.match(endingOf(run), /won, although more nodes started with/, text);
+  const violations = run.report.violations.filter((one) => one !== ordinary);
+  const violatedAt = violations.map((one) => Math.min(tickOf(one), header.ticks));
+  violations.forEach(({ property }, i) => {
     const label = labelOf(header, property, 'violated');
     const first = story.find(({ wrong }) => wrong?.includes(label));
     assert.equal(first?.tick, violatedAt[i], `${label}: ${text}`);
@@ -142,7 +151,8 @@ function compareWithReport(run, text) {
   const last = story[story.length - 1];
   for (const { name } of header.properties) {
     const isTold = textOf(last).includes(labelOf(header, name, 'violated'));
-    assert.equal(isTold, run.report.verdict[name] === 'violated', `${name}: ${text}`);
+    const isViolated = run.report.verdict[name] === 'violated' && name !== ordinary?.property;
+    assert.equal(isTold, isViolated, `${name}: ${text}`);
   }
   for (const { kind, tick } of run.index.faults.all)
     assert.ok(kind === 'request' || ticks.includes(tick), `${kind}: ${text}`);
