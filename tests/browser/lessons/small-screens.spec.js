@@ -2,6 +2,7 @@
 // is large enough. LONG_TESTS=1 measures the pictures of every step.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { lessonOf } from '../../page/support/lessons.js';
 import { LONG } from '../../page/support/long.js';
 import { expect, test } from '../support/test.js';
 
@@ -10,8 +11,8 @@ const PHONES = [
   { width: 390, height: 844 },
   { width: 740, height: 330 },
 ];
-/** A run with an inbox, three worlds, and a run with a toolbar. */
-const SAMPLE = ['oral-messages.3', 'three-generals.3', 'neighbours.2'];
+/** A run with an inbox, two worlds, three worlds, and a run with a toolbar. */
+const SAMPLE = ['oral-messages.3', 'three-generals.2', 'three-generals.3', 'neighbours.2'];
 
 /**
  * @param {string} file
@@ -56,6 +57,7 @@ for (const screen of PHONES) {
   test(`at ${screen.width} x ${screen.height} a lesson shows one large picture at a time, with its timeline`, async ({
     page,
   }) => {
+    test.slow(LONG, 'it opens every step of every lesson');
     await page.setViewportSize(screen);
     const sideMin = (2 / 3) * Math.min(screen.width, screen.height);
     const picture = page.locator(
@@ -65,14 +67,19 @@ for (const screen of PHONES) {
       await page.goto('about:blank');
       await page.goto(`./#lesson=${step}`);
       await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
-      await expect(picture, step).toHaveCount(1);
+      // Two worlds are the exception: they share the room, so that both can be seen at once.
+      const [name, number] = step.split('.');
+      const count = lessonOf(name).steps[+number - 1].show.worlds.length === 2 ? 2 : 1;
+      await expect(picture, step).toHaveCount(count);
       const choices = await page.locator('.pictures button').all();
       for (const choice of choices.length > 0 ? choices : [null]) {
         await choice?.click();
-        await expect(picture, step).toHaveCount(1);
-        await expect(picture, step).toBeInViewport({ ratio: 0.99 });
-        const { width = 0, height = 0 } = (await picture.boundingBox()) ?? {};
-        expect(Math.min(width, height), step).toBeGreaterThanOrEqual(sideMin);
+        await expect(picture, step).toHaveCount(count);
+        for (const one of await picture.all()) {
+          await expect(one, step).toBeInViewport({ ratio: 0.99 });
+          const { width = 0, height = 0 } = (await one.boundingBox()) ?? {};
+          expect(Math.min(width, height), step).toBeGreaterThanOrEqual(sideMin / count);
+        }
       }
       const isAsking = (await page.locator('[data-lesson=asking]').count()) > 0;
       if (!isAsking) await expect(page.locator('.track'), step).toBeInViewport({ ratio: 1 });
