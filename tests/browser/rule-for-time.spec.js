@@ -80,6 +80,8 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
     async function selectNode() {
       await page.locator('.node-choice').selectOption('0');
       await page.locator('.node-choice').selectOption(String(node));
+      // The selection is rendered in the next frame. Until then, the buttons are those of node 0.
+      await page.evaluate(() => new Promise(requestAnimationFrame));
       await page.locator('.more-faults').evaluate((el) => el.setAttribute('open', ''));
     }
     async function selectMessage() {
