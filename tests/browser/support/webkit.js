@@ -10,6 +10,13 @@ const PATIENCE_MS = 60_000;
 const STEP_MS = 100;
 
 /**
+ * Makes WebKit use its older WebAssembly interpreter. On x86-64, the in-place interpreter (IPInt)
+ * of WebKitGTK 2.50 restores two registers from below the stack pointer after a call. If a signal
+ * arrives at that moment, its frame can overwrite them, and the page's process crashes.
+ */
+const WITHOUT_IPINT = { JSC_useWasmIPInt: 'false' };
+
+/**
  * @typedef {{ open(url: string): Promise<void>, evaluate(body: string): Promise<unknown>,
  *   until(body: string): Promise<unknown>, enter(frame: number): Promise<void>, close():
  *   Promise<void> }} Browser after `enter`, scripts run in a frame of the page, until another page
@@ -70,7 +77,10 @@ async function call(url, method, body) {
  */
 export async function launch() {
   const port = await freePort();
-  const driver = spawn(String(find('webkit')), [`--port=${port}`], { stdio: 'ignore' });
+  const driver = spawn(String(find('webkit')), [`--port=${port}`], {
+    stdio: 'ignore',
+    env: { ...process.env, ...WITHOUT_IPINT },
+  });
   const host = `http://127.0.0.1:${port}`;
   const options = { binary: program(), args: ['--automation'] };
   const alwaysMatch = {
