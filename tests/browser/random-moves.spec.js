@@ -87,6 +87,23 @@ const changing = (move) => async (page, pick) => {
   return name;
 };
 
+/**
+ * A move in the bar of controls. A small screen hides most of them behind "More controls". Without
+ * that click, Playwright would scroll the collapsed bar, which neither a mouse nor a finger can do.
+ * @param {Move} move
+ * @returns {Move}
+ */
+const withAllControls = (move) => async (page, pick) => {
+  const more = page.locator('.more-controls');
+  if (await more.isHidden()) return move(page, pick);
+  await more.click();
+  await expect(more).toHaveAttribute('aria-expanded', 'true');
+  const name = await move(page, pick);
+  await more.click();
+  await expect(more).toHaveAttribute('aria-expanded', 'false');
+  return name;
+};
+
 /** @type {Move} */
 async function select(page, pick) {
   const key = pick(['ArrowRight', 'ArrowLeft']);
@@ -129,8 +146,8 @@ const MOVES = [
   seek,
   addFault,
   addFault,
-  changing(chooseOption),
-  changing(click('.control [data-step], [data-action=another-run]')),
+  withAllControls(changing(chooseOption)),
+  withAllControls(changing(click('.control [data-step], [data-action=another-run]'))),
   changing(click('[data-action=undo], [data-action=redo]')),
   // The tab Code makes the panel wider, for the editor. Many runs would only take time.
   click('[role=tab]:not(#tab-code, #tab-many-runs)'),
@@ -173,6 +190,9 @@ async function check(page) {
   const { n, edges, settings } = trace.header;
   return { stage, nodes, network: JSON.stringify([n, edges, settings.graph]) };
 }
+
+// The long cases take minutes, so both workers share them.
+test.describe.configure({ mode: 'parallel' });
 
 const examples = LONG ? EXAMPLES : EXAMPLES.slice(0, 4);
 const cases = examples.flatMap((name, i) =>
