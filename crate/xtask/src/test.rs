@@ -52,17 +52,19 @@ pub(crate) fn run(tally: &mut Tally, options: Options) {
     let Options { all, long } = options;
     tally.parallel(|tally| build_native(tally, long), |tally| build_page(tally, options));
     tally.parallel(
-        |tally| native(tally, options),
         |tally| {
             in_python(tally, options);
-            tally.count("tests under Node", || under_node(long));
+            native(tally, options);
         },
+        |tally| tally.count("tests under Node", || under_node(long)),
     );
     let projects: &[&str] = if all { &["chromium", "extended"] } else { &["chromium"] };
     in_browser(tally, "chromium", projects, long);
     if all {
-        tally.parallel(lints, |tally| in_webkit(tally, long));
-        in_browser(tally, "firefox", &["firefox"], long);
+        tally.parallel(lints, |tally| {
+            in_webkit(tally, long);
+            in_browser(tally, "firefox", &["firefox"], long);
+        });
         tally.fail_skipped();
     }
 }
