@@ -18,10 +18,10 @@ const EXTENDED_SPECS = [
   ...['reduced-motion', 'rule-for-time', 'typing'],
   // Unusual screens, hosts and failures.
   ...['course-material', 'hosts', 'presenting', 'recovery', 'small-screens', 'stage-size'],
-  'translators-and-remotes',
-  // Features whose logic the tests in tests/page cover.
-  ...['assignment', 'authors', 'cards', 'digest', 'drafts', 'old-links', 'quick-input'],
-  ...['step-view', 'table', 'tutorial'],
+  ...['loading', 'translators-and-remotes'],
+  // Features whose logic the tests in tests/core and tests/page cover.
+  ...['assignment', 'authors', 'cards', 'check', 'digest', 'drafts', 'export', 'old-links'],
+  ...['quick-input', 'step-view', 'table', 'tutorial'],
 ];
 const EXTENDED = new RegExp(`@audit|(?<![\\w-])(${EXTENDED_SPECS.join('|')})\\.spec`);
 
