@@ -88,8 +88,8 @@ const changing = (move) => async (page, pick) => {
 };
 
 /**
- * A move in the bar of controls. A small screen hides most of them behind "More controls". Without
- * that click, Playwright would scroll the collapsed bar, which neither a mouse nor a finger can do.
+ * On a small screen, opens "More controls" before a move, and closes it afterwards.
+ * Otherwise Playwright would scroll the collapsed bar, which neither a mouse nor a finger can do.
  * @param {Move} move
  * @returns {Move}
  */
