@@ -1,5 +1,5 @@
 # Tests pull requests. Pages calls this workflow for the branch main, and Release for a tag. Each
-# Monday, it runs the long tests.
+# Monday, it runs the long tests with new seeds.
 name: Tests
 
 on:
@@ -43,6 +43,9 @@ jobs:
       # Firefox does not start as root if HOME belongs to another user.
       - run: chown root "$HOME"
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Choose and print new seeds
+        if: github.event_name == 'schedule'
+        run: echo "FIRST_SEED=$(date +%s)" | tee --append "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
       - run: .ci/run ${{ (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
 
   deny:

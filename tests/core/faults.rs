@@ -9,7 +9,7 @@ use bivouac::trace::{EventKind, Events, Missed, OUTCOME_NAMES, Record, Trace};
 use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
 
 use crate::support::command::{call, reports};
-use crate::support::scenarios::{Pick, buffer};
+use crate::support::scenarios::{Pick, buffer, finish};
 
 /// A scenario of each algorithm.
 const SCENARIOS: [&str; 14] = [
@@ -28,10 +28,6 @@ const SCENARIOS: [&str; 14] = [
     "alg=lottery&n=6&t=1&client=conflicting&payments=2&block_time=500ms&until=6s",
     "alg=lottery&n=6&t=1&strategy=private&block_time=500ms&blocks=12",
 ];
-
-fn finish(text: &str) -> Run {
-    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
-}
 
 fn report(text: &str) -> Report {
     finish(text).report()

@@ -10,6 +10,7 @@ mod faults;
 mod generals;
 mod gossip;
 mod lottery;
+mod metamorphic;
 mod model_checking;
 mod neighbours;
 mod programs;

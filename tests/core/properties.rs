@@ -9,12 +9,8 @@ use bivouac::trace::Record;
 use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
 
 use crate::support::scenarios::{
-    self, Pick, buffer, exhaustive_tables, random_scenario, random_script,
+    self, Pick, buffer, exhaustive_tables, finish, random_scenario, random_script,
 };
-
-fn finish(text: &str) -> Run {
-    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
-}
 
 fn report(text: &str) -> Report {
     finish(text).report()

@@ -2,18 +2,14 @@
 //! lottery has the same tests in its own file.
 
 use bivouac::trace::EventKind;
-use bivouac::{Limit, REGISTRY, Run, Tick, Verdict};
+use bivouac::{Limit, Run, Tick, Verdict};
 
 use crate::support::command;
 use crate::support::program::scenario;
-use crate::support::scenarios::Pick;
+use crate::support::scenarios::{Pick, finish};
 use crate::support::sweeps::cell;
 
 const CASES: u64 = 200;
-
-fn finish(text: &str) -> Run {
-    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
-}
 
 /// The events before the tick `end`, each with all that the digest covers.
 fn events_before(run: &Run, end: Tick) -> Vec<String> {

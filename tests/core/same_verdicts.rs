@@ -3,7 +3,7 @@
 //! page's own code, under Node.
 
 use crate::support::repository;
-use crate::support::scenarios::buffer;
+use crate::support::scenarios::{buffer, finish};
 use bivouac::check::Checker;
 use bivouac::scenario::escape;
 use bivouac::sweep::{Grid, results};
@@ -37,10 +37,6 @@ type Checked = (String, Option<Violation>);
 fn without_model(text: &str) -> String {
     let pairs = text.split('&').filter(|pair| !MODEL.iter().any(|key| pair.starts_with(key)));
     pairs.collect::<Vec<_>>().join("&")
-}
-
-fn finish(text: &str) -> Run {
-    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
 }
 
 /// The verdicts by name. The badges of errors are left out.

@@ -13,7 +13,7 @@ import * as neighbours from './claims/oracles/neighbours/index.js';
 import * as shared from './claims/oracles/shared/index.js';
 import { parse } from './support/core.js';
 import { LONG } from './support/long.js';
-import { chooser } from './support/random.js';
+import { chooser, FIRST_SEED } from './support/random.js';
 
 const ALGORITHMS = { om: generals, neighbours, lottery };
 const { SCENARIO, RUNS = LONG ? 2000 : 60 } = process.env;
@@ -24,8 +24,8 @@ const { SCENARIO, RUNS = LONG ? 2000 : 60 } = process.env;
  */
 function* scenariosOf(randomScenario) {
   let count = 0;
-  for (let seed = 1; count < Number(RUNS); seed++) {
-    assert.ok(seed < 2 * count + 20, 'most random scenarios are invalid');
+  for (let seed = FIRST_SEED; count < Number(RUNS); seed++) {
+    assert.ok(seed - FIRST_SEED < 2 * count + 20, 'most random scenarios are invalid');
     const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
     const { errors, valid } = parse(scenario);
     if (errors.length > 0 || !valid) continue;

@@ -37,3 +37,11 @@ for (const [name, content] of WORKFLOWS) {
     assert.ok(jobs.length > 0);
   });
 }
+
+test('the weekly run, and no other, takes new seeds and prints them', () => {
+  const steps = WORKFLOWS.flatMap(([, content]) => content.split(/^ +- /m));
+  const [step, ...others] = steps.filter((text) => text.includes('FIRST_SEED'));
+  assert.deepEqual(others, []);
+  assert.match(step, /if: github.event_name == 'schedule'\n/);
+  assert.match(step, /FIRST_SEED=\$\(date .* tee .*GITHUB_ENV/);
+});

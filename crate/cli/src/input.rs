@@ -226,25 +226,19 @@ pub(crate) fn check(preview: &Preview, label: &str) -> bool {
     !preview.notices.iter().any(is_error)
 }
 
-/// Notices about keys that only matter with faulty nodes, for a scenario that has none. The page
+/// The notice that `strategy` has no effect, for a scenario without faulty nodes. The page
 /// needs no such notice, because it shows which nodes are faulty and a click changes that.
-fn without_faulty(preview: &Preview) -> Vec<Notice> {
-    let Some(valid) = preview.valid.as_ref().filter(|_| preview.ok) else { return Vec::new() };
+fn without_faulty(preview: &Preview) -> Option<Notice> {
+    let valid = preview.valid.as_ref().filter(|_| preview.ok)?;
     let is_given = |key: &&str| valid.given.contains(key);
     let makes_faulty = |it: &&Param| {
         (it.role == Role::Faulty && it.key != "strategy") || it.kind == ParamType::Schedule
     };
     let needs: Vec<_> =
         REGISTRY.params.all().iter().filter(makes_faulty).map(|it| it.key).collect();
-    if needs.iter().any(is_given) {
-        return Vec::new();
-    }
-    // `signatures` only needs faulty nodes in gossip on the ideal network. Programs use signatures
-    // themselves, and in the p2psimpy network checking them takes time.
-    let only_stops_forgeries = valid.algorithm == "gossip" && valid.values["network"] == "ideal";
-    let keys = ["strategy"].into_iter().chain(only_stops_forgeries.then_some("signatures"));
-    let notice = |key| Notice::Unused { key, needs: needs.iter().map(|&it| it.into()).collect() };
-    keys.filter(is_given).map(notice).collect()
+    let is_unused = is_given(&"strategy") && !needs.iter().any(is_given);
+    let needs = needs.into_iter().map(String::from).collect();
+    is_unused.then_some(Notice::Unused { key: "strategy", needs })
 }
 
 /// Extracts the scenario from an argument or input line. In a share link, it is the part after `#`

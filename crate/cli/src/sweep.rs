@@ -164,9 +164,11 @@ fn check(text: &str, grid: &Grid) -> bool {
         Notice::Groups { .. } => false,
         // Drop the notice about a futile attack, because other seeds choose other attackers.
         Notice::AttackObstacle { .. } if has_random_faulty() => false,
-        Notice::Unused { .. } | Notice::Overridden { .. } | Notice::AttackObstacle { .. } => {
-            previews().all(|other| other.notices.contains(notice))
-        }
+        Notice::Unused { .. }
+        | Notice::Overridden { .. }
+        | Notice::Ineffective { .. }
+        | Notice::NoPayment
+        | Notice::AttackObstacle { .. } => previews().all(|other| other.notices.contains(notice)),
         _ => true,
     });
     first.notices.extend(input::lost_notices(text).filter(|_| plain_text(&REGISTRY, text) != text));

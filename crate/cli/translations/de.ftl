@@ -35,6 +35,16 @@ core-notices =
         graph_seed.
     .UNUSED = { $key }: Diese Einstellung ändert hier nichts. Sie braucht eines davon: { $needs }.
     .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
+    .INEFFECTIVE = { $key }: Diese Einstellung ändert hier nichts, weil { $reason ->
+        [one_round] alle korrekten Knoten dieselben Stimmen zählen und sich in Runde 1 einigen.
+        [no_forgery] niemand eine Zahlung fälscht. Ein fehlerhafter Knoten mit strategy=tamper tut
+            das nur, wenn er eine Zahlung an mehrere Knoten zugleich weitergibt, etwa bei
+            gossip=push oder gossip=flood.
+        [no_relay] kein Knoten eine Zahlung weitergibt.
+       *[no_payment] es keine Zahlung gibt.
+    }
+    .NO_PAYMENT = Es gibt keine Zahlung, also haben die Knoten nichts zu verbreiten. Prüfe client und
+        payments.
     .ATTACK_OBSTACLE = { $obstacle ->
         [no_power] Der Angreifer hat keine Rechenleistung, deshalb kann sein Angriff nicht gelingen.
             Prüfe power und leader.
@@ -43,9 +53,6 @@ core-notices =
             faulty.
         [merchant] Der einzige Angreifer ist der Händler selbst, also kann er niemanden betrügen.
             Mache einen anderen Miner zum Angreifer.
-        [one_miner] Der Angreifer kann das Geld nicht doppelt ausgeben: Die Zahlung erreicht nur
-            einen Miner, aber sowohl der Angreifer als auch ein ehrlicher Miner brauchen sie. Mit
-            gossip=flood werden Zahlungen weitergegeben.
        *[late_fork] Der Angriff beginnt erst nach der letzten Zahlung, und die geheime Kette zweigt
             vom neuesten Block ab, den der Angreifer dann hat. Eine Zahlung, die schon in seiner
             Kette steht, kann er auch mit viel Rechenleistung nicht ersetzen. Mit t oder faulty
@@ -72,9 +79,10 @@ core-missed =
 core-allowed =
     .int = eine ganze Zahl von { $min } bis { $max }
     .int_up_to = eine ganze Zahl von { $min } bis { $max }, also { $formula }
-    .time = eine Zeit von { $min } bis { $max }, mit der Einheit us, ms, s oder min
+    .time = eine Zeit von { $min } bis { $max } in Schritten von 1us, mit der Einheit us, ms, s oder min
     .share = ein Anteil von 0 bis { $max } in Schritten von { $step }, etwa 0.05 oder 5%
-    .count = eine ganze Zahl von 0 bis { $max }, ein Anteil wie 0.2 oder 20%, oder random
+    .count = eine ganze Zahl von 0 bis { $max }, ein Anteil wie 0.2 oder 20% in Schritten von
+        0.000001, oder random
     .even_up_to = eine gerade Zahl von 0 bis { $max }
     .choice = { $values }
     .one_of = { $values }
@@ -88,8 +96,8 @@ core-allowed =
     .paths_up_to = ein Pfad aus höchstens { $hops } verschiedenen Nummern bis { $max }, der mit
         0 beginnt, mit dem Absender endet und den Empfänger nicht enthält
     .schedule = Einträge mit Kommas dazwischen, etwa crash-2-at-5ms,drop-0-to-1-msg-3
-    .form = Einträge wie { $form }; jede Zeit hat eine Einheit, Nachrichten und Runden zählen ab
-        1, und in Klammern stehen nur Literale von Python
+    .form = Einträge wie { $form }; jede Zeit hat eine Einheit und Schritte von 1us, Nachrichten
+        und Runden zählen ab 1, und in Klammern stehen nur Literale von Python
     .disks = ein Dictionary von Nummern zwischen 0 und { $max } auf Literale von Python
     .constants = Paare aus Name und Zahl mit Kommas dazwischen, etwa TIMEOUT:200. Das Programm hat
         diese Konstanten: { $names }
@@ -98,7 +106,8 @@ core-allowed =
     .operation_function = Clients bei problem=custom nur, wenn neben den Eigenschaften eine Funktion
         operation(client, number) steht
     .edges = Paare verschiedener Nummern mit Kommas dazwischen, etwa 0-1,1-2
-    .times = Zeiten von 1us bis 1000s mit Kommas dazwischen, etwa 2ms,90ms,90ms,2ms
+    .times = Zeiten von 1us bis 1000s in Schritten von 1us, mit Kommas dazwischen,
+        etwa 2ms,90ms,90ms,2ms
     .square = eine Zeit von jeder Region zu jeder, Zeile für Zeile: 1, 4, 9 oder mehr Zeiten,
         für höchstens { $max } Regionen
     .weights = Zahlen von 0 bis 1000000 mit bis zu sechs Nachkommastellen

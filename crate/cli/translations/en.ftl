@@ -31,6 +31,14 @@ core-notices =
         they may not agree. Choose another graph or another graph_seed.
     .UNUSED = { $key }: this setting changes nothing here. It needs one of these: { $needs }.
     .OVERRIDDEN = { $key }: this setting changes nothing with this value of { $by }.
+    .INEFFECTIVE = { $key }: this setting changes nothing here, because { $reason ->
+        [one_round] all correct nodes count the same votes, and agree in round 1.
+        [no_forgery] nobody forges a payment. A faulty node with strategy=tamper does that only when
+            it relays a payment to several nodes at once, as with gossip=push or gossip=flood.
+        [no_relay] no node relays a payment.
+       *[no_payment] no payment is made.
+    }
+    .NO_PAYMENT = No payment is made, so the nodes have nothing to spread. Check client and payments.
     .ATTACK_OBSTACLE = { $obstacle ->
         [no_power] The attacker has no mining power, so its attack cannot work. Check power and
             leader.
@@ -38,8 +46,6 @@ core-notices =
             the attacker cannot spend it twice. Check power, t and faulty.
         [merchant] The only attacker is the merchant, so there is nobody to cheat. Corrupt another
             miner.
-        [one_miner] The attacker cannot spend twice: the payment reaches only one miner, but both
-            the attacker and an honest miner need it. Use gossip=flood, which passes payments on.
        *[late_fork] The attacker is corrupted only after the last payment, and its secret chain
             begins at the newest block that it has then. Whatever its power, it cannot replace a
             payment that is already in its chain. Use t or faulty to let it attack from the start.
@@ -64,9 +70,10 @@ core-missed =
 core-allowed =
     .int = a whole number from { $min } to { $max }
     .int_up_to = a whole number from { $min } to { $max }, which is { $formula }
-    .time = a time from { $min } to { $max }, with the unit us, ms, s or min
+    .time = a time from { $min } to { $max } in steps of 1us, with the unit us, ms, s or min
     .share = a share from 0 to { $max } in steps of { $step }, such as 0.05 or 5%
-    .count = a whole number from 0 to { $max }, a share such as 0.2 or 20%, or random
+    .count = a whole number from 0 to { $max }, a share such as 0.2 or 20% in steps of 0.000001,
+        or random
     .even_up_to = an even number from 0 to { $max }
     .choice = { $values }
     .one_of = { $values }
@@ -80,8 +87,8 @@ core-allowed =
     .paths_up_to = a path of at most { $hops } different ids up to { $max } that begins with 0,
         ends with the sender, and does not have the receiver
     .schedule = entries separated by commas, such as crash-2-at-5ms,drop-0-to-1-msg-3
-    .form = entries such as { $form }; each time has a unit, messages and rounds count from 1,
-        and parentheses contain only literals of Python
+    .form = entries such as { $form }; each time has a unit and is in steps of 1us, messages and
+        rounds count from 1, and parentheses contain only literals of Python
     .disks = a dictionary from ids between 0 and { $max } to literals of Python
     .constants = pairs of a name and a number separated by commas, such as TIMEOUT:200. The program
         has these constants: { $names }
@@ -89,7 +96,7 @@ core-allowed =
     .operation_function = clients with problem=custom only if a function operation(client, number)
         stands beside the properties
     .edges = pairs of different ids separated by commas, such as 0-1,1-2
-    .times = times from 1us to 1000s separated by commas, such as 2ms,90ms,90ms,2ms
+    .times = times from 1us to 1000s in steps of 1us, separated by commas, such as 2ms,90ms,90ms,2ms
     .square = one time from each region to each, row by row: 1, 4, 9 or more times, for at most
         { $max } regions
     .weights = numbers from 0 to 1000000 with up to six decimals,

@@ -324,6 +324,17 @@ impl Scenario {
         self.faulty.binary_search(&node).is_err()
     }
 
+    /// Whether some node is faulty at the start, with this seed or, as with `t=random`, another one.
+    pub fn may_have_faulty(&self) -> bool {
+        !self.faulty.is_empty() || self.settings.word("t").is_some()
+    }
+
+    /// A [`Notice::Ineffective`] with this `reason` for each of the `keys` that the text sets.
+    pub fn ineffective(&self, keys: &[&'static str], reason: &'static str) -> Vec<Notice> {
+        let given = keys.iter().filter(|key| self.settings.has(key));
+        given.map(|&key| Notice::Ineffective { key, reason }).collect()
+    }
+
     /// The nodes that are not faulty.
     pub fn correct_nodes(&self) -> impl Iterator<Item = NodeId> {
         (0..self.n).filter(|&node| self.is_honest(node))

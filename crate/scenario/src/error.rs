@@ -154,11 +154,21 @@ pub enum Notice {
         /// The key that takes precedence.
         by: &'static str,
     },
+    /// A setting has no effect, for a reason that lies in several other settings together.
+    Ineffective {
+        /// The key that has no effect.
+        key: &'static str,
+        /// The reason, which selects the explanation: `one_round`, `no_forgery`, `no_relay` or
+        /// `no_payment`.
+        reason: &'static str,
+    },
+    /// Gossip has no payment to spread, so most of its settings have no effect.
+    NoPayment,
     /// A warning that the faulty nodes' attack cannot succeed with these settings. It names no key,
     /// because it results from several settings, none of which is wrong by itself.
     AttackObstacle {
-        /// The reason, which selects the explanation: `no_power`, `no_honest_power`, `merchant`,
-        /// `one_miner` or `late_fork`.
+        /// The reason, which selects the explanation: `no_power`, `no_honest_power`, `merchant`
+        /// or `late_fork`.
         obstacle: &'static str,
     },
 }

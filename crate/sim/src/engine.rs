@@ -24,7 +24,7 @@ use hooks::Hooks;
 pub use hooks::{FaultSource, Outgoing, Supervisor, Twin};
 use nodes::TypedNodes;
 pub use nodes::{AnyNodes, Input};
-pub use observer::{Look, Observation, Observer};
+pub use observer::{HiddenState, Look, Observation, Observer};
 use queued::{DeliveryStep, Queued};
 
 use crate::byzantine_strategies::Adversary;
@@ -310,12 +310,14 @@ impl Engine {
         if !self.open {
             return self.cut();
         }
-        if self.faults.awaits_recovery() {
+        if self.faults.is_pending(self.now) {
             self.forget_history();
         }
+        let hidden = self.hidden_state();
         let Some(observer) = &mut self.observer else { return };
         let held = self.nodes.held().into_iter().map(|held| held.unwrap_or(observer::ABSENT));
-        let Look { unanimous, again } = observer.look(&held.collect::<Vec<_>>(), self.decided);
+        let Look { unanimous, again } =
+            observer.look(&held.collect::<Vec<_>>(), hidden, self.decided);
         if let Some((value, round)) = unanimous {
             self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value, round, NONE);
         }
@@ -323,6 +325,27 @@ impl Engine {
             Some(ticks) => self.queue.push(self.now + ticks, Queued::Observe),
             None => self.cut(),
         }
+    }
+
+    /// What the next rounds depend on besides the values of the correct nodes. Until an entry of the
+    /// schedule has had an effect, all of it follows from these values, so it is left empty.
+    fn hidden_state(&self) -> HiddenState {
+        let mut state = HiddenState::default();
+        if self.faults.applied() == 0 || !self.observer.as_ref().is_some_and(|it| it.repeats) {
+            return state;
+        }
+        for (node, held) in (0..).zip(self.nodes.held()).filter(|it| !self.is_byzantine(it.0)) {
+            state.values.push(held);
+            state.values.extend(self.nodes.heard(node));
+        }
+        let messages = self.trace.messages();
+        for delivery in self.queue.all().filter_map(|(_, event)| event.delivery()) {
+            let row = delivery.number(&self.trace) as usize;
+            let value = (!delivery.lost).then(|| self.nodes.view(delivery.slot).value);
+            state.in_transit.push((messages.from[row], messages.to[row], value));
+        }
+        state.in_transit.sort_unstable();
+        state
     }
 
     /// Makes the observer forget the nodes' values of earlier rounds. It compares with those to

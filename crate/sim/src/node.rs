@@ -195,6 +195,12 @@ pub trait Node {
     fn held(&self) -> Option<Value> {
         None
     }
+
+    /// The values of others that the node remembers and will count. After a fault they may be
+    /// outdated, so the engine compares them before it concludes that a run is stuck.
+    fn heard(&self) -> &[Option<Value>] {
+        &[]
+    }
 }
 
 /// Identifies one of a node's timers. Each protocol chooses its own numbers.

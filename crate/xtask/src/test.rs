@@ -94,13 +94,19 @@ fn lints(tally: &mut Tally) {
 }
 
 fn native(tally: &mut Tally, Options { all, long }: Options) {
-    tally.count("tests of the core and the command", || {
-        let mut command = cargo_test(long);
-        if !all && !long {
-            command.arg("--").args(EXTENDED_CORE_TESTS.map(|name| format!("--skip={name}")));
+    let mut command = cargo_test(long);
+    command.arg("--");
+    if !all && !long {
+        command.args(EXTENDED_CORE_TESTS.map(|name| format!("--skip={name}")));
+    }
+    match python::find() {
+        Ok(python) => command.env("PYTHON", python),
+        Err(reason) => {
+            tally.skip("the comparison of the interpreter with Python", &reason);
+            command.arg("--skip=installed_python")
         }
-        tally::printed(&mut command, tally::cargo)
-    });
+    };
+    tally.count("tests of the core and the command", || tally::printed(&mut command, tally::cargo));
     tally.count("tests of the build driver", || {
         let words = ["cargo", "test", "--package=xtask", "--profile=dev"];
         tally::printed(&mut shell::command(&words), tally::cargo)

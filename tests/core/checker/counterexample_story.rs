@@ -256,3 +256,22 @@ fn a_changed_decision_has_a_heading_of_its_own() {
     assert!(changed.contains("Violated: irrevocability of decisions."), "{changed}");
     assert!(heading("1 // 0").contains("Violated: absence of errors."));
 }
+
+/// All nodes end a round in one event. The violation describes the nodes right after the handler
+/// that caused it, so a later handler of that event would contradict the description.
+#[test]
+fn the_story_ends_with_the_handler_that_violates_the_property() {
+    for culprit in 0..3 {
+        let program = format!(
+            "def start(me): me.done = False\ndef receive(me, m): pass\n\
+             def end_round(me, round): me.done = True\n\
+             def invariant_few(nodes): return sum(node.done for node in nodes) <= {culprit}"
+        );
+        let story = story(&program, &TWO_NODES.replace("n=2", "n=4"), "seed=1");
+        let ended = story.iter().filter(|step| step.code == "end_round").map(|step| step.node);
+        assert_eq!(Vec::from_iter(ended), Vec::from_iter(0..=culprit), "{program}");
+    }
+    let told = call(&["check", "consistency", "n=3"], "").out;
+    assert!(told.contains("Node 2 then has input='b', vector=None"), "{told}");
+    assert!(!told.contains("Node 2 ends round 2"), "{told}");
+}

@@ -1,6 +1,8 @@
 //! Mistakes in calls of the command. Each is refused with a sentence that names it and with the
 //! exit code that the help lists.
 
+use bivouac::REGISTRY;
+use bivouac::scenario::ParamType;
 use std::fs;
 
 use crate::support::command::{Answer, call};
@@ -95,5 +97,21 @@ fn the_error_about_a_number_names_its_bounds() {
         ("--vary", "n=1..9999999", "at most 1000000 entries"),
     ] {
         refused(&["sweep", FOUR, flag, value], 2, sentence);
+    }
+}
+
+/// Each value is within its range, so the range alone would not explain the error.
+#[test]
+fn a_number_with_too_many_decimals_is_refused_for_them() {
+    for param in REGISTRY.params.all() {
+        let (value, explanation) = match param.kind {
+            ParamType::Time { .. } | ParamType::Times => ("0.0495ms", "in steps of 1us"),
+            ParamType::Schedule => ("crash-1-at-0.0495ms", "in steps of 1us"),
+            ParamType::Share { .. } | ParamType::Count { .. } => ("0.1000001", "in steps of 0.00"),
+            ParamType::Weights => ("0.1000001", "up to six decimals"),
+            _ => continue,
+        };
+        let algorithm = param.algorithms.first().unwrap_or(&"om");
+        refused(&["run", &format!("alg={algorithm}&n=4&{}={value}", param.key)], 2, explanation);
     }
 }

@@ -1,22 +1,15 @@
 //! The fast evaluation of OM(m) has the same results as the engine, for every scenario that it
 //! accepts.
 //!
-//! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
-//! text of the scenario, which can be pasted into the page.
+//! A failure prints the text of its scenario, which can be pasted into the page.
 
 use bivouac::generals::fast_evaluation::{Evaluator, decisions, evaluate};
 use bivouac::generals::{self, OmConfig, OmReport};
 use bivouac::sweep::RunResult;
 use bivouac::{REGISTRY, Report, Run, Scenario, Value};
 
-use crate::support::scenarios::{Pick, random_scenario};
-
-const STRATEGIES_OF_GENERALS: [&str; 9] =
-    ["honest", "retreat", "attack", "flip", "alternate", "split", "random", "silent", "equivocate"];
-
-fn parse(text: &str) -> Scenario {
-    Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
-}
+use crate::support::long;
+use crate::support::scenarios::{Pick, choices, parse, random_scenario};
 
 fn report(text: &str) -> Report {
     Run::begin(&REGISTRY, text)
@@ -39,7 +32,7 @@ fn generals(pick: &mut Pick) -> String {
     let faulty = pick.ids(n, traitors);
     let (order, tie) = (pick.one_of(&["attack", "retreat"]), pick.one_of(&["first", "retreat"]));
     let (rule, strategy) =
-        (pick.one_of(&["flat", "recursive"]), pick.one_of(&STRATEGIES_OF_GENERALS));
+        (pick.one_of(&["flat", "recursive"]), pick.one_of(choices("om", "strategy")));
     let network = pick.one_of(&["", "", "&network=p2psimpy", "&latency=1ms,9ms,50ms,2ms"]);
     let seed = pick.between(0, 100_000);
     format!(
@@ -58,7 +51,7 @@ fn any_generals(seed: u64) -> String {
 
 #[test]
 fn an_evaluation_of_generals_equals_a_run_with_messages() {
-    for seed in 0..2_400 {
+    for seed in long::seeds(24_000) {
         let text = any_generals(seed);
         let scenario = parse(&text);
         let evaluation = evaluate(&scenario).unwrap_or_else(|| panic!("not accepted: {text}"));
@@ -103,7 +96,8 @@ fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
                 let mut pick = Pick::new(u64::from(1_000 * m + 50 * n + seed));
                 let faulty = pick.between(0, m + 1);
                 let faulty = pick.ids(n, faulty);
-                let strategy = STRATEGIES_OF_GENERALS[seed as usize % 9];
+                let strategies = choices("om", "strategy");
+                let strategy = strategies[seed as usize % strategies.len()];
                 let order = pick.one_of(&["attack", "retreat"]);
                 let text =
                     format!("alg=om&n={n}&m={m}&faulty={faulty}&strategy={strategy}&order={order}");
@@ -117,7 +111,7 @@ fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
 
 #[test]
 fn the_pruned_evaluation_decides_any_scenario_as_the_engine_does() {
-    for seed in 0..2_400 {
+    for seed in long::seeds(24_000) {
         let text = any_generals(seed);
         let scenario = parse(&text);
         assert_eq!(decisions(&scenario, u128::MAX), Some(of_the_loyal(&scenario)), "{text}");

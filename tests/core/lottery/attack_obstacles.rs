@@ -4,7 +4,7 @@
 use crate::support::repository::path;
 use bivouac::gossip::ledger;
 use bivouac::trace::EventKind;
-use bivouac::{REGISTRY, Run, Source, preview};
+use bivouac::{Limit, REGISTRY, Run, Source, preview};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
@@ -57,8 +57,6 @@ fn forks_after_the_payments(run: &Run) -> bool {
 #[test]
 fn the_command_explains_each_obstacle() {
     for (settings, explanation) in [
-        ("n=2 t=1 power=0.6 strategy=private gossip=direct", "reaches only one miner"),
-        ("t=1 strategy=private gossip=push ttl=0", "reaches only one miner"),
         ("n=2 strategy=private power=10,90 schedule=corrupt-1-at-3s", "after the last payment"),
         ("t=1 strategy=private leader=honest", "has no mining power"),
         ("t=1 strategy=selfish power=0", "has no mining power"),
@@ -114,6 +112,7 @@ fn whatever_the_notice_claims_is_true_of_the_run() {
         let has_shipped = run.trace().events_of(&[ledger::SHIP]).next().is_some();
         match obstacle.as_str() {
             "late_fork" if !forks_after_the_payments(&run) => continue,
+            "late_fork" => assert_ne!(run.report().limit, Some(Limit::Race), "{text}"),
             "no_power" => assert!(!adopts_a_block_of_the_attacker(&run), "{text}"),
             "no_honest_power" => assert!(!has_shipped, "{text}"),
             _ => {}
@@ -121,7 +120,7 @@ fn whatever_the_notice_claims_is_true_of_the_run() {
         assert!(!spends_twice(&run), "{obstacle}: {text}");
         *confirmed.entry(obstacle).or_default() += 1;
     }
-    assert!(confirmed.len() == 5 && confirmed.values().all(|&runs| runs >= 10), "{confirmed:?}");
+    assert!(confirmed.len() == 4 && confirmed.values().all(|&runs| runs >= 10), "{confirmed:?}");
 }
 
 /// Most of these are one step away from an attack with a notice.
@@ -129,7 +128,8 @@ fn whatever_the_notice_claims_is_true_of_the_run() {
 fn attacks_that_work_have_no_notice() {
     for settings in [
         "t=1",
-        "t=1&gossip=push&ttl=1",
+        "t=1&gossip=direct",
+        "t=1&gossip=push&ttl=0",
         "t=1&gossip=pull&ttl=0",
         "t=1&gossip=push_pull&ttl=0",
         "t=1&gossip=uniform_push&ttl=0",
@@ -173,7 +173,7 @@ fn a_sweep_has_the_notice_only_if_it_applies_to_all_runs() {
         let line = format!("sweep lottery n=2 t=1 strategy=private --seeds 2 {settings}");
         call(&line.split(' ').collect::<Vec<_>>(), "").err.contains("attacker")
     };
-    assert!(has_notice("gossip=direct --vary confirmations=1,2"));
-    assert!(!has_notice("--vary gossip=direct,flood"));
+    assert!(has_notice("leader=honest --vary confirmations=1,2"));
+    assert!(!has_notice("--vary leader=honest,any"));
     assert!(!has_notice("faulty=random power=0,1"));
 }

@@ -97,6 +97,35 @@ fn attackers_spend_twice_as_often_as_theory_says() {
     }
 }
 
+/// Rosenfeld's formula knows no graph. The merchant is the first honest miner.
+#[test]
+fn the_risk_of_a_double_spend_is_the_same_on_every_connected_graph() {
+    const LINE: &str = "edges=0-1,1-2,2-3,3-4,4-5,5-6,6-7";
+    const STAR: &str = "edges=0-7,1-7,2-7,3-7,4-7,5-7,6-7";
+    let runs = if long::is_on() { 10_000 } else { 200 };
+    for (graph, attackers) in [
+        ("graph=complete", [7, 0]),
+        ("graph=ring", [7, 4]),
+        ("graph=grid", [1, 7]),
+        (LINE, [3, 7]),
+        (STAR, [7, 2]),
+    ] {
+        for attacker in attackers {
+            for (q, k) in [(0.2, 1), (0.2, 2), (0.3, 1), (0.3, 2)] {
+                let scenario = format!(
+                    "alg=lottery&n=8&{graph}&faulty={attacker}&strategy=private&power={q}\
+                     &confirmations={k}&delay=1ms"
+                );
+                let risk = mean(&cell(&scenario, runs), "shipped_lost");
+                let theory = rosenfeld(q, k);
+                let errors = (risk - theory) / (theory * (1.0 - theory) / f64::from(runs)).sqrt();
+                println!("{scenario}: {risk}, theory {theory:.3}, {errors:.2} standard errors");
+                assert!(errors.abs() < 4.0, "{scenario}");
+            }
+        }
+    }
+}
+
 /// The share of the blocks that a selfish miner gets: Eyal, Sirer 2014, equation 8, for a share `a`
 /// of the power, if `g` of the others go on with its block where two chains are equally long.
 fn selfish_share(a: f64, g: f64) -> f64 {

@@ -1,29 +1,18 @@
 //! The fast evaluation of votes has the same results as the engine, for every scenario that it
 //! accepts.
 //!
-//! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
-//! text of the scenario, which can be pasted into the page.
+//! A failure prints the text of its scenario, which can be pasted into the page.
 
 use bivouac::sweep::RunResult;
 use bivouac::trace::{EventKind, Record};
 use bivouac::{REGISTRY, Run, Scenario, Tick};
 
 use crate::support::long;
-use crate::support::scenarios::Pick;
-
-fn parse(text: &str) -> Scenario {
-    Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
-}
+use crate::support::scenarios::{Pick, choices, parse};
 
 fn is_accepted(scenario: &Scenario) -> bool {
     scenario.protocol.evaluate(scenario).is_some()
 }
-
-#[rustfmt::skip]
-const STRATEGIES_OF_VOTERS: [&str; 10] = [
-    "honest", "same", "random", "equivocate", "flip", "alternate", "split", "crash", "silent",
-    "stubborn",
-];
 
 /// Random rules and a random strategy. All combinations are allowed.
 fn rules_of_votes(pick: &mut Pick) -> String {
@@ -31,7 +20,7 @@ fn rules_of_votes(pick: &mut Pick) -> String {
     let tie = pick.one_of(&["first", "own", "random", "lowest"]);
     let (stop, stable) = (pick.one_of(&["agreed", "agreed", "decided"]), pick.between(0, 4));
     let rounds = pick.between(1, 30);
-    let strategy = pick.one_of(&STRATEGIES_OF_VOTERS);
+    let strategy = pick.one_of(choices("neighbours", "strategy"));
     format!("rule={rule}&tie={tie}&stop={stop}&stable={stable}&rounds={rounds}&strategy={strategy}")
 }
 
@@ -70,7 +59,7 @@ fn any_vote(seed: u64) -> String {
 /// Compares verdicts, rounds, messages and every measure.
 #[test]
 fn the_evaluation_of_a_vote_equals_a_run_with_messages() {
-    for seed in 0..3_000 {
+    for seed in long::seeds(30_000) {
         let text = any_vote(seed);
         let scenario = parse(&text);
         assert!(is_accepted(&scenario), "not accepted: {text}");
@@ -118,8 +107,8 @@ fn events_of_nodes(run: &Run) -> Vec<(Tick, u8, u32, u8)> {
 
 #[test]
 fn a_large_run_has_the_values_of_a_full_trace_at_the_same_ticks() {
-    for seed in 0..long::cases(1_000) {
-        let text = any_large_vote(seed.into());
+    for seed in long::seeds(2_000) {
+        let text = any_large_vote(seed);
         let large = Run::begin(&REGISTRY, &text).expect("a scenario").finish();
         let full = Run::by_engine(parse(&text), Record::Events).finish();
         assert!(events_of_nodes(&large) == events_of_nodes(&full), "{text}");
@@ -162,8 +151,8 @@ fn any_network(seed: u64) -> String {
 
 #[test]
 fn a_network_without_a_trace_equals_a_run_with_one() {
-    for seed in 0..long::cases(2_000) {
-        let text = any_network(seed.into());
+    for seed in long::seeds(2_000) {
+        let text = any_network(seed);
         let fast = RunResult::of(parse(&text)).expect("a small run");
         let whole = bivouac::Run::begin(&REGISTRY, &text).expect("a small run").finish().report();
         assert_eq!(

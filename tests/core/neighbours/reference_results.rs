@@ -4,6 +4,7 @@
 //! Every test calls `bivouac sweep` with a fixed seed. The message of a failure contains the call.
 
 use crate::support::repository;
+use crate::support::scenarios::choices;
 use serde_json::Value;
 
 use crate::support::command;
@@ -170,17 +171,16 @@ fn nodes_that_start_with_the_same_value_decide_in_round_one() {
     }
 }
 
-const STRATEGIES: &str = "strategy=honest,same,random,equivocate,flip,split,course,crash,silent";
-
 /// Protocol B with n > 5f keeps agreement and validity in every run, whatever the traitors do. Each
 /// run draws other traitors and another order of messages.
 #[test]
 fn ben_or_b_keeps_agreement_and_validity_within_its_bound() {
+    let strategies = format!("strategy={}", choices("ben-or", "strategy").join(","));
     let cells = [("n=6&t=1", 12_000), ("n=11&t=2", 12_000), ("n=25&t=4", 2_000)];
     for (size, seeds) in cells {
         let scenario = format!("v=2&alg=ben-or&{size}&faulty=random&jitter=0.9");
         let seeds = long::cases(seeds).to_string();
-        for row in sweep(&[&scenario, "--vary", STRATEGIES, "--seeds", &seeds]) {
+        for row in sweep(&[&scenario, "--vary", &strategies, "--seeds", &seeds]) {
             let broken = count(&row, "agreement_violated") + count(&row, "validity_violated");
             assert_eq!(broken, 0, "{scenario} {}", row["cell"]);
             assert_eq!(count(&row, "termination_held"), row["runs"], "{scenario} {}", row["cell"]);

@@ -11,6 +11,14 @@ use std::collections::BTreeSet;
 use crate::support::long;
 use crate::support::program::scenario;
 
+/// How many digests each golden file has.
+const DIGESTS: u32 = 1_000;
+
+/// The seeds to run. `BLESS=1` rewrites whole files, so it runs all of them.
+fn seeds() -> std::ops::Range<u32> {
+    0..if std::env::var_os("BLESS").is_some() { DIGESTS } else { long::cases(DIGESTS) }
+}
+
 /// A program without its comments, for which a link has no room.
 fn program(name: &str) -> String {
     let text = read(&format!("tests/data/program/{name}.py"));
@@ -26,9 +34,9 @@ fn check_digests(name: &str, found: &[String]) {
         std::fs::write(path(&table), found.join("\n") + "\n").expect("the file can be written");
     }
     let kept = read(&table);
-    assert!(kept.lines().count() >= found.len(), "{table} is too short");
+    assert_eq!(kept.lines().count(), DIGESTS as usize, "{table}");
     let changed = found.iter().zip(kept.lines()).find(|(found, kept)| found != kept);
-    assert_eq!(changed, None, "run with BLESS=1 and LONG_TESTS=1 if the change is meant");
+    assert_eq!(changed, None, "run with BLESS=1 if the change is meant");
 }
 
 /// A run of a scenario to its end.
@@ -52,7 +60,7 @@ fn ben_or_as_a_program_has_the_digest_of_the_built_in_algorithm() {
     let program = program("ben-or");
     let strategies = ["honest", "random", "equivocate", "flip", "split", "crash", "silent"];
     let mut digests = Vec::new();
-    for seed in 0..long::cases(1_000) {
+    for seed in seeds() {
         let (n, t) = (4 + seed % 9, seed % 3);
         let strategy = strategies[seed as usize % strategies.len()];
         let settings =
@@ -103,7 +111,7 @@ fn generals(seed: u32, with_silence: bool) -> (String, String) {
 #[test]
 fn om_1_as_a_program_has_the_digest_of_the_built_in_algorithm() {
     let program = program("oral-messages");
-    let cases = (0..long::cases(1_000)).map(|seed| generals(seed, false));
+    let cases = seeds().map(|seed| generals(seed, false));
     let digests = cases.map(|(own, built_in)| same_digest(&program, &own, &built_in));
     check_digests("oral-messages", &digests.collect::<Vec<_>>());
 }
@@ -141,7 +149,7 @@ def end_round(me, round):
             decided.map(|at| (events.node[at], events.value[at])).collect();
         (decisions, run.report().verdict)
     };
-    for seed in 0..long::cases(1_000) {
+    for seed in seeds() {
         let (own, built_in) = generals(seed, true);
         assert_eq!(outcome(&scenario(program, &own)), outcome(&built_in), "{built_in}");
     }
@@ -154,7 +162,7 @@ fn majority_as_a_program_has_the_digest_of_the_built_in_algorithm() {
     let program = program("majority");
     let strategies = ["honest", "same", "random", "equivocate", "flip", "split", "crash", "silent"];
     let mut digests = Vec::new();
-    for seed in 0..long::cases(1_000) {
+    for seed in seeds() {
         let (n, t, values, loss) = (4 + seed % 7, seed % 3, 2 + seed % 5, 1 + seed * 37 % 400);
         let strategy = strategies[seed as usize % strategies.len()];
         let settings = format!(

@@ -1,7 +1,7 @@
 //! Programs in the subset of Python print the same as in Python, or are refused with the name of
 //! what the subset lacks. The snippets are in tests/data/program, with the output of Python 3, so
-//! this test needs no Python. `BLESS=1` stores that output again. A long test compares it with the
-//! output of the installed Python.
+//! this test needs no Python. `BLESS=1` stores that output again. The tests whose names end in
+//! `installed_python` fail without one; `cargo xtask test` then lists them as skipped.
 
 use crate::support::repository;
 use bivouac_interpreter::{Budget, Error, Host, Machine, Problem, Program};
@@ -63,16 +63,19 @@ fn output(snippet: &str) -> Result<String, Error> {
     Ok(printer.0)
 }
 
-/// What Python prints for each snippet, or the name of its exception. `None` for all
-/// without Python.
-fn of_python(snippets: &[String]) -> Option<Vec<Result<String, String>>> {
-    let mut python = Command::new("python3");
+/// What Python prints for each snippet, or the name of its exception. The variable `PYTHON` names
+/// its command, if that is not `python3`.
+fn of_python(snippets: &[String]) -> Vec<Result<String, String>> {
+    let mut python = Command::new(std::env::var_os("PYTHON").unwrap_or("python3".into()));
     python.arg(path("run.py")).stdin(Stdio::piped()).stdout(Stdio::piped());
-    let mut python = python.env("PYTHONHASHSEED", "0").spawn().ok()?;
+    let mut python = python.env("PYTHONHASHSEED", "0").spawn().expect("Python is installed");
     let input = serde_json::to_vec(snippets).expect("texts are JSON");
     python.stdin.take().expect("a pipe").write_all(&input).expect("Python reads");
     let answer = python.wait_with_output().expect("Python ends");
-    serde_json::from_slice(&answer.stdout).ok()
+    assert!(answer.status.success(), "run.py failed: {}", answer.status);
+    let results: Vec<_> = serde_json::from_slice(&answer.stdout).expect("run.py prints JSON");
+    assert_eq!(results.len(), snippets.len(), "run.py answers each snippet");
+    results
 }
 
 fn stored() -> Vec<Result<String, String>> {
@@ -99,7 +102,7 @@ fn refuses(problem: &Problem) -> bool {
 fn snippets_give_the_same_as_in_python_or_are_refused_by_name() {
     let snippets = snippets();
     if std::env::var_os("BLESS").is_some() {
-        let results = of_python(&snippets).expect("python3 runs");
+        let results = of_python(&snippets);
         let text = results.iter().map(|result| serde_json::json!(result).to_string());
         let text = format!("[\n{}\n]", text.collect::<Vec<_>>().join(",\n"));
         fs::write(path("results.json"), text + "\n").expect("a writable file");
@@ -123,9 +126,9 @@ fn snippets_give_the_same_as_in_python_or_are_refused_by_name() {
 
 #[test]
 fn the_stored_results_are_those_of_the_installed_python() {
-    if let Some(results) = long::is_on().then(|| of_python(&snippets())).flatten() {
-        assert_eq!(results, stored());
-    }
+    let snippets = snippets();
+    let count = long::cases(snippets.len() as u32) as usize;
+    assert_eq!(of_python(&snippets[..count]), stored()[..count]);
 }
 
 /// The last digit of a power of floats depends on the C library, as docs/programs.md says.
@@ -139,7 +142,7 @@ fn twelve_decimals(text: &str) -> String {
 
 /// A random program that runs here to its end prints the same in Python.
 #[test]
-fn random_programs_print_the_same_as_in_python() {
+fn random_programs_print_the_same_as_in_the_installed_python() {
     let count = if long::is_on() { 20_000 } else { 2000 };
     let mut number = 1_u64;
     let mut byte = || {
@@ -156,7 +159,7 @@ fn random_programs_print_the_same_as_in_python() {
     let ends = |program: String| output(&program).ok().map(|printed| (program, printed));
     let (programs, outputs): (Vec<_>, Vec<_>) = programs.into_iter().filter_map(ends).unzip();
     assert!(programs.len() > count / 20, "{} programs end", programs.len());
-    let Some(results) = of_python(&programs) else { return };
+    let results = of_python(&programs);
     let (mut wrong, mut same) = (Vec::new(), Vec::new());
     for ((program, printed), expected) in programs.iter().zip(outputs).zip(results) {
         // Python has another order of sets, so with them only the characters must be the same.

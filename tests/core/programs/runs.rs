@@ -2,6 +2,7 @@
 //! guarantees within its bound, and breaks them beyond it.
 
 use crate::support::repository::{path, read};
+use crate::support::scenarios::choices;
 use bivouac::gossip::PaymentReport;
 use bivouac::programs::{Output, last_call};
 use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, describe, preview};
@@ -24,14 +25,15 @@ fn of_start(lines: &str, settings: &str) -> Report {
 }
 
 /// Strategies against programs that tolerate liars, and against those that only tolerate crashes.
-const LIES: [&str; 6] = ["equivocate", "split", "random", "flip", "crash", "silent"];
+
 const CRASHES: [&str; 2] = ["crash", "silent"];
 
 /// The scenario with a seed, and with another fault of the same kind for each seed.
 fn with_faults(text: &str, seed: u32) -> String {
     let strategy =
         &Scenario::parse(&REGISTRY, text).expect("a scenario").values_by_key()["strategy"];
-    let faults: &[&str] = if strategy == "crash" { &CRASHES } else { &LIES };
+    let faults: &[&str] =
+        if strategy == "crash" { &CRASHES } else { choices("program", "strategy") };
     let fault = faults[seed as usize % faults.len()];
     let kept =
         text.split('&').filter(|it| !it.starts_with("strategy=") && !it.starts_with("seed="));

@@ -4,5 +4,4 @@ mod hostile_links;
 mod round_trips;
 mod stored_links;
 mod syntax;
-mod unused_keys;
 mod version_1_links;

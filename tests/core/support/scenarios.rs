@@ -1,7 +1,43 @@
 //! Scenarios for the property tests, drawn from a seed or written out exhaustively.
 
+use bivouac::scenario::ParamType;
 use bivouac::trace::encode::encode;
-use bivouac::{Purpose, Run, below, draw};
+use bivouac::{Purpose, REGISTRY, Run, Scenario, below, draw};
+
+/// The scenario of a text that must be valid.
+pub(crate) fn parse(text: &str) -> Scenario {
+    Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+}
+
+/// The finished run of a text that must be valid.
+pub(crate) fn finish(text: &str) -> Run {
+    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+}
+
+/// The values that `algorithm` declares for the choice `key`, such as all its strategies.
+pub(crate) fn choices(algorithm: &str, key: &str) -> &'static [&'static str] {
+    match REGISTRY.params.find(key, algorithm).map(|param| param.kind) {
+        Some(ParamType::Choice { values }) => values,
+        _ => panic!("{algorithm} has no choice {key}"),
+    }
+}
+
+/// The key of a setting such as `n=4`.
+pub(crate) fn key_of(setting: &str) -> &str {
+    setting.split_once('=').map_or(setting, |(key, _)| key)
+}
+
+/// `text` with `settings`, such as `n=4&t=1`, in place of the keys that they replace.
+pub(crate) fn with(text: &str, settings: &str) -> String {
+    let subject = |setting| match key_of(setting) {
+        "faulty" => "t",
+        "edges" => "graph",
+        key => key,
+    };
+    let kept =
+        text.split('&').filter(|old| settings.split('&').all(|new| subject(new) != subject(old)));
+    kept.chain([settings]).collect::<Vec<_>>().join("&")
+}
 
 /// Picks random values, always the same ones for the same seed.
 pub(crate) struct Pick {
@@ -43,8 +79,7 @@ pub(crate) fn random_scenario(pick: &mut Pick) -> String {
     let m = pick.between(0, n.saturating_sub(2).min(3));
     let traitors = pick.between(0, n);
     let faulty = pick.ids(n, traitors);
-    let strategies = ["honest", "retreat", "attack", "flip", "split", "equivocate", "silent"];
-    let strategy = pick.one_of(&strategies);
+    let strategy = pick.one_of(choices("om", "strategy"));
     let order = pick.one_of(&["attack", "retreat"]);
     let (rule, tie) = (pick.one_of(&["flat", "recursive"]), pick.one_of(&["first", "retreat"]));
     let seed = pick.between(0, 1_000);

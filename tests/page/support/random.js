@@ -4,6 +4,10 @@ import assert from 'node:assert/strict';
 
 /** @typedef {<T>(...choices: T[]) => T} Pick */
 
+/** Where the seeds of random scenarios begin. Only the weekly workflow sets the variable. */
+export const FIRST_SEED = Number(process.env.FIRST_SEED ?? 1);
+assert.ok(Number.isSafeInteger(FIRST_SEED) && FIRST_SEED >= 0, 'FIRST_SEED must be a whole number');
+
 /**
  * @param {number} seed
  * @returns {Pick}

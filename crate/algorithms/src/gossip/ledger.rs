@@ -23,11 +23,11 @@ const NTH_BITS: u32 = 16;
 /// The largest serial number, and so the most payments per client or blocks per miner.
 pub(crate) const NTH_MAX: u32 = (1 << NTH_BITS) - 1;
 
-/// The first version of a payment. An honest client sends only this one, and a cheating client
-/// sends it to half of its neighbours.
+/// The version of a payment that pays the merchant. An honest client sends only this one, and a
+/// cheating client sends it to half of its neighbours.
 pub(crate) const A: Value = Value(0);
-/// The second, conflicting version of a payment. A cheating client sends it to the neighbours that
-/// do not get version `A`, and deducts this version from its own balance.
+/// The conflicting version of a payment, which pays somebody else. A cheating client sends it to the
+/// neighbours that do not get version `A`, and deducts this version from its own balance.
 pub(crate) const B: Value = Value(1);
 
 /// Builds the id of a payment or block from its creator and its serial number.

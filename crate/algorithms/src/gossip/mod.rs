@@ -16,6 +16,7 @@ mod links;
 pub(crate) mod measures;
 mod message;
 mod node;
+mod notices;
 mod params;
 pub(crate) mod properties;
 pub(crate) mod report;
@@ -24,7 +25,7 @@ pub(crate) mod trace_tables;
 mod wallet;
 
 pub(crate) use message::{Content, GossipMessage};
-pub(crate) use node::{BlockProducer, GossipNode, WIN, nodes};
+pub(crate) use node::{BlockProducer, GossipNode, SHIPMENT, WIN, nodes};
 pub(crate) use params::{
     BALANCE, Client, GossipConfig, PAY_EVERY, PAYMENTS, Service, adjust, configure, until,
 };
@@ -39,7 +40,7 @@ use bivouac_protocol::{
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
-use bivouac_scenario::{Alphabet, Extension, ParamReader, units};
+use bivouac_scenario::{Alphabet, Extension, Notice, ParamReader, units};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
@@ -122,6 +123,10 @@ impl Protocol for Gossip {
     fn adjust(&self, scenario: &mut Scenario) {
         let gossip: &GossipConfig = scenario.config();
         adjust(scenario, gossip.validation, gossip.time_limit());
+    }
+
+    fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
+        notices::notices(scenario)
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

@@ -26,6 +26,8 @@ const PULL: Timer = 2;
 const PAY: Timer = 3;
 pub(crate) const WIN: Timer = 4;
 const ROUND: Timer = 5;
+/// Wakes a double spender when the merchant ships. No node sets this timer.
+pub(crate) const SHIPMENT: Timer = 6;
 
 /// The mining part of a node, which makes and stores blocks. The gossip node only transports them.
 pub(crate) trait BlockProducer: Any {
@@ -37,6 +39,8 @@ pub(crate) trait BlockProducer: Any {
     fn height(&self) -> u32;
     /// Called when the mining timer [`WIN`] of `node` expires.
     fn wake(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
+    /// Called when `node` learns that the merchant has shipped; see [`SHIPMENT`].
+    fn notice_shipment(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
     /// Called when `node` receives a block or a request for blocks.
     fn receive(
         &mut self,
@@ -120,6 +124,7 @@ impl Node for GossipNode {
             PULL => "pull",
             PAY => "pay",
             ROUND => "round",
+            SHIPMENT => return None,
             _ => "mine",
         };
         Some(name.into())
@@ -175,6 +180,7 @@ impl Node for GossipNode {
             PULL => self.pull(cx),
             PAY => self.pay(true, cx),
             ROUND => self.gossip_with_one(cx),
+            SHIPMENT => self.with_miner(|miner, node| miner.notice_shipment(node, cx)),
             _ => self.with_miner(|miner, node| miner.wake(node, cx)),
         }
     }

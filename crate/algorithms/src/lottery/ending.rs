@@ -12,7 +12,7 @@ use super::params::LotteryConfig;
 use crate::gossip::ledger::{self, creator};
 use crate::gossip::{GossipNode, Service};
 use bivouac_sim::NodeId;
-use bivouac_sim::engine::{Engine, Supervisor};
+use bivouac_sim::engine::Engine;
 use std::collections::BTreeMap;
 
 /// An attacker's race against the public chain counts as undecided while the attacker's probability
@@ -59,10 +59,9 @@ impl Ending {
         }
         heights
     }
-}
 
-impl Supervisor for Ending {
-    fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
+    /// Ends the run if it is over, after a handler of `node` or, with `None`, an entry of the schedule.
+    pub(super) fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
         let miners = Miners { engine };
         let faults = engine.faults();
         if engine.now() < faults.quiet_from() {
@@ -265,7 +264,8 @@ impl Race<'_> {
         let needed =
             (self.public.height() + 1).saturating_sub(self.attacker.attack.private_height());
         let ratio = self.attacker.power() as f64 / self.public_power;
-        libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX
+        self.attacker.has_payment_to_replace()
+            && libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX
     }
 
     /// Whether the attacker is a selfish miner whose secret chain is ahead. It would publish that

@@ -1,11 +1,11 @@
-//! Which payments are final in a node's chain, and for which the merchant has shipped. A later
-//! reorganisation of the chain may reverse a payment.
+//! Which payments are final in a node's chain, and for which the merchant has shipped. Only
+//! version A of a payment pays the merchant. A later reorganisation of the chain may reverse it.
 
 use super::chain::Chain;
 use super::params::LotteryConfig;
 use super::trace_tables::Sale;
 use crate::gossip::GossipMessage;
-use crate::gossip::ledger::{self, BlockId, PaymentId};
+use crate::gossip::ledger::{self, A, BlockId, PaymentId};
 use bivouac_sim::node::{Context, NodeEvent};
 use bivouac_sim::{NodeId, Tick, Value};
 use std::collections::BTreeMap;
@@ -59,39 +59,41 @@ impl Merchant {
 
     /// Updates which payments are confirmed, after the head of `chain` has moved on from
     /// `old_head`. Adds an event to the trace for each payment that is confirmed, reversed or
-    /// shipped as a result.
+    /// shipped as a result, and returns the payments for which the merchant ships now.
     pub(super) fn check(
         &mut self,
         chain: &Chain,
         old_head: BlockId,
         cx: &mut Context<GossipMessage>,
-    ) {
+    ) -> Vec<PaymentId> {
         if chain.reorg_depth(old_head) > 0 {
             self.remove_replaced(chain, cx);
         }
         for sale in self.shipped.values_mut() {
-            let is_paid = chain.version(sale.payment, 1) == Some(sale.version);
+            let is_paid = chain.version(sale.payment, 1) == Some(A);
             if is_paid != sale.is_paid {
                 let head = if is_paid { chain.head() } else { old_head };
                 *sale = Sale { tick: cx.now, is_paid, head, ..*sale };
                 self.sales.push(*sale);
             }
         }
+        let mut shipped = Vec::new();
         for (id, version, height) in chain.included_payments() {
             self.kept.entry(id).or_insert((version, cx.now));
             let deep = chain.height() + 1 - height;
             if deep >= self.confirmations && self.confirmed.insert(id, version).is_none() {
                 cx.report(NodeEvent::new(ledger::CONFIRM).about(id).value(version).round(deep));
             }
-            let ships = self.ships && deep >= self.confirmations;
+            let ships = self.ships && version == A && deep >= self.confirmations;
             if ships && !self.shipped.contains_key(&id) {
-                let sale =
-                    Sale { tick: cx.now, payment: id, version, is_paid: true, head: chain.head() };
+                let sale = Sale { tick: cx.now, payment: id, is_paid: true, head: chain.head() };
                 self.shipped.insert(id, sale);
                 self.sales.push(sale);
                 cx.report(NodeEvent::new(ledger::SHIP).about(id).value(version).round(deep));
+                shipped.push(id);
             }
         }
+        shipped
     }
 
     /// Forgets the payments that a reorganisation has removed from the chain.

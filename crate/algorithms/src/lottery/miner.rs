@@ -4,6 +4,7 @@
 //!
 //! A Byzantine miner runs the same code, except where this file calls into `attacks/`.
 
+use super::attacks::double_spend::Purchases;
 use super::attacks::pool::Pool;
 use super::attacks::{Attack, Policy};
 use super::chain::{Added, Chain};
@@ -62,6 +63,11 @@ impl BlockProducer for Miner {
             self.release_secret_blocks(node, cx);
         }
         self.wait(cx);
+    }
+
+    fn notice_shipment(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+        self.release_secret_blocks(node, cx);
+        self.record_tip(cx.now);
     }
 
     fn receive(
@@ -129,11 +135,14 @@ impl Miner {
     }
 
     /// Mines a block with the stored payments that the chain does not contain yet, and adds it to
-    /// the miner's chain.
+    /// the miner's chain. A double spender keeps to its own versions after it has published.
     pub(super) fn mine(&mut self, store: &Store, cx: &mut Context<GossipMessage>) -> Rc<Block> {
         let parent = self.tip();
         let is_open = |payment: &Payment| !self.chain.has_up_to(parent, payment);
-        let payments = store.payments().filter(is_open).take(PAYMENTS_PER_BLOCK_MAX).collect();
+        let payments = match self.attack.double_spend {
+            Some(_) => self.conflicting_payments(),
+            None => store.payments().filter(is_open).take(PAYMENTS_PER_BLOCK_MAX).collect(),
+        };
         let block = self.make_block(parent, self.chain.height_of(parent) + 1, payments, cx);
         self.add(&block, cx);
         block
@@ -170,7 +179,10 @@ impl Miner {
             let kind = if depth > 0 { ledger::REORGANISE } else { ledger::HEAD };
             let number = if depth > 0 { depth } else { self.chain.height() };
             cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
-            self.merchant.check(&self.chain, old_head, cx);
+            let shipped = self.merchant.check(&self.chain, old_head, cx);
+            for payment in shipped {
+                self.lottery.purchases.borrow_mut().shipments.insert(payment, self.chain.height());
+            }
             self.resume_double_spend(old_head);
         }
     }
@@ -191,9 +203,7 @@ impl Miner {
             Service::Flood => is_new,
             _ => ttl > 0,
         };
-        // Fast path for a known block that is not forwarded. Only a double spender may still react
-        // to it.
-        if !is_passed_on && self.policy != Policy::Private && self.chain.block(block.id).is_some() {
+        if !is_passed_on && self.chain.block(block.id).is_some() {
             return;
         }
         self.attack.note_public(block);
@@ -256,6 +266,7 @@ fn pass_on(
 pub(super) struct SharedLottery {
     pub(super) config: LotteryConfig,
     pub(super) pool: RefCell<Pool>,
+    pub(super) purchases: RefCell<Purchases>,
     /// The total mining power of all miners.
     pub(super) total: u64,
     /// If true, miners record their history, from which [`super::trace_tables`] builds the tables
@@ -269,6 +280,7 @@ impl SharedLottery {
         Rc::new(Self {
             config: config.clone(),
             pool: Pool::new(scenario, config).into(),
+            purchases: RefCell::default(),
             total: config.power.iter().sum(),
             is_recorded: record == Record::Everything,
         })

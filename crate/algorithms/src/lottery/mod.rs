@@ -28,6 +28,7 @@ mod winners;
 pub use conditions::LotteryAssumption;
 
 use crate::gossip::{self, PaymentTerms, PaymentsHeader};
+use attacks::{Policy, double_spend};
 use bivouac_protocol::assumptions::RunFaults;
 use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
@@ -39,13 +40,15 @@ use bivouac_protocol::{
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
 use bivouac_scenario::{Extension, Notice, ParamReader};
+use bivouac_sim::NodeId;
 use bivouac_sim::byzantine_strategies::Strategy;
-use bivouac_sim::engine::{Engine, Setup};
+use bivouac_sim::engine::{Engine, Setup, Supervisor};
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use ending::Ending;
 use miner::{Miner, SharedLottery};
 use params::LotteryConfig;
 use serde::Serialize;
+use std::rc::Rc;
 
 /// The [`Protocol`] for agreement by lottery, or Nakamoto consensus (`alg=lottery`).
 pub struct Lottery;
@@ -96,8 +99,9 @@ impl Protocol for Lottery {
         let config: &LotteryConfig = scenario.config();
         let lottery = SharedLottery::new(scenario, config, record);
         let miner = |me| Some(Box::new(Miner::new(scenario, &lottery, me)) as _);
-        let setup =
-            Setup { supervisor: Some(Box::new(Ending::new(config))), ..scenario.setup(record) };
+        let supervisor =
+            LotterySupervisor { lottery: Rc::clone(&lottery), ending: Ending::new(config) };
+        let setup = Setup { supervisor: Some(Box::new(supervisor)), ..scenario.setup(record) };
         let mut engine = Engine::new(setup, gossip::nodes(scenario, &config.gossip, &miner));
         engine.end_at_message_limit();
         let columns = |scenario: &Scenario, engine: &Engine| {
@@ -156,6 +160,25 @@ impl Protocol for Lottery {
         let payments =
             PaymentTerms { balance: gossip::BALANCE, merchant: Some(merchant), confirmations };
         Extension::new(PaymentsHeader { payments })
+    }
+}
+
+/// Does what happens outside the network: it informs a double spender of its purchases, and ends the
+/// run.
+#[derive(Debug)]
+struct LotterySupervisor {
+    lottery: Rc<SharedLottery>,
+    ending: Ending,
+}
+
+impl Supervisor for LotterySupervisor {
+    fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
+        if let Some(node) = node
+            && self.lottery.config.strategy == Policy::Private
+        {
+            double_spend::inform_customer(&self.lottery, engine, node);
+        }
+        self.ending.observe(engine, node);
     }
 }
 

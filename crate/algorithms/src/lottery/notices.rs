@@ -15,17 +15,37 @@ const KEYS_ABOUT_FAULTY: [&str; 2] = ["leader", "gamma"];
 pub(super) fn notices(scenario: &Scenario) -> Vec<Notice> {
     let obstacle = attack_obstacle(scenario);
     unused_keys(scenario)
+        .chain(unused_gamma(scenario))
+        .chain(unused_interval(scenario))
         .chain(obstacle.map(|obstacle| Notice::AttackObstacle { obstacle }))
         .collect()
 }
 
 fn unused_keys(scenario: &Scenario) -> impl Iterator<Item = Notice> {
-    // With `t=random`, another seed may give faulty miners, so do not warn that the keys about
-    // faulty miners have no effect.
-    let has_no_faulty = scenario.faulty.is_empty() && scenario.settings.word("t").is_none();
-    let is_unused = move |key: &&str| has_no_faulty && scenario.settings.has(key);
+    let is_unused = |key: &&str| !scenario.may_have_faulty() && scenario.settings.has(key);
     let notice = |key| Notice::Unused { key, needs: vec!["t>0".into(), "faulty".into()] };
     KEYS_ABOUT_FAULTY.into_iter().filter(is_unused).map(notice)
+}
+
+/// `gamma` needs a faulty miner that publishes blocks, by its strategy or because it is restored.
+fn unused_gamma(scenario: &Scenario) -> Option<Notice> {
+    let LotteryConfig { strategy, .. } = scenario.config();
+    let is_restored = ticks_of(scenario, |it| matches!(it, Action::Restore(_))).next().is_some();
+    let publishes = is_restored || !matches!(strategy, Policy::Withhold | Policy::Silent);
+    let needs = ["selfish", "private", "honest"].map(|name| format!("strategy={name}")).into();
+    (!publishes && scenario.settings.has("gamma")).then_some(Notice::Unused { key: "gamma", needs })
+}
+
+/// The rounds of uniform push spread only payments. A schedule could request a payment, or fire the
+/// timer of a round.
+fn unused_interval(scenario: &Scenario) -> Vec<Notice> {
+    let LotteryConfig { gossip, .. } = scenario.config();
+    let is_idle = gossip.service == Service::UniformPush && gossip.client.count == 0;
+    if is_idle && scenario.schedule.is_empty() {
+        scenario.ineffective(&["interval"], "no_payment")
+    } else {
+        Vec::new()
+    }
 }
 
 /// Finds a reason why the attack of `strategy=private` or `selfish` cannot work with these
@@ -53,17 +73,11 @@ fn attack_obstacle(scenario: &Scenario) -> Option<&'static str> {
     if attackers == [lottery.merchant] {
         return Some("merchant");
     }
-    let corruptions = || ticks_of(scenario, |action| matches!(action, Action::Corrupt(_)));
-    // If only one miner ever sees the payment, a double spend is impossible, unless that miner is
-    // corrupted during the run: it could then mine the payment honestly first, and replace it
-    // later.
-    if payments_reach_one_miner(gossip) && corruptions().all(|tick| tick == 0) {
-        return Some("one_miner");
-    }
+    let mut corruptions = ticks_of(scenario, |action| matches!(action, Action::Corrupt(_)));
     // One block time after the last payment, that payment is probably already in a block. An
     // attacker that starts only then would fork too late to replace it.
     let mined = last_payment(scenario, gossip) + lottery.block_time;
-    (scenario.faulty.is_empty() && corruptions().all(|tick| tick >= mined)).then_some("late_fork")
+    (scenario.faulty.is_empty() && corruptions.all(|tick| tick >= mined)).then_some("late_fork")
 }
 
 /// Whether a schedule entry makes an attacker honest again or forges a message. If so,
@@ -74,16 +88,6 @@ fn may_bypass_obstacles(entry: &ScheduleEntry) -> bool {
         ScheduleEntry::At(_, Action::Restore(_) | Action::Inject(..))
             | ScheduleEntry::On(_, MessageFault::Alter(..))
     )
-}
-
-/// Whether the client is linked to a single miner, and miners do not pass payments on.
-fn payments_reach_one_miner(gossip: &GossipConfig) -> bool {
-    let is_passed_on = match gossip.service {
-        Service::Direct => false,
-        Service::Push => gossip.ttl > 0,
-        _ => true,
-    };
-    gossip.client.links == 1 && !is_passed_on
 }
 
 /// The tick at which the client is due to make its last payment, by itself or on a request.

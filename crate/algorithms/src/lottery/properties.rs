@@ -4,17 +4,17 @@
 use super::ending::{Miners, Race};
 use super::miner::Miner;
 use super::params::{BLOCKS_MAX, LotteryConfig};
-use crate::gossip::ledger::{self, Block, BlockId, PaymentId};
+use crate::gossip::ledger::{self, A, Block, BlockId};
 use crate::gossip::properties::{Versions, changes, each_payment, name};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, Verdict, listed};
 use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
+use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, Trace};
-use bivouac_sim::{NodeId, Value};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const SAME_CHAIN: &str = "same_chain";
 const FINALITY: &str = "finality";
@@ -198,9 +198,8 @@ fn judge_chains(
         Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
     let events = trace.events();
     let mut heads: Vec<ValueChange<Head>> = Vec::new();
-    // The payment versions for which the merchant has shipped, and the height of the merchant's
-    // chain.
-    let mut shipped = BTreeMap::<PaymentId, Value>::new();
+    // The payments for which the merchant has shipped, and the height of the merchant's chain.
+    let mut shipped = BTreeSet::new();
     let mut height = 0_u32;
     let mut prefix = CommonPrefix::default();
     let mut has_conflict = false;
@@ -214,7 +213,7 @@ fn judge_chains(
         }
         let subject = events.subject_id[event];
         if kind == ledger::SHIP {
-            shipped.insert(subject, Value(events.value[event]));
+            shipped.insert(subject);
             continue;
         }
         let block = indices[&subject];
@@ -226,8 +225,7 @@ fn judge_chains(
             let new =
                 tree.ancestors(Some(block)).map(|it| blocks[it]).take_while(|it| it.height > kept);
             let mut payments = new.flat_map(|block| &block.payments);
-            double_spend =
-                payments.any(|it| shipped.get(&it.id).is_some_and(|&paid| paid != it.version));
+            double_spend = payments.any(|it| it.version != A && shipped.contains(&it.id));
         }
         let reverses = replaced >= lottery.confirmations;
         let confirmed = tree.ancestors(Some(block)).nth(lottery.confirmations as usize - 1);

@@ -9,7 +9,7 @@ use crate::gossip::ledger::{self, BlockId, GENESIS, PaymentId};
 use bivouac_protocol::encode::{Cells, NamedColumn, each};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{NONE, Outcome, Trace};
-use bivouac_sim::{MILLION, NodeId, Tick, Value};
+use bivouac_sim::{MILLION, NodeId, Tick};
 use std::collections::BTreeMap;
 
 /// A record of which chain a miner follows and which block it mines on, valid from `tick` until the
@@ -66,12 +66,10 @@ impl Tip {
 pub(super) struct Sale {
     pub(super) tick: Tick,
     pub(super) payment: PaymentId,
-    /// The version of the payment for which the merchant shipped.
-    pub(super) version: Value,
-    /// Whether that version is in the merchant's chain.
+    /// Whether version A, which pays the merchant, is in the merchant's chain.
     pub(super) is_paid: bool,
     /// The most recent head of the merchant's chain, up to `tick`, at which that chain contained
-    /// the shipped version of the payment.
+    /// version A of the payment.
     pub(super) head: BlockId,
 }
 
@@ -96,7 +94,6 @@ pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
         ("tips", "replaced", Cells::Numbers(each(&tips, |tip| tip.replaced))),
         ("sales", "tick", Cells::of_ticks(sales.iter().map(|sale| sale.tick), trace)),
         ("sales", "payment", Cells::Numbers(each(sales, |sale| sale.payment))),
-        ("sales", "value", Cells::Bytes(each(sales, |sale| sale.version.0))),
         ("sales", "paid", Cells::Bytes(each(sales, |sale| sale.is_paid.into()))),
         ("sales", "head", Cells::Numbers(each(sales, |sale| sale.head))),
     ];
@@ -105,17 +102,12 @@ pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
 }
 
 /// The table of the blocks that were mined in secret.
-fn secrets(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 3] {
+fn secrets(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 2] {
     let blocks: Vec<BlockId> = miners.iter().flat_map(|it| &it.secret_blocks).copied().collect();
     let published = publications(trace);
     let message = |id: &BlockId| published.get(id).copied().unwrap_or(NONE);
-    let is_invalid = |&id: &BlockId| {
-        let chain = &miners[ledger::creator(id) as usize].chain;
-        u8::from(chain.has_seen(id) && chain.block(id).is_none())
-    };
     [
         ("secrets", "message", Cells::Numbers(each(&blocks, message))),
-        ("secrets", "invalid", Cells::Bytes(each(&blocks, is_invalid))),
         ("secrets", "block", Cells::Numbers(blocks.into())),
     ]
 }

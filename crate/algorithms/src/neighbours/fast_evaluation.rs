@@ -13,7 +13,7 @@ use super::voter::{TIE_BREAK_DRAWS, observer, turn_order};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
 use bivouac_sim::byzantine_strategies::Adversary;
-use bivouac_sim::engine::{Observation, Observer};
+use bivouac_sim::engine::{HiddenState, Observation, Observer};
 use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::network::topology::Neighbours;
 use bivouac_sim::rng::{Counter, DrawState};
@@ -298,7 +298,7 @@ impl VoteEvaluation {
     /// Checks the nodes' current values for agreement or a cycle at the end of a round. Returns
     /// `true` if the vote is over.
     fn observe(&mut self) -> bool {
-        let look = self.observer.look(&self.held, self.correct_decided);
+        let look = self.observer.look(&self.held, HiddenState::default(), self.correct_decided);
         if let Some((value, _)) = look.unanimous {
             self.note(EventKind::UNANIMOUS, NONE, value);
         }

@@ -4,11 +4,13 @@
 //! It is the vote of [`super`] in a complete graph, with two differences: all vote at
 //! the same time, and a node's own value counts as a vote.
 
-use super::{MajorityVote, NEIGHBOURS, Tie, VoteRule};
-use bivouac_protocol::Algorithm;
+use super::{MajorityVote, NEIGHBOURS, Stop, Tie, Update, VoteRule, VotingConfig};
+use bivouac_protocol::{Algorithm, Scenario};
 use bivouac_scenario::params::Fallback::Value;
 use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS};
 use bivouac_scenario::params::{Param, Role, choice, param};
+use bivouac_sim::byzantine_strategies::Strategy;
+use bivouac_sim::network::topology::Graph;
 
 /// The protocol `alg=majority`, in which each node adopts the majority value of all nodes.
 pub static MAJORITY: MajorityVote = MajorityVote {
@@ -23,3 +25,24 @@ const PARAMS: &[Param] = &[
     param("tie", Role::Algorithm, choice(Tie::NAMES), Value("lowest"))
         .needs(&[("rule", &["plurality"])]).prominent(),
 ];
+
+/// Whether a vote ends after round 1, whatever its inputs are: all correct nodes count the same
+/// votes, and the rule gives them the same winner.
+pub(super) fn ends_in_one_round(scenario: &Scenario) -> bool {
+    use Strategy::{Flip, Honest, Random, Same, Silent, Stubborn};
+    let voting: &VotingConfig = scenario.config();
+    let has_liars = scenario.may_have_faulty();
+    let is_among_all =
+        scenario.graph == Graph::Complete && voting.update == Update::Sync && voting.own_vote;
+    let lies_alike = matches!(scenario.strategy, Honest | Same | Random | Flip | Silent | Stubborn);
+    let count_the_same = is_among_all && scenario.is_reliable() && (lies_alike || !has_liars);
+    let all_vote = !has_liars || scenario.strategy != Silent;
+    let has_majority = scenario.values == 2 && scenario.n % 2 == 1 && all_vote;
+    let has_winner = match voting.rule {
+        VoteRule::Plurality => has_majority || voting.tie == Tie::Lowest,
+        VoteRule::Strict => has_majority,
+        VoteRule::TwoThirds => false,
+    };
+    let ends_at_agreement = voting.stop == Stop::Agreed && voting.stable == 0;
+    count_the_same && has_winner && ends_at_agreement && scenario.correct_nodes().next().is_some()
+}

@@ -37,7 +37,7 @@ use bivouac_protocol::{
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::{GRAPH_DETAILS, INPUTS};
-use bivouac_scenario::{Alphabet, ParamReader};
+use bivouac_scenario::{Alphabet, Notice, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use fast_evaluation::VoteEvaluation;
@@ -122,6 +122,14 @@ impl Protocol for MajorityVote {
 
     fn start_evaluation(&self, scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
         self.is_large(scenario).then(|| Box::new(LargeRun::new(scenario)) as _)
+    }
+
+    fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
+        if full_majority::ends_in_one_round(scenario) {
+            scenario.ineffective(&["rounds"], "one_round")
+        } else {
+            Vec::new()
+        }
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

@@ -9,10 +9,11 @@ use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::Observer;
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::{MessageKey, StepKey};
+use bivouac_sim::network::Latency;
 use bivouac_sim::node::{Context, Message, Node, Timer};
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::Stream;
-use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 
@@ -77,6 +78,8 @@ pub struct Voter {
     decided: bool,
     /// Whether the node counts votes at its next wake-up. If `false`, it sends its own vote then.
     counts_next: bool,
+    /// The tick at which the node last counted votes.
+    counted_at: Tick,
     /// The log of this node's vote counts, kept only if the full trace is recorded. A node without
     /// neighbours has no log: it sends no messages, so the message limit would not bound the log's
     /// size.
@@ -93,6 +96,8 @@ struct VoterConfig {
     /// nodes.
     turn: Tick,
     turns: Tick,
+    /// See [`race_margin`].
+    race_margin: Option<Tick>,
 }
 
 /// The voters of a scenario, by id.
@@ -106,6 +111,7 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
     let messages_per_round = neighbours.iter().map(Vec::len).sum::<usize>().max(1);
     let rounds_to_limit = (scenario.message_limit as usize).div_ceil(messages_per_round);
     let rounds_max = rounds_to_limit.min(voting.rounds.into());
+    let race_margin = race_margin(scenario);
     let voter = |(me, neighbours): (usize, Vec<NodeId>)| Voter {
         me: me as NodeId,
         config: VoterConfig {
@@ -113,6 +119,7 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
             slot: scenario.slot_ticks(),
             turn: turns[me],
             turns: Tick::from(scenario.n),
+            race_margin,
         },
         log: (record == Record::Everything && !neighbours.is_empty())
             .then(|| TurnLog::new(neighbours.len(), rounds_max)),
@@ -123,8 +130,25 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
         stable: 0,
         decided: false,
         counts_next: true,
+        counted_at: 0,
     };
     neighbours.into_iter().enumerate().map(voter).collect()
+}
+
+/// By how many ticks the travel times on one link can differ, or `None` if that cannot matter. It
+/// matters only after a restart or an early timeout, which puts a node out of step with the others.
+fn race_margin(scenario: &Scenario) -> Option<Tick> {
+    let shifts = |entry: &ScheduleEntry| {
+        matches!(entry, ScheduleEntry::At(_, Action::Restart(_) | Action::Timeout(..)))
+    };
+    let network = &scenario.network;
+    let mut latencies = network.regions.iter().flat_map(|regions| &regions.table);
+    let margin = if latencies.all(|latency| matches!(latency, Latency::Fixed(_))) {
+        (2 * network.delay * network.jitter_pm).div_ceil(1_000)
+    } else {
+        network.delay
+    };
+    scenario.schedule.iter().any(shifts).then_some(margin)
 }
 
 /// The nodes in the order in which they vote: first the honest in a random order, then the faulty.
@@ -211,13 +235,16 @@ impl Node for Voter {
         cx.wake_in(until_first_vote, ROUND_TIMER);
     }
 
-    fn receive(&mut self, from: NodeId, vote: Vote, _cx: &mut Context<Vote>) {
+    fn receive(&mut self, from: NodeId, vote: Vote, cx: &mut Context<Vote>) {
         let neighbour = self.neighbours.binary_search(&from).ok();
         if let Some(log) = &mut self.log {
             log.add_message(neighbour);
         }
         if let Some(index) = neighbour {
-            self.heard[index] = Some(vote.value);
+            let old = self.heard[index].replace(vote.value);
+            if self.races_with_count(cx.now, old != Some(vote.value)) {
+                cx.note_chance();
+            }
         }
     }
 
@@ -247,9 +274,27 @@ impl Node for Voter {
     fn held(&self) -> Option<Value> {
         Some(self.value)
     }
+
+    fn heard(&self) -> &[Option<Value>] {
+        &self.heard
+    }
 }
 
 impl Voter {
+    /// Whether a vote arrives so close to a count that jitter decides in which round it is counted.
+    /// Nodes that vote one after another remember votes, so there it matters only if the vote
+    /// `is_news`.
+    fn races_with_count(&self, now: Tick, is_news: bool) -> bool {
+        let Some(margin) = self.config.race_margin else { return false };
+        let round = match self.config.voting.update {
+            Update::Sync => self.config.slot,
+            Update::InPlace if is_news => self.config.slot * self.config.turns,
+            Update::InPlace => return false,
+        };
+        let since_count = now - self.counted_at;
+        since_count <= margin || since_count + margin >= round
+    }
+
     /// Sends this node's value to its neighbours, as its vote for the next round.
     fn send_vote(&self, cx: &mut Context<Vote>) {
         let step = StepKey { round: self.round + 1, phase: 1, from: self.me };
@@ -262,6 +307,7 @@ impl Voter {
     /// keeps its value.
     fn vote(&mut self, cx: &mut Context<Vote>) {
         self.round += 1;
+        self.counted_at = cx.now;
         if self.decided {
             return;
         }

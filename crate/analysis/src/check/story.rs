@@ -107,6 +107,8 @@ struct Candidate {
     distance: u32,
     /// The number of trace events up to the end of this step, which orders the steps.
     place: u32,
+    /// Orders handlers that have the same `place`, because they add no event to the trace.
+    index: usize,
     step: StoryStep,
 }
 
@@ -114,7 +116,7 @@ impl Candidate {
     /// Wraps `step` so that it is sorted chronologically by its event in the trace. A step without
     /// an event comes after all others.
     fn at_event(distance: u32, step: StoryStep) -> Self {
-        Self { distance, place: step.event.map_or(u32::MAX, |event| event + 1), step }
+        Self { distance, place: step.event.map_or(u32::MAX, |event| event + 1), index: 0, step }
     }
 }
 
@@ -147,7 +149,7 @@ fn with_kinds(run: &Run, step: StoryStep) -> StoryStep {
 
 fn by_time(mut all: Vec<Candidate>) -> impl Iterator<Item = StoryStep> {
     // A crash within a handler is listed after that handler.
-    all.sort_by_key(|it| (it.step.tick, it.place, it.step.code.starts_with("crash")));
+    all.sort_by_key(|it| (it.step.tick, it.place, it.step.code.starts_with("crash"), it.index));
     all.into_iter().map(|it| it.step)
 }
 
@@ -172,7 +174,7 @@ fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
     steps.sort_by_key(|(distance, step)| (*distance, Reverse(step.handler.events)));
     for (distance, step) in steps.into_iter().take(STEPS_MAX + FOLDED_MAX) {
         let place = step.trigger.map_or(step.handler.events.unwrap_or(0), |event| event as u32 + 1);
-        all.push(Candidate { distance, place, step: of_handler(run, step) });
+        all.push(Candidate { distance, place, index: step.index, step: of_handler(run, step) });
     }
     all
 }

@@ -140,6 +140,12 @@ impl Recorder {
         }
     }
 
+    /// Ends the record of all calls, because the run has failed. One event, such as the end of a
+    /// round, may run further handlers, but they do not explain the failure.
+    pub(crate) fn end_history(&mut self) {
+        self.watched.take_if(|watched| matches!(watched, Watched::All));
+    }
+
     /// Records the handler call that the interpreter `machine` has just run. `before` holds the
     /// node's variables before the call. Consecutive calls of one node at the same tick are merged.
     pub(crate) fn saw(

@@ -78,6 +78,9 @@ impl Supervisor for JudgeHandle {
         }
         if judge.update(engine, node) {
             judge.show(engine, None);
+            if judge.has_failed() {
+                judge.state.shared.borrow_mut().recorder.end_history();
+            }
         }
         if engine.is_open() {
             judge.request(engine);

@@ -9,9 +9,9 @@ use crate::message_key::MessageKey;
 use crate::network::Route;
 use crate::node::Effect;
 use crate::omissions::Omissions;
-use crate::schedule::{self, Action, MessageFault, MessageId, ScheduleEntry, Selector};
+use crate::schedule::{self, Action, MessageFault, MessageId, ScheduleEntry, Selector, Which};
 use crate::trace::{EventKind, Missed, NONE};
-use crate::{NOTHING, NodeId, Tick, Value};
+use crate::{NOTHING, NodeId, Round, Tick, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The outcome of a schedule entry: the index and tick of the event that it caused, or the reason
@@ -30,9 +30,9 @@ pub struct Faults {
     outcomes: Vec<EntryOutcome>,
     /// The index in `all` of the next timed entry (`ScheduleEntry::At`) that has not been applied.
     next: usize,
-    /// The number of messages sent so far on each link, keyed by sender and receiver. Only links
+    /// What has been sent so far on each link, keyed by sender and receiver. Only links
     /// that a schedule entry names, or for which `next_message` was called, are counted.
-    counts: BTreeMap<(NodeId, NodeId), u32>,
+    counts: BTreeMap<(NodeId, NodeId), Traffic>,
     /// The numbers of the messages that a fault has delayed and that have not arrived yet.
     delayed: Vec<u32>,
     /// The nodes that are Byzantine at the start. `toggled` holds the nodes that the schedule has
@@ -56,6 +56,14 @@ pub struct Faults {
     last_tick: Tick,
     /// The number of times that an entry has had an effect; see [`Self::applied`].
     applied: u32,
+}
+
+/// The number of messages on a link, with the round and the tick of the latest one.
+#[derive(Clone, Copy, Debug, Default)]
+struct Traffic {
+    sent: u32,
+    round: Round,
+    tick: Tick,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -100,7 +108,7 @@ impl Faults {
         new.last_tick = schedule::last_tick(&new.all);
         for entry in &new.all {
             if let ScheduleEntry::On(message, _) = entry {
-                new.counts.insert((message.from, message.to), 0);
+                new.counts.insert((message.from, message.to), Traffic::default());
                 new.outcomes.push(Err(Missed::NoMessage));
             } else {
                 new.outcomes.push(Err(Missed::Unreached));
@@ -136,7 +144,7 @@ impl Faults {
     /// The id of the next message from `from` to `to`. The first call for a link starts counting
     /// its messages, so it must come before the first message on that link.
     pub(super) fn next_message(&mut self, from: NodeId, to: NodeId) -> MessageId {
-        MessageId { from, to, count: *self.counts.entry((from, to)).or_default() + 1 }
+        MessageId { from, to, count: self.counts.entry((from, to)).or_default().sent + 1 }
     }
 
     /// Whether the schedule has a client request that has not been applied yet.
@@ -222,7 +230,7 @@ impl Faults {
     /// `to`.
     #[inline]
     fn on_next(&self, from: NodeId, to: NodeId, key: &MessageKey, now: Tick) -> Vec<usize> {
-        let Some(sent) = self.counts.get(&(from, to)) else { return Vec::new() };
+        let Some(Traffic { sent, .. }) = self.counts.get(&(from, to)) else { return Vec::new() };
         let link = |entry: &ScheduleEntry| entry.order().0.map(|it| (it.from, it.to));
         let start = self.all.partition_point(|entry| link(entry) < Some((from, to)));
         let end = self.all.partition_point(|entry| link(entry) <= Some((from, to)));
@@ -241,8 +249,8 @@ impl Faults {
         now: Tick,
     ) -> Vec<usize> {
         let entries = self.on_next(from, to, key, now);
-        if let Some(sent) = self.counts.get_mut(&(from, to)) {
-            *sent += 1;
+        if let Some(traffic) = self.counts.get_mut(&(from, to)) {
+            *traffic = Traffic { sent: traffic.sent + 1, round: key.round(), tick: now };
         }
         entries
     }
@@ -279,6 +287,24 @@ impl Faults {
         let heals = |entry: &ScheduleEntry| matches!(entry, ScheduleEntry::At(_, Action::Heal));
         self.crashed.values().any(|crash| !crash.permanent)
             || (self.is_partitioned() && self.all[self.next..].iter().any(heals))
+    }
+
+    /// Whether the schedule may still treat a round differently from the latest one: an entry is yet
+    /// to begin or to end, or a delayed message is yet to arrive. This assumes that each running node
+    /// uses the same links in every round, as in a vote.
+    pub(super) fn is_pending(&self, now: Tick) -> bool {
+        let is_pending = |entry: &ScheduleEntry| {
+            let &ScheduleEntry::On(Selector { from, to, which }, _) = entry else { return true };
+            let last = self.counts.get(&(from, to)).filter(|it| it.sent > 0 && !self.crashed(from));
+            last.is_some_and(|last| match which {
+                Which::Number(number) => last.sent < number,
+                Which::Round(round, _) => last.round < round,
+                Which::Period(begin, Tick::MAX) => last.tick < begin,
+                Which::Period(_, end) => now < end,
+                Which::Path(_) => false,
+            })
+        };
+        !self.delayed.is_empty() || self.all[self.next..].iter().any(is_pending)
     }
 
     fn is_partitioned(&self) -> bool {

@@ -7,6 +7,7 @@
 use super::{Engine, Input};
 use crate::node::{Effect, MessageView, Randomness, Timer};
 use crate::schedule::{MessageId, ScheduleEntry};
+use crate::trace::NONE;
 use crate::{NodeId, Round, Tick, Value};
 use std::any::Any;
 use std::collections::VecDeque;
@@ -64,8 +65,8 @@ pub trait FaultSource: fmt::Debug {
     }
 }
 
-/// Watches every step of a run from outside the nodes. A supervisor may schedule client requests
-/// and end the run.
+/// Watches every step of a run from outside the nodes. A supervisor may schedule client requests,
+/// wake nodes and end the run.
 pub trait Supervisor: fmt::Debug {
     /// Called after `node` has run a handler, or with `None` after a schedule entry was applied.
     fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>);
@@ -143,6 +144,12 @@ impl Engine {
     /// Lets at most `further` more rounds end.
     pub fn limit_rounds(&mut self, further: Round) {
         self.rounds = self.rounds.min(self.ended.saturating_add(further));
+    }
+
+    /// Fires `timer` of `node` in the current tick, after the events that are already due. A crashed
+    /// node gets it when it restarts.
+    pub fn wake(&mut self, node: NodeId, timer: Timer) {
+        self.apply_effect(node, Effect::Wake(0, timer), NONE);
     }
 
     /// Adds an entry for a later tick to the schedule.

@@ -54,8 +54,21 @@ pub struct Observation {
     pub stuck: Option<(Round, Round)>,
     /// Whether the limit of rounds has ended the run.
     pub is_out_of_rounds: bool,
-    /// The values of the correct nodes after each of the last two rounds, oldest first.
-    past: Vec<Vec<u8>>,
+    /// The values of the correct nodes and the hidden state after each of the last two rounds,
+    /// oldest first.
+    past: Vec<(Vec<u8>, HiddenState)>,
+}
+
+/// The part of a run's state that the values of the correct nodes do not show. A run is in a cycle
+/// only if this part repeats, too.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct HiddenState {
+    /// The values that the nodes hold and have heard. This includes a former liar, which is not
+    /// correct, but votes honestly.
+    pub(super) values: Vec<Option<Value>>,
+    /// The sender, receiver and value of each message in transit, sorted. A message that will be
+    /// lost has no value.
+    pub(super) in_transit: Vec<(NodeId, NodeId, Option<Value>)>,
 }
 
 /// What the observer concluded at the end of one round.
@@ -93,7 +106,7 @@ impl Observer {
 
     /// Examines the nodes at the end of a round, and decides whether the run continues. `held` has
     /// the value of each node by id, and `decided` counts the correct nodes that have decided.
-    pub fn look(&mut self, held: &[Value], decided: u32) -> Look {
+    pub fn look(&mut self, held: &[Value], hidden: HiddenState, decided: u32) -> Look {
         // If all nodes are correct, copy the values without indexing. This speeds up sweeps of
         // large votes.
         let state: Vec<u8> = if self.correct.len() == held.len() {
@@ -122,9 +135,9 @@ impl Observer {
             seen.reached = Some(round);
         }
         if self.repeats && !self.until_decided && seen.unanimous.is_none() {
-            seen.notice_repetition(&state, &self.start);
+            seen.notice_repetition(&state, &hidden, &self.start);
         }
-        seen.past.push(state);
+        seen.past.push((state, hidden));
         if seen.past.len() > 2 {
             seen.past.remove(0);
         }
@@ -137,17 +150,16 @@ impl Observer {
 }
 
 impl Observation {
-    /// Sets `stuck` if `state` equals the state of one or two rounds ago. `start` has the inputs.
-    fn notice_repetition(&mut self, state: &[u8], start: &[u8]) {
-        for (back, earlier) in self.past.iter().rev().enumerate() {
-            if earlier == state && self.stuck.is_none() {
-                let period = back as Round + 1;
-                // If the previous round led back to the input values, the cycle includes the
-                // initial state, so report round 0 as its beginning.
-                let first =
-                    self.rounds == period + 1 && self.past.last().is_some_and(|it| it == start);
-                self.stuck = Some((period, if first { 0 } else { self.rounds - period }));
-            }
-        }
+    /// Sets `stuck` if `state` and `hidden` are the same as one or two rounds ago. `start` has the
+    /// inputs.
+    fn notice_repetition(&mut self, state: &[u8], hidden: &HiddenState, start: &[u8]) {
+        let Some((previous, _)) = self.past.last() else { return };
+        let is_same = |(values, rest): &(Vec<u8>, HiddenState)| values == state && rest == hidden;
+        let Some(back) = self.past.iter().rev().position(is_same) else { return };
+        let since = self.rounds - 1 - back as Round;
+        let period = if previous == state { 1 } else { 2 };
+        // If the previous round led back to the input values, the cycle includes the initial state,
+        // so report round 0 as its beginning.
+        self.stuck = Some((period, if since == 1 && previous == start { 0 } else { since }));
     }
 }

@@ -1,25 +1,67 @@
-//! The double spend of `strategy=private` (Nakamoto 2008, section 11). The attacker mines a private
-//! chain with the other version of each payment, and publishes it once the merchant has shipped and
-//! the private chain is the longer one.
+//! The double spend of `strategy=private` (Nakamoto 2008, section 11). The attacker is the
+//! customer. It pays the merchant with version A of a payment, and mines a secret chain with
+//! version B, which pays somebody else. It publishes that chain once the merchant has shipped and
+//! the secret chain is the longer one.
 
 use super::Policy;
-use crate::gossip::ledger::{Block, BlockId, Payment};
-use crate::gossip::{GossipMessage, GossipNode, Store};
-use crate::lottery::miner::Miner;
-use bivouac_sim::Value;
+use crate::gossip::ledger::{B, Block, BlockId, Payment, PaymentId};
+use crate::gossip::{GossipMessage, GossipNode, SHIPMENT};
+use crate::lottery::miner::{Miner, SharedLottery};
+use crate::lottery::params::PAYMENTS_PER_BLOCK_MAX;
+use bivouac_sim::NodeId;
+use bivouac_sim::engine::Engine;
 use bivouac_sim::node::Context;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+/// What a double spender knows as the customer, at once and whatever the network does.
+#[derive(Debug, Default)]
+pub(crate) struct Purchases {
+    /// Version B of each payment that the client has made.
+    payments: Vec<Payment>,
+    /// For each payment for which the merchant has shipped, the height of its chain at that moment.
+    pub(crate) shipments: BTreeMap<PaymentId, u32>,
+    /// For how many of the shipments the attackers have been woken.
+    announced: usize,
+}
+
+/// Called after each handler of `node`. Notes a new payment of the client, and wakes the double
+/// spender after a shipment, so that it can publish in the same tick.
+pub(crate) fn inform_customer(lottery: &SharedLottery, engine: &mut Engine, node: NodeId) {
+    let mut purchases = lottery.purchases.borrow_mut();
+    let is_client = node as usize == lottery.config.power.len();
+    if is_client {
+        let store = engine.nodes::<GossipNode>()[node as usize].store();
+        let new = store.ids()[purchases.payments.len()..].iter().filter_map(|&id| store.get(id));
+        purchases.payments.extend(new.map(|it| Payment { version: B, ..it.payment }));
+    } else if purchases.announced < purchases.shipments.len() {
+        purchases.announced = purchases.shipments.len();
+        if let Some(attacker) = lottery.pool.borrow().miner() {
+            engine.wake(attacker, SHIPMENT);
+        }
+    }
+}
+
 impl Miner {
-    /// For each payment that the attacker has received and that is not yet in its private chain,
-    /// the conflicting version of that payment.
-    pub(super) fn conflicting_payments(&self, store: &Store) -> Vec<Payment> {
-        let is_open = |payment: &Payment| {
-            let mut earlier = self.attack.private.iter().flat_map(|block| &block.payments);
-            earlier.all(|other| other.id != payment.id)
-        };
-        let other_version = |it: Payment| Payment { version: Value(1 - it.version.0.min(1)), ..it };
-        store.payments().filter(is_open).map(other_version).collect()
+    /// Version B of the payments that the chain on which this double spender mines does not contain
+    /// yet, as many as fit into a block.
+    pub(crate) fn conflicting_payments(&self) -> Vec<Payment> {
+        let secret = &self.attack.private;
+        let fork = secret.first().map_or(self.tip(), |first| first.parent);
+        let spent: BTreeSet<_> =
+            secret.iter().flat_map(|it| &it.payments).map(|it| it.id).collect();
+        let is_open = |it: &&Payment| !spent.contains(&it.id) && !self.chain.has_up_to(fork, it);
+        let purchases = self.lottery.purchases.borrow();
+        purchases.payments.iter().filter(is_open).take(PAYMENTS_PER_BLOCK_MAX).copied().collect()
+    }
+
+    /// Whether the secret chain has version B of a payment, or can still get one. It cannot if it
+    /// forks after the blocks with all payments.
+    pub(crate) fn has_payment_to_replace(&self) -> bool {
+        let made = self.lottery.purchases.borrow().payments.len();
+        made < self.lottery.config.gossip.client.count as usize
+            || self.attack.private.iter().any(|block| !block.payments.is_empty())
+            || !self.conflicting_payments().is_empty()
     }
 
     /// Makes a secret block. It stays out of the miner's own chain until it is published.
@@ -34,25 +76,32 @@ impl Miner {
         self.attack.private.push(block);
     }
 
-    /// Publishes the private chain if the merchant has shipped and the public chain is shorter.
+    /// The first secret block that takes back a payment for which the merchant has shipped,
+    /// provided that the secret chain is longer than the merchant's was at that shipment, and longer
+    /// than every public chain that the attacker knows.
+    fn winning_double_spend(&self) -> Option<Rc<Block>> {
+        let height = self.attack.private_height();
+        if height <= self.chain.height() {
+            return None;
+        }
+        let shipments = &self.lottery.purchases.borrow().shipments;
+        let takes_back = |payment: &Payment| {
+            payment.version == B && shipments.get(&payment.id).is_some_and(|&then| height > then)
+        };
+        self.attack.private.iter().find(|block| block.payments.iter().any(takes_back)).cloned()
+    }
+
+    /// Publishes the secret chain if that cheats the merchant.
     pub(super) fn release_double_spend(
         &mut self,
         node: &mut GossipNode,
         cx: &mut Context<GossipMessage>,
     ) {
-        let public = self.chain.height();
-        let paid = self.chain.included_payments().map(|(_, _, height)| height).min();
-        let has_shipped =
-            paid.is_some_and(|height| public + 1 >= height + self.lottery.config.confirmations);
-        if has_shipped && self.attack.private_height() > public {
-            self.policy = Policy::Publish;
-            let blocks = std::mem::take(&mut self.attack.private);
-            self.publish(node, &blocks, cx);
-            let spends = |block: &Rc<Block>| {
-                !block.payments.is_empty() && self.chain.is_on_main_chain(block)
-            };
-            self.attack.double_spend = blocks.into_iter().find(spends);
-        }
+        let Some(double_spend) = self.winning_double_spend() else { return };
+        self.policy = Policy::Publish;
+        let blocks = std::mem::take(&mut self.attack.private);
+        self.publish(node, &blocks, cx);
+        self.attack.double_spend = Some(double_spend);
     }
 
     /// Checks whether the honest chain has overtaken the attacker's published double spend. If so,

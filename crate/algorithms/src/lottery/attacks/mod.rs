@@ -2,7 +2,7 @@
 //! when to publish it. `double_spend.rs` and `selfish_mining.rs` have the two attacks from the
 //! literature, and `pool.rs` lets several attackers mine as one.
 
-mod double_spend;
+pub(super) mod double_spend;
 pub(super) mod pool;
 mod selfish_mining;
 
@@ -31,7 +31,7 @@ pub(super) enum Policy {
     Silent,
     /// The miner makes blocks and never publishes them.
     Withhold,
-    /// Double spend: the miner builds a private chain with the conflicting version of each payment.
+    /// Double spend: the miner builds a private chain with version B of each payment.
     /// It publishes the chain once the merchant has shipped and the private chain is longer than
     /// the public one. If that chain is overtaken later, the miner resumes it in secret.
     Private,
@@ -112,7 +112,7 @@ impl Miner {
         cx: &mut Context<GossipMessage>,
     ) -> bool {
         match self.policy {
-            Policy::Private => self.extend_private_chain(self.conflicting_payments(store), cx),
+            Policy::Private => self.extend_private_chain(self.conflicting_payments(), cx),
             Policy::Withhold => drop(self.mine(store, cx)),
             Policy::Selfish => {
                 let block = self.mine(store, cx);

@@ -58,9 +58,14 @@ impl Pool {
         pool
     }
 
+    /// The member that mines for the whole pool, if the pool has members.
+    pub(crate) fn miner(&self) -> Option<NodeId> {
+        self.members.first().copied()
+    }
+
     /// Whether another member of the pool mines in place of the faulty miner `node`.
     pub(crate) fn is_relay(&self, node: NodeId) -> bool {
-        self.members.first().is_some_and(|&first| first != node)
+        self.miner().is_some_and(|miner| miner != node)
     }
 
     /// Adds `node` to the attackers' pool when it becomes faulty, or removes it when it becomes

@@ -49,6 +49,8 @@ const TRIGGERS: [EventKind; 4] =
 #[derive(Debug, Default)]
 pub(super) struct Step {
     pub(super) handler: HandlerCall,
+    /// The position of this step among all steps of the run.
+    pub(super) index: usize,
     /// The index of the trace event that triggered the handler.
     pub(super) trigger: Option<usize>,
     /// The index of the `DECIDE` event, if the node decided in this step.
@@ -252,7 +254,7 @@ fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
             let sender = message.and_then(|message| senders.get(&message));
             causes.extend(sender.map(|&sender| (sender, BY_MESSAGE)));
             let fault = message.and_then(|message| faults.get(&message)).map(|&(code, _)| code);
-            steps.push(Step { handler, trigger, fault, round, ..Step::default() });
+            steps.push(Step { handler, index, trigger, fault, round, ..Step::default() });
         }
         let step = &mut steps[index];
         step.causes.extend(causes);

@@ -1,18 +1,20 @@
-//! Changes each key of the three algorithms, in each of their variants. Some run must change, or a
+//! Changes each key of the built-in algorithms, in each of their variants. Some run must change, or a
 //! notice must say that the key is unused, but not both.
 
-use bivouac::{REGISTRY, Run, Scenario, Source, preview};
+use bivouac::{Notice, REGISTRY, Run, Scenario, Source, preview};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
+use super::random_scenarios::{ALGORITHMS, Generator, SCENARIOS};
 use crate::support::command::call;
 use crate::support::long;
-use crate::support::scenarios::Pick;
+use crate::support::scenarios::{Pick, key_of, with};
 
 /// How many seeds are tried before a key counts as unused, and how many confirm a notice.
 const SEEDS_MAX: u32 = 60;
 const SEEDS_FOR_NOTICE: u32 = 2;
 
-/// Keys with these roles describe a run or its check.
+/// Keys with these roles describe a run or its check. Only `signatures` is meant to change a run.
 const EXEMPT_ROLES: [&str; 4] = ["text", "label", "model", "code"];
 
 /// For each key that is no choice, a value that differs from all bases.
@@ -20,32 +22,28 @@ const OTHER_VALUES: &str = "n=7 m=1 t=1 faulty=1 delay=70ms jitter=0.7 regions=0
     loss=0.3 churn=0.5 schedule=crash-1-at-0ms seed=1000 until=3ms values=4 stable=2 rounds=1 \
     inputs=a,b,b,a,b,a shares=9,1,1 p=0.9 degree=2 edges=0-1,1-2,2-3,3-4,4-5 graph_seed=1000 \
     power=9,1,1,1,1,1 blocks=3 block_time=70ms winners=2 confirmations=1 gamma=1 payments=2 \
-    interval=70ms fanout=1 ttl=0";
+    interval=70ms fanout=1 ttl=0 f=1 miss=1";
 
-fn key_of(setting: &str) -> &str {
-    setting.split_once('=').map_or(setting, |(key, _)| key)
-}
-
-/// `text` with `setting` in place of the keys that it replaces.
-fn with(text: &str, setting: &str) -> String {
-    let replaced = match key_of(setting) {
-        "faulty" => "t",
-        "edges" => "graph",
-        key => key,
-    };
-    let kept = text.split('&').filter(|other| key_of(other) != replaced);
-    kept.chain([setting]).collect::<Vec<_>>().join("&")
-}
-
-/// The digest and the verdicts; `None` if the text is refused.
+/// The digest, the verdicts and the nodes that they are about; `None` if the text is refused.
 fn result(text: &str) -> Option<Value> {
     let report = Run::begin(&REGISTRY, text).ok()?.finish().report();
-    Some(json!([report.digest, report.verdict]))
+    let correct: Vec<_> = report.nodes.iter().map(|node| node.correct).collect();
+    Some(json!([report.digest, report.verdict, correct]))
+}
+
+/// The keys of which a notice says that they have no effect.
+fn noticed_keys(text: &str) -> Vec<&'static str> {
+    let key = |notice| match notice {
+        Notice::Unused { key, .. }
+        | Notice::Overridden { key, .. }
+        | Notice::Ineffective { key, .. } => Some(key),
+        _ => None,
+    };
+    preview(&REGISTRY, text, Source::File).notices.into_iter().filter_map(key).collect()
 }
 
 fn has_notice(text: &str, key: &str) -> bool {
-    let notices = preview(&REGISTRY, text, Source::File).notices;
-    notices.iter().map(|it| json!(it)).any(|it| it["key"] == key && it["code"] != "GROUPS")
+    noticed_keys(text).contains(&key)
 }
 
 /// The settings to try for a parameter.
@@ -87,7 +85,8 @@ fn assert_all_keys_matter(algorithm: &str, base: &str) {
     let described: Value = serde_json::from_str(&call(&["describe"], "").out).expect("JSON");
     let params = described["params"].as_array().expect("a list").iter().filter(|param| {
         let owners = param["algorithms"].as_array().expect("a list");
-        let is_exempt = param["key"] == "alg" || EXEMPT_ROLES.iter().any(|it| param["role"] == *it);
+        let describes = EXEMPT_ROLES.iter().any(|it| param["role"] == *it);
+        let is_exempt = param["key"] == "alg" || (describes && param["key"] != "signatures");
         !is_exempt && (owners.is_empty() || owners.contains(&json!(algorithm)))
     });
     let keys: Vec<Vec<String>> = params.map(settings_of).collect();
@@ -95,6 +94,10 @@ fn assert_all_keys_matter(algorithm: &str, base: &str) {
     let choices = keys.iter().filter(|settings| settings.len() > 1).flatten();
     let mut problems = Vec::new();
     for variant in choices.map(|choice| with(&base, choice)) {
+        // This notice is about the whole scenario.
+        if preview(&REGISTRY, &variant, Source::File).notices.contains(&Notice::NoPayment) {
+            continue;
+        }
         problems.extend(keys.iter().filter_map(|settings| problem(&variant, settings)));
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
@@ -116,6 +119,70 @@ fn each_key_of_the_lottery_changes_a_run_or_has_a_notice() {
         "lottery",
         "n=6&t=2&client=honest&blocks=6&confirmations=2&block_time=300ms",
     );
+}
+
+#[test]
+fn each_key_of_a_lottery_without_a_client_changes_a_run_or_has_a_notice() {
+    assert_all_keys_matter("lottery", "n=6&t=2&blocks=6&confirmations=2&block_time=30ms&loss=0.5");
+}
+
+#[test]
+fn each_key_of_the_majority_changes_a_run_or_has_a_notice() {
+    assert_all_keys_matter("majority", "n=6&t=2&values=3&rounds=16&strategy=equivocate");
+}
+
+#[test]
+fn each_key_of_ben_or_changes_a_run_or_has_a_notice() {
+    assert_all_keys_matter("ben-or", "n=6&t=1&f=2&rounds=16");
+}
+
+#[test]
+fn each_key_of_gossip_changes_a_run_or_has_a_notice() {
+    assert_all_keys_matter("gossip", "n=6&t=2&payments=3");
+}
+
+#[test]
+fn a_key_with_a_notice_can_be_removed_from_a_random_scenario() {
+    let mut noticed = BTreeSet::new();
+    for algorithm in ALGORITHMS {
+        for seed in long::seeds(SCENARIOS) {
+            let mut generator = Generator::new(algorithm, seed);
+            let mut text = generator.scenario();
+            if seed.is_multiple_of(2) {
+                text = with(&text, &generator.schedule(10));
+            }
+            for _ in 0..4 {
+                let others: Vec<_> = OTHER_VALUES.split_whitespace().collect();
+                let longer = with(&text, generator.pick.one_of(&others));
+                if Scenario::parse(&REGISTRY, &longer).is_ok() {
+                    text = longer;
+                }
+            }
+            for key in noticed_keys(&text) {
+                let rest: Vec<_> = text.split('&').filter(|it| key_of(it) != key).collect();
+                assert_eq!(result(&rest.join("&")), result(&text), "{key} in {text}");
+                noticed.insert(key);
+            }
+        }
+    }
+    assert!(noticed.len() >= 10, "{noticed:?}");
+}
+
+#[test]
+fn the_cli_says_why_a_setting_has_no_effect() {
+    for (arguments, reason) in [
+        ("gossip n=12 t=4 signatures=off payments=3 gossip=pull", "nobody forges a payment"),
+        ("gossip n=12 t=4 signatures=off payments=3", "nobody forges a payment"),
+        ("gossip gossip=direct graph=ring", "no node relays a payment"),
+        ("gossip client=none", "nothing to spread"),
+        ("lottery n=4 gossip=uniform_push interval=77ms", "no payment is made"),
+        ("majority rounds=5", "agree in round 1"),
+        ("om strategy=flip", "needs one of these: t, faulty"),
+    ] {
+        let words: Vec<_> = ["run"].into_iter().chain(arguments.split(' ')).collect();
+        let notices = call(&words, "").err;
+        assert!(notices.contains(reason), "{arguments}: {notices}");
+    }
 }
 
 /// `leader` and `gamma` apply to the miners that are faulty at the start, and not to corrupted ones.

@@ -1,0 +1,12 @@
+//! Tests of the models themselves. The oracles of the page compare its claims with the trace, so
+//! they cannot notice that the trace is wrong. These tests compare runs that must agree, and check
+//! the trace against what `docs/scenarios.md` says.
+//!
+//! The fast evaluations are compared with the engine in the folders `generals` and `neighbours`.
+
+mod attacks;
+mod early_endings;
+mod irrelevant_settings;
+mod lies;
+mod random_scenarios;
+mod unused_keys;
