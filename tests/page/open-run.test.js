@@ -86,10 +86,14 @@ const oldLinks = (name) =>
     .map(([old, scenario]) => ({ old, link: shareText({ scenario, now: 0 }) }));
 
 // The links of version 2 are to OM(m), Ben-Or, gossip and programs. The others cover all algorithms.
-for (const version of [2, 3, 4]) {
-  test(`100 links of ${version}.0.0 open with their digests`, async () => {
+for (const [version, count] of [
+  [2, 100],
+  [3, 100],
+  [4, 98],
+]) {
+  test(`${count} links of ${version}.0.0 open with their digests`, async () => {
     const links = oldLinks(`version-${version}/unchanged`);
-    assert.equal(links.length, 100);
+    assert.equal(links.length, count);
     for (const { old, link } of links) {
       const { store, openRun } = page();
       await openRun(link, { from: 'link' });
@@ -110,8 +114,8 @@ test('a link of version 2 whose run has changed says so', async () => {
     assert.ok((await opened({ text: link })).codes.includes('CHANGED'), link);
 });
 
-test('a link of 3.0.0 whose run has changed says so', async () => {
-  for (const { link } of oldLinks('version-3/changed'))
+test('a link of 3.0.0 or 4.0.0 whose run has changed says so', async () => {
+  for (const { link } of ['version-3/changed', 'version-4/changed'].flatMap(oldLinks))
     assert.ok((await opened({ text: link })).codes.includes('E_DIGEST'), link);
 });
 

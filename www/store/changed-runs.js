@@ -1,4 +1,4 @@
-// Detects old links whose run may have changed in version 3.0, so that the page can warn the user.
+// Detects old links whose run may have changed since version 2, so that the page can warn the user.
 // CHANGELOG.md lists the changes. Links shared since 3.0 carry a digest of their run, which detects
 // any change, so only links without a digest need this module.
 
@@ -24,12 +24,12 @@ export function mayBeOld(text, { digest }) {
 }
 
 /**
- * Whether version 3.0 may have changed the run of this scenario.
+ * Whether version 3.0 or a later one may have changed the run of this scenario.
  * @param {Valid} valid
  * @param {Report} report
  */
 export function mayHaveChanged({ algorithm, n, values }, { limit }) {
   if (algorithm === 'lottery' || values.requests === 'on') return true;
   if (algorithm !== 'majority' && algorithm !== 'neighbours') return false;
-  return n > SIMULATED_MAX || values.tie === 'random' || Boolean(limit);
+  return n > SIMULATED_MAX || values.tie === 'random' || Boolean(limit || values.schedule);
 }

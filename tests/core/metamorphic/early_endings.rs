@@ -30,7 +30,8 @@ fn check_if_stuck(text: &str) -> bool {
     assert_eq!(values(&short), values(&long), "{text}");
     let events = run.trace().events();
     let changes_later = run.trace().events_of(&[EventKind::HOLD]).any(|(_, event)| {
-        events.time.at(event) >= short.duration && long.nodes[events.node[event] as usize].correct
+        events.time.at(event) >= short.duration.max(1)
+            && long.nodes[events.node[event] as usize].correct
     });
     assert_eq!(changes_later, period == 2, "{text}");
     true

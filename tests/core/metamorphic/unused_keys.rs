@@ -21,7 +21,7 @@ const EXEMPT_ROLES: [&str; 4] = ["text", "label", "model", "code"];
 const OTHER_VALUES: &str = "n=7 m=1 t=1 faulty=1 delay=70ms jitter=0.7 regions=0,1,2,0,1,2 latency=9ms \
     loss=0.3 churn=0.5 schedule=crash-1-at-0ms seed=1000 until=3ms values=4 stable=2 rounds=1 \
     inputs=a,b,b,a,b,a shares=9,1,1 p=0.9 degree=2 edges=0-1,1-2,2-3,3-4,4-5 graph_seed=1000 \
-    power=9,1,1,1,1,1 blocks=3 block_time=70ms winners=2 confirmations=1 gamma=1 payments=2 \
+    power=9,1,1,1,1,1 blocks=3 block_time=70ms winners=2 confirmations=9 gamma=1 payments=2 \
     interval=70ms fanout=1 ttl=0 f=1 miss=1";
 
 /// The digest, the verdicts and the nodes that they are about; `None` if the text is refused.
@@ -123,12 +123,12 @@ fn each_key_of_the_lottery_changes_a_run_or_has_a_notice() {
 
 #[test]
 fn each_key_of_a_lottery_without_a_client_changes_a_run_or_has_a_notice() {
-    assert_all_keys_matter("lottery", "n=6&t=2&blocks=6&confirmations=2&block_time=30ms&loss=0.5");
+    assert_all_keys_matter("lottery", "n=6&t=2&blocks=6&confirmations=2&block_time=30ms");
 }
 
 #[test]
 fn each_key_of_the_majority_changes_a_run_or_has_a_notice() {
-    assert_all_keys_matter("majority", "n=6&t=2&values=3&rounds=16&strategy=equivocate");
+    assert_all_keys_matter("majority", "n=6&t=2&values=3&rounds=8");
 }
 
 #[test]

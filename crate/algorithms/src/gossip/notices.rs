@@ -20,14 +20,14 @@ pub(super) fn notices(scenario: &Scenario) -> Vec<Notice> {
     if gossip.is_p2psimpy {
         return notices;
     }
-    // The schedule can also corrupt the client, whose messages then follow `strategy`.
     let corrupts =
         scenario.schedule.iter().any(|it| matches!(it, ScheduleEntry::At(_, Action::Corrupt(_))));
     let tampers = scenario.strategy == Strategy::Tamper && (scenario.may_have_faulty() || corrupts);
     if !(tampers && relays_to_several(gossip)) {
         notices.extend(scenario.ineffective(&["signatures"], "no_forgery"));
     }
-    if !relays(gossip) && !corrupts {
+    // A schedule can corrupt the client, or restart a node, which then greets its neighbours.
+    if !relays(gossip) && scenario.schedule.is_empty() {
         notices.extend(scenario.ineffective(&KEYS_ABOUT_RELAYS, "no_relay"));
     }
     notices

@@ -10,6 +10,7 @@ use bivouac_scenario::params::Fallback::Value;
 use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS};
 use bivouac_scenario::params::{Param, Role, choice, param};
 use bivouac_sim::byzantine_strategies::Strategy;
+use bivouac_sim::network::Normal;
 use bivouac_sim::network::topology::Graph;
 
 /// The protocol `alg=majority`, in which each node adopts the majority value of all nodes.
@@ -35,7 +36,8 @@ pub(super) fn ends_in_one_round(scenario: &Scenario) -> bool {
     let is_among_all =
         scenario.graph == Graph::Complete && voting.update == Update::Sync && voting.own_vote;
     let lies_alike = matches!(scenario.strategy, Honest | Same | Random | Flip | Silent | Stubborn);
-    let count_the_same = is_among_all && scenario.is_reliable() && (lies_alike || !has_liars);
+    let count_the_same =
+        is_among_all && delivers_first_round(scenario) && (lies_alike || !has_liars);
     let all_vote = !has_liars || scenario.strategy != Silent;
     let has_majority = scenario.values == 2 && scenario.n % 2 == 1 && all_vote;
     let has_winner = match voting.rule {
@@ -45,4 +47,13 @@ pub(super) fn ends_in_one_round(scenario: &Scenario) -> bool {
     };
     let ends_at_agreement = voting.stop == Stop::Agreed && voting.stable == 0;
     count_the_same && has_winner && ends_at_agreement && scenario.correct_nodes().next().is_some()
+}
+
+/// Whether no vote of round 1 is lost or changed. With `network=p2psimpy`, churn begins only after a
+/// warm-up, which is practically never six standard deviations shorter than its mean.
+fn delivers_first_round(scenario: &Scenario) -> bool {
+    let outlasts_round = |warm_up: Normal| warm_up.mean > scenario.slot_ticks() + 6 * warm_up.sd;
+    scenario.network.churn.is_none_or(|churn| churn.warm_up.is_some_and(outlasts_round))
+        && scenario.network.loss == 0
+        && scenario.schedule.is_empty()
 }

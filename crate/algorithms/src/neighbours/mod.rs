@@ -126,7 +126,7 @@ impl Protocol for MajorityVote {
 
     fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
         if full_majority::ends_in_one_round(scenario) {
-            scenario.ineffective(&["rounds"], "one_round")
+            scenario.ineffective(&["rounds", "churn"], "one_round")
         } else {
             Vec::new()
         }
